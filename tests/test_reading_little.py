@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 import os
 import subprocess
 import sys
@@ -26,17 +27,18 @@ sys.exit(status)
 
 _PAGE = """
 import os, sys
-from PySide6.QtWidgets import QApplication
-from wizard import app
-from wizard.ui.theme import Theme
-application = QApplication([])
-window = app._window(Theme(application), at_start=True)
-window.show()
-print(*sys.modules, sep="\\n", file=sys.stderr, flush=True)
-os._exit(0)
+from wizard.cli import main
+from wizard.ui.widgets.drawing import Picture
+def drawn(picture, event):
+    print(*sys.modules, sep="\\n", file=sys.stderr, flush=True)
+    os._exit(0)
+Picture.paintEvent = drawn
+main([])
 """
-SIZING = {"wizard.engine.choice", "wizard.engine.capacity", "wizard.model.assessment", "wizard.model.catalogue"}
-OFFERING = {"wizard.flow.offers", "wizard.flow.importing", "wizard.model.offer", "wizard.ui.project_view"}
+"""The program ends when the picture of the first example is drawn."""
+MODELS = {"pydantic", "pydantic_core", "wizard.engine", "wizard.ui.workbench"}
+MOST_FOR_THE_PAGE = 50
+"""Modules of the program; it has more than 500."""
 
 
 @pytest.mark.parametrize(
@@ -55,7 +57,12 @@ def test_a_command_reads_only_what_it_needs(words: list[str], needless: set[str]
 
 
 def test_the_start_page_stands_before_the_rest_is_read(tmp_path: Path) -> None:
-    assert not modules_of(_PAGE, tmp_path) & (READERS | WRITERS | RARE | SIZING | OFFERING)
+    settings = {"language": "de", "theme": "dark", "recent": [str(ROOT / SIZED)]}
+    (tmp_path / "settings.json").write_text(json.dumps(settings), encoding="utf-8")
+    read = modules_of(_PAGE, tmp_path)
+    assert not read & (READERS | WRITERS | RARE | MODELS)
+    own = sorted(name for name in read if name.startswith("wizard"))
+    assert len(own) <= MOST_FOR_THE_PAGE, own
 
 
 def modules_of(code: str, settings: Path, *words: str) -> set[str]:

@@ -15,10 +15,16 @@ from typing import TYPE_CHECKING
 from PySide6.QtCore import QLocale, QTimer
 from PySide6.QtWidgets import QApplication
 
+from wizard.persistence.home import recent_files, remembered
+from wizard.persistence.languages import LANGUAGES, language
+from wizard.persistence.log import watch_crashes, write_log
+from wizard.process import rare_collection
 from wizard.traces import trace_of
+from wizard.ui import i18n
 from wizard.ui.responsiveness import keep_pace, tidy
-from wizard.ui.splash import Splash
 from wizard.ui.theme import Mode, Theme, load_fonts
+from wizard.ui.versions import versions
+from wizard.ui.window import Window
 
 if TYPE_CHECKING:
     from wizard.flow.brand_desk import BrandDesk
@@ -33,9 +39,8 @@ if TYPE_CHECKING:
     from wizard.persistence.settings import Settings
     from wizard.process import Run
     from wizard.ui.services import Services
-    from wizard.ui.window import Window
 
-# Importing this module is quick: the splash stands before the rest of the program is read.
+# Importing this module is quick: the start page stands before the rest of the program is read.
 
 
 class _Memory:
@@ -49,7 +54,8 @@ class _Memory:
 
     def paths(self) -> list[Path]:
         """Return the recent files; some may be gone by now."""
-        return [Path(name) for name in self._read().recent]
+        self._wait()
+        return recent_files()
 
     def remember(self, path: Path) -> None:
         """Put a file first."""
@@ -61,18 +67,12 @@ class _Memory:
 
     def get(self, name: str) -> str | None:
         """Return a choice."""
-        value = getattr(self._read(), name)
-        return None if value is None else str(value)
+        self._wait()
+        return remembered(name)
 
     def set(self, name: str, value: str) -> None:
         """Remember a choice."""
         self._change(lambda settings: settings.model_copy(update={name: value}))
-
-    def _read(self) -> Settings:
-        from wizard.persistence.settings import read_settings
-
-        self._wait()
-        return read_settings()
 
     def _change(self, change: Callable[[Settings], Settings]) -> None:
         from wizard.persistence.faults import SaveFault
@@ -89,6 +89,18 @@ class _Memory:
     def _wait(self) -> None:
         if self._writing is not None:
             self._writing.join()
+
+
+class _Outset:
+    """What the start page needs."""
+
+    def __init__(self) -> None:
+        self.recent = self.choices = _Memory()
+        self.languages = LANGUAGES
+
+    def whole(self) -> Services:
+        """Return the rest, with the same memory."""
+        return services(self.choices)
 
 
 def _own_sizer() -> Sizer:
@@ -182,7 +194,7 @@ def _draft(inventory: Inventory, words: Language, reading: Reading) -> Draft:
     )
 
 
-def services() -> Services:
+def services(memory: _Memory | None = None) -> Services:
     """Join the window to the real engine and the real files: one list, longer than other functions, with all of it."""
     # What is slow to import is imported when it is first used, so that the window stands early.
     from wizard.flow.opening import open_project
@@ -190,7 +202,6 @@ def services() -> Services:
     from wizard.flow.tender_desk import TenderDesk
     from wizard.model.faults import Fault
     from wizard.persistence.brands import own_company, own_words
-    from wizard.persistence.languages import LANGUAGES, language
     from wizard.persistence.projects import write_project
     from wizard.persistence.sent_files import write_again
     from wizard.process import OwnProcess
@@ -203,7 +214,7 @@ def services() -> Services:
         company.cache_clear()
         words.cache_clear()
 
-    memory = _Memory()
+    memory = memory or _Memory()
     prices = PriceDesk(sizer.cache_clear)
     other = OwnProcess()
     run = other.run
@@ -246,30 +257,9 @@ def _today() -> date:
 
 
 def _first_language(chosen: str | None) -> Language:
-    from wizard.persistence.languages import LANGUAGES, language
 
-    code = chosen or QLocale.system().name()[:2]
+    code = chosen if chosen in LANGUAGES else QLocale.system().name()[:2]
     return language(code if code in LANGUAGES else "en")
-
-
-def _window(theme: Theme, *, at_start: bool) -> Window:
-    from wizard.persistence.settings import read_settings
-    from wizard.ui import i18n
-    from wizard.ui.window import Window
-
-    settings = read_settings()
-    if theme.mode is not Mode(settings.theme):
-        theme.choose(Mode(settings.theme))
-    i18n.use(_first_language(settings.language))
-    return Window(services(), theme, at_start=at_start)
-
-
-def _begin_log() -> None:
-    from wizard.persistence.log import watch_crashes, write_log
-    from wizard.ui.report import versions
-
-    write_log(versions())
-    watch_crashes()
 
 
 def main(path: str | None = None) -> int:
@@ -281,12 +271,13 @@ def main(path: str | None = None) -> int:
     app.setApplicationName("Rackwright")
     app.setDesktopFileName("rackwright")
     load_fonts(app)
-    theme = Theme(app)
-    splash = Splash()
-    splash.show()
-    app.processEvents()
-    _begin_log()
-    window = _window(theme, at_start=path is None)
+    write_log(versions())
+    watch_crashes()
+    i18n.use(_first_language(remembered("language")))
+    chosen = remembered("theme")
+    theme = Theme(app, next((mode for mode in Mode if mode == chosen), Mode.SYSTEM))
+    with rare_collection():
+        window = Window(_Outset(), theme, at_start=True)
 
     def report(kind: type[BaseException], error: BaseException, trace: TracebackType | None) -> None:
         window.dialogs.report(window, trace_of(error.with_traceback(trace)))
@@ -294,8 +285,8 @@ def main(path: str | None = None) -> int:
     sys.excepthook = report
     window.behaviour.open_in_place()
     window.show()
-    splash.close()
     if path is not None:
+        app.processEvents()  # the window is seen while the project is read
         QTimer.singleShot(0, window, lambda: window.open_path(Path(path)))
     try:
         return app.exec()

@@ -6,27 +6,22 @@ Exit status: 0 done; 2 the input cannot be used, with one line per fault on stan
 from __future__ import annotations
 
 import argparse
+import gc
 import io
 import sys
 from collections.abc import Callable, Sequence
 from datetime import date, datetime
 from operator import attrgetter
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
-from wizard import __version__, cli_names, cli_quote, cli_trade
+from wizard import __version__, cli_import, cli_names, cli_quote, cli_trade
 from wizard.cli_terminal import Command, Common, say, say_json, say_kept, warn
-from wizard.model.text import Language, Text
+from wizard.model.text import Text
 from wizard.persistence.languages import LANGUAGES, language
 from wizard.process import FROZEN_SWITCH, rare_collection
 
-if TYPE_CHECKING:
-    from wizard.model.inventory import AuditEntry, Inventory
-    from wizard.model.understood import Question
-
 # Each command imports what it needs when it runs: one that is quick is quick as a whole.
-
-_MOST_RESERVE = 1000
 
 
 def main(arguments: Sequence[str] | None = None) -> int:
@@ -54,6 +49,14 @@ def main(arguments: Sequence[str] | None = None) -> int:
     _speak_utf8()
     if not words or (words[0] not in _COMMANDS and not words[0].startswith("-")):
         return _open_window(words)
+    with rare_collection():
+        status = _command(words)
+        if arguments is None:
+            gc.freeze()  # the process ends here: to look for garbage first would take a tenth of a second
+    return status
+
+
+def _command(words: list[str]) -> int:
     parser = _parser(words[0])
     options = parser.parse_args(words)
     if options.command is None:
@@ -73,7 +76,7 @@ def _run(command: Callable[[argparse.Namespace], int], options: argparse.Namespa
 
     chosen = language(options.language or "en")
     try:
-        with rare_collection(), naming(options.subject(options)):
+        with naming(options.subject(options)):
             _tell_lost_catalogue(options)
             return command(options)
     except Fault as fault:
@@ -92,7 +95,7 @@ def _run(command: Callable[[argparse.Namespace], int], options: argparse.Namespa
 
 def _tell_lost_catalogue(options: argparse.Namespace) -> None:
     """Say that a sizing uses other prices than the user has chosen."""
-    from wizard.persistence.settings import lost_catalogue
+    from wizard.persistence.home import lost_catalogue
 
     lost = lost_catalogue() if getattr(options, "catalogue", options) is None else None
     if lost is not None:
@@ -110,7 +113,8 @@ def _open_window(words: list[str]) -> int:
         return _refuse(f"rackwright opens one project, not {len(words)}; rackwright --help lists the commands")
     if words and not Path(words[0]).exists():
         return _refuse(f"{words[0]}: there is no such project or command; rackwright --help lists the commands")
-    from wizard.app import main as open_window
+    with rare_collection():
+        from wizard.app import main as open_window
 
     return open_window(words[0] if words else None)
 
@@ -137,67 +141,6 @@ def _size(options: argparse.Namespace) -> int:
 
             say(exploration_lines(assessment, chosen))
     return 0
-
-
-def _with_answers(question: Question) -> Text:
-    """Return a question with what would answer it."""
-    answers = ", ".join(f'--map "{question.field}={choice.answer}"' for choice in question.choices)
-    return Text("{question} Say it with {answers}", question=question.text, answers=answers)
-
-
-def _import(options: argparse.Namespace) -> int:
-    from wizard.flow.importing import read_inventory
-    from wizard.importers.understanding import FIELDS
-    from wizard.model.faults import FileFault, InputFault
-    from wizard.model.understood import OpenQuestions
-
-    chosen = language(options.language)
-    given = dict(options.map)
-    if unknown := sorted(given.keys() - FIELDS.keys()):
-        known = ", ".join(FIELDS)
-        raise InputFault(Text("--map: {unknown} is no field; there are {known}", unknown=unknown[0][:40], known=known))
-    try:
-        inventory = read_inventory(options.files, chosen, given)
-    except OpenQuestions as left:
-        raise FileFault(left.source, map(_with_answers, left.questions)) from None
-    try:
-        if options.out is not None:
-            audit = _write_import(inventory, options, chosen)
-            inventory = inventory.model_copy(update={"audit": (*inventory.audit, *audit)})
-    finally:
-        # What was read is shown even where it does not suffice for a project.
-        _show_inventory(inventory, options, chosen)
-    return 0
-
-
-def _write_import(inventory: Inventory, options: argparse.Namespace, chosen: Language) -> tuple[AuditEntry, ...]:
-    from wizard.flow.answers import changed
-    from wizard.flow.importing import Assumed, draft
-    from wizard.persistence.projects import write_project
-    from wizard.persistence.versions import replacing
-
-    made = draft(
-        inventory,
-        basis=options.storage,
-        include_powered_off=not options.without_powered_off,
-        memory_in_gib=options.memory_in_gib,
-        assumed=Assumed(options.assume_vcpus, options.assume_memory, options.assume_disk),
-        language=chosen,
-    )
-    sized = {"size_by": options.size_by, "reserve_percent": options.reserve}
-    project = changed(made.project, workload=changed(made.project.workload, **sized))
-    kept = replacing(options.out, lambda: write_project(project, options.out))
-    say_kept(options.out, kept, chosen)
-    return made.audit
-
-
-def _show_inventory(inventory: Inventory, options: argparse.Namespace, chosen: Language) -> None:
-    from wizard.flow.report import inventory_lines
-
-    if options.json:
-        say_json(inventory.model_dump(mode="json"))
-    else:
-        say(inventory_lines(inventory, chosen))
 
 
 def _capacity(options: argparse.Namespace) -> int:
@@ -294,45 +237,6 @@ def _add_size(commands: Any, common: Common) -> None:
     common(size, default_language="en")
 
 
-def _add_import(commands: Any, _common: Common) -> None:
-    read = commands.add_parser(
-        "import",
-        help="read inventories such as RVTools exports and make a project of them",
-        description="Read one or several inventories (workbooks, CSV files, folders of CSV files) and add them up.",
-    )
-    read.add_argument("files", nargs="+", type=Path, metavar="FILE", help="inventory file or folder")
-    read.add_argument("--out", type=Path, metavar="PROJECT", help="write a project file with these guests")
-    read.add_argument(
-        "--storage",
-        choices=("disk", "provisioned", "used"),
-        default="disk",
-        help="which figure is the size of a guest's storage (default: disk)",
-    )
-    read.add_argument("--without-powered-off", action="store_true", help="do not size guests that are off or suspended")
-    for name, what in (("disk", "storage"), ("memory", "memory")):
-        read.add_argument(
-            f"--assume-{name}", type=_size_word, metavar="SIZE", help=f"{what} of a guest of which none is known"
-        )
-    read.add_argument("--assume-vcpus", type=int, metavar="N", help="vCPUs of a guest of which none is known")
-    read.add_argument(
-        "--map",
-        type=cli_trade.pair,
-        action="append",
-        default=[],
-        metavar="FIELD=HEADING",
-        help='which column of a list holds what, with its unit where that is open: --map "memory=RAM GB"',
-    )
-    read.add_argument(
-        "--size-by",
-        choices=("allocated", "measured"),
-        help="size VMs by what they were given (default), or by the CPU and memory that they use and a reserve",
-    )
-    read.add_argument("--reserve", type=_percent_word, metavar="PERCENT", help="reserve on top of measured use")
-    read.add_argument("--memory-in-gib", action="store_true", help="the memory column holds GiB, not MiB")
-    read.add_argument("--json", action="store_true", help="print totals and audit as JSON")
-    read.add_argument("--language", choices=LANGUAGES, default="en", help="language of the texts (default: en)")
-
-
 def _add_capacity(commands: Any, _common: Common) -> None:
     capacity = commands.add_parser(
         "capacity",
@@ -343,23 +247,6 @@ def _add_capacity(commands: Any, _common: Common) -> None:
     capacity.add_argument("layout", type=Path, help="layout file (rackwright schema layout describes it)")
     capacity.add_argument("--json", action="store_true", help="print everything as JSON, for other programs")
     capacity.add_argument("--language", choices=LANGUAGES, default="en", help="language of the texts (default: en)")
-
-
-def _size_word(word: str) -> int:
-    from wizard.model.units import GIB, sizes
-
-    found = sizes(word, binary=True, bare="GB")
-    if len(found) != 1:
-        either = " or ".join(f"{size / GIB:g} GiB" for size in found) or 'a size, such as "16 GiB"'
-        raise argparse.ArgumentTypeError(f'"{word[:40]}" {"can be" if found else "is not"} {either}')
-    return found[0]
-
-
-def _percent_word(word: str) -> int:
-    number = word.removesuffix("%").strip()
-    if not number.isdecimal() or int(number) > _MOST_RESERVE:
-        raise argparse.ArgumentTypeError(f'"{word[:40]}" is not a percentage from 0 to {_MOST_RESERVE}')
-    return int(number)
 
 
 def _today() -> date:
@@ -393,7 +280,7 @@ def _add_common(command: Any, default_language: str | None, *, branded: bool = F
 _COMMANDS = {
     "size": Command(_add_size, _size),
     **cli_quote.COMMANDS,
-    "import": Command(_add_import, _import),
+    **cli_import.COMMANDS,
     **cli_names.COMMANDS,
     "capacity": Command(_add_capacity, _capacity),
     **cli_trade.COMMANDS,

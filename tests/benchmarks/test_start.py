@@ -1,6 +1,6 @@
-"""How long until the first window stands, beside a bare window of Qt, in processes of their own and in turn.
+"""How long until the start page is drawn, beside a bare window of Qt, in processes of their own and in turn.
 
-The first frame is a curtain, drawn before the program is read; what can be used is the start page. Both are told.
+Until the rest is read too, a click waits for it. Both times are told.
 ``RACKWRIGHT_STARTS=15 pytest tests/benchmarks/test_start.py -s`` prints the ratios of the medians; nothing is asserted
 about seconds.
 """
@@ -17,36 +17,39 @@ from time import perf_counter
 import pytest
 
 STARTS = int(os.environ.get("RACKWRIGHT_STARTS", "3"))
-_LOOK = """
-import os, sys
-from PySide6.QtCore import QEvent, QObject
-from PySide6.QtWidgets import QApplication, QWidget
-class Look(QObject):
-    def eventFilter(self, watched, event):
-        if event.type() == QEvent.Type.Paint and isinstance(watched, QWidget) and watched.isWindow() and {what}:
-            os._exit(0)
-        return False
-app = QApplication([])
-look = Look()
-app.installEventFilter(look)
+_DRAWN = """
+import os
+from PySide6.QtCore import QTimer
+from PySide6.QtWidgets import QApplication, QMainWindow
+def drawn(window, event):
+    QTimer.singleShot(0, lambda: os._exit(0))
 """
+"""The process ends when the window and all in it have been drawn."""
 _BARE = """
-from PySide6.QtWidgets import QMainWindow
-window = QMainWindow()
+class Bare(QMainWindow):
+    paintEvent = drawn
+app = QApplication([])
+window = Bare()
 window.resize(1440, 900)
 window.show()
 app.exec()
 """
-_OURS = """
-from wizard.app import main
-main()
+_PAGE = """
+from wizard.cli import main
+QMainWindow.paintEvent = drawn
+main([])
 """
-_FIRST, _WHOLE = _LOOK.format(what="True"), _LOOK.format(what="type(watched).__name__ == 'Window'")
-"""The process ends as soon as any window, or the one that can be used, has been drawn."""
+_REST = """
+from wizard.cli import main
+from wizard.ui.content import Content
+Content.attach = drawn
+main([])
+"""
 
 
 def _start(code: str, folder: Path) -> float:
     environment = os.environ | {"QT_QPA_PLATFORM": "offscreen", "RACKWRIGHT_CONFIG": str(folder)}
+    environment.pop("PYTHONDONTWRITEBYTECODE", None)  # users have compiled bytecode
     began = perf_counter()
     subprocess.run([sys.executable, "-c", code], check=True, env=environment, timeout=60)
     return (perf_counter() - began) * 1000
@@ -54,7 +57,7 @@ def _start(code: str, folder: Path) -> float:
 
 @pytest.mark.benchmark(group="first window")
 def test_first_window(benchmark, tmp_path):  # type: ignore[no-untyped-def]
-    ways = {"bare": _FIRST + _BARE, "first window": _FIRST + _OURS, "start page": _WHOLE + _OURS}
+    ways = {"bare": _DRAWN + _BARE, "start page": _DRAWN + _PAGE, "the rest": _DRAWN + _REST}
     times: dict[str, list[float]] = {name: [] for name in ways}
 
     def each() -> None:

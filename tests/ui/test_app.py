@@ -31,7 +31,7 @@ def test_the_program_opens_a_project_and_remembers_it(
     seen: list[str] = []
 
     def look() -> None:
-        if not _windows():  # the curtain stands, the window comes
+        if not _windows():
             QTimer.singleShot(50, look)
             return
         (window,) = _windows()

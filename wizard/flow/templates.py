@@ -4,15 +4,14 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 from pathlib import Path
-from typing import Final
+from typing import TYPE_CHECKING, Final
 
 from wizard.assets import Assets, folder
 from wizard.documents.drawings.pictogram import Beside
-from wizard.flow.answers import changed
-from wizard.model.project import Customer, Project
 from wizard.model.text import Language, Text
-from wizard.persistence.files import write_file
-from wizard.persistence.versions import replacing
+
+if TYPE_CHECKING:
+    from wizard.model.project import Project
 
 
 @dataclass(frozen=True, slots=True)
@@ -92,6 +91,9 @@ def copied(template: Template, directory: Path) -> tuple[Path, Path | None]:
     SaveFault
         If it could not be written.
     """
+    from wizard.persistence.files import write_file
+    from wizard.persistence.versions import replacing
+
     directory.mkdir(parents=True, exist_ok=True)
     path = directory / f"{template.id}.rackwright"
     return path, replacing(path, lambda: write_file(path, template.path.read_bytes(), keep_previous=False))
@@ -99,6 +101,8 @@ def copied(template: Template, directory: Path) -> tuple[Path, Path | None]:
 
 def from_template(template: Template, language: Language) -> Project:
     """Return a new project like a template: its customer is not known yet, its names speak the user's language."""
+    from wizard.flow.answers import changed
+    from wizard.model.project import Customer
     from wizard.persistence.projects import read_project
 
     example = read_project(template.path)

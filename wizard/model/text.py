@@ -19,19 +19,18 @@ from decimal import Decimal
 from fractions import Fraction
 from functools import lru_cache
 from string import Formatter
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
-from pydantic import GetCoreSchemaHandler
-from pydantic_core import core_schema
-
-from wizard.model.money import to_cents
-from wizard.model.units import GB, GIB, KIB, MB, MIB, MINUTES_PER_HOUR, SECONDS_PER_HOUR, SECONDS_PER_MINUTE, TB, TIB
 from wizard.model.usage import Usage
+
+if TYPE_CHECKING:
+    from pydantic import GetCoreSchemaHandler
+    from pydantic_core import CoreSchema
+
+# Units and money bring pydantic with them. They are imported where a figure is written: the start page has only words.
 
 MINUS = "−"
 """The sign of negative numbers: as wide as a plus, and read out, where a hyphen is passed over."""
-_STEPS = ((TIB, "TiB"), (GIB, "GiB"), (MIB, "MiB"), (KIB, "KiB"))
-_SOLD = ((TB, "TB"), (GB, "GB"), (MB, "MB"))
 _APOSTROPHE = re.compile(r"(?<=[a-z])'(?=[a-z ])")
 
 
@@ -65,18 +64,24 @@ class Language:
 
     def size(self, value: int, *, signed: bool = False) -> str:
         """Write a size with the largest binary unit that leaves it at one or more."""
-        for factor, unit in _STEPS:
+        from wizard.model.units import GIB, KIB, MIB, TIB
+
+        for factor, unit in ((TIB, "TiB"), (GIB, "GiB"), (MIB, "MiB"), (KIB, "KiB")):
             if abs(value) >= factor:
                 return f"{self.number(Fraction(value, factor), signed=signed)} {unit}"
         return f"{self.number(value, signed=signed)} B"
 
     def sold_size(self, value: int) -> str:
         """Write a size as it stands on a disk that one buys: in decimal units, with one decimal."""
-        factor, unit = next((step for step in _SOLD if value >= step[0]), _SOLD[-1])
+        from wizard.model.units import GB, MB, TB
+
+        factor, unit = next((step for step in ((TB, "TB"), (GB, "GB")) if value >= step[0]), (MB, "MB"))
         return f"{self.number(Fraction(value, factor), 1)} {unit}"
 
     def duration(self, seconds: int | Fraction) -> str:
         """Write a time as people count it: 14 min 21 s, from two hours on without seconds."""
+        from wizard.model.units import MINUTES_PER_HOUR, SECONDS_PER_HOUR, SECONDS_PER_MINUTE
+
         whole = round(seconds)
         if whole < 2 * SECONDS_PER_HOUR:
             parts = ((whole // SECONDS_PER_MINUTE, "min"), (whole % SECONDS_PER_MINUTE, "s"))
@@ -92,6 +97,8 @@ class Language:
 
     def money(self, value: Decimal | int, *, signed: bool = False) -> str:
         """Write an amount with two decimals; the currency is the caller's to add."""
+        from wizard.model.money import to_cents
+
         return self.number(to_cents(value), fixed=True, signed=signed)
 
     def day(self, value: date) -> str:
@@ -135,6 +142,8 @@ def _written(value: Any, kind: str, language: Language) -> str:
         case "number":
             return language.number(value, signed=signed)
         case "minutes":
+            from wizard.model.units import SECONDS_PER_MINUTE
+
             return language.duration(Fraction(value) * SECONDS_PER_MINUTE)
         case "part":
             return language.translate(value)
@@ -187,7 +196,9 @@ class Text:
         return self.render()
 
     @classmethod
-    def __get_pydantic_core_schema__(cls, source: Any, handler: GetCoreSchemaHandler) -> core_schema.CoreSchema:
+    def __get_pydantic_core_schema__(cls, source: Any, handler: GetCoreSchemaHandler) -> CoreSchema:
+        from pydantic_core import core_schema
+
         def write(text: Text, info: core_schema.SerializationInfo) -> str:
             language = (info.context or {}).get("language", ENGLISH)
             return text.render(language)

@@ -8,7 +8,7 @@ from contextlib import suppress
 from datetime import UTC, datetime
 from pathlib import Path
 
-from wizard.persistence.settings import make_private, settings_path
+from wizard.persistence.home import make_private, settings_path
 
 LARGEST = 200_000
 """Bytes; what was written before lies in a second file, and what is older still is gone."""

@@ -12,8 +12,8 @@ from pydantic import BaseModel, ConfigDict, Field, TypeAdapter
 from wizard.model.project import Project
 from wizard.persistence.faults import SaveFault
 from wizard.persistence.files import Kind, read_document, write_file
+from wizard.persistence.home import make_private, recovery_folder
 from wizard.persistence.projects import plain_project
-from wizard.persistence.settings import make_private, settings_path
 
 RECOVERY_FORMAT = "rackwright-recovery/1"
 
@@ -43,11 +43,6 @@ class Recovery(_Frozen):
 
 
 _RECOVERY: Kind[Recovery] = Kind(RECOVERY_FORMAT, TypeAdapter(Recovery), Recovery)
-
-
-def recovery_folder() -> Path:
-    """Return where the copies are kept: beside the settings."""
-    return settings_path().parent / "recovery"
 
 
 def make_recovery_folder() -> None:

@@ -3,24 +3,24 @@
 from __future__ import annotations
 
 import json
-import os
 from collections.abc import Callable
 from contextlib import suppress
 from pathlib import Path
 from threading import Lock
 from typing import Annotated, Any, Final, Literal
 
-from platformdirs import user_config_path
 from pydantic import AfterValidator, BaseModel, ConfigDict, Field, ValidationError
 
 from wizard.model.faults import FileFault
 from wizard.model.mappings import MachineMapping, PriceMapping, RequirementMapping
 from wizard.persistence.files import read_json, write_file
+from wizard.persistence.home import FOLDER_VARIABLE as FOLDER_VARIABLE
+from wizard.persistence.home import RECENT_FILES, make_private
+from wizard.persistence.home import lost_catalogue as lost_catalogue
+from wizard.persistence.home import settings_path as settings_path
 from wizard.persistence.languages import LANGUAGES
 
-RECENT_FILES = 10
 MAPPINGS = 50
-FOLDER_VARIABLE = "RACKWRIGHT_CONFIG"
 
 _CHANGING: Final = Lock()
 
@@ -89,13 +89,6 @@ _LISTS: Final = {
 }
 
 
-def settings_path() -> Path:
-    """Return where the settings are kept; the variable ``RACKWRIGHT_CONFIG`` names another folder."""
-    own = os.environ.get(FOLDER_VARIABLE)
-    home = Path(own) if own else user_config_path("rackwright", appauthor=False)
-    return home / "settings.json"
-
-
 def read_settings() -> Settings:
     """Return the settings. What cannot be read is at its default: a broken file must not keep the program shut."""
     try:
@@ -141,17 +134,6 @@ def change_settings(change: Callable[[Settings], Settings]) -> None:
     """
     with _CHANGING:
         write_settings(change(read_settings()))
-
-
-def lost_catalogue() -> Path | None:
-    """Return the catalogue that the settings name, if it is not there: prices are then those of the bundled one."""
-    named = read_settings().catalogue
-    return None if named is None or Path(named).exists() else Path(named)
-
-
-def make_private(folder: Path) -> None:
-    """Make a folder that only its owner can look into; one that is there stays as it is."""
-    folder.mkdir(mode=0o700, parents=True, exist_ok=True)
 
 
 def is_private(path: Path) -> bool:

@@ -2,15 +2,18 @@
 
 from __future__ import annotations
 
+from typing import TYPE_CHECKING
+
 from PySide6.QtCore import QObject
 from PySide6.QtGui import QAction, QKeySequence
 from PySide6.QtWidgets import QMainWindow
 
-from wizard.flow.steps import STEPS
 from wizard.ui import i18n
 from wizard.ui.i18n import shown, tip, tr
-from wizard.ui.session import Session
 from wizard.ui.theme import line_icon
+
+if TYPE_CHECKING:
+    from wizard.ui.session import Session
 
 _KEYS: dict[str, tuple[str, ...]] = {
     "new": ("Ctrl+N",),
@@ -42,14 +45,25 @@ _KEYS: dict[str, tuple[str, ...]] = {
 class Actions(QObject):
     """The actions of the window by name, and one for each step."""
 
-    def __init__(self, window: QMainWindow, session: Session) -> None:
+    def __init__(self, window: QMainWindow, *, plain: bool) -> None:
         super().__init__(window)
-        self._session = session
+        self._session: Session | None = None
+        self._plain_at_first = plain
         self._all = {name: self._action(window, keys) for name, keys in _KEYS.items()}
-        self.steps = [self._action(window, (f"Ctrl+{number}",)) for number, _ in enumerate(STEPS, 1)]
+        self.steps = [self._action(window, (f"Ctrl+{digit}",)) for digit in "123456789"]
         self.draw()
         self.retranslate()
+
+    def attach(self, session: Session) -> None:
+        """Follow a project from now on."""
+        self._session = session
         session.state_changed.connect(self.refresh)
+        self.retranslate()
+
+    @property
+    def plain(self) -> bool:
+        """Whether the window asks in everyday words."""
+        return self._plain_at_first if self._session is None else self._session.plain
 
     def __getitem__(self, name: str) -> QAction:
         return self._all[name]
@@ -78,12 +92,15 @@ class Actions(QObject):
         words |= {"prices": tr("Prices and parts …"), "branding": tr("Branding …"), "tender": tr("Tender …")}
         words |= {"print": tr("Print …"), "find": tr("Find …"), "fullscreen": tr("Full screen"), "menu": tr("Menu")}
         words |= {"help": tr("User guide"), "keys": tr("Keyboard"), "about": tr("About Rackwright")}
-        words["plain"] = tr("Expert mode") if self._session.plain else tr("Plain questions")
+        words["plain"] = tr("Expert mode") if self.plain else tr("Plain questions")
         for name, text in words.items():
             self._all[name].setText(text)
             self._hint(self._all[name], text)
-        for action, step in zip(self.steps, STEPS, strict=True):
-            action.setText(shown(step.plain if self._session.plain else step.title))
+        if self._session is not None:
+            from wizard.flow.steps import STEPS
+
+            for action, step in zip(self.steps, STEPS, strict=True):
+                action.setText(shown(step.plain if self.plain else step.title))
         self.refresh()
 
     def shortcuts(self) -> list[tuple[str, str]]:
@@ -97,8 +114,8 @@ class Actions(QObject):
     def refresh(self) -> None:
         """Enable what can be done now, and name what undo and redo would do."""
         for name, text, change in (
-            ("undo", tr("Undo"), self._session.undo_name),
-            ("redo", tr("Redo"), self._session.redo_name),
+            ("undo", tr("Undo"), self._session.undo_name if self._session else None),
+            ("redo", tr("Redo"), self._session.redo_name if self._session else None),
         ):
             self._all[name].setEnabled(change is not None)
             self._hint(self._all[name], f"{text}: {shown(change)}" if change else text)

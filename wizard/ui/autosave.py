@@ -17,12 +17,12 @@ from PySide6.QtCore import QLockFile, QObject, QTimer, Signal
 
 from wizard.model.faults import Fault, FileFault
 from wizard.model.text import Text
+from wizard.persistence.home import recovery_folder
 from wizard.persistence.recovery import (
     KeptText,
     Recovery,
     make_recovery_folder,
     read_recovery,
-    recovery_folder,
     write_recovery,
 )
 from wizard.ui import i18n

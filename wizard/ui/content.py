@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from pathlib import Path
 from typing import TYPE_CHECKING
 
@@ -9,24 +10,23 @@ from PySide6.QtCore import Qt, Signal
 from PySide6.QtGui import QResizeEvent
 from PySide6.QtWidgets import QStackedWidget, QToolButton, QVBoxLayout, QWidget
 
-from wizard.persistence.settings import lost_catalogue
+from wizard.persistence.home import lost_catalogue
 from wizard.ui.actions import Actions
-from wizard.ui.exports import Exports
-from wizard.ui.files import Files
 from wizard.ui.guarding import guarded
 from wizard.ui.i18n import tr
 from wizard.ui.pages.start import StartPage
-from wizard.ui.session import Session
 from wizard.ui.theme import Mode, dress
 from wizard.ui.topbar import TopBar
 from wizard.ui.turns import Steps, discard
 from wizard.ui.widgets.base import there
 from wizard.ui.widgets.busy import BusyBar
-from wizard.ui.widgets.notice import Notice
 
 if TYPE_CHECKING:
     from wizard.ui.project_view import ProjectView
+    from wizard.ui.services import Outset
+    from wizard.ui.session import Session
     from wizard.ui.widgets.find import FindBar
+    from wizard.ui.workbench import Workbench
 
 
 class Content(QWidget):
@@ -36,21 +36,21 @@ class Content(QWidget):
 
     def __init__(
         self,
-        session: Session,
-        files: Files,
-        exports: Exports,
+        outset: Outset,
+        bench: Callable[[], Workbench],
         actions: Actions,
         mode: Mode,
         index: int,
         parent: QWidget,
     ) -> None:
         super().__init__(parent)
-        self._session, self._files, self._exports, self._actions = session, files, exports, actions
+        self._outset, self._bench, self._actions = outset, bench, actions
+        self._session: Session | None = None
         self._index = index
         self._view: ProjectView | None = None
         self._start: StartPage | None = None
         self._find: FindBar | None = None
-        self.top, self.front, self.busy = TopBar(session, actions, mode), QStackedWidget(), BusyBar()
+        self.top, self.front, self.busy = TopBar(outset, actions, mode), QStackedWidget(), BusyBar()
         self.front.setFocusPolicy(Qt.FocusPolicy.NoFocus)
         # A stacked widget shows its first page at once: this empty one, and not a page that is still being made.
         self.front.addWidget(QWidget())
@@ -64,8 +64,17 @@ class Content(QWidget):
         if (lost := lost_catalogue()) is not None:
             column.insertWidget(1, self._lost_notice(lost))
 
-    def _lost_notice(self, path: Path) -> Notice:
+    def attach(self, session: Session) -> None:
+        """Show from now on what needs more of the program than the start page does."""
+        self._session = session
+        self.top.attach(session)
+        if self._start is not None:
+            self._start.attach(session.services)
+
+    def _lost_notice(self, path: Path) -> QWidget:
         """Say as long as it is so that the prices are not those which were chosen."""
+        from wizard.ui.widgets.notice import Notice
+
         heading = tr("Your catalogue is not there: {path}", path=str(path))
         notice = Notice("warning", heading, tr("Until it is back, parts and prices are those of the bundled example."))
         choose = QToolButton()
@@ -96,7 +105,8 @@ class Content(QWidget):
             # Its pages are more than half of the program: the start page stands before they are read.
             from wizard.ui.project_view import ProjectView
 
-            self._view = ProjectView(self._session, self._files, self._exports, self._actions, self._index)
+            bench = self._bench()
+            self._view = ProjectView(bench.session, bench.files, bench.exports, self._actions, self._index)
             self.front.addWidget(self._view)
         return self._view
 
@@ -104,7 +114,9 @@ class Content(QWidget):
     def start(self) -> StartPage:
         """The start page; it is made when it is first looked at."""
         if self._start is None:
-            self._start = StartPage(self._session.services)
+            self._start = StartPage(self._outset.recent)
+            if self._session is not None:
+                self._start.attach(self._session.services)
             self.start_made.emit(self._start)
             self.front.addWidget(self._start)
             dress(self._start)

@@ -2,21 +2,13 @@
 
 from __future__ import annotations
 
-import platform
-import sys
-
-from PySide6.QtCore import Qt, qVersion
+from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QApplication, QDialog, QDialogButtonBox, QLabel, QPlainTextEdit, QVBoxLayout, QWidget
 
-from wizard import __version__
 from wizard.persistence.log import log_path
 from wizard.ui.i18n import tr
 from wizard.ui.theme import dress
-
-
-def versions() -> str:
-    """Return what runs here, in one line."""
-    return f"Rackwright {__version__} · Python {platform.python_version()} · Qt {qVersion()} · {sys.platform}"
+from wizard.ui.versions import versions
 
 
 def report_text(details: str) -> str:

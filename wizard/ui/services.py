@@ -94,6 +94,25 @@ class Explore(Protocol):
         """Return the assessment with what was found; ``tell`` is called before every trial."""
 
 
+class Outset(Protocol):
+    """The little that the start page needs, and the way to the rest."""
+
+    @property
+    def recent(self) -> RecentFiles:
+        """The projects that were open last."""
+
+    @property
+    def choices(self) -> Choices:
+        """What is remembered."""
+
+    @property
+    def languages(self) -> dict[str, str]:
+        """The languages by their own names."""
+
+    def whole(self) -> Services:
+        """Return every way out of the window; that may read much of the program."""
+
+
 @dataclass(frozen=True)
 class Services:
     """Every way out of the window. ``faults`` are the exceptions that say what is wrong with an input."""
@@ -139,6 +158,10 @@ class Services:
     choices: Choices
     today: Callable[[], date]
     faults: tuple[type[Fault | OSError], ...]
+
+    def whole(self) -> Services:
+        """Return these: they are their own outset."""
+        return self
 
 
 def fault_lines(

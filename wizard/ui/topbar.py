@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from pathlib import Path
-from typing import cast
+from typing import TYPE_CHECKING, cast
 
 from PySide6.QtCore import QEvent, QObject, Qt, QTimer, Signal
 from PySide6.QtGui import QAction, QActionGroup, QKeyEvent, QResizeEvent
@@ -13,10 +13,13 @@ from wizard.ui import i18n
 from wizard.ui.actions import Actions
 from wizard.ui.guarding import guarded
 from wizard.ui.i18n import tip, tr
-from wizard.ui.session import Session
 from wizard.ui.theme import Mode
 from wizard.ui.widgets.base import label
 from wizard.ui.widgets.figure import Cut
+
+if TYPE_CHECKING:
+    from wizard.ui.services import Outset
+    from wizard.ui.session import Session
 
 _ROOMY, _NARROW = 1340, 1150
 """Below these widths the product is left to the window’s title, and the tools stand in the file menu: the name of the
@@ -30,9 +33,9 @@ class TopBar(QWidget):
     language_chosen = Signal(str)
     mode_chosen = Signal(object)
 
-    def __init__(self, session: Session, actions: Actions, mode: Mode) -> None:
+    def __init__(self, outset: Outset, actions: Actions, mode: Mode) -> None:
         super().__init__()
-        self._session, self._actions = session, actions
+        self._outset, self._actions = outset, actions
         self._menus: list[QToolButton] = []
         self.setObjectName("topbar")
         self.setAttribute(Qt.WidgetAttribute.WA_StyledBackground)
@@ -69,6 +72,10 @@ class TopBar(QWidget):
             row.addWidget(made)
         self._of_project = [*self._steps_back, *to_file]
         self.show_project(shown=True)
+
+    def attach(self, session: Session) -> None:
+        """Name the project of a session from now on."""
+        self._session = session
         session.state_changed.connect(self.refresh)
         session.project_changed.connect(self.refresh)
         self.refresh()
@@ -78,7 +85,7 @@ class TopBar(QWidget):
         for made in (*self._of_project, self.title):
             made.setVisible(shown)
         # What a self-assessment writes must not look like an offer.
-        self._of_project[-1].setVisible(shown and not self._session.plain)
+        self._of_project[-1].setVisible(shown and not self._actions.plain)
         self._share()
 
     def refresh(self) -> None:
@@ -176,7 +183,7 @@ class TopBar(QWidget):
     def fill_recent(self) -> None:
         """List the projects that were open last."""
         self._recent.clear()
-        paths = [path for path in self._session.services.recent.paths() if path.is_file()]
+        paths = [path for path in self._outset.recent.paths() if path.is_file()]
         for path in paths:
             action = self._recent.addAction(path.name.replace("&", "&&"))
             action.setToolTip(tip(str(path)))
@@ -186,7 +193,7 @@ class TopBar(QWidget):
 
     def _language_menu(self) -> QMenu:
         menu, group = QMenu(self), QActionGroup(self)
-        for code, name in self._session.services.languages.items():
+        for code, name in self._outset.languages.items():
             self._choice(menu, group, name, code, checked=code == i18n.current().code)
         group.triggered.connect(self._on_language)
         return menu

@@ -1,98 +1,101 @@
-"""The main window: bar, start page and project around one session."""
+"""The main window: bar, start page and project around one session.
+
+Bar and start page need no model, and stand first. All else is in the workbench, which is read in turns once they are
+drawn, or at once by the first click, key or drop that needs it.
+"""
 
 from __future__ import annotations
 
-from datetime import datetime
 from importlib import import_module
 from pathlib import Path
 from typing import TYPE_CHECKING, Final
 
 from PySide6.QtCore import Qt, QTimer
-from PySide6.QtGui import QCloseEvent, QDragEnterEvent, QDragLeaveEvent, QDropEvent, QShowEvent
 from PySide6.QtWidgets import QApplication, QMainWindow
 from shiboken6 import isValid
 
-from wizard.flow.dropping import what_happens
-from wizard.flow.steps import STEPS, StepId, new_project
 from wizard.flow.templates import Template, from_template
+from wizard.persistence.home import recovery_folder
 from wizard.ui import i18n, theme
-from wizard.ui.about import about
 from wizard.ui.actions import Actions
-from wizard.ui.autosave import Autosave, Left
 from wizard.ui.content import Content
-from wizard.ui.dialogs import Dialogs
-from wizard.ui.exports import Exports, Written
-from wizard.ui.files import Files
 from wizard.ui.guarding import guarded
-from wizard.ui.guide import Guide
-from wizard.ui.i18n import shown, tr
 from wizard.ui.pages.start import StartPage
-from wizard.ui.services import Services
-from wizard.ui.session import Session
 from wizard.ui.theme import Mode, Theme
-from wizard.ui.tools.toolbox import Tools
 from wizard.ui.topbar import TopBar
 from wizard.ui.turns import Steps, Turns, discard, set_stage
 from wizard.ui.widgets.busy import BusyBar
 from wizard.ui.widgets.commit import commit_cell
-from wizard.ui.widgets.drop import DropOverlay, files_of
 from wizard.ui.window_behaviour import USUAL, WindowBehaviour
-from wizard.ui.work import Worker
 
 if TYPE_CHECKING:
-    from wizard.ui.project_view import ProjectView
+    from PySide6.QtGui import QCloseEvent, QDragEnterEvent, QDragLeaveEvent, QDropEvent, QPaintEvent, QShowEvent
 
-_AHEAD_MS: Final = 300
-"""The start page is on the screen and answers before anything is prepared."""
-_TOOLS_MS: Final = 2_000
-"""The tools are prepared when the window has come to rest."""
+    from wizard.flow.steps import StepId
+    from wizard.ui.autosave import Autosave
+    from wizard.ui.dialogs import Dialogs
+    from wizard.ui.exports import Exports
+    from wizard.ui.files import Files
+    from wizard.ui.guide import Guide
+    from wizard.ui.project_view import ProjectView
+    from wizard.ui.services import Outset
+    from wizard.ui.session import Session
+    from wizard.ui.tools.toolbox import Tools
+    from wizard.ui.widgets.drop import DropOverlay
+    from wizard.ui.workbench import Workbench
+
+_AHEAD: Final = (
+    "pydantic",
+    "wizard.model.money",
+    "pydantic.fields",
+    "wizard.model.input_model",
+    "wizard.model.commercial",
+    "wizard.model.project",
+    "wizard.persistence.settings",
+    "wizard.ui.session",
+    "wizard.ui.files",
+    "wizard.ui.guide",
+    "wizard.ui.workbench",
+)
+"""What the workbench stands on, in parts that each take one turn."""
 
 
 class Window(QMainWindow):
     """The start page, or the project that is open."""
 
     def __init__(
-        self, services: Services, theme_: Theme, dialogs: Dialogs | None = None, *, at_start: bool = False
+        self, outset: Outset, theme_: Theme, dialogs: Dialogs | None = None, *, at_start: bool = False
     ) -> None:
         super().__init__()
-        self.dialogs = dialogs or Dialogs()
-        self._theme = theme_
-        self.session = Session(services, self)
-        self.files = Files(self.session, self.dialogs, self)
-        self.exports = Exports(self.session, self.dialogs, self.files, self)
+        self._outset, self._theme, self._dialogs = outset, theme_, dialogs
+        self._bench: Workbench | None = None
         self.guide: Guide | None = None
-        self.autosave = Autosave(self.session, self)
-        self.actions_ = Actions(self, self.session)
-        self.behaviour = WindowBehaviour(self, self.actions_, services.choices)
-        self.tools = Tools(self.session, self.dialogs, self.actions_, self)
+        self.actions_ = Actions(self, plain=outset.choices.get("mode") == "plain")
+        self.behaviour = WindowBehaviour(self, self.actions_, outset.choices)
         self.setWindowTitle("Rackwright")
         self.setWindowIcon(theme.icon("rackwright"))
         self.resize(*USUAL)
         self.setMinimumSize(880, 560)
         self.setAcceptDrops(True)
         self._words = ""
-        self._turns = Turns(self)
+        self._turns, self._ahead = Turns(self), Turns(self)
+        self._unread = at_start
         self.content = self._make(0)
         self.setCentralWidget(self.content)
-        self._reader = Worker((), self)
         if at_start:
             self.show_start()
-            QTimer.singleShot(_AHEAD_MS, self, self._read_ahead)
         else:
             self.content.front.setCurrentWidget(self.view)
-        QTimer.singleShot(_TOOLS_MS, self.tools, self.tools.read_ahead)
-        self.drop = DropOverlay(self)
-        self.drop.dropped.connect(self._on_dropped)
-        self._connect()
+        self._connect_actions()
 
     # --- building ----------------------------------------------------------------------------------------------------
 
     def _make(self, index: int) -> Content:
         """Make everything that shows words."""
-        made = Content(self.session, self.files, self.exports, self.actions_, self._theme.mode, index, self)
-        made.busy.cancelled.connect(self._on_cancel)
+        made = Content(self._outset, lambda: self.bench, self.actions_, self._theme.mode, index, self)
+        made.busy.cancelled.connect(lambda: self.bench.cancel())
         made.top.language_chosen.connect(self._on_language_chosen)
-        made.top.recent_chosen.connect(self.files.open_path)
+        made.top.recent_chosen.connect(lambda path: self.files.open_path(path))
         made.top.mode_chosen.connect(self._on_mode_chosen)
         made.start_made.connect(self._connect_start)
         return made
@@ -101,6 +104,7 @@ class Window(QMainWindow):
         """Make everything anew while the old still stands there and works; then let it take the place of the old."""
         old = self.content
         new = self._make(old.index)
+        new.attach(self.session)
         set_stage(new, old.geometry())
         # Its words would change one by one.
         old.setUpdatesEnabled(False)
@@ -118,7 +122,7 @@ class Window(QMainWindow):
         yield from self._change_over(old, new)
 
     def _change_over(self, old: Content, new: Content) -> Steps:
-        at_start, step = old.at_start, STEPS[old.index].id
+        step = None if old.at_start else old.made_view().step
         self.takeCentralWidget()
         old.hide()
         self.content = new
@@ -126,7 +130,7 @@ class Window(QMainWindow):
         self.setCentralWidget(new)
         new.setUpdatesEnabled(True)
         try:
-            if at_start:
+            if step is None:
                 self.show_start()
             else:
                 self.show_steps(step)
@@ -158,70 +162,106 @@ class Window(QMainWindow):
         """The start page; it is made when it is first looked at."""
         return self.content.start
 
-    def _read_ahead(self) -> None:
-        """Read and make what comes after the start page while that is looked at: in parts, and beside the window."""
-        self._reader.answered.connect(self._make_ahead)
-        self._reader.ask(lambda: import_module("wizard.ui.project_view"))
+    @property
+    def bench(self) -> Workbench:
+        """All that works on a project; it is made when it is first needed."""
+        if self._bench is None:
+            from wizard.ui.workbench import Workbench
 
-    def _make_ahead(self) -> None:
-        self.content.made_view()
-        QTimer.singleShot(0, self, lambda: self.view)
+            self._bench = Workbench(self._outset.whole(), self._dialogs, self)
+            self._attach(self._bench)
+        return self._bench
+
+    @property
+    def session(self) -> Session:
+        """The project on the screen."""
+        return self.bench.session
+
+    @property
+    def files(self) -> Files:
+        """What the file menu does."""
+        return self.bench.files
+
+    @property
+    def exports(self) -> Exports:
+        """What writes documents."""
+        return self.bench.exports
+
+    @property
+    def autosave(self) -> Autosave:
+        """What keeps unsaved work."""
+        return self.bench.autosave
+
+    @property
+    def tools(self) -> Tools:
+        """The windows over the project."""
+        return self.bench.tools
+
+    @property
+    def dialogs(self) -> Dialogs:
+        """What asks and tells."""
+        return self.bench.dialogs
+
+    @property
+    def drop(self) -> DropOverlay:
+        """What covers the window while files are dragged over it."""
+        return self.bench.drop
+
+    def _read_ahead(self) -> Steps:
+        """Read what comes after the start page while that is looked at."""
+        yield
+        for name in _AHEAD:
+            import_module(name)
+            yield
+        self.bench.read_pages()
+
+    def _attach(self, bench: Workbench) -> None:
+        self.actions_.attach(bench.session)
+        self.content.attach(bench.session)
+        bench.files.busy_changed.connect(self._on_busy)
+        bench.files.opened.connect(self.show_steps)
+        bench.session.language_changed.connect(self._on_language)
+        bench.session.mode_changed.connect(self._on_language)
+        bench.tools.catalogue_changed.connect(self._on_catalogue)
+        # The pages beside the offer are drawn anew.
+        bench.tools.brand_changed.connect(self._on_language)
 
     def _connect_start(self, page: StartPage) -> None:
-        files = self.files
         page.template_chosen.connect(self._on_template)
         page.assessment_chosen.connect(self._on_assessment)
-        page.import_chosen.connect(lambda: files.import_inventory(anew=True))
-        page.browse_chosen.connect(files.open)
+        page.import_chosen.connect(lambda: self.files.import_inventory(anew=True))
+        page.browse_chosen.connect(lambda: self.files.open())
         page.back_chosen.connect(self.show_steps)
-        page.recent_chosen.connect(files.open_path)
-        page.recover_chosen.connect(self._on_recover)
-        page.discard_chosen.connect(self._on_discard)
-        page.folder_chosen.connect(self.dialogs.show_folder)
-
-    def _connect(self) -> None:
-        files, session = self.files, self.session
-        self._connect_actions()
-        files.busy_changed.connect(self._on_busy)
-        self.exports.exported.connect(self._on_exported)
-        files.cancelled.connect(self._on_cancelled)
-        files.saving.notice.connect(self._say)
-        files.opened.connect(self.show_steps)
-        self.autosave.saved.connect(self._on_autosaved)
-        self.autosave.failed.connect(self._on_autosave_failed)
-        session.bug_found.connect(self._on_bug)
-        session.language_changed.connect(self._on_language)
-        session.mode_changed.connect(self._on_language)
-        self.exports.copy_saved.connect(self.content.say)
-        self.tools.catalogue_changed.connect(self._on_catalogue)
-        # The pages beside the offer are drawn anew.
-        self.tools.brand_changed.connect(self._on_language)
+        page.recent_chosen.connect(lambda path: self.files.open_path(path))
+        page.recover_chosen.connect(lambda left: self.bench.recover(left))
+        page.discard_chosen.connect(lambda left: self.bench.discard(left))
+        page.folder_chosen.connect(lambda folder: self.dialogs.show_folder(folder))
 
     def _connect_actions(self) -> None:
-        actions, files = self.actions_, self.files
+        actions = self.actions_
         for name in ("new", "open", "save", "save_as", "nameless", "import", "export", "print", "undo", "redo"):
             # Connected first: a key does not take the focus from a cell, and what is typed there would be left out.
             actions[name].triggered.connect(commit_cell)
         actions["new"].triggered.connect(self.show_start)
-        actions["open"].triggered.connect(files.open)
-        actions["save"].triggered.connect(files.save)
-        actions["save_as"].triggered.connect(files.save_as)
-        actions["nameless"].triggered.connect(self.exports.save_without_names)
-        actions["import"].triggered.connect(files.import_inventory)
-        actions["export"].triggered.connect(self.exports.export)
-        actions["print"].triggered.connect(self.exports.print_offer)
+        actions["open"].triggered.connect(lambda: self.files.open())
+        actions["save"].triggered.connect(lambda: self.files.save())
+        actions["save_as"].triggered.connect(lambda: self.files.save_as())
+        actions["nameless"].triggered.connect(lambda: self.exports.save_without_names())
+        actions["import"].triggered.connect(lambda: self.files.import_inventory())
+        actions["export"].triggered.connect(lambda: self.exports.export())
+        actions["print"].triggered.connect(lambda: self.exports.print_offer())
         actions["find"].triggered.connect(lambda _=False: self.content.search())
-        actions["undo"].triggered.connect(self._on_undo)
-        actions["redo"].triggered.connect(self._on_redo)
+        actions["undo"].triggered.connect(lambda: self.bench.undo())
+        actions["redo"].triggered.connect(lambda: self.bench.redo())
         actions["back"].triggered.connect(lambda _=False: self.view.go_back())
         actions["next"].triggered.connect(lambda _=False: self.view.go_on())
         actions["quit"].triggered.connect(self.close)
         actions["help"].triggered.connect(self._on_help)
-        actions["prices"].triggered.connect(self.tools.open_prices)
-        actions["branding"].triggered.connect(self.tools.open_branding)
-        actions["tender"].triggered.connect(self.tools.open_tender)
+        actions["prices"].triggered.connect(lambda: self.tools.open_prices())
+        actions["branding"].triggered.connect(lambda: self.tools.open_branding())
+        actions["tender"].triggered.connect(lambda: self.tools.open_tender())
         actions["keys"].triggered.connect(lambda: self._show_guide("keys"))
-        actions["about"].triggered.connect(lambda: self.dialogs.about(self, list(about(self.session.services))))
+        actions["about"].triggered.connect(lambda: self.bench.about())
         actions["plain"].triggered.connect(self._on_plain)
         for index, action in enumerate(actions.steps):
             action.triggered.connect(lambda _=False, index=index: self.view.go_to(index))
@@ -235,11 +275,11 @@ class Window(QMainWindow):
 
     def show_start(self) -> None:
         """Show the start page; the project stays open behind it."""
-        project = self.session.project
-        empty = project == new_project(project.customer.language) and not self.session.drafts
-        left = self.autosave.left()
-        can_go_back = not empty or self.session.path is not None
-        self.start.refresh(left, self.autosave.unreadable, can_go_back=can_go_back)
+        if self._bench is None and not any(recovery_folder().glob("*.json")):
+            self.start.refresh((), can_go_back=False)
+        else:
+            # What a crash left is there from the first moment: later it would push the tiles from under the mouse.
+            self.start.refresh(self.autosave.left(), self.autosave.unreadable, can_go_back=self.bench.begun)
         self.content.front.setCurrentWidget(self.start)
         self.top.show_project(shown=False)
         self.start.assessment_tile.setFocus(Qt.FocusReason.OtherFocusReason)
@@ -259,23 +299,11 @@ class Window(QMainWindow):
         self.session.set_plain(plain=True)
         self.files.new()
 
-    def _on_recover(self, left: Left) -> None:
-        if self.files.may_leave():
-            self.autosave.restore(left)
-            self.show_steps()
-
-    def _on_discard(self, left: Left) -> None:
-        self.autosave.discard(left)
-        self.show_start()
-
     # --- files that are dragged over the window ----------------------------------------------------------------------
 
     def dragEnterEvent(self, event: QDragEnterEvent) -> None:
-        """Say over the whole window what will happen to the files."""
-        if paths := files_of(event.mimeData()):
-            event.acceptProposedAction()
-            guests = sum(group.count for group in self.session.project.workload.groups)
-            self.drop.announce(what_happens(paths, at_start=self.at_start, guests=guests))
+        """Say what will happen to the files."""
+        self.bench.announce(event)
 
     def dragLeaveEvent(self, event: QDragLeaveEvent) -> None:
         """Say it no more, unless the drag only passes to what covers the window."""
@@ -283,22 +311,7 @@ class Window(QMainWindow):
 
     def dropEvent(self, event: QDropEvent) -> None:
         """Take the files, wherever in the window they are dropped."""
-        self.drop.hide()
-        event.acceptProposedAction()
-        self._on_dropped(files_of(event.mimeData()))
-
-    def _on_dropped(self, paths: list[Path]) -> None:
-        if not paths:
-            return
-        what = what_happens(paths, at_start=self.at_start)
-        if what.action == "prices":
-            self.tools.read_prices(paths[0])
-        elif what.action == "tender" and not what.fits:
-            self.dialogs.faults(self, shown(what.title), (shown(what.text),))
-        elif what.action == "tender":
-            self.tools.read_requirements(paths[0])
-        else:
-            self.files.take(paths, anew=self.at_start)
+        self.drop.dropEvent(event)
 
     # --- what happens ------------------------------------------------------------------------------------------------
 
@@ -313,22 +326,20 @@ class Window(QMainWindow):
     def closeEvent(self, event: QCloseEvent) -> None:
         """Ask about changes that no file holds."""
         commit_cell()
-        if not self.files.may_leave():
+        if self._bench is not None and not self.files.may_leave():
             event.ignore()
             return
         self.behaviour.keep_place()
-        self._turns.stop()
-        for worker in (self._reader, self.tools, self.session, self.files, self.autosave, self.content):
-            worker.finish()
+        for turns in self.findChildren(Turns):
+            turns.stop()
+        if self._bench is not None:
+            self._bench.finish()
+        self.content.finish()
         super().closeEvent(event)
 
     def _on_plain(self) -> None:
         # The button that was pressed is part of what is built anew.
         QTimer.singleShot(0, self, lambda: self.session.set_plain(plain=not self.session.plain))
-
-    def _on_cancel(self) -> None:
-        self.files.cancel()
-        self.content.say(tr("Cancelled. Nothing was changed."))
 
     def _on_busy(self, words: str) -> None:
         if words and not self._words:
@@ -340,46 +351,17 @@ class Window(QMainWindow):
         for name in ("open", "import", "export"):
             self.actions_[name].setEnabled(not words)
 
-    def _on_undo(self) -> None:
-        name = self.session.undo_name
-        self.session.undo()
-        self.content.say(tr("Undone: {name}", name=shown(name)) if name else "")
-
-    def _on_redo(self) -> None:
-        name = self.session.redo_name
-        self.session.redo()
-        self.content.say(tr("Redone: {name}", name=shown(name)) if name else "")
-
-    def _on_autosaved(self, at: datetime | None) -> None:
-        self.content.show_saved("" if at is None else tr("Autosaved at {time}", time=f"{at.astimezone():%H:%M:%S}"))
-
-    def _on_autosave_failed(self, reason: str) -> None:
-        self.content.show_saved(tr("Autosave failed: {reason}", reason=reason[:120]))
-
     def _on_help(self) -> None:
         self._show_guide("start" if self.at_start else "plain" if self.session.plain else self.view.step)
 
     def _show_guide(self, page: str) -> None:
         if self.guide is None:
-            self.guide = Guide(self.actions_, self)
+            self.guide = self.bench.new_guide()
         self.guide.open_at(page)
-
-    def _say(self, words: str) -> None:
-        self.content.say(words)
-
-    def _on_cancelled(self) -> None:
-        self.content.say(tr("Cancelled. The files in the folder are unchanged."))
-
-    def _on_exported(self, paths: Written | None) -> None:
-        if paths is not None:
-            self.content.say(tr("Created: {names}", names=", ".join(path.name for path in paths)))
-
-    def _on_bug(self, details: str) -> None:
-        self.dialogs.report(self, details)
 
     def _on_mode_chosen(self, mode: Mode) -> None:
         self._theme.choose(mode)
-        self.session.services.choices.set("theme", mode.value)
+        self._outset.choices.set("theme", mode.value)
 
     def _on_language_chosen(self, code: str) -> None:
         # The menu that was chosen from is part of what is built anew: it has to be closed before it goes.
@@ -404,3 +386,11 @@ class Window(QMainWindow):
         super().showEvent(event)
         if self.focusWidget() is None and not self.at_start:
             self.view.go_to(self.view.index)
+
+    @guarded
+    def paintEvent(self, event: QPaintEvent) -> None:
+        """Begin to read the rest of the program once the start page is seen."""
+        super().paintEvent(event)
+        if self._unread:
+            self._unread = False
+            self._ahead.run(self._read_ahead())

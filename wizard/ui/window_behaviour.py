@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import Final
+from typing import TYPE_CHECKING, Final
 
 from PySide6.QtCore import QByteArray, QEvent, QObject, Qt, QTimer
 from PySide6.QtGui import QGuiApplication, QKeyEvent
@@ -10,7 +10,9 @@ from PySide6.QtWidgets import QLineEdit, QMainWindow, QPushButton, QToolButton, 
 from shiboken6 import isValid
 
 from wizard.ui.actions import Actions
-from wizard.ui.services import Choices
+
+if TYPE_CHECKING:
+    from wizard.ui.services import Choices
 
 USUAL: Final = (1440, 900)
 _FRAME: Final = (8, 48)

@@ -3,9 +3,8 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from datetime import datetime
 from pathlib import Path
-from typing import Final
+from typing import TYPE_CHECKING, Final
 
 from PySide6.QtCore import QSize, Qt, QTimer, Signal
 from PySide6.QtWidgets import (
@@ -19,20 +18,19 @@ from PySide6.QtWidgets import (
 )
 
 from wizard.documents.drawings.pictogram import pictogram
-from wizard.flow.steps import STEPS, workload_totals
 from wizard.flow.templates import TEMPLATES
-from wizard.model.faults import FileFault
-from wizard.model.project import Project
 from wizard.ui import i18n
-from wizard.ui.autosave import Left
 from wizard.ui.i18n import day, shown, tip, tr
-from wizard.ui.services import Services, fault_lines
 from wizard.ui.theme import SCROLL_BAR
 from wizard.ui.widgets.base import GAP, Card, button, clear, label
-from wizard.ui.widgets.notice import Notice
 from wizard.ui.widgets.scroll import ScrollPage
 from wizard.ui.widgets.tile import Tile
-from wizard.ui.work import Answer, Worker
+
+if TYPE_CHECKING:
+    from wizard.model.faults import FileFault
+    from wizard.ui.autosave import Left
+    from wizard.ui.pages.start_preview import Preview
+    from wizard.ui.services import RecentFiles, Services
 
 _COLUMNS: Final = 4
 _LEAST_SIDE, _SIDE = 240, 320
@@ -40,86 +38,6 @@ _ROW: Final = 40
 """Two lines for the name of a file."""
 _WIDEST: Final = 1400
 """Beyond it the words of a tile would be one long line, far from the next."""
-
-
-class Preview(QWidget):
-    """What a project file holds, read beside the GUI thread."""
-
-    open_chosen = Signal(object)
-    forget_chosen = Signal(object)
-
-    def __init__(self, services: Services) -> None:
-        super().__init__()
-        self._services = services
-        self._path: Path | None = None
-        self._worker = Worker(services.faults, self)
-        self._worker.answered.connect(self._on_answered)
-        self._column = QVBoxLayout(self)
-        self._column.setContentsMargins(0, 0, 0, 0)
-        self._column.setSpacing(4)
-        self.setObjectName("preview")
-
-    def show_path(self, path: Path | None) -> None:
-        """Show another file; its answers arrive when it is read."""
-        self._path = path
-        clear(self._column)
-        if path is None:
-            self._worker.cancel()
-            return
-        read = self._services.read_project
-        self._worker.ask(lambda: read(path))
-
-    def finish(self) -> None:
-        """Wait for the file that is being read."""
-        self._worker.finish()
-
-    def _on_answered(self, answer: Answer) -> None:
-        path = self._path
-        if path is None:
-            return
-        clear(self._column)
-        if isinstance(answer.value, Project):
-            self._show_project(path, answer.value)
-        else:
-            lines = fault_lines(answer.fault, i18n.current(), path.name) if answer.fault else (str(answer.report),)
-            self._column.addWidget(label(tr("This file cannot be opened."), "label", wrap=True))
-            self._column.addWidget(label("\n".join(lines[:3]), "error", wrap=True))
-            forget = button(tr("Remove from the list"), name="forget")
-            forget.clicked.connect(self._on_forget)
-            self._column.addSpacing(6)
-            self._column.addWidget(forget, 0, Qt.AlignmentFlag.AlignLeft)
-        self._column.addStretch(1)
-
-    def _show_project(self, path: Path, project: Project) -> None:
-        name = " · ".join(part for part in (project.title, project.customer.name) if part) or path.name
-        self._column.addWidget(label(name[:120], "label", wrap=True))
-        totals = workload_totals(project)
-        size = tr(
-            "{guests:VM|VMs}, {vcpus:number} vCPU, {memory:size} memory, {disk:size} disks",
-            guests=totals["guests"] or 0,
-            vcpus=totals["vcpus"],
-            memory=totals["memory"] or 0,
-            disk=totals["disk"] or 0,
-        )
-        lines = [size]
-        for step in STEPS[2:7]:
-            words = shown(step.subtitle(project, None))
-            lines.append(f"{shown(step.title)}: {words}")
-        changed = datetime.fromtimestamp(path.stat().st_mtime).astimezone() if path.exists() else None
-        if changed is not None:
-            lines.append(tr("Saved on {day} at {time}", day=day(changed.date()), time=f"{changed:%H:%M}"))
-        for line in lines:
-            self._column.addWidget(label(line, "caption", wrap=True))
-        chosen = button(tr("Open this project"), "primary", name="open-recent")
-        chosen.clicked.connect(self._on_open)
-        self._column.addSpacing(4)
-        self._column.addWidget(chosen, 0, Qt.AlignmentFlag.AlignLeft)
-
-    def _on_open(self) -> None:
-        self.open_chosen.emit(self._path)
-
-    def _on_forget(self) -> None:
-        self.forget_chosen.emit(self._path)
 
 
 class StartPage(ScrollPage):
@@ -135,9 +53,10 @@ class StartPage(ScrollPage):
     discard_chosen = Signal(object)
     folder_chosen = Signal(object)
 
-    def __init__(self, services: Services) -> None:
+    def __init__(self, recent: RecentFiles) -> None:
         super().__init__()
-        self._services = services
+        self._files = recent
+        self.preview: Preview | None = None
         self.setAccessibleName(tr("Start"))
         inner = QWidget()
         inner.setObjectName("page")
@@ -221,7 +140,7 @@ class StartPage(ScrollPage):
         return card
 
     def _recent_card(self) -> Card:
-        card = Card(tr("Recent"))
+        self._side = card = Card(tr("Recent"))
         card.setMinimumWidth(_LEAST_SIDE)
         card.setMaximumWidth(_SIDE)
         self.recent = QListWidget()
@@ -235,15 +154,22 @@ class StartPage(ScrollPage):
         self.recent.currentRowChanged.connect(self._on_row)
         self.recent.itemActivated.connect(self._on_activated)
         self.no_recent = label(tr("Projects that you save or open appear here."), "quiet", wrap=True)
-        self.preview = Preview(self._services)
-        self.preview.open_chosen.connect(self.recent_chosen)
-        self.preview.forget_chosen.connect(self._on_forget)
         browse = button(tr("Open a file …"), name="browse")
         browse.clicked.connect(self.browse_chosen)
-        for widget in (self.no_recent, self.recent, self.preview):
+        for widget in (self.no_recent, self.recent):
             card.add(widget)
         card.body.addWidget(browse, 0, Qt.AlignmentFlag.AlignLeft)
         return card
+
+    def attach(self, services: Services) -> None:
+        """Show from now on what the chosen recent project holds."""
+        from wizard.ui.pages.start_preview import Preview
+
+        self.preview = Preview(services)
+        self.preview.open_chosen.connect(self.recent_chosen)
+        self.preview.forget_chosen.connect(self._on_forget)
+        self._side.body.insertWidget(self._side.body.indexOf(self.recent) + 1, self.preview)
+        self._on_row(self.recent.currentRow())
 
     # --- showing -----------------------------------------------------------------------------------------------------
 
@@ -259,7 +185,7 @@ class StartPage(ScrollPage):
 
     def refresh_recent(self) -> None:
         """Show the recent projects; the preview is that of the newest."""
-        paths = self._services.recent.paths()
+        paths = self._files.paths()
         self.recent.blockSignals(True)
         self.recent.clear()
         for path in paths:
@@ -275,7 +201,7 @@ class StartPage(ScrollPage):
         if paths:
             self.recent.setCurrentRow(0)
         else:
-            self.preview.show_path(None)
+            self._on_row(-1)
 
     def _left_card(self, left: Left) -> QFrame:
         frame = QFrame()
@@ -306,7 +232,10 @@ class StartPage(ScrollPage):
             row.addWidget(made)
         return frame
 
-    def _unreadable_card(self, fault: FileFault) -> Notice:
+    def _unreadable_card(self, fault: FileFault) -> QFrame:
+        from wizard.ui.services import fault_lines
+        from wizard.ui.widgets.notice import Notice
+
         heading = tr("Work that was not saved cannot be opened: {name}", name=fault.path.name)
         reasons = "\n".join(fault_lines(fault, i18n.current(), heading)[:3])
         said = tr("Another version of Rackwright wrote this copy, or it is damaged. It stays where it is.")
@@ -320,7 +249,8 @@ class StartPage(ScrollPage):
 
     def finish(self) -> None:
         """Stop reading, before the window goes."""
-        self.preview.finish()
+        if self.preview is not None:
+            self.preview.finish()
 
     def _on_empty(self) -> None:
         self.template_chosen.emit(None)
@@ -332,12 +262,13 @@ class StartPage(ScrollPage):
 
     def _on_row(self, row: int) -> None:
         item = self.recent.item(row) if row >= 0 else None
-        self.preview.show_path(Path(item.data(Qt.ItemDataRole.UserRole)) if item is not None else None)
+        if self.preview is not None:
+            self.preview.show_path(Path(item.data(Qt.ItemDataRole.UserRole)) if item is not None else None)
 
     def _on_activated(self, item: QListWidgetItem) -> None:
         self.recent_chosen.emit(Path(item.data(Qt.ItemDataRole.UserRole)))
 
     def _on_forget(self, path: Path) -> None:
-        self._services.recent.forget(path)
+        self._files.forget(path)
         # The button that was clicked goes with the preview.
         QTimer.singleShot(0, self, self.refresh_recent)

@@ -1,0 +1,97 @@
+"""What the start page says about a recent project."""
+
+from __future__ import annotations
+
+from datetime import datetime
+from pathlib import Path
+
+from PySide6.QtCore import Qt, Signal
+from PySide6.QtWidgets import QVBoxLayout, QWidget
+
+from wizard.flow.steps import STEPS, workload_totals
+from wizard.model.project import Project
+from wizard.ui import i18n
+from wizard.ui.i18n import day, shown, tr
+from wizard.ui.services import Services, fault_lines
+from wizard.ui.widgets.base import button, clear, label
+from wizard.ui.work import Answer, Worker
+
+
+class Preview(QWidget):
+    """What a project file holds, read beside the GUI thread."""
+
+    open_chosen = Signal(object)
+    forget_chosen = Signal(object)
+
+    def __init__(self, services: Services) -> None:
+        super().__init__()
+        self._services = services
+        self._path: Path | None = None
+        self._worker = Worker(services.faults, self)
+        self._worker.answered.connect(self._on_answered)
+        self._column = QVBoxLayout(self)
+        self._column.setContentsMargins(0, 0, 0, 0)
+        self._column.setSpacing(4)
+        self.setObjectName("preview")
+
+    def show_path(self, path: Path | None) -> None:
+        """Show another file; its answers arrive when it is read."""
+        self._path = path
+        clear(self._column)
+        if path is None:
+            self._worker.cancel()
+            return
+        read = self._services.read_project
+        self._worker.ask(lambda: read(path))
+
+    def finish(self) -> None:
+        """Wait for the file that is being read."""
+        self._worker.finish()
+
+    def _on_answered(self, answer: Answer) -> None:
+        path = self._path
+        if path is None:
+            return
+        clear(self._column)
+        if isinstance(answer.value, Project):
+            self._show_project(path, answer.value)
+        else:
+            lines = fault_lines(answer.fault, i18n.current(), path.name) if answer.fault else (str(answer.report),)
+            self._column.addWidget(label(tr("This file cannot be opened."), "label", wrap=True))
+            self._column.addWidget(label("\n".join(lines[:3]), "error", wrap=True))
+            forget = button(tr("Remove from the list"), name="forget")
+            forget.clicked.connect(self._on_forget)
+            self._column.addSpacing(6)
+            self._column.addWidget(forget, 0, Qt.AlignmentFlag.AlignLeft)
+        self._column.addStretch(1)
+
+    def _show_project(self, path: Path, project: Project) -> None:
+        name = " · ".join(part for part in (project.title, project.customer.name) if part) or path.name
+        self._column.addWidget(label(name[:120], "label", wrap=True))
+        totals = workload_totals(project)
+        size = tr(
+            "{guests:VM|VMs}, {vcpus:number} vCPU, {memory:size} memory, {disk:size} disks",
+            guests=totals["guests"] or 0,
+            vcpus=totals["vcpus"],
+            memory=totals["memory"] or 0,
+            disk=totals["disk"] or 0,
+        )
+        lines = [size]
+        for step in STEPS[2:7]:
+            words = shown(step.subtitle(project, None))
+            lines.append(f"{shown(step.title)}: {words}")
+        changed = datetime.fromtimestamp(path.stat().st_mtime).astimezone() if path.exists() else None
+        if changed is not None:
+            lines.append(tr("Saved on {day} at {time}", day=day(changed.date()), time=f"{changed:%H:%M}"))
+        for line in lines:
+            self._column.addWidget(label(line, "caption", wrap=True))
+        chosen = button(tr("Open this project"), "primary", name="open-recent")
+        chosen.clicked.connect(self._on_open)
+        self._column.addSpacing(4)
+        self._column.addWidget(chosen, 0, Qt.AlignmentFlag.AlignLeft)
+
+    def _on_open(self) -> None:
+        self.open_chosen.emit(self._path)
+
+    def _on_forget(self) -> None:
+        self.forget_chosen.emit(self._path)
