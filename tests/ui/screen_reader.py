@@ -22,13 +22,13 @@ from gi.repository import Atspi, GLib  # noqa: E402
 _EVENT, _DESCRIPTION = "object:announcement", "object:property-change:accessible-description"
 _MOST_SECONDS = 120
 _LOOK_MS = 50
-_PAGE_SECONDS = 3
 _BUTTON = Atspi.Role.PUSH_BUTTON
 _ALONE = {_BUTTON, Atspi.Role.LABEL, Atspi.Role.TEXT, Atspi.Role.COMBO_BOX}
 """Roles of parts in which nothing is looked for."""
 _CELLS = {Atspi.Role.TABLE_CELL}
 _ENTRIES = {Atspi.Role.MENU_ITEM, Atspi.Role.CHECK_MENU_ITEM, Atspi.Role.RADIO_MENU_ITEM}
 _Found = TypeVar("_Found")
+_started: list[subprocess.Popen[bytes]] = []
 
 
 class Reader:
@@ -42,6 +42,13 @@ class Reader:
         """Cells of tables and entries of menus that got the keyboard."""
         self._follower = Atspi.EventListener.new(self._on_focus)
         self._follower.register("object:state-changed:focused")
+        self._names: list[str] = []
+        self._watcher = Atspi.EventListener.new(lambda event: self._names.append(str(event.any_data)))
+        self._watcher.register("object:property-change:accessible-name")
+
+    def changed(self, figure: str) -> str:
+        """Return the name of a figure as it was when it had grown: the difference is shown for some seconds only."""
+        return until(lambda: [one for one in self._names if one.startswith(figure) and "+" in one], figure)[-1]
 
     def _on_focus(self, event: Any) -> None:
         if event.detail1 and event.source.get_role() in _CELLS | _ENTRIES:
@@ -71,6 +78,8 @@ def until(look: Callable[[], _Found | None], what: str) -> _Found:
     """Let events come in until something is there."""
     ends, loop = time.monotonic() + _MOST_SECONDS, GLib.MainContext.default()
     while time.monotonic() < ends:
+        for program in _started:
+            assert program.poll() is None, f"the program ended with {program.returncode} before {what}"
         try:
             found = look()
         except GLib.Error:  # it went while it was looked at
@@ -122,12 +131,6 @@ def take_keyboard(control: Any) -> None:
     until(has_it, "the keyboard in a control")
 
 
-def go_to(step: str) -> None:
-    """Open a page, and read nothing until it is there: Qt may end the program where a part is read that is going."""
-    find(step, _BUTTON).do_action(0)
-    time.sleep(_PAGE_SECONDS)
-
-
 def press(*keys: str) -> None:
     """Press keys one after the other."""
     subprocess.run(["xdotool", "key", *keys], check=True)
@@ -153,27 +156,30 @@ def walk_table(reader: Reader) -> list[list[str]]:
 
 
 def tell_story(reader: Reader) -> dict[str, Any]:
-    """Let two nodes fail instead of one, take it back, save, and read a table."""
-    before = find("Price over", _BUTTON).get_name()
+    """Read a table, let two nodes fail instead of one, take it back, and save."""
+    before = until(lambda: name if (name := find("Price over", _BUTTON).get_name()).endswith("EUR") else None, "price")
     # No window manager is there to hand the keyboard to the window.
     subprocess.run(
         ["xdotool", "search", "--onlyvisible", "--name", "^Rackwright$", "windowfocus", "--sync"], check=True
     )
-    go_to("Step 4")
-    take_keyboard(find("Node failures", Atspi.Role.TEXT))
-    press("ctrl+a", "2")
-    more = reader.hear(" more")
-    seen = [find(name, _BUTTON).get_name() for name in ("Price over", "Nodes")]
-    reader.grow_old()
-    find("Undo", _BUTTON).do_action(0)
-    undone = reader.hear("Undone")
-    find("Save", _BUTTON).do_action(0)
-    heard = {"before": before, "more": more, "seen": seen, "undone": undone, "saved": reader.hear("Saved")}
-    go_to("Step 2")
+    find("Step 2", _BUTTON).do_action(0)
     title = find("What has to run?", Atspi.Role.HEADING).get_name()
     cells = walk_table(reader)
     menus = [reader.reach(_ENTRIES, *keys).get_name() for keys in (("F10", "Down"), ("Right", "Down"))]
     press("Escape")
+    find("Step 4", _BUTTON).do_action(0)
+    take_keyboard(find("Node failures", Atspi.Role.TEXT))
+    press("ctrl+a", "2")
+    more = reader.hear(" more")
+    seen = [reader.changed(name) for name in ("Price over", "Nodes")]
+    reader.grow_old()
+    reader.heard.clear()
+    find("Undo", _BUTTON).do_action(0)
+    reader.hear(" nodes")
+    # A sizing that takes long is said in a breath of its own.
+    undone = " ".join(reader.heard)
+    find("Save", _BUTTON).do_action(0)
+    heard = {"before": before, "more": more, "seen": seen, "undone": undone, "saved": reader.hear("Saved")}
     return {**heard, "title": title, "cells": cells, "menus": menus}
 
 
@@ -188,8 +194,11 @@ def main(python: str, project: str) -> None:
         assert screen.stdout is not None
         os.environ["DISPLAY"] = f":{screen.stdout.readline().strip()}"
         here = {**os.environ, "QT_QPA_PLATFORM": "xcb", "QT_LINUX_ACCESSIBILITY_ALWAYS_ON": "1"}
+        # By itself AT-SPI gives up on an answer after 0.8 s.
+        Atspi.set_timeout(_MOST_SECONDS * 1000, _MOST_SECONDS * 1000)
         reader = Reader()
         with subprocess.Popen([python, "-m", "wizard", project], env=here, stdout=sys.stderr) as program:
+            _started.append(program)
             try:
                 print(json.dumps(tell_story(reader)))
             finally:

@@ -10,13 +10,18 @@ import sys
 from collections.abc import Callable
 from pathlib import Path
 
-from PySide6.QtWidgets import QLineEdit
+import pytest
+from PySide6.QtCore import Qt
+from PySide6.QtGui import QAccessible
+from PySide6.QtWidgets import QAbstractScrollArea, QLineEdit, QPlainTextEdit, QTextBrowser
+from pytestqt.qtbot import QtBot
 
 from tests.heavy_tools import need_screen_reader
 from tests.ui.person import Person
 from wizard.assets import Assets, folder
 from wizard.flow.steps import StepId
 from wizard.ui.widgets.question import QuestionCard
+from wizard.ui.widgets.scroll import ScrollArea, ScrollPage
 
 EXAMPLE = folder(Assets.TEMPLATES) / "examples" / "vmware-replacement.json"
 OpenWindow = Callable[..., Person]
@@ -38,13 +43,29 @@ def test_a_screen_reader_hears_what_another_answer_changes(tmp_path: Path) -> No
     assert count is not None
     assert before is not None
     assert heard["more"].startswith(f"{seen[1]} EUR, {seen[2]} more; {count[1]} nodes")
-    # A reader that does not know the event of today hears it too, and both sentences in one breath.
+    # A reader that does not know the event of today hears it too.
     assert heard["undone"].startswith(f"Undone: Node failures. {before[1]} EUR")
     assert heard["saved"] == "Saved: heard.json."
     assert heard["title"] == "What has to run?"
     # The first cell, its neighbour, the one below, and the same when the keyboard comes back.
     assert heard["cells"] == [["Name", "application servers"], ["Count", "40"], ["Count", "12"], ["Count", "12"]]
     assert heard["menus"] == ["New …", "Same as system"]
+
+
+@pytest.mark.parametrize("kind", [ScrollArea, ScrollPage, QPlainTextEdit, QTextBrowser])
+def test_what_scrolls_is_read_while_it_goes(qtbot: QtBot, kind: type[QAbstractScrollArea]) -> None:
+    """A reader counts the parts, the page is left, and the reader asks for the last one."""
+    area = kind()
+    qtbot.addWidget(area)
+    area.setVerticalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOn)
+    area.show()
+    told = QAccessible.queryAccessibleInterface(area)
+    count = told.childCount()
+    area.hide()
+    # Qt's own scroll area fails here, before the questions that would end the process.
+    assert told.childCount() == count
+    assert told.child(count - 1).isValid()
+    assert not any(told.child(number) for number in (-1, count, 10**8))
 
 
 def test_what_is_chosen_without_a_click_is_an_answer(open_window: OpenWindow) -> None:

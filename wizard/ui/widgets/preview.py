@@ -7,7 +7,7 @@ from typing import Final
 
 from PySide6.QtCore import QSize, Qt, QTimer
 from PySide6.QtGui import QImage, QPixmap
-from PySide6.QtWidgets import QFrame, QHBoxLayout, QLabel, QScrollArea, QVBoxLayout, QWidget
+from PySide6.QtWidgets import QFrame, QHBoxLayout, QLabel, QVBoxLayout, QWidget
 
 from wizard.ui import i18n
 from wizard.ui.i18n import tr
@@ -16,6 +16,7 @@ from wizard.ui.services import fault_lines
 from wizard.ui.session import Session
 from wizard.ui.turns import Steps, Turns
 from wizard.ui.widgets.base import button, clear, label, seen_once, there
+from wizard.ui.widgets.scroll import ScrollArea
 from wizard.ui.work import Answer, Worker
 
 Write = Callable[[], bytes]
@@ -53,7 +54,7 @@ class Preview(QWidget):
         column = QVBoxLayout(self)
         column.setContentsMargins(8, top, 8, 8)
         column.addLayout(self._head())
-        self.area = QScrollArea()
+        self.area = ScrollArea()
         self.area.setWidgetResizable(True)
         self.area.setFrameShape(QFrame.Shape.NoFrame)
         self.area.setAccessibleName(tr("Pages of the PDF"))

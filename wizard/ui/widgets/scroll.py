@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from time import monotonic
-from typing import Final
+from typing import TYPE_CHECKING, Final
 
 from PySide6.QtCore import Qt
 from PySide6.QtGui import QWheelEvent
@@ -14,8 +14,23 @@ from wizard.ui.widgets.base import there
 _PAUSE: Final = 0.4
 """Seconds without a turn of the wheel after which it is about something else."""
 
+if TYPE_CHECKING:
+    _ReadAsWidget = QScrollArea
+else:
+    _ReadAsWidget = type("QWidget", (QScrollArea,), {})
 
-class ScrollPage(QScrollArea):
+
+class ScrollArea(_ReadAsWidget):
+    """Stands wherever Qt's own would: that one ends the program when a screen reader asks for a bar that has gone.
+
+    A reader counts the parts, then asks for each. ``QAccessibleAbstractScrollArea::child`` knows only the bars that are
+    seen and does not check the number; the interface of a plain widget does. Qt chooses by the names of the classes,
+    hence the name of the base. An interface that is registered is lost when PySide adds a slot to the object, and a
+    factory in Python is handed every widget, even half made.
+    """
+
+
+class ScrollPage(ScrollArea):
     """A page that scrolls. Its bar keeps its place: nothing moves aside when there is more than fits.
 
     Nothing on a page fills its own ground: Qt draws an opaque part by itself, and then all in it again.

@@ -13,7 +13,6 @@ from PySide6.QtWidgets import (
     QGridLayout,
     QHBoxLayout,
     QLabel,
-    QScrollArea,
     QVBoxLayout,
     QWidget,
 )
@@ -27,6 +26,7 @@ from wizard.ui.theme import dress
 from wizard.ui.turns import Steps, Turns
 from wizard.ui.widgets.base import button, clear, label, rule, there
 from wizard.ui.widgets.origin import Origin
+from wizard.ui.widgets.scroll import ScrollArea
 from wizard.ui.widgets.terms import TermButton
 
 _WIDTH: Final = 440
@@ -110,7 +110,7 @@ class WhyCard(QFrame):
         head.addWidget(self.close_button)
         head.setContentsMargins(0, 0, 10, 0)
         column.addLayout(head)
-        self._scroll = QScrollArea()
+        self._scroll = ScrollArea()
         self._scroll.setWidgetResizable(True)
         self._scroll.setFrameShape(QFrame.Shape.NoFrame)
         self._scroll.setHorizontalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
