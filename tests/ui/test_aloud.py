@@ -113,3 +113,17 @@ def test_a_field_is_described_with_its_unit(open_window: OpenWindow) -> None:
     person = open_window()
     person.go(StepId.AVAILABILITY)
     assert person.line("availability.rpo_minutes").accessibleDescription().startswith("minutes. ")
+
+
+def test_the_title_of_a_page_is_said_on_the_way_to_its_first_control(open_window: OpenWindow) -> None:
+    """Orca says the names of the layered panes around the keyboard; none is that of a page before."""
+    person = open_window()
+    for step in (StepId.AVAILABILITY, StepId.BACKUP, StepId.AVAILABILITY):
+        person.go(step)
+    names, part = [], person.focus().parentWidget()
+    while part is not None:
+        told = QAccessible.queryAccessibleInterface(part)
+        if told.role() is QAccessible.Role.LayeredPane:
+            names.append(told.text(QAccessible.Text.Name))
+        part = part.parentWidget()
+    assert [name for name in names if name] == ["What may fail?"]

@@ -12,12 +12,14 @@ from typing import Final
 
 from PySide6.QtCore import QObject, QTimer
 from PySide6.QtGui import QAccessible, QAccessibleAnnouncementEvent
-from PySide6.QtWidgets import QApplication, QWidget
+from PySide6.QtWidgets import QAccessibleWidget, QApplication, QWidget
 from shiboken6 import isValid
 
 _PAUSE_MS: Final = 300
 """A key that was pressed is said first. What comes within this time is said in one breath: each would end the last."""
 _ANSWER_MS: Final = 200
+_roles: Final[list[QAccessibleWidget]] = []
+"""Qt deletes each with its widget; Python must not do so before."""
 
 
 def say(words: str, about: str = "") -> None:
@@ -32,6 +34,13 @@ def describe(control: QWidget, words: str) -> None:
     same = words == control.accessibleDescription()
     if not same and (not QAccessible.isActive() or _speech().lets_describe(control, words)):
         control.setAccessibleDescription(words)
+
+
+def read_as(part: QWidget, role: QAccessible.Role) -> None:
+    """Give a new widget another role. It is lost if a signal is connected to a Python method of the widget later."""
+    told = QAccessibleWidget(part, role)
+    QAccessible.registerAccessibleInterface(told)
+    _roles[:] = [*filter(isValid, _roles), told]
 
 
 @cache

@@ -5,13 +5,12 @@ from __future__ import annotations
 import sys
 from collections.abc import Iterator
 from contextlib import contextmanager
-from typing import Final, TypeVar
+from typing import TypeVar
 
 from PySide6.QtCore import QEvent, QRectF, Qt, Signal
 from PySide6.QtGui import QAccessible, QPainter, QPen, QWheelEvent
 from PySide6.QtWidgets import (
     QAbstractButton,
-    QAccessibleWidget,
     QComboBox,
     QFrame,
     QHBoxLayout,
@@ -26,6 +25,7 @@ from shiboken6 import isValid
 
 from wizard.model.text import Text
 from wizard.ui import theme
+from wizard.ui.aloud import read_as
 from wizard.ui.i18n import shown, tr
 
 _HEADINGS = ("title", "heading")
@@ -65,14 +65,9 @@ class Wrapped(QLabel):
 class Heading(Wrapped):
     """The title of a page or a card; a screen reader finds it as one."""
 
-    _said: Final[list[QAccessibleWidget]] = []
-    """What readers are told of each heading: Qt deletes it with the heading, Python must not do so before."""
-
     def __init__(self) -> None:
         super().__init__()
-        said = QAccessibleWidget(self, QAccessible.Role.Heading)
-        QAccessible.registerAccessibleInterface(said)
-        self._said[:] = [*filter(isValid, self._said), said]
+        read_as(self, QAccessible.Role.Heading)
 
     def setText(self, text: str) -> None:
         """Show other words, and say them."""

@@ -100,7 +100,8 @@ class Figure(QAbstractButton):
         for part in (self.name, self.value, self.remark, self.change):
             part.setAttribute(Qt.WidgetAttribute.WA_TransparentForMouseEvents)
             # A screen reader has all of them in the name of the button, and reads no label that belongs to something.
-            part.setBuddy(self)
+            # One that belongs to the button would be said before that name.
+            part.setBuddy(self.value)
 
     def show_figure(self, value: str, remark: str = "") -> None:
         """Show a figure."""

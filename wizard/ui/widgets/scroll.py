@@ -6,9 +6,10 @@ from time import monotonic
 from typing import TYPE_CHECKING, Final
 
 from PySide6.QtCore import Qt
-from PySide6.QtGui import QWheelEvent
+from PySide6.QtGui import QAccessible, QWheelEvent
 from PySide6.QtWidgets import QFrame, QScrollArea, QWidget
 
+from wizard.ui.aloud import read_as
 from wizard.ui.widgets.base import there
 
 _PAUSE: Final = 0.4
@@ -60,9 +61,18 @@ class ScrollPage(ScrollArea):
 
     def setWidget(self, widget: QWidget) -> None:
         """Show what scrolls, on the ground of the page: Qt draws a part that fills its own twice with all in it."""
+        # Orca passes over a part without a role, and reads all labels of a panel. Of this one it says the name.
+        read_as(widget, QAccessible.Role.LayeredPane)
+        widget.setAccessibleName(self.accessibleName())
         super().setWidget(widget)
         for part in (self.viewport(), widget):
             part.setAutoFillBackground(False)
+
+    def setAccessibleName(self, name: str) -> None:
+        """Name the page: a screen reader says it first when the keyboard comes into it."""
+        super().setAccessibleName(name)
+        if (inner := self.widget()) is not None:
+            inner.setAccessibleName(name)
 
     def keep_narrow(self, widest: int) -> None:
         """Stay in the middle of a window that is wider than this."""

@@ -33,6 +33,8 @@ class PageStack(QStackedWidget):
         """Show a page that is made."""
         self.setCurrentWidget(page)
         page.setUpdatesEnabled(True)
+        # From now on the page says its name.
+        self.setAccessibleName("")
 
     def await_page(self, name: str) -> None:
         """Keep what is typed from now on."""
