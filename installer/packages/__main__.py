@@ -15,7 +15,7 @@ from installer.packages import contents, deb, trial, windows
 def _check() -> list[Path]:
     setup, portable = windows.built()
     package, wheel = deb.built(), contents.built_wheel()
-    trial.windows(setup)
+    trial.windows(setup, portable)
     for suite in trial.DEBIAN:
         trial.debian(package, suite)
     return [setup, portable, package, wheel]

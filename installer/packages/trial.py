@@ -128,11 +128,12 @@ class Wine:
         return {str(path.relative_to(users)) for path in users.rglob("*") if "Temp" not in path.parts}
 
 
-def windows(setup: Path) -> None:
-    """Install the setup under Wine, use it, install it once more over itself, and remove it."""
+def windows(setup: Path, portable: Path) -> None:
+    """Install the setup under Wine, use it, install it once more over itself, and remove it; then try the archive."""
     wine = Wine()
     try:
         _use(wine, setup)
+        _use_portable(wine, portable)
     finally:
         wine.end()
 
@@ -142,6 +143,7 @@ def _use(wine: Wine, setup: Path) -> None:
     demand(wine.run(str(setup), "/S") == 0, "the setup did not install")
     (folder,) = (wine.home / "drive_c/users").glob("*/AppData/Local/Programs/Rackwright")
     program = str(folder / "program" / "rackwright.com")
+    demand(any(name.endswith("Programs/Rackwright.lnk") for name in wine.files()), "it is not in the start menu")
     say("installed under Wine")
     sized = fingerprint(["wine", program], f"Z:{_EXAMPLE}", wine.environment)
     demand(sized == expected(), "Windows sizes another way than Linux")
@@ -174,6 +176,14 @@ def _use(wine: Wine, setup: Path) -> None:
     registry = (wine.home / "user.reg").read_text(encoding="utf-8", errors="replace")
     demand("ackwright" not in registry, "removing it left keys in the registry")
     say("removed, and nothing is left")
+
+
+def _use_portable(wine: Wine, archive: Path) -> None:
+    stick = wine.home / "drive_c" / "Stick für unterwegs"
+    shutil.unpack_archive(archive, stick)
+    sized = fingerprint(["wine", str(stick / "Rackwright" / "rackwright.com")], f"Z:{_EXAMPLE}", wine.environment)
+    demand(sized == expected(), "the portable program sizes another way than Linux")
+    say("the portable program runs where it is unpacked")
 
 
 def _write_inventory(path: Path) -> None:
