@@ -36,7 +36,7 @@ EXAMPLE_OUT = ROOT / "build" / "example-quote"
 
 RUNTIME_LOCK = "requirements.lock"
 DEV_LOCK = "requirements-dev.lock"  # contains all of RUNTIME_LOCK
-OLDEST, NEWEST = (3, 11), (3, 14)  # as in pyproject.toml; a test compares them
+OLDEST, NEWEST = (3, 11), (3, 15)  # as in pyproject.toml; a test compares them
 
 # What Qt's offscreen and xcb platforms load from the system, and the Debian package of each.
 QT_LIBRARIES = {

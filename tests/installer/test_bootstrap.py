@@ -243,7 +243,7 @@ def test_root_installs_what_is_missing_and_looks_again(
 
 
 @pytest.mark.parametrize(
-    ("version", "word"), [((3, 10), "too old"), ((3, 11), None), ((3, 14), None), ((3, 15), "too new")]
+    ("version", "word"), [((3, 10), "too old"), ((3, 11), None), ((3, 15), None), ((3, 16), "too new")]
 )
 def test_python_that_cannot_serve_is_named(boot: ModuleType, version: tuple[int, int], word: str | None) -> None:
     fault = boot.python_fault(version)
