@@ -16,6 +16,7 @@ from collections.abc import Iterator, Mapping
 from contextlib import ExitStack, contextmanager, suppress
 from hashlib import sha256
 from pathlib import Path
+from threading import Lock
 from typing import Final
 
 from wizard.checkpoint import at_checkpoints
@@ -29,6 +30,8 @@ from wizard.persistence.projects import read_project, write_project
 from wizard.persistence.temporary import remove_leftovers, temporary_file
 
 FOLDER: Final = "sent-offers"
+_FINISHING = Lock()
+"""The preview of the start page may read a project while it is being opened."""
 _NOTES: Final = ".rackwright-*.part"
 
 
@@ -152,13 +155,14 @@ def finish_sending(path: Path, project: Project) -> None:
     """
     home = path.resolve().parent / FOLDER
     recorded = {kept_folder(path, one): one for one in project.revisions}
-    for folder in home.iterdir() if home.is_dir() else ():
-        for note in folder.glob(_NOTES):
-            name, directory = _read_note(note)
-            if name in (path.name, ""):  # others are those of other projects
-                _settle(path, note, recorded.get(folder), Path(directory))
-        _remove_empty(folder)
-    _remove_empty(home)
+    with _FINISHING:
+        for folder in home.iterdir() if home.is_dir() else ():
+            for note in folder.glob(_NOTES):
+                name, directory = _read_note(note)
+                if name in (path.name, ""):  # others are those of other projects
+                    _settle(path, note, recorded.get(folder), Path(directory))
+            _remove_empty(folder)
+        _remove_empty(home)
 
 
 def _settle(path: Path, note: Path, revision: Revision | None, directory: Path) -> None:
