@@ -5,8 +5,8 @@ from __future__ import annotations
 import pytest
 
 from wizard.importers.headings import GUESTS, meanings
+from wizard.importers.table_rows import headed
 from wizard.importers.tables import table
-from wizard.importers.understanding import headed
 
 
 @pytest.mark.parametrize(

@@ -42,8 +42,9 @@ class PastedTable:
     @cached_property
     def _table(self) -> Table:
         from wizard.importers.headings import known_fields
+        from wizard.importers.table_rows import headed, is_lettered, lettered
         from wizard.importers.tables import table  # slow to import, and many windows never see a list
-        from wizard.importers.understanding import headed, is_lettered, lettered, names_columns
+        from wizard.importers.understanding import names_columns
 
         lines = table("", enumerate(map(list, self.lines), 1))
         every = {field: words for known in self._words for field, words in known.items()}
@@ -74,7 +75,8 @@ class PastedTable:
         """Return the rows, with what was said about the columns."""
         from wizard.importers.listing import machines, note_left_out
         from wizard.importers.merging import Audit
-        from wizard.importers.understanding import is_lettered, understand
+        from wizard.importers.table_rows import is_lettered
+        from wizard.importers.understanding import understand
 
         if is_lettered(self._table) and (_MACHINES not in self.words or len(self._table.header) == 1):
             # Cells alone come in the order of ours.

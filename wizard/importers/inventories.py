@@ -14,8 +14,8 @@ from wizard.importers import beginning, csvtext, limits, merging, prescan, table
 from wizard.importers.formats import Format, Match, best, csv_sheet, formats, headed_sheets, understood
 from wizard.importers.merging import Note, Part
 from wizard.importers.oldbook import MAGIC
+from wizard.importers.table_rows import headed
 from wizard.importers.tables import ANY_SHEET, Source, Table
-from wizard.importers.understanding import headed
 from wizard.model.faults import FileFault, system_reason
 from wizard.model.inventory import Inventory
 from wizard.model.text import ENGLISH, Language, Text

@@ -14,8 +14,9 @@ from wizard.importers.amounts import Sizes, is_unknown
 from wizard.importers.columns import Number, squash, truth
 from wizard.importers.headings import POWER
 from wizard.importers.merging import Audit, FoundGuest, Reason, key
+from wizard.importers.table_rows import Sums, is_sum, is_sum_word, repeats
 from wizard.importers.tables import Cell
-from wizard.importers.understanding import COUNTS, SIZES, Columns, Sums, count_of, is_sum, is_sum_word, repeats
+from wizard.importers.understanding import COUNTS, SIZES, Columns, count_of
 from wizard.importers.use import percent
 from wizard.model.inventory import Guest
 from wizard.model.text import Text

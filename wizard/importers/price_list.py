@@ -19,8 +19,8 @@ from wizard.checkpoint import with_checkpoints
 from wizard.importers import tables
 from wizard.importers.columns import Row, Sheet, squash
 from wizard.importers.headings import PRICES, known_fields, meanings
+from wizard.importers.table_rows import headed, is_sum, repeats
 from wizard.importers.tables import Cell, Table
-from wizard.importers.understanding import headed, is_sum, repeats
 from wizard.model.faults import FileFault
 from wizard.model.mappings import PriceField, PriceMapping
 from wizard.model.money import to_cents

@@ -9,8 +9,8 @@ from typing import Final
 
 from wizard.importers.columns import squash
 from wizard.importers.headings import REQUIREMENTS, meanings
+from wizard.importers.table_rows import headed
 from wizard.importers.tables import Table
-from wizard.importers.understanding import headed
 from wizard.model.tender import BUYERS_WORDS, AnswerStatus, RequirementField
 
 _KNOWN: Final = frozenset(word for words in REQUIREMENTS.values() for word in words)

@@ -17,8 +17,8 @@ from wizard.importers.headings import PRICES, meanings
 from wizard.importers.oldbook import MAGIC
 from wizard.importers.price_list import known_prices
 from wizard.importers.requirement_columns import from_heading
+from wizard.importers.table_rows import headed, known_guests
 from wizard.importers.tables import Cell, Source
-from wizard.importers.understanding import headed, known_guests
 from wizard.model.faults import FileFault
 from wizard.model.mappings import PriceField
 

@@ -13,8 +13,8 @@ from enum import IntEnum
 from importlib import import_module
 
 from wizard.importers.merging import Part
+from wizard.importers.table_rows import headed
 from wizard.importers.tables import ANY_SHEET, Source, Table
-from wizard.importers.understanding import headed
 from wizard.model.names import joined
 from wizard.model.text import Text
 

@@ -13,7 +13,7 @@ from wizard.importers.amounts import MOST_BYTES
 from wizard.importers.columns import Number, Row, Sheet, truth
 from wizard.importers.listing import MOST_VCPUS, is_vcls, power_of
 from wizard.importers.merging import Audit, Reason
-from wizard.importers.understanding import Sums, is_sum
+from wizard.importers.table_rows import Sums, is_sum
 from wizard.model.project import ObstacleKind
 from wizard.model.text import Text
 from wizard.model.units import MIB
