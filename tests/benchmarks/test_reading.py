@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import os
 import time
 from collections.abc import Callable, Sequence
 from pathlib import Path
@@ -21,21 +22,23 @@ from wizard.persistence.projects import read_project
 _ROUNDS = 5
 
 
-def _least(function: Callable[[], Any]) -> float:
-    times = []
-    for _ in range(_ROUNDS):
-        begin = time.perf_counter()
-        function()
-        times.append(time.perf_counter() - begin)
-    return min(times)
+def _taken(function: Callable[[], Any]) -> tuple[float, float]:
+    """Return the seconds on the clock, and those of the processors, for child processes too."""
+    begin, worked = time.perf_counter(), time.process_time() + sum(os.times()[2:4])
+    function()
+    return time.perf_counter() - begin, time.process_time() + sum(os.times()[2:4]) - worked
 
 
 def _told(benchmark: Any, function: Callable[[], Any], floor: Callable[[], Any]) -> None:
-    """Measure, and say how many times the floor it takes."""
+    """Measure both in turn, so that other work hits them alike, and say how many times the floor it takes."""
     benchmark.pedantic(function, rounds=_ROUNDS)
-    times = _least(function) / _least(floor)
-    benchmark.extra_info["times the floor"] = round(times, 1)
-    print(f"\n{benchmark.name}: {times:.1f} times the floor")
+    rounds = [(*_taken(function), *_taken(floor)) for _ in range(_ROUNDS)]
+    clock, work, least_clock, least_work = map(min, zip(*rounds, strict=True))
+    benchmark.extra_info["times the floor"] = round(clock / least_clock, 2)
+    print(
+        f"\n{benchmark.name}: {clock / least_clock:.2f} times the floor, {clock:.3f} s beside {least_clock:.3f} s;"
+        f" CPU time {work:.3f} s beside {least_work:.3f} s"
+    )
 
 
 def test_catalogue(benchmark: Any) -> None:

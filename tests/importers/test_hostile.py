@@ -245,7 +245,7 @@ def test_that_a_text_in_many_cells_does_not_flood_the_parent(tmp_path: Path, mon
     monkeypatch.setattr(limits, "RESULT_BYTES", 1_000_000)
     answer = io.StringIO()
     with pytest.raises(prescan.RefusedError, match="too much"):
-        child._read(io.BytesIO(path.read_bytes()), {"vinfo": ()}, answer, {})
+        child._read(io.BytesIO(path.read_bytes()), {"vinfo": ()}, child._Answer(answer), {})
     assert len(answer.getvalue()) < 5_000_000
 
 

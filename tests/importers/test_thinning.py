@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import io
-import json
 import zipfile
 from pathlib import Path
 from time import monotonic
@@ -111,9 +110,9 @@ def test_that_plain_rows_are_what_the_reader_of_workbooks_finds(
         tmp_path / "book.xlsx", books.sheet_xml(written.encode()), {"xl/sharedStrings.xml": strings}
     )
     with zipfile.ZipFile(path) as archive:
-        lines, hidden = PlainBook(archive).rows("xl/worksheets/sheet1.xml", left_out)
+        ((read, hidden, _),) = PlainBook(archive).rows("xl/worksheets/sheet1.xml", left_out)
     assert hidden == []
-    found = [json.loads(line) for line in lines]
+    found = [list(row) for row in read]
     wanted = [[cell for at, cell in enumerate(row) if at not in left_out] for row in cells(path)]
     assert [row or [""] * (30 - len(left_out)) for row in found] == [row[: 30 - len(left_out)] for row in wanted]
 
@@ -137,7 +136,7 @@ def test_that_what_is_not_plain_is_left_to_the_reader_of_workbooks(tmp_path: Pat
     styles = b'<styleSheet><cellXfs count="2"><xf numFmtId="0"/><xf numFmtId="14"/></cellXfs></styleSheet>'
     path = books.raw_workbook(tmp_path / "b.xlsx", books.sheet_xml(rows.encode()), {"xl/styles.xml": styles})
     with zipfile.ZipFile(path) as archive, pytest.raises(NOT_PLAIN):
-        PlainBook(archive).rows("xl/worksheets/sheet1.xml", [1])
+        list(PlainBook(archive).rows("xl/worksheets/sheet1.xml", [1]))
 
 
 def test_that_an_export_reads_alike_whatever_stands_between_its_columns(tmp_path: Path) -> None:
@@ -177,3 +176,19 @@ def test_that_a_reader_whose_answer_nobody_wants_ends(tmp_path: Path, monkeypatc
     with at_checkpoints(stop), pytest.raises(Stopped):
         tables.read_workbook(path, frozenset({"vinfo"}))
     assert monotonic() - began < 30
+
+
+def test_that_a_sheet_that_stops_being_plain_has_each_row_once(tmp_path: Path) -> None:
+    rows = "".join(f'<row r="{n}"><c r="A{n}"><v>{n}</v></c><c r="B{n}"><v>0</v></c></row>' for n in range(1, 20_000))
+    rows += '<row r="20000"><c r="A20000"><f>A19999+1</f><v>20000</v></c></row>'
+    path = books.raw_workbook(tmp_path / "b.xlsx", books.sheet_xml(rows.encode()))
+    found = tables.read_workbook(path, frozenset({"vinfo"}), {"vinfo": [1]}).tables["vinfo"]
+    assert found.rows == tuple((n, [n]) for n in range(2, 20_001))
+
+
+def test_that_a_line_break_in_a_note_that_nobody_reads_leaves_a_sheet_plain(tmp_path: Path) -> None:
+    row = b'<row r="1"><c r="A1" t="s"><v>0</v></c><c r="B1" t="s"><v>1</v></c></row>'
+    strings = b"<sst><si><t>win_x64</t></si><si><t>one_x000D_two</t></si></sst>"
+    path = books.raw_workbook(tmp_path / "b.xlsx", books.sheet_xml(row), {"xl/sharedStrings.xml": strings})
+    with zipfile.ZipFile(path) as archive:
+        assert next(PlainBook(archive).rows("xl/worksheets/sheet1.xml", [1])).rows == [("win_x64",)]

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable
+from itertools import pairwise
 from pathlib import Path
 
 import pytest
@@ -130,3 +131,15 @@ def test_the_sum_row_is_the_proof(person: Person, tmp_path: Path, total: int, wo
     assert person.found(QPushButton, "list-take").text() == "Add 2 VMs"
     press(person, "list-cancel")
     assert guests(person) == []
+
+
+@pytest.mark.parametrize("name", ["long.xlsx", "long.csv"])
+def test_the_bar_shows_how_far_reading_is(person: Person, tmp_path: Path, name: str) -> None:
+    rows = [CERTAIN[0], *([f"vm{number}", 1, 1, 20, 0] for number in range(2_000))]
+    workbook(tmp_path / "long.xlsx", {"Servers": rows})
+    (tmp_path / "long.csv").write_text("\n".join(";".join(map(str, row)) for row in rows), encoding="utf-8")
+    seen = [0]
+    person.window.busy.progress.valueChanged.connect(seen.append)
+    drop(person, tmp_path / name)
+    assert seen[-1] == 100
+    assert all(0 < after - before < 20 for before, after in pairwise(seen)), seen

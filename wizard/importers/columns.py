@@ -10,12 +10,14 @@ import math
 import re
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from fractions import Fraction
+from functools import partial
 from itertools import zip_longest
-from typing import Any, NamedTuple
+from typing import Any, NamedTuple, TypeVar
 
-from wizard.checkpoint import checkpoint, with_checkpoints
+from wizard.checkpoint import checkpoint
 from wizard.importers.tables import Cell, Table
 from wizard.model.numerals import readings
+from wizard.model.progress import counted
 from wizard.model.text import Text
 
 _TRUE = frozenset(
@@ -32,6 +34,8 @@ _THOUSANDTHS = re.compile(r"0?[.,]\d{3}")
 _ASIDE = re.compile(r"[^\w#%]|_")
 
 ROWS_SHOWN = 12
+T = TypeVar("T")
+R = TypeVar("R")
 
 Number = int | Fraction
 """Exact; whole numbers, which most are, without the weight of a fraction."""
@@ -55,6 +59,13 @@ def truth(cell: Cell) -> bool | None:
         return cell
     folded = str(cell).strip().casefold()
     return True if folded in _TRUE else False if folded in _FALSE else None
+
+
+def each_once(read: Callable[[T], R], values: Sequence[T]) -> list[R]:
+    """Return what is read of each value; equal ones are read once, and many guests are alike."""
+    checkpoint()
+    different = set(values)
+    return list(map(dict(zip(different, map(read, different), strict=True)).__getitem__, values))
 
 
 class Row(NamedTuple):
@@ -103,11 +114,11 @@ class Sheet:
         self._laid: list[tuple[Cell, ...]] = list(zip_longest(*(cells for _, cells in table.rows), fillvalue=""))
         self._nothing: Sequence[None] = [None] * len(self._rows)
         self._cells: dict[str, Sequence[Cell]] = {}
-        self._texts: dict[str, Sequence[str | None]] = {}
+        self._texts: dict[str, Sequence[str]] = {}
         self._numbers: dict[str, Sequence[Number | None]] = {}
 
     def __iter__(self) -> Iterator[Row]:
-        return with_checkpoints(self._rows)
+        return counted(self._rows)
 
     def __len__(self) -> int:
         return len(self.table.rows)
@@ -126,7 +137,9 @@ class Sheet:
             found: Sequence[Cell] = ()
             for index in reversed(self.columns.get(field, ())):
                 column = self._column(index)
-                found = [old if cell == "" else cell for old, cell in zip(found or column, column, strict=True)]
+                if found and "" in column:
+                    column = [old if cell == "" else cell for old, cell in zip(found, column, strict=True)]
+                found = column
             self._cells[field] = found or [""] * len(self._rows)
         return self._cells[field]
 
@@ -140,13 +153,17 @@ class Sheet:
 
     def text(self, row: Row, field: str) -> str | None:
         """Return a cell as text; a whole number, as Excel makes of an identifier, without a decimal point."""
+        return (self._texts.get(field) or self.texts(field))[row.at] or None
+
+    def texts(self, field: str) -> Sequence[str]:
+        """Return for each row the text of this field, which may be empty."""
         if field not in self._texts:
-            self._texts[field] = [_text(cell) for cell in self.cells(field)] if self.has(field) else self._nothing
-        return self._texts[field][row.at]
+            self._texts[field] = [cell.strip() if type(cell) is str else _text(cell) for cell in self.cells(field)]
+        return self._texts[field]
 
     def number(self, row: Row, field: str) -> Number | None:
         """Return a cell as an exact number, or None where it is empty or none."""
-        return self.numbers(field)[row.at]
+        return (self._numbers.get(field) or self.numbers(field))[row.at]
 
     def numbers(self, field: str) -> Sequence[Number | None]:
         """Return for each row the number of this field, or None where it is empty or none."""
@@ -154,13 +171,14 @@ class Sheet:
             found: Sequence[Number | None] = self._nothing
             for index in reversed(self.columns.get(field, ())):
                 column = self._column(index)
-                # Many guests are alike. A truth is no number, and equal to one.
-                different = {cell for cell in column if cell != "" and type(cell) is not bool}
-                read = {cell: number_of(cell, self._mark(index)) for cell in different}
-                found = [
-                    old if cell == "" else None if type(cell) is bool else read[cell]
-                    for old, cell in zip(found, column, strict=True)
-                ]
+                kinds = set(map(type, column))
+                mark = self._mark(index) if str in kinds else "."
+                if bool in kinds:  # A truth is no number, and equal to one.
+                    column = [str(cell) if type(cell) is bool else cell for cell in column]
+                read = each_once(partial(number_of, mark=mark), column)
+                if str in kinds:
+                    read = [old if cell == "" else new for old, cell, new in zip(found, column, read, strict=True)]
+                found = read
             self._numbers[field] = found
         return self._numbers[field]
 
@@ -200,7 +218,7 @@ class Sheet:
     def _mark(self, index: int) -> str:
         """Return the decimal mark of a column."""
         if index not in self._marks:
-            column = (cells[index] for _, cells in self.table.rows if index < len(cells))
+            column = self._column(index)
             written = [cell.translate(_FILLERS) for cell in column if isinstance(cell, str) and cell]
             mark, sure = decimal_mark(written)
             self._marks[index] = mark
@@ -225,9 +243,7 @@ class Sheet:
         return self._marks[index]
 
 
-def _text(cell: Cell) -> str | None:
-    if isinstance(cell, str):
-        return cell.strip() or None
+def _text(cell: Cell) -> str:
     return str(int(cell) if isinstance(cell, float) and cell.is_integer() else cell)
 
 

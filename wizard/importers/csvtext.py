@@ -12,6 +12,7 @@ from wizard.checkpoint import with_checkpoints
 from wizard.importers import limits
 from wizard.importers.written import is_page, page_rows, spoken_rows
 from wizard.model.faults import FileFault
+from wizard.model.progress import counted
 from wizard.model.text import Text
 
 _BOMS = ((b"\xef\xbb\xbf", "utf-8-sig"), (b"\xff\xfe", "utf-16"), (b"\xfe\xff", "utf-16"))
@@ -159,10 +160,10 @@ def _begins(heading: str, start: int, end: int) -> bool:
 
 
 def _records(text: str, sign: str, *, strict: bool) -> list[list[str | int | float | bool]]:
-    reader = csv.reader(io.StringIO(text, newline=""), delimiter=sign, strict=strict)
+    reader = csv.reader(counted(io.StringIO(text, newline="").readlines()), delimiter=sign, strict=strict)
     records: list[list[str | int | float | bool]] = []
     cells = 0
-    for record in with_checkpoints(reader):
+    for record in reader:
         records.append([field.strip() for field in record])
         cells += len(record)
         if cells > limits.CSV_CELLS:

@@ -5,7 +5,7 @@ from __future__ import annotations
 import gc
 import zipfile
 from collections import Counter
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from dataclasses import replace
 from pathlib import Path
@@ -18,9 +18,12 @@ from wizard.importers.table_rows import headed
 from wizard.importers.tables import ANY_SHEET, Source, Table
 from wizard.model.faults import FileFault, system_reason
 from wizard.model.inventory import Inventory
+from wizard.model.progress import in_stages, stage
 from wizard.model.text import ENGLISH, Language, Text
 
 _WORKBOOKS = (b"PK", MAGIC)
+_Loose = tuple[Path, str, Table]
+"""A CSV file, the sheet that it is, and its cells."""
 _HEAD = 1 << 14
 _TABLES = frozenset({".csv", ".xlsx", ".xls", ".xlsm", ".txt", ".json"})
 
@@ -39,11 +42,16 @@ def import_files(
     """
     try:
         with _no_collecting():
-            parts = [_part(replace(source, given=given or {})) for source in open_sources(paths)]
+            with stage(0, 0.55):
+                sources = [replace(source, given=given or {}) for source in open_sources(paths)]
+            with stage(0.55, 0.95):
+                parts = in_stages(_part, sources)
+            del sources  # or each of their cells is looked at as soon as garbage is looked for again
+            with stage(0.95, 1):
+                return merging.merge(parts, language)
     except OSError as error:
         name = Path(str(error.filename or paths[0])).name
         raise FileFault(name, [Text("cannot be read ({detail})", detail=system_reason(error))]) from error
-    return merging.merge(parts, language)
 
 
 @contextmanager
@@ -84,28 +92,31 @@ def format_of(source: Source) -> Format:
     return known
 
 
-def open_sources(paths: Iterable[Path]) -> list[Source]:
+def open_sources(paths: Sequence[Path]) -> list[Source]:
     """Return the content of files and folders; CSV files of one folder that complete each other are one source."""
     sources: list[Source] = []
-    loose: list[Path] = []
-    for path in paths:
-        if path.is_dir():
-            sources += _folder(path)
-        elif (kind := file_kind(path)) == "csv":
-            loose.append(path)
-        elif kind == "text":
-            sources.append(tables.read_text(path))
-        else:
-            sources.append(_workbook(path))
+    loose: list[_Loose] = []
+    for at, path in enumerate(paths):
+        with stage(at, at + 1, of=len(paths)):
+            if path.is_dir():
+                sources += _folder(path)
+            elif (kind := file_kind(path)) == "csv":
+                loose.append((path, *_csv(path)))
+            elif kind == "text":
+                sources.append(tables.read_text(path))
+            else:
+                sources.append(_workbook(path))
     return sources + _grouped(loose)
 
 
 def _workbook(path: Path) -> Source:
     """Return the sheets that some format knows by name, or all of them where that does not tell what the file is."""
-    source = tables.read_workbook(path, _wanted(), _unread(path))
+    unread = _unread(path)
+    source = tables.read_workbook(path, _wanted(), unread)
     if best(source)[1] is Match.YES:
         return source
-    source = tables.read_workbook(path, ANY_SHEET)
+    if unread or len(source.tables) < len(source.sheets):
+        source = tables.read_workbook(path, ANY_SHEET)
     return replace(source, tables=headed_sheets(source.tables))
 
 
@@ -185,13 +196,12 @@ def _csv(path: Path) -> tuple[str, Table]:
     return (sheet, replace(table, name=sheet)) if sheet else (path.name.casefold(), table)
 
 
-def _grouped(paths: Iterable[Path]) -> list[Source]:
+def _grouped(read: Sequence[_Loose]) -> list[Source]:
     """Join the CSV files of a folder that are sheets of one export.
 
     Where a sheet is there twice, there are several exports, and what else is in the names says which file is of which.
     """
     groups: list[tuple[tuple[Path, str], dict[str, Table], list[Path]]] = []
-    read = [(path, *_csv(path)) for path in paths]
     times = Counter((path.resolve().parent, sheet) for path, sheet, _ in read)
     several = {folder for (folder, _), count in times.items() if count > 1}
     for path, sheet, table in read:

@@ -9,7 +9,6 @@ from fractions import Fraction
 from functools import lru_cache
 from typing import Any, Final, Literal
 
-from wizard.checkpoint import with_checkpoints
 from wizard.importers.amounts import Sizes, is_unknown
 from wizard.importers.columns import Number, squash, truth
 from wizard.importers.headings import POWER
@@ -19,6 +18,7 @@ from wizard.importers.tables import Cell
 from wizard.importers.understanding import COUNTS, SIZES, Columns, count_of
 from wizard.importers.use import percent
 from wizard.model.inventory import Guest
+from wizard.model.progress import counted
 from wizard.model.text import Text
 from wizard.model.understood import SumCompared
 
@@ -105,7 +105,7 @@ def machines(columns: Columns, audit: Audit) -> Listed:
     header = [squash(text) for text in columns.table.header]
     found, left = Listed(columns.table.name, []), _Left()
     sums = Sums()
-    for number, cells in with_checkpoints(columns.table.rows):
+    for number, cells in counted(columns.table.rows):
         found.rows += 1
         machine = _machine(number, cells, columns, sizes)
         if is_sum(cells) or (machine is not None and _adds_up(machine, sums)):

@@ -145,6 +145,8 @@ def _each_file_once(parts: Sequence[Part], notes: list[Note]) -> list[Part]:
 
 def _each_guest_once(parts: Sequence[Part], notes: list[Note]) -> list[FoundGuest]:
     """Drop a guest that an earlier file has; of two dated exports the newer says what it is like."""
+    if len(parts) == 1:
+        return list(parts[0].guests)
     kept: list[FoundGuest] = []
     at: dict[str, list[tuple[int, Part]]] = {}
     for part in parts:

@@ -7,21 +7,23 @@ workbooks, which knows all of it and takes three times as long.
 
 from __future__ import annotations
 
-import json
 import re
 import zipfile
-from collections.abc import Callable, Collection, Iterator, Sequence
+from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
 from html import unescape
-from itertools import groupby
+from itertools import compress, groupby
 from string import ascii_uppercase
-from typing import IO, Any
+from typing import IO, Any, NamedTuple
+from unicodedata import normalize
 
 from wizard.importers import limits
 
-_CHUNK = 1 << 21
+_CHUNK = 1 << 19
 _MOST_COLUMNS = 300
 _ROW_END = b"</row>"
 _PLACE = re.compile(rb'<c r="([A-Z]{1,2})\d')
+_HIDDEN = re.compile(rb'hidden="(?:1|true)"')
+_ESCAPED = re.compile(r"_x[0-9A-Fa-f]{4}_")
 _STRING = re.compile(r"<si><t[^<>]*+(?:(?<=/)>|>([^<]*+)</t>)</si>")
 _FORMAT = re.compile(rb"<xf\s[^<>]*?numFmtId=\"(\d+)\"")
 _NUMBERS = frozenset({0, 1, 2, 3, 4, 9, 10, 11, 37, 38, 39, 40, 48, 49})
@@ -38,6 +40,14 @@ NOT_PLAIN = (ValueError, IndexError)
 """What a sheet may lead to that is left to the reader of workbooks."""
 
 
+class Piece(NamedTuple):
+    """Some rows of a sheet, the numbers of the hidden ones, and the bytes that they were written in."""
+
+    rows: list[Sequence[Any]]
+    hidden: list[int]
+    size: int
+
+
 class PlainBook:
     """A workbook of which some sheets are read row by row."""
 
@@ -46,17 +56,15 @@ class PlainBook:
         self._strings = _strings(book)
         self._dated = _dated(book)
 
-    def rows(self, part: str, left_out: Collection[int]) -> tuple[list[str], list[int]]:
-        """Return the rows of a sheet as lines of JSON, without some columns, and the numbers of the hidden ones.
+    def rows(self, part: str, left_out: Collection[int]) -> Iterator[Piece]:
+        """Yield the rows of a sheet piece by piece, without some columns.
 
         Raises
         ------
         ValueError, IndexError
-            If anything in the sheet is not a plain cell, or there is too much of it.
+            If anything in the sheet is not a plain cell.
         """
-        lines: list[str] = []
-        written = 0
-        hidden: list[int] = []
+        last = 0
         pattern: re.Pattern[bytes] | None = None
         with self._book.open(part) as stream:
             for text in _whole_rows(stream):
@@ -70,30 +78,32 @@ class PlainBook:
                     continue
                 numbers, shown, *cells = zip(*found, strict=True)
                 columns = [self._read(*pair) for pair in zip(cells[::2], cells[1::2], strict=True)]
-                for number, about, row in zip(map(int, numbers), shown, zip(*columns, strict=True), strict=True):
-                    if not len(lines) < number <= limits.SHEET_ROWS:
+                rows: list[Sequence[Any]] = []
+                for number, row in zip(map(int, numbers), zip(*columns, strict=True), strict=True):
+                    if not last < number <= limits.SHEET_ROWS:
                         raise UnusualError
-                    lines += ["[]"] * (number - 1 - len(lines))
-                    lines.append(json.dumps(row))
-                    written += len(lines[-1])
-                    if b'hidden="1"' in about or b'hidden="true"' in about:
-                        hidden.append(number)
-                if written > limits.RESULT_BYTES:
-                    raise UnusualError
-        if not lines:
+                    rows += [()] * (number - 1 - last)
+                    rows.append(row)
+                    last = number
+                hidden = [int(number) for number in compress(numbers, map(_HIDDEN.search, shown))]
+                yield Piece(rows, hidden, len(text))
+        if not last:
             raise UnusualError
-        return lines, hidden
 
-    def _read(self, kinds: Sequence[bytes], texts: Sequence[bytes]) -> list[Any]:
-        readers = {kind: self._reader(kind) for kind in set(kinds)}
-        return [readers[kind](text) if text else "" for kind, text in zip(kinds, texts, strict=True)]
+    def _read(self, kinds: Sequence[bytes], texts: Sequence[bytes]) -> Iterable[Any]:
+        """Return the cells of a column; in most columns all are of one kind, and many are equal."""
+        readers = {kind: self._reader(kind) for kind in set(compress(kinds, texts))}
+        if len(readers) != 1:
+            return [readers[kind](text) if text else "" for kind, text in zip(kinds, texts, strict=True)]
+        (read,) = readers.values()
+        return map({text: read(text) if text else "" for text in set(texts)}.__getitem__, texts)
 
     def _reader(self, kind: bytes) -> Callable[[bytes], Any]:
         """Return what reads cells with these attributes."""
         said = dict(re.findall(rb'(\w+)="(\w*)"', kind))
         match said.get(b"t", b"n"):
             case b"s":
-                return lambda text: self._strings[int(text)]
+                return lambda text: _words(self._strings[int(text)])
             case b"n" if said.get(b"s", b"0") not in self._dated:
                 return float
             case b"b":
@@ -104,9 +114,9 @@ class PlainBook:
 
 
 def _words(text: str) -> str:
-    if "_x" in text:
+    if "_x" in text and _ESCAPED.search(text):
         raise UnusualError
-    return (unescape(text) if "&" in text else text)[: limits.CELL_CHARACTERS]
+    return normalize("NFC", unescape(text) if "&" in text else text)[: limits.CELL_CHARACTERS]
 
 
 def _strings(book: zipfile.ZipFile) -> list[str]:
@@ -118,7 +128,7 @@ def _strings(book: zipfile.ZipFile) -> list[str]:
     found = _STRING.findall(text)
     if len(found) != text.count("<si") or "<!" in text:
         raise UnusualError
-    return [_words(one) for one in found]
+    return found
 
 
 def _dated(book: zipfile.ZipFile) -> frozenset[bytes]:

@@ -8,17 +8,20 @@ import os
 import signal
 import subprocess
 import sys
-import tempfile
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from pathlib import Path
+from queue import Empty, SimpleQueue
+from threading import Thread
 from time import monotonic
-from typing import IO, Any, Final
+from typing import Any, Final
 
-from wizard.checkpoint import checkpoint
+from wizard.checkpoint import checkpoint, with_checkpoints
 from wizard.importers import child, csvtext, limits
 from wizard.importers.refusals import REFUSALS
 from wizard.model.faults import FileFault, naming
+from wizard.model.progress import reached
 from wizard.model.text import Text
 from wizard.process import FROZEN_SWITCH
 
@@ -75,7 +78,7 @@ def fold_name(name: str) -> str:
 
 def table(name: str, rows: Iterable[tuple[int, list[Cell]]]) -> Table:
     """Return rows as a table: blank rows go, the first row that holds a value is the header."""
-    kept = [(number, row) for number, row in rows if any(cell != "" for cell in row)]
+    kept = [(number, row) for number, row in rows if any(row) or row.count("") < len(row)]
     if not kept:
         return Table(name, (), ())
     return Table(name, tuple(str(cell) for cell in kept[0][1]), tuple(kept[1:]))
@@ -148,12 +151,12 @@ def read_workbook(path: Path, wanted: frozenset[str], left_out: Mapping[str, Ite
         raise _too_large(path, limits.FILE_BYTES)
     numbers = {name: ",".join(map(str, columns)) for name, columns in (left_out or {}).items()}
     spellings = [f"{tab}{name}:{numbers.get(name, '')}" for name in sorted(wanted) for tab in ("", "tab")]
-    with tempfile.TemporaryFile() as answer:
-        status = _run_child(path, spellings, answer)
-        answer.seek(0)
-        if status == 0:
-            return _source(path, answer)
-        raise FileFault(path.name, [_refusal(answer.read(), status)])
+    with _reader(path, spellings) as reader:
+        try:
+            with naming(path.name):
+                return _source(path, _said(reader))
+        finally:
+            reader.kill()
 
 
 def child_command() -> list[str]:
@@ -163,55 +166,59 @@ def child_command() -> list[str]:
     return [sys.executable, "-P", "-m", child.__name__]
 
 
-def _run_child(path: Path, sheets: list[str], answer: IO[bytes]) -> int:
+def _reader(path: Path, sheets: list[str]) -> subprocess.Popen[bytes]:
     # The current folder may be the customer's: -P keeps its modules out, and the package is named instead.
     home = str(Path(__file__).resolve().parents[2])
     environment = dict(os.environ) | {"PYTHONPATH": os.pathsep.join(filter(None, (home, os.environ.get("PYTHONPATH"))))}
     flags = getattr(subprocess, "CREATE_NO_WINDOW", 0)
-    with subprocess.Popen(
+    return subprocess.Popen(
         [*child_command(), str(path.resolve()), *sheets],
         stdin=subprocess.DEVNULL,
-        stdout=answer,
+        stdout=subprocess.PIPE,
         stderr=subprocess.DEVNULL,
         env=environment,
         creationflags=flags,
-    ) as reader:
-        status = _status(reader)
-    if status is None:
-        reason = Text(
-            "reading the workbook took longer than {seconds:second|seconds} and was stopped: try a smaller export, "
-            "or CSV",
-            seconds=limits.CHILD_SECONDS,
-        )
-        raise FileFault(path.name, [reason])
-    if status == -_TOO_LONG:
-        reason = Text(
-            "reading the workbook takes more than {seconds:second|seconds} of work", seconds=limits.CHILD_SECONDS
-        )
-        raise FileFault(path.name, [reason])
-    answer.seek(0, os.SEEK_END)
-    return status
+    )
 
 
-def _status(reader: subprocess.Popen[bytes]) -> int | None:
-    """Return how the reader ended, or None where it did nothing more and was ended.
+def _said(reader: subprocess.Popen[bytes]) -> Iterator[dict[str, Any]]:
+    """Yield what the reader says while it reads on; a fault follows where it does not come to a good end."""
+    lines: SimpleQueue[bytes] = SimpleQueue()
 
-    On a busy machine it may wait for long: as long as it gets on, its own limit ends it. So does whoever asked for it.
+    def listen() -> None:  # Windows cannot wait for a pipe with a limit of time.
+        with suppress(OSError, ValueError):  # closed: nobody wants the answer any more
+            for line in reader.stdout or ():
+                lines.put(line)
+        lines.put(b"")
+
+    Thread(target=listen, daemon=True).start()
+    last: dict[str, Any] = {}
+    while (line := _next_line(lines, reader.pid)).endswith(b"\n"):
+        yield (last := json.loads(line))
+    if status := reader.wait():
+        raise FileFault.inside(_refusal(last, status))
+
+
+def _next_line(lines: SimpleQueue[bytes], process: int) -> bytes:
+    """Wait for the reader.
+
+    On a busy machine that may take long: as long as it gets on, its own limit ends it. So does whoever asked for it.
     """
     before, since = None, monotonic()
-    try:
-        while True:
-            try:
-                return reader.wait(_MOMENT)
-            except subprocess.TimeoutExpired:
-                checkpoint()
-            if monotonic() - since > limits.CHILD_SECONDS:
-                worked = _work_of(reader.pid)
-                if worked == before:
-                    return None
-                before, since = worked, monotonic()
-    finally:
-        reader.kill()
+    while True:
+        checkpoint()
+        with suppress(Empty):
+            return lines.get(timeout=_MOMENT)
+        if monotonic() - since > limits.CHILD_SECONDS:
+            worked = _work_of(process)
+            if worked == before:
+                reason = Text(
+                    "reading the workbook took longer than {seconds:second|seconds} and was stopped: try a smaller "
+                    "export, or CSV",
+                    seconds=limits.CHILD_SECONDS,
+                )
+                raise FileFault.inside(reason)
+            before, since = worked, monotonic()
 
 
 def _work_of(process: int) -> int | None:
@@ -223,13 +230,13 @@ def _work_of(process: int) -> int | None:
     return int(fields[11]) + int(fields[12])
 
 
-def _refusal(answer: bytes, status: int) -> Text:
-    if status == child.REFUSED:
-        try:
-            last = json.loads(answer.splitlines()[-1])
-            return REFUSALS[last["refused"]].filled(**last["values"])
-        except (IndexError, KeyError, TypeError, ValueError):
-            pass  # A child without memory for its last words: the sentence below says it.
+def _refusal(last: Mapping[str, Any], status: int) -> Text:
+    if "refused" in last:
+        return REFUSALS[last["refused"]].filled(**last["values"])
+    if status == -_TOO_LONG:
+        return Text(
+            "reading the workbook takes more than {seconds:second|seconds} of work", seconds=limits.CHILD_SECONDS
+        )
     return Text(
         "the workbook cannot be read: it needs more than {limit:size} of memory, or the import crashes on it; "
         "export it again, or as CSV",
@@ -237,27 +244,21 @@ def _refusal(answer: bytes, status: int) -> Text:
     )
 
 
-def _source(path: Path, answer: IO[bytes]) -> Source:
+def _source(path: Path, said: Iterable[dict[str, Any]]) -> Source:
     names: tuple[str, ...] = ()
+    sheets: dict[str, tuple[list[list[Cell]], list[int]]] = {}
+    rows: list[list[Cell]] = []
+    hidden: list[int] = []
+    for line in said:
+        names = tuple(line.get("sheets", names))
+        if "sheet" in line:
+            rows, hidden = sheets[line["sheet"]] = [], []
+        rows += line.get("rows", ())
+        hidden += line.get("hidden", ())
+        reached(line.get("done", 0))
     tables: dict[str, Table] = {}
-    head: dict[str, Any] = {}
-    rows: list[tuple[int, list[Cell]]] = []
-
-    def end() -> None:
-        if head.get("sheet"):
-            tables.setdefault(fold_name(head["sheet"]), _with_hidden(table(head["sheet"], rows), head["hidden"]))
-
-    for line in answer:
-        if not line.strip():
-            continue
-        part: Any = json.loads(line)
-        if isinstance(part, list):
-            rows.append((len(rows) + 1, part))
-            continue
-        end()
-        names = tuple(part.get("sheets", names))
-        head, rows = part, []
-    end()
+    for name, (rows, hidden) in with_checkpoints(sheets.items()):
+        tables.setdefault(fold_name(name), _with_hidden(table(name, enumerate(rows, 1)), hidden))
     return Source(path.name, tables, names, digest((path,)))
 
 

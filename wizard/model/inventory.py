@@ -40,9 +40,9 @@ class Guest(_Frozen):
     """How busy its vCPUs were, where that was measured."""
     memory_used_bytes: int | None = None
     measured_days: int | None = None
+    """How long somebody watched; 0 is a single moment."""
     obstacles: tuple[ObstacleKind, ...] = ()
     """What stands against moving it as it is."""
-    """How long somebody watched; 0 is a single moment."""
 
 
 class Totals(_Frozen):

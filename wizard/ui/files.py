@@ -24,6 +24,7 @@ from wizard.ui.i18n import shown, tr
 from wizard.ui.saving import Saving
 from wizard.ui.services import fault_lines
 from wizard.ui.session import Imported, Session
+from wizard.ui.widgets.busy import with_progress
 from wizard.ui.work import Answer, Worker
 
 if TYPE_CHECKING:
@@ -206,7 +207,7 @@ class Files(QObject):
         def work() -> MachineList:
             return read_machines(names, lambda given: read_inventory(paths, language, given))
 
-        self.ask(tr("The inventory cannot be read."), tr("Reading …"), work, read)
+        self.ask(tr("The inventory cannot be read."), tr("Reading …"), with_progress(self._window, work), read)
 
     def show_columns(self, imported: Imported) -> None:
         """Show what the columns of an import were taken for; what is changed there is read anew."""

@@ -12,6 +12,7 @@ from wizard.importers.tables import Source
 from wizard.importers.understanding import FIELDS, Columns, understand, understood
 from wizard.importers.use import days_measured
 from wizard.model.inventory import SourceFile
+from wizard.model.progress import in_stages, stage
 from wizard.model.text import Text
 from wizard.model.understood import ColumnMeaning, OpenQuestions, Sureness
 
@@ -39,7 +40,8 @@ def read(source: Source) -> Part:
     """
     audit = Audit(source.name)
     found = _lists(source)
-    listed = [machines(columns, audit) for columns in found]
+    with stage(0, 0.7):
+        listed = in_stages(lambda columns: machines(columns, audit), found)
     _each_once(listed, audit)
     days = days_measured(source.tables.values())
     for machine in (machine for one in listed for machine in one.machines):

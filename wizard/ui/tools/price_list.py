@@ -20,6 +20,7 @@ from wizard.ui.tools.price_report import ReportTable, Searched, searched
 from wizard.ui.tools.tool import Job
 from wizard.ui.turns import Steps
 from wizard.ui.widgets.base import button, label
+from wizard.ui.widgets.busy import with_progress
 from wizard.ui.widgets.invitation import Invitation
 from wizard.ui.widgets.notice import Notice
 
@@ -106,7 +107,7 @@ class PriceListPage(QScrollArea):
         self._job.run(
             tr("Reading {name} …", name=path.name[:80]),
             tr("The price list cannot be read."),
-            lambda: desk.open_list(path),
+            with_progress(self, lambda: desk.open_list(path)),
             self._on_opened,
         )
 
@@ -142,7 +143,9 @@ class PriceListPage(QScrollArea):
             made, report = desk.take(opened, mapping, catalogue, on)
             return made, report, searched(report, catalogue)
 
-        self._job.run(tr("Checking the rows …"), tr("The price list cannot be read."), work, self._on_tried)
+        self._job.run(
+            tr("Checking the rows …"), tr("The price list cannot be read."), with_progress(self, work), self._on_tried
+        )
 
     def _refuse(self, words: str) -> None:
         self._made = None

@@ -2,11 +2,18 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable
+from contextlib import suppress
+from typing import TypeVar, cast
+
 from PySide6.QtCore import Qt, Signal
 from PySide6.QtWidgets import QHBoxLayout, QProgressBar, QWidget
 
+from wizard.model.progress import in_percent
 from wizard.ui.i18n import tr
 from wizard.ui.widgets.base import button, label
+
+T = TypeVar("T")
 
 
 class Progress(QProgressBar):
@@ -25,9 +32,11 @@ class Progress(QProgressBar):
 
 
 class BusyBar(QWidget):
-    """Says what is done, shows that it goes on, and can end it."""
+    """Says what is done, shows how far it is, and can end it."""
 
     cancelled = Signal()
+    reached = Signal(int)
+    """How many percent are done; any thread may say it."""
 
     def __init__(self) -> None:
         super().__init__()
@@ -37,9 +46,8 @@ class BusyBar(QWidget):
         row.setContentsMargins(24, 6, 24, 6)
         row.setSpacing(12)
         self.words = label("", "caption")
-        # How long a foreign file takes is not known beforehand.
         self.progress = Progress(tr("Progress"))
-        self.progress.setRange(0, 0)
+        self.reached.connect(self._on_reached)
         self.progress.setFixedHeight(8)
         self.cancel_button = button(tr("Cancel"), name="cancel-work")
         self.cancel_button.clicked.connect(self.cancelled)
@@ -51,5 +59,27 @@ class BusyBar(QWidget):
     def show_work(self, words: str, *, can_cancel: bool) -> None:
         """Show what is done; no words: nothing."""
         self.words.setText(words)
+        self.progress.setRange(0, 0)  # until the work says how far it is
         self.cancel_button.setVisible(can_cancel)
         self.setVisible(bool(words))
+
+    def _on_reached(self, percent: int) -> None:
+        self.progress.setRange(0, 100)
+        self.progress.setValue(percent)
+
+
+def with_progress(place: QWidget, work: Callable[[], T]) -> Callable[[], T]:
+    """Return work for another thread that shows how far it is, in the bar of the window that ``place`` belongs to."""
+    window = place.window()
+    bars = [bar.reached for bar in cast("list[BusyBar]", window.findChildren(BusyBar)) if bar.window() is window]
+
+    def tell(percent: int) -> None:
+        for reached in bars:
+            with suppress(RuntimeError):  # the window is gone by now
+                reached.emit(percent)
+
+    def shown() -> T:
+        with in_percent(tell):
+            return work()
+
+    return shown

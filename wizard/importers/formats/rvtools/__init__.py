@@ -22,6 +22,7 @@ from wizard.importers.merging import Audit, FoundGuest, FoundHost, Part, key
 from wizard.importers.tables import Source, Table
 from wizard.model.faults import FileFault
 from wizard.model.inventory import Guest, SourceFile
+from wizard.model.progress import counted, stage
 from wizard.model.text import Text
 from wizard.model.understood import Understood
 from wizard.model.units import MIB
@@ -98,25 +99,30 @@ def read(source: Source) -> Part:
     vinfo = sheets["vinfo"]
     if not vinfo.has("name"):
         raise FileFault(source.name, [Text("the sheet vInfo has no heading for the names of the VMs: export it again")])
-    records, unnamed = rows.read_rows(vinfo, audit)
+    with stage(0, 0.3):
+        records, unnamed = rows.read_rows(vinfo, audit)
     note_left_out(((record.row, record.excluded) for record in records), "vInfo", audit)
-    rows.fill_compute(records, sheets.get("vcpu"), sheets.get("vmemory"), audit)
     sized = [record for record in records if record.excluded is None]
-    _add_storage(sheets, records, sized, audit)
-    if "vusb" in sheets:
-        rows.note_devices(sheets["vusb"], records)
-    found_hosts = _hosts(sheets, sized, audit)
+    with stage(0.3, 0.5):
+        rows.fill_compute(records, sheets.get("vcpu"), sheets.get("vmemory"), audit)
+    with stage(0.5, 0.7):
+        _add_storage(sheets, records, sized, audit)
+        if "vusb" in sheets:
+            rows.note_devices(sheets["vusb"], records)
+        found_hosts = _hosts(sheets, sized, audit)
     checks.note_doubts(sized, audit)
     questions = checks.questions(sized, vinfo)
     _note_sheets(sheets, audit)
     version, created = _meta(sheets.get("vmetadata"))
+    with stage(0.7, 1):
+        guests = tuple(_guest(record, source.digest) for record in counted(records))
     return Part(
         file=SourceFile(name=source.name, format=_NAME, version=version),
         digest=source.digest,
         created=created,
         rows=len(vinfo),
         unnamed=unnamed,
-        guests=tuple(_guest(record, source.digest) for record in records),
+        guests=guests,
         hosts=found_hosts,
         notes=tuple(audit.notes),
         tables=(Understood("vInfo", (), questions=questions),) if questions else (),

@@ -3,14 +3,14 @@
 from __future__ import annotations
 
 from collections import Counter, defaultdict
-from collections.abc import Iterable
-from dataclasses import dataclass, field
+from collections.abc import Iterable, Iterator
+from dataclasses import dataclass, field, fields
 from fractions import Fraction
 from functools import partial
-from typing import Literal
+from typing import Any, Literal
 
 from wizard.importers.amounts import MOST_BYTES
-from wizard.importers.columns import Number, Row, Sheet, truth
+from wizard.importers.columns import Number, Row, Sheet, each_once, truth
 from wizard.importers.listing import MOST_VCPUS, is_vcls, power_of
 from wizard.importers.merging import Audit, Reason
 from wizard.importers.table_rows import Sums, is_sum
@@ -118,15 +118,17 @@ def read_rows(sheet: Sheet, audit: Audit) -> tuple[list[Record], int]:
     records: list[Record] = []
     unnamed: list[int] = []
     sums = Sums()
-    for row in sheet:
-        name = sheet.text(row, "name")
-        if is_sum(row.cells):
+    added = 0
+    for row, record in zip(sheet, _records(sheet), strict=True):
+        if record.power is None and is_sum(row.cells):
+            for above in records[added:]:
+                sums.add({field: getattr(above, field) for field in _ADDED})
+            added = len(records)
             sums.compare(row.number, {field: (sheet.heading(field), _figure(sheet, row, field)) for field in _ADDED})
-        elif name is None:
-            unnamed.append(row.number)
+        elif record.name:
+            records.append(record)
         else:
-            records.append(record := _record(sheet, row, name))
-            sums.add({field: getattr(record, field) for field in _ADDED})
+            unnamed.append(row.number)
     sums.note("vInfo", audit)
     if unnamed:
         audit.add("warning", "vInfo", Text("left out: rows without a name ({count})", count=len(unnamed)), unnamed)
@@ -139,34 +141,25 @@ def _figure(sheet: Sheet, row: Row, field: str) -> int | None:
     return mib(value) if field != "vcpus" else None if value is None else int(value)
 
 
-def _record(sheet: Sheet, row: Row, name: str) -> Record:
-    def text(field: str) -> str:
-        return sheet.text(row, field) or ""
-
-    def size(field: str) -> int | None:
-        return mib(sheet.number(row, field))
-
-    disks = sheet.number(row, "disks")
-    return Record(
-        row=row.number,
-        name=name,
-        uuid=text("uuid").casefold(),
-        vm_id=text("vm_id").casefold(),
-        vcenter=text("vcenter").casefold(),
-        datacenter=text("datacenter"),
-        cluster=text("cluster") or _cluster_of_pool(text("pool")),
-        host=text("host"),
-        power=power_of(text("power")),
-        excluded=_excluded(sheet, row, name),
-        vcpus=_vcpus(sheet.number(row, "vcpus")),
-        memory=size("memory") or None,
-        provisioned=size("provisioned"),
-        used=size("used"),
-        unshared=size("unshared"),
-        total_disk=size("total_disk"),
-        disks=int(disks) if disks is not None else None,
-        os=sheet.text(row, "os"),
-    )
+def _records(sheet: Sheet) -> Iterator[Record]:
+    """Yield a record for each row. They are read column by column, which takes a third of the time."""
+    texts, numbers = sheet.texts, sheet.numbers
+    pools = each_once(_cluster_of_pool, texts("pool"))
+    marks = (each_once(truth, texts(name)) for name in ("template", "placeholder"))
+    columns: dict[str, Iterable[Any]] = {
+        "row": [number for number, _ in sheet.table.rows],
+        **{name: texts(name) for name in ("name", "datacenter", "host")},
+        **{name: map(str.casefold, texts(name)) for name in ("uuid", "vm_id", "vcenter")},
+        **{name: map(mib, numbers(name)) for name in ("provisioned", "used", "unshared", "total_disk")},
+        "cluster": [named or pool for named, pool in zip(texts("cluster"), pools, strict=True)],
+        "power": map(power_of, texts("power")),
+        "excluded": map(_excluded, texts("name"), texts("folder"), texts("ft_role"), *marks),
+        "vcpus": each_once(_vcpus, numbers("vcpus")),
+        "memory": each_once(lambda value: mib(value) or None, numbers("memory")),
+        "disks": [None if value is None else int(value) for value in numbers("disks")],
+        "os": [text or None for text in texts("os")],
+    }
+    return map(Record, *(columns[one.name] for one in fields(Record)[: len(columns)]))
 
 
 def _vcpus(value: Number | None) -> int | None:
@@ -181,15 +174,14 @@ def _cluster_of_pool(pool: str) -> str:
     return steps[1] if len(steps) > 2 and steps[2].casefold() == "resources" else ""
 
 
-def _excluded(sheet: Sheet, row: Row, name: str) -> Reason | None:
-    if truth(sheet.cell(row, "template")):
+def _excluded(name: str, folder: str, ft_role: str, template: bool | None, placeholder: bool | None) -> Reason | None:
+    if template:
         return "template"
-    if truth(sheet.cell(row, "placeholder")):
+    if placeholder:
         return "placeholder"
-    folder = (sheet.text(row, "folder") or "").rstrip("/").rpartition("/")[2]
-    if is_vcls(name) or folder.casefold() == "vcls":
+    if is_vcls(name) or folder.rstrip("/").rpartition("/")[2].casefold() == "vcls":
         return "vcls"
-    if (sheet.text(row, "ft_role") or "").casefold() in _FT_SECONDARY:
+    if ft_role.casefold() in _FT_SECONDARY:
         return "ft_secondary"
     return None
 
