@@ -259,7 +259,10 @@ def test_that_more_cells_than_any_export_has_are_refused(tmp_path: Path, monkeyp
     monkeypatch.setattr(limits, "RESULT_CELLS", 1)
     with pytest.raises(prescan.RefusedError, match="too much"):
         child._read(
-            io.BytesIO(books.workbook(tmp_path / "b.xlsx", GOOD).read_bytes()), {"vinfo": ()}, io.StringIO(), {}
+            io.BytesIO(books.workbook(tmp_path / "b.xlsx", GOOD).read_bytes()),
+            {"vinfo": ()},
+            child._Answer(io.StringIO()),
+            {},
         )
 
 

@@ -89,10 +89,20 @@ def rows(made: PricesTool) -> list[tuple[str, str]]:
     return [(model.index(row, 1).data(), model.index(row, 5).data()) for row in range(model.rowCount())]
 
 
+def mean(person: Person, heading: str, words: str) -> None:
+    """Choose what a column means with the arrow keys, past the meanings that other columns have."""
+    combo = person.found(Combo, f"meaning-{heading}")
+    go_to(combo, combo.findText(words))
+
+
 def choose(combo: Combo, data: object) -> None:
     """Choose an entry with the keyboard."""
+    go_to(combo, combo.findData(data))
+
+
+def go_to(combo: Combo, index: int) -> None:
     combo.setFocus()
-    move = combo.findData(data) - combo.currentIndex()
+    move = index - combo.currentIndex()
     for _ in range(abs(move)):
         QTest.keyClick(combo, Qt.Key.Key_Down if move > 0 else Qt.Key.Key_Up)
     QApplication.processEvents()
@@ -107,8 +117,8 @@ def test_a_list_is_shown_row_by_row_before_anything_is_kept(open_window: OpenWin
     person.click(person.found(QPushButton, "tab-list"))
     person.click(person.found(QPushButton, "choose-list"))
     person.settle(made)
-    assert made.price_list.form.combos["part"].currentText() == "Artikelnummer"
-    assert made.price_list.form.combos["selling"].currentText() == "– not in the list –"
+    assert person.found(Combo, "meaning-Artikelnummer").currentText() == "Part number"
+    assert f"its heading. {PART}, 4711" in person.found(Combo, "meaning-Artikelnummer").accessibleDescription()
     assert rows(made) == [
         (PART, "Taken"),
         ("4711", "Unknown part"),
@@ -170,10 +180,11 @@ def test_columns_aliases_and_terms_are_answered_and_remembered(open_window: Open
     made.take([listing])
     person.settle(made)
     form = made.price_list.form
-    choose(form.combos["list"], None)
+    mean(person, "Listenpreis", "Left out")
     person.settle(made)
     assert (PART, "Price missing") in rows(made), "without the column of the list price there is no price"
-    choose(form.combos["list"], "Listenpreis")
+    mean(person, "Listenpreis", "List price")
+    assert "as you said" in person.found(Combo, "meaning-Listenpreis").accessibleDescription()
     form.lines["markup_percent"].control.setFocus()
     person.write("12.5x")
     assert "not a number" in form.lines["markup_percent"].message
@@ -196,6 +207,7 @@ def test_columns_aliases_and_terms_are_answered_and_remembered(open_window: Open
     made.take([listing])
     person.settle(made)
     assert ("4711", "Contradiction") in rows(made), "the second list of this supplier needs no words"
+    assert "as last time" in person.found(Combo, "meaning-Listenpreis").accessibleDescription()
 
 
 def test_the_part_has_to_be_named_first(open_window: OpenWindow, tmp_path: Path) -> None:
@@ -207,9 +219,9 @@ def test_the_part_has_to_be_named_first(open_window: OpenWindow, tmp_path: Path)
     person.settle(made)
     assert made.price_list.fault.isVisible()
     assert not made.price_list.use_button.isEnabled()
-    choose(made.price_list.form.combos["part"], "Their")
+    mean(person, "Their", "Part number")
     person.settle(made)
-    choose(made.price_list.form.combos["selling"], "Much")
+    mean(person, "Much", "Selling price, net")
     person.settle(made)
     assert rows(made) == [(PART, "Taken")]
     assert made.price_list.use_button.isEnabled()

@@ -168,8 +168,8 @@ def test_columns_are_corrected_and_remembered(person: Person, tmp_path: Path) ->
     assert here.opened is not None
     assert here.opened.listed is None
     assert here.columns_fold.is_open
-    for field, words in (("text", "Was wir wollen"), ("answer", "Urteil")):
-        combo = here.form.combos[field]  # type: ignore[index]
+    for words, heading in (("Requirement", "Was wir wollen"), ("Your answer", "Urteil")):
+        combo = person.found(QComboBox, f"meaning-{heading}")
         combo.setCurrentIndex(combo.findText(words))
         combo.activated.emit(combo.currentIndex())
         settled(person)
@@ -177,8 +177,9 @@ def test_columns_are_corrected_and_remembered(person: Person, tmp_path: Path) ->
     assert cell(here, 0, "status") == "fulfilled"
     assert read_settings().requirement_lists[0].columns["answer"] == "Urteil"
     assert cell(here, 0, "klass") == "class not known"
-    assert here.form.combos["class"].currentIndex() == -1
-    here.form.combos["class"].activated.emit(0)
+    assert "as you said. Mindestens 3" in person.found(QComboBox, "meaning-Was wir wollen").accessibleDescription()
+    assert "its heading" in person.found(QComboBox, "meaning-Anmerkung").accessibleDescription()
+    person.click(person.found(QPushButton, "no-classes"))
     settled(person)
     assert cell(here, 0, "klass") == "✓\u00a0exclusion criterion", "the list has no classes, says the bidder"
     here.take([path])

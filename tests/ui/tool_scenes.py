@@ -75,8 +75,7 @@ def _prices(window: Window) -> Iterator[tuple[str, Tool]]:
         tool.price_list.verticalScrollBar().setValue(tool.price_list.verticalScrollBar().maximum())
         rest(tool)
         yield "price-list-report", tool
-        tool.price_list.form.combos["part"].setCurrentIndex(0)
-        tool.price_list.form.combos["part"].activated.emit(0)
+        tool.price_list.form.columns.mean(tool.price_list.form.mapping.columns["part"], "")
         rest(tool)
         yield "price-list-unnamed", tool
     tool.done(0)

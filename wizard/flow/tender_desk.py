@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING
 
 from wizard.flow.ordering import USUAL, Order
 from wizard.model.mappings import RequirementMapping
+from wizard.model.understood import Understood
 from wizard.process import Run, here
 
 if TYPE_CHECKING:
@@ -23,13 +24,18 @@ if TYPE_CHECKING:
 
 @dataclass(frozen=True, slots=True)
 class OpenedList:
-    """A buyer's list: its headings, what they were read as, and the list itself where that suffices."""
+    """A buyer's list: its columns, what they were read as, and the list itself where that suffices."""
 
     path: Path
-    headings: tuple[str, ...]
+    table: Understood
     columns: Mapping[RequirementField, str]
     listed: RequirementList | None
     remembered: bool
+
+    @property
+    def headings(self) -> tuple[str, ...]:
+        """By these the next list of the buyer is known."""
+        return _headings(self.table)
 
 
 @dataclass(frozen=True, slots=True)
@@ -57,13 +63,13 @@ class TenderDesk:
         from wizard.importers.requirements import open_requirements
         from wizard.persistence.settings import read_settings
 
-        headings, listed = open_requirements(path, _by_name(columns))
-        known = next((one for one in read_settings().requirement_lists if one.headings == headings), None)
+        table, listed = open_requirements(path, _by_name(columns))
+        known = next((one for one in read_settings().requirement_lists if one.headings == _headings(table)), None)
         if columns is None and known is not None:
             columns = known.columns
-            headings, listed = open_requirements(path, _by_name(columns))
+            table, listed = open_requirements(path, _by_name(columns))
         read: Mapping[RequirementField, str] = (listed.headings if listed is not None else columns) or {}
-        return OpenedList(path, headings, read, listed, remembered=known is not None and columns == known.columns)
+        return OpenedList(path, table, read, listed, remembered=known is not None and columns == known.columns)
 
     def open_named(self, path: Path, named: Mapping[RequirementField, str]) -> OpenedList:
         """Open a buyer's list with some columns named; they win over what was remembered of the others.
@@ -140,3 +146,7 @@ class TenderDesk:
 
 def _by_name(columns: Mapping[RequirementField, str] | None) -> dict[str, str]:
     return {str(field): heading for field, heading in (columns or {}).items()}
+
+
+def _headings(table: Understood) -> tuple[str, ...]:
+    return tuple(dict.fromkeys(column.heading for column in table.columns if column.heading))

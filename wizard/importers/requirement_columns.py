@@ -43,11 +43,11 @@ class Head:
 
 def from_heading(table: Table, given: Mapping[str, str]) -> tuple[Table, Head]:
     """Return a list from its heading on, and what that says."""
-    found = headed(table, lambda words: _head(words, given).known)
-    return found, _head(found.header, given)
+    found = headed(table, lambda words: head_of(words, given).known)
+    return found, head_of(found.header, given)
 
 
-def _head(header: Sequence[str], given: Mapping[str, str]) -> Head:
+def head_of(header: Sequence[str], given: Mapping[str, str]) -> Head:
     """Return what the headings of a row mean; an empty heading that was said tells that there is no such column."""
     words = tuple(word.strip() for word in header)
     marks = _status_columns(words) if "answer" not in given else {}

@@ -18,7 +18,7 @@ from wizard.importers.requirement_classes import (
     find_classes,
     names_exclusion,
 )
-from wizard.importers.requirement_columns import Head, from_heading
+from wizard.importers.requirement_columns import Head, from_heading, head_of
 from wizard.importers.tables import Cell, Table
 from wizard.model.faults import FileFault
 from wizard.model.tender import (
@@ -29,8 +29,9 @@ from wizard.model.tender import (
     RequirementList,
 )
 from wizard.model.text import Text
+from wizard.model.understood import AS_SAID, BY_CELLS, BY_HEADING, ColumnMeaning, Sureness, Understood, as_written
 
-_HEAD_ROWS = 60
+_HEAD_ROWS, _SHOWN = 60, 3
 _SENTENCE = re.compile(r"\d|[.?!]\s*$|(\S+\s+){8}")
 """What a heading between requirements does not have."""
 _NUMBERED = re.compile(r"(\d+(?:\.\d+)*)\.?\s")
@@ -60,38 +61,52 @@ def read_requirements(path: Path, given: Mapping[str, str] | None = None) -> Req
     return found
 
 
-def open_requirements(
-    path: Path, given: Mapping[str, str] | None = None
-) -> tuple[tuple[str, ...], RequirementList | None]:
-    """Return the headings that a list has, and the list itself where its columns are known.
+def open_requirements(path: Path, given: Mapping[str, str] | None = None) -> tuple[Understood, RequirementList | None]:
+    """Return what the columns of a list were taken for, and the list itself where that suffices.
 
     Raises
     ------
     FileFault
         If the file cannot be read.
     """
-    known: list[tuple[RequirementList, tuple[str, ...]]] = []
-    strange: list[tuple[str, ...]] = []
+    known: list[tuple[RequirementList, Understood]] = []
+    strange: list[Understood] = []
     for table in _tables(path):
         below, head = from_heading(table, given or {})
-        row = tuple(dict.fromkeys(word for word in (head.words if head.known else _fullest(table)) if word))
         found = _list(path.name, below, head, given or {}) if head.is_answered else None
         if found is None:
-            strange.append(row)
+            strange.append(_understood(below if head.known else _from_fullest(table), head, head.columns, given or {}))
         else:
-            known.append((found, row))
+            first = {one.row for one in found.requirements[:_SHOWN]}
+            below = replace(below, rows=tuple(row for row in below.rows if row[0] in first))
+            known.append((found, _understood(below, head, found.columns, given or {})))
     if not known:
-        return max(strange, key=len, default=()), None
-    (longest, headings), *others = sorted(known, key=lambda one: -len(one[0].requirements))
+        return max(strange, key=lambda one: len(one.columns), default=Understood("", ())), None
+    (longest, understood), *others = sorted(known, key=lambda one: -len(one[0].requirements))
     asked = {one.text for one in longest.requirements}
     more = tuple(one for one, _ in others if any(each.text not in asked for each in one.requirements))
-    return headings, replace(longest, others=more)
+    return understood, replace(longest, others=more)
 
 
-def _fullest(table: Table) -> Sequence[str]:
-    """Return the words of the row that says most: a person chooses among them where no heading is known."""
-    rows = [table.header, *([str(cell).strip() for cell in cells] for _, cells in table.rows[:_HEAD_ROWS])]
-    return max(rows, key=lambda row: sum(map(bool, row)))
+def _from_fullest(table: Table) -> Table:
+    """Begin a table at the row that says most: a person chooses among its words where no heading is known."""
+    rows = [table.header, *(as_written(cells) for _, cells in table.rows[:_HEAD_ROWS])]
+    at = max(range(len(rows)), key=lambda at: len(_filled(rows[at])))
+    return replace(table, header=rows[at], rows=table.rows[at:])
+
+
+def _understood(
+    table: Table, head: Head, columns: Mapping[RequirementField, int], given: Mapping[str, str]
+) -> Understood:
+    """Return the first rows of a list, and why each column is read as it is."""
+    every = [ColumnMeaning(heading.strip()) for heading in table.header]
+    headed = head_of(table.header, {}).columns
+    for at in head.marks.values():
+        every[at] = replace(every[at], field="answer", reason=Text("a cross under it"), sure=Sureness.CERTAIN)
+    for field, at in columns.items():
+        reason = BY_HEADING if headed.get(field) == at else AS_SAID if field in given else BY_CELLS
+        every[at] = replace(every[at], field=field, reason=reason, sure=Sureness.CERTAIN)
+    return Understood(table.name, tuple(every), tuple(as_written(cells) for _, cells in table.rows[:_SHOWN]))
 
 
 def _tables(path: Path) -> Iterator[Table]:

@@ -18,7 +18,18 @@ from wizard.importers.table_rows import is_lettered, is_sum
 from wizard.importers.tables import Cell, Table
 from wizard.model.numerals import measures
 from wizard.model.text import Text
-from wizard.model.understood import Choice, ColumnMeaning, Question, SumCompared, Sureness, Understood
+from wizard.model.understood import (
+    AS_SAID,
+    BY_CELLS,
+    BY_HEADING,
+    Choice,
+    ColumnMeaning,
+    Question,
+    SumCompared,
+    Sureness,
+    Understood,
+    as_written,
+)
 
 Words = Mapping[str, Sequence[str]]
 SIZES: Final = frozenset({"memory", "disk", "used", "provisioned", "most_memory", "memory_used"})
@@ -142,13 +153,9 @@ def understood(columns: Columns, sums: Sequence[SumCompared] = (), machines: int
     """Return what was found as a value that can be shown."""
     header, rows = columns.table.header, columns.table.rows
     every = tuple(columns.found.get(number, ColumnMeaning(text.strip())) for number, text in enumerate(header))
-    first = tuple(_written(cells) for _, cells in islice((row for row in rows if not is_sum(row[1])), _SHOWN))
-    last = next((_written(cells) for number, cells in rows if sums and number == sums[-1].row), ())
+    first = tuple(as_written(cells) for _, cells in islice((row for row in rows if not is_sum(row[1])), _SHOWN))
+    last = next((as_written(cells) for number, cells in rows if sums and number == sums[-1].row), ())
     return Understood(columns.table.name, every, first, tuple(columns.questions), tuple(sums), last, machines)
-
-
-def _written(cells: Sequence[Cell]) -> tuple[str, ...]:
-    return tuple(str(_whole(cell)) for cell in cells)
 
 
 def _whole(cell: Cell) -> Cell:
@@ -167,7 +174,7 @@ def _take_said(columns: Columns, name: str, said: str) -> bool:
     for form, unit in forms(said):
         for at, heading in enumerate(columns.table.header):
             if at not in columns.found and squash(heading) == form:
-                columns.take(at, name, Text("as you said"), Sureness.CERTAIN, unit or bare(said)[1])
+                columns.take(at, name, AS_SAID, Sureness.CERTAIN, unit or bare(said)[1])
                 return True
     return False
 
@@ -178,7 +185,7 @@ def _take_headings(columns: Columns, words: Words) -> None:
     headings = ["" if number in columns.found else text for number, text in enumerate(columns.table.header)]
     for number, one in enumerate(meanings(headings, words, columns.fits)):
         if one is not None:
-            columns.take(number, one.field, Text("its heading"), Sureness.CERTAIN, one.unit)
+            columns.take(number, one.field, BY_HEADING, Sureness.CERTAIN, one.unit)
     for number, one in enumerate(meanings(headings, words)):
         unfit = one is not None and one.field in _SIZED and not columns.of(one.field) and columns.sample(number)
         if one is not None and unfit and number not in columns.found:
@@ -196,13 +203,13 @@ def _take_cells(columns: Columns) -> None:
         if len(whole) > 1 or not (sized or columns.of("memory")):
             _ask(columns, "vcpus", whole)
             return
-        columns.take(whole[0], "vcpus", Text("its cells"), Sureness.LIKELY)
+        columns.take(whole[0], "vcpus", BY_CELLS, Sureness.LIKELY)
     rest = [at for at in free if at not in columns.found and columns.fits("disk", at)]
     open_yet = [name for name in ("memory", "disk") if not columns.of(name)]
     if len(rest) == len(open_yet) == 2 and (smaller := _smaller(columns, *rest)) is not None:
         rest.sort(key=lambda at: at != smaller)
         for at, name in zip(rest, open_yet, strict=True):
-            columns.take(at, name, Text("its cells"), Sureness.LIKELY)
+            columns.take(at, name, BY_CELLS, Sureness.LIKELY)
     elif rest:
         for name in open_yet:
             _ask(columns, name, rest)

@@ -9,6 +9,9 @@ from typing import Literal
 
 from wizard.model.mappings import PriceMapping
 from wizard.model.text import Text
+from wizard.model.understood import AS_BEFORE, BY_HEADING, ColumnMeaning, Sureness, Understood, as_written
+
+_SHOWN = 4
 
 
 @dataclass(frozen=True, slots=True)
@@ -51,6 +54,18 @@ class PriceTable:
     remembered: bool = False
     """Whether the mapping is the one of an earlier list with the same headings."""
     notes: tuple[Text, ...] = ()
+
+    def understood(self, mapping: PriceMapping) -> Understood:
+        """Return its first rows, and what a mapping takes the columns for; of equal headings the first is read."""
+        fields = {heading: field for field, heading in mapping.columns.items()}
+        reason = AS_BEFORE if self.remembered else BY_HEADING
+        columns = tuple(
+            ColumnMeaning(heading, fields.pop(heading), reason, Sureness.CERTAIN)
+            if heading in fields
+            else ColumnMeaning(heading)
+            for heading in self.headings
+        )
+        return Understood(self.file, columns, tuple(as_written(cells) for _, cells in self.cells[:_SHOWN]))
 
 
 ProblemKind = Literal["unreadable", "unknown-part", "missing-price", "currency", "duplicate", "date", "contradiction"]

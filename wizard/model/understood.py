@@ -2,11 +2,18 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from dataclasses import dataclass
 from enum import IntEnum
+from typing import Final
 
 from wizard.model.faults import FileFault
 from wizard.model.text import Text
+
+BY_HEADING: Final = Text("its heading")
+BY_CELLS: Final = Text("its cells")
+AS_SAID: Final = Text("as you said")
+AS_BEFORE: Final = Text("as last time")
 
 
 class Sureness(IntEnum):
@@ -79,6 +86,11 @@ class Understood:
     """The last row of sums, as it is written."""
     machines: int = 0
     """How many it lists, as far as that is known."""
+
+
+def as_written(cells: Iterable[object]) -> tuple[str, ...]:
+    """Return a row as people write it: a workbook has no other number than 512.0."""
+    return tuple(str(int(cell) if isinstance(cell, float) and cell.is_integer() else cell) for cell in cells)
 
 
 class OpenQuestions(FileFault):

@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Sequence
 from functools import partial
-from typing import Any, Final, cast
+from typing import Final, cast
 
 from PySide6.QtCore import QSize, Qt, Signal
-from PySide6.QtWidgets import QDialog, QFrame, QHBoxLayout, QPushButton, QScrollArea, QVBoxLayout, QWidget
+from PySide6.QtWidgets import QDialog, QFrame, QHBoxLayout, QPushButton, QVBoxLayout, QWidget
 
 from wizard.flow.machine_lists import MachineList
 from wizard.model.understood import SumCompared, Understood
@@ -15,8 +15,8 @@ from wizard.ui import i18n
 from wizard.ui.aloud import say
 from wizard.ui.i18n import shown, tr
 from wizard.ui.theme import dress
-from wizard.ui.widgets.base import Combo, button, clear, label, set_property
-from wizard.ui.widgets.read_columns import ReadColumns
+from wizard.ui.widgets.base import button, clear, label, set_property
+from wizard.ui.widgets.read_columns import MACHINES, ReadTables
 
 _LEAST: Final = 720
 _IN_A_ROW: Final = 3
@@ -51,7 +51,8 @@ class ListDialog(QDialog):
         self.setWindowTitle(title)
         column.addWidget(label(title, "title", wrap=True))
         column.addWidget(label(found.name[:200] or tr("From the clipboard"), "lead", wrap=True))
-        self._tables = _Tables()
+        self._tables = ReadTables(MACHINES)
+        self._tables.meant.connect(self._on_meant)
         column.addWidget(self._tables, 1)
         column.addStretch()
         self._questions = QVBoxLayout()
@@ -92,12 +93,13 @@ class ListDialog(QDialog):
         self.found, self._reading = found, False
         self._tables.setVisible(self._with_columns and any(table.columns for table in found.tables))
         if self._with_columns:
-            self._tables.show_tables(found, self._on_meant)
+            self._tables.show_tables(found.tables, found.asks_about)
+            self._tables.setMaximumHeight(self._tables.sizeHint().height())
         self._show_questions()
         self._show_totals()
-        same = cast("Combo | None", self._tables.findChild(Combo, name)) if name.startswith("meaning-") else None
-        # At first no answer has the keyboard: it would look as if it were chosen.
-        (same or (self._first if name else None) or self.take_button).setFocus(Qt.FocusReason.OtherFocusReason)
+        if not name.startswith("meaning-"):
+            # At first no answer has the keyboard: it would look as if it were chosen.
+            ((self._first if name else None) or self.take_button).setFocus(Qt.FocusReason.OtherFocusReason)
         if self._pressed:
             self._on_take()
 
@@ -224,40 +226,6 @@ class ListDialog(QDialog):
             self._first.setFocus(Qt.FocusReason.OtherFocusReason)
             return
         self.accept()
-
-
-class _Tables(QScrollArea):
-    """The tables of a list, below each other."""
-
-    def __init__(self) -> None:
-        super().__init__()
-        self.setWidgetResizable(True)
-        self.setFocusPolicy(Qt.FocusPolicy.NoFocus)
-
-    def sizeHint(self) -> QSize:
-        """Return the room of all columns and rows."""
-        card: QWidget | None = cast("Any", self.widget())
-        return QSize(0, 0) if card is None else card.sizeHint() + QSize(2, 2)
-
-    def show_tables(self, found: MachineList, on_meant: Callable[[str, str, str], None]) -> None:
-        """Show them anew, at the place where somebody was looking."""
-        place = self.horizontalScrollBar().value(), self.verticalScrollBar().value()
-        card = QFrame()
-        card.setProperty("role", "card")
-        column = QVBoxLayout(card)
-        column.setContentsMargins(0, 0, 0, 0)
-        tables = [table for table in found.tables if table.columns]
-        for table in tables:
-            if len(tables) > 1:
-                column.addWidget(label(table.name, "heading"))
-            made = ReadColumns(table, found)
-            made.meant.connect(on_meant)
-            column.addWidget(made)
-        column.addStretch(1)
-        self.setWidget(card)
-        self.setMaximumHeight(card.sizeHint().height() + self.horizontalScrollBar().sizeHint().height())
-        self.horizontalScrollBar().setValue(place[0])
-        self.verticalScrollBar().setValue(place[1])
 
 
 def _difference(table: Understood, one: SumCompared) -> str:

@@ -14,12 +14,13 @@ from PySide6.QtWidgets import QHBoxLayout, QStackedWidget, QVBoxLayout, QWidget
 from wizard.flow.tender_answers import blocking
 from wizard.flow.tender_desk import Draft, OpenedList
 from wizard.model.tender import Answer, RequirementField
+from wizard.model.text import Text
 from wizard.ui.dialogs import Dialogs
 from wizard.ui.i18n import tr
 from wizard.ui.session import Session
+from wizard.ui.tools.columns import ColumnsForm
 from wizard.ui.tools.tender_answers import AnswersModel
 from wizard.ui.tools.tender_checklist import Checklist
-from wizard.ui.tools.tender_columns import ColumnsForm
 from wizard.ui.tools.tool import Tool
 from wizard.ui.turns import Steps
 from wizard.ui.widgets.base import button, check, label
@@ -27,6 +28,7 @@ from wizard.ui.widgets.busy import Progress
 from wizard.ui.widgets.edited import EditedView, Refusals
 from wizard.ui.widgets.fold import Fold
 from wizard.ui.widgets.invitation import Invitation
+from wizard.ui.widgets.read_columns import Meanings
 
 if TYPE_CHECKING:
     from wizard.flow.tender_bundle import Bundle
@@ -34,6 +36,16 @@ if TYPE_CHECKING:
 _REQUIREMENT: Final = 2
 _ANSWERS: Final = (5, 6)
 """Explanation and evidence, which are as long as what is asked."""
+_FIELDS: Final[dict[RequirementField, Text]] = {
+    "text": Text("Requirement"),
+    "id": Text("Number of the requirement"),
+    "class": Text("Class"),
+    "weight": Text("Weight"),
+    "answer": Text("Your answer"),
+    "comment": Text("Your explanation"),
+    "value": Text("Your figure"),
+    "evidence": Text("Your evidence"),
+}
 _QUIET_MS: Final = 900
 _LISTS: Final = "*.xlsx *.csv *.txt"
 
@@ -68,7 +80,6 @@ class TenderTool(Tool):
         self.add(self._head())
         self.add(self._columns())
         yield
-        yield from self.form.build()
         self.invitation = Invitation(
             tr("Drop the buyer’s list here, or open it."),
             tr("Answers are proposed from the project, with evidence; you correct and complete them."),
@@ -111,9 +122,19 @@ class TenderTool(Tool):
 
     def _columns(self) -> Fold:
         self.columns_fold = Fold(tr("Assign the columns of the list"), name="tender-columns")
-        self.form = ColumnsForm()
+        self.form = ColumnsForm(Meanings(_FIELDS, figures=("weight",)))
         self.form.changed.connect(self._on_columns)
         self.columns_fold.body.addWidget(self.form)
+        # Whether a list has no classes is for the bidder to say: each requirement counts as excluding then.
+        self.classless = QWidget()
+        none = button(tr("None: all are exclusion criteria"), name="no-classes")
+        none.clicked.connect(lambda: self.form.mean("", "class"))
+        row = QHBoxLayout(self.classless)
+        row.setContentsMargins(0, 0, 0, 0)
+        words = tr("Which column says whether a requirement is an exclusion criterion? Choose “Class” above it.")
+        row.addWidget(label(words, "label", wrap=True), 1)
+        row.addWidget(none)
+        self.columns_fold.body.addWidget(self.classless)
         return self.columns_fold
 
     def _tabs(self) -> QHBoxLayout:
@@ -207,14 +228,17 @@ class TenderTool(Tool):
             return opened, services.tender.draft(project, opened.listed, on)
 
         title = tr("{name} cannot be opened.", name=name)
-        self._reading.run(tr("Reading …"), title, work, self._show_list, self._refresh)
+        self._reading.run(tr("Reading …"), title, work, partial(self._show_list, corrected=corrected), self._refresh)
 
-    def _show_list(self, answer: tuple[OpenedList, Draft | None]) -> None:
+    def _show_list(self, answer: tuple[OpenedList, Draft | None], *, corrected: bool) -> None:
         self.opened, self.draft = answer
         self.bundle = None
         self.session.requirements = self.opened.path
-        self.form.open(self.opened)
+        if not corrected:
+            self.form.forget()
+        self.form.show_table(self.opened.table, self.opened.columns)
         listed = self.opened.listed
+        self.classless.setVisible(listed is not None and "class" not in self.opened.columns)
         if listed is None or any(one.klass == "unknown" for one in listed.requirements):
             self.columns_fold.button.setChecked(True)
         self._refresh()

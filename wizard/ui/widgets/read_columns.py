@@ -2,22 +2,36 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable, Collection, Mapping, Sequence
+from dataclasses import dataclass
 from functools import partial
-from typing import Final
+from typing import Any, Final
 
-from PySide6.QtCore import Qt, Signal
+from PySide6.QtCore import QSize, Qt, Signal
 from PySide6.QtGui import QFont, QFontMetrics
-from PySide6.QtWidgets import QGridLayout, QWidget
+from PySide6.QtWidgets import QFrame, QGridLayout, QLabel, QScrollArea, QVBoxLayout, QWidget
 
-from wizard.flow.machine_lists import MachineList, is_guessed
+from wizard.flow.machine_lists import is_guessed
 from wizard.model.text import Text
 from wizard.model.understood import ColumnMeaning, Understood
 from wizard.ui import theme
 from wizard.ui.aloud import describe
 from wizard.ui.i18n import shown, tr
-from wizard.ui.widgets.base import Combo, label, rule, set_property
+from wizard.ui.widgets.base import Combo, clear, label, rule, set_property
 
-MEANINGS: Final = {
+
+@dataclass(frozen=True)
+class Meanings:
+    """What the columns of one kind of list can mean."""
+
+    names: Mapping[Any, Text]
+    figures: Collection[str]
+    """The fields whose cells are set to the right."""
+    offered: Sequence[str] = ()
+    """The fields that can be chosen, where not all can."""
+
+
+_MACHINES: Final = {
     "name": Text("Name"),
     "vcpus": Text("vCPU"),
     "memory": Text("Memory"),
@@ -40,17 +54,72 @@ MEANINGS: Final = {
     "ha": Text("HA"),
     "apart": Text("Apart"),
     "migratable": Text("Movable"),
-    "": Text("Left out"),
 }
 _UNITS: Final = {"memory": ("GB", "MB"), "disk": ("GB", "TB", "MB"), "used": ("GB", "TB", "MB")}
-_OFFERED: Final = ("name", "vcpus", "memory", "disk", "used", "power", "count", "")
-_FIGURES: Final = frozenset({"vcpus", "memory", "disk", "used", "count", "sockets", "cores_per_socket", "iops"})
+MACHINES: Final = Meanings(
+    _MACHINES,
+    figures=("vcpus", "memory", "disk", "used", "count", "sockets", "cores_per_socket", "iops"),
+    offered=("name", "vcpus", "memory", "disk", "used", "power", "count"),
+)
 _LONGEST: Final = 28
 _WIDTH: Final = 112
 _ARROW: Final = 56
 """Beside the words of a choice."""
-_MOST: Final = 60
-"""More columns than this are not shown: no list of machines has them, and each takes its time."""
+_MOST: Final = 120
+"""Beyond so many columns only those are shown that are read: each takes its time."""
+Asked = Callable[[ColumnMeaning], bool]
+"""Whether an open question is about a column."""
+
+
+class ReadTables(QScrollArea):
+    """The tables of a list, below each other. ``meant`` says that a heading was given a field and a unit."""
+
+    meant = Signal(str, str, str)
+
+    def __init__(self, meanings: Meanings) -> None:
+        super().__init__()
+        self._meanings = meanings
+        self.setWidgetResizable(True)
+        self.setFocusPolicy(Qt.FocusPolicy.NoFocus)
+        self._card = QFrame()
+        self._card.setProperty("role", "card")
+        self._column = QVBoxLayout(self._card)
+        self._column.setContentsMargins(0, 0, 0, 0)
+        self._column.setAlignment(Qt.AlignmentFlag.AlignTop)
+        self._shown: list[ReadColumns] = []
+        self.setWidget(self._card)
+
+    def sizeHint(self) -> QSize:
+        """Return the room of all columns and rows, and of a bar that scrolls them."""
+        return self._card.sizeHint() + QSize(2, 2 + self.horizontalScrollBar().sizeHint().height())
+
+    def show_tables(self, found: Sequence[Understood], asked: Asked = lambda column: False) -> None:
+        """Show them; where only the meanings are others, the keyboard stays where it is."""
+        tables = [table for table in found if table.columns]
+        if [one.content for one in self._shown] != list(map(_content, tables)):
+            self._make(tables)
+        for made, table in zip(self._shown, tables, strict=True):
+            made.show_meanings(table, asked)
+        self.updateGeometry()
+
+    def _make(self, tables: Sequence[Understood]) -> None:
+        at = next((combo.objectName() for one in self._shown for combo in one.combos if combo.hasFocus()), None)
+        clear(self._column)
+        self._shown = [ReadColumns(table, self._meanings) for table in tables]
+        for made, table in zip(self._shown, tables, strict=True):
+            if len(tables) > 1:
+                self._column.addWidget(label(table.name, "heading"))
+            made.meant.connect(self.meant)
+            self._column.addWidget(made)
+            made.show()
+        combos = [combo for one in self._shown for combo in one.combos]
+        # What is made later would come last for the Tab key; Qt orders only what can have the keyboard.
+        self.setFocusPolicy(Qt.FocusPolicy.TabFocus)
+        for before, combo in zip([self, *combos], combos, strict=False):
+            QWidget.setTabOrder(before, combo)
+            if combo.objectName() == at:
+                combo.setFocus(Qt.FocusReason.OtherFocusReason)
+        self.setFocusPolicy(Qt.FocusPolicy.NoFocus)
 
 
 class ReadColumns(QWidget):
@@ -58,19 +127,22 @@ class ReadColumns(QWidget):
 
     meant = Signal(str, str, str)
 
-    def __init__(self, table: Understood, found: MachineList) -> None:
+    def __init__(self, table: Understood, meanings: Meanings) -> None:
         super().__init__()
+        self._table, self._meanings, self.content = table, meanings, _content(table)
         self._grid = QGridLayout(self)
         self._grid.setContentsMargins(12, 12, 12, 6)
         self._grid.setHorizontalSpacing(16)
         self._grid.setVerticalSpacing(7)
         self.combos: list[Combo] = []
-        places = [at for at, one in enumerate(table.columns) if one.field or _says_something(table, at)][:_MOST]
-        rows = [[one.heading for one in table.columns], *table.first_rows]
+        self._reasons: list[QLabel] = []
+        self._places = places = _places(table)
+        self._cells: list[tuple[int, QLabel]] = []
+        rows = [tuple(one.heading for one in table.columns), *table.first_rows]
         for place, at in enumerate(places):
-            self._add_column(place, table, at, uncertain=found.asks_about(table.columns[at]))
+            self._add_column(place, at)
         for number, cells in enumerate(rows):
-            self._add_row(2 + 2 * number, places, table, cells, "caption" if number == 0 else "")
+            self._add_row(2 + 2 * number, cells, "caption" if number == 0 else "")
         line, more = 2 + 2 * len(rows), table.machines - len(table.first_rows)
         if more > 0:
             self._grid.addWidget(rule(), line, 0, 1, len(places))
@@ -78,70 +150,89 @@ class ReadColumns(QWidget):
             words.setContentsMargins(10, 0, 10, 0)
             self._grid.addWidget(words, line + 1, 0, 1, len(places))
         if table.sum_row:
-            self._add_row(line + 2, places, table, table.sum_row, "quiet")
+            self._add_row(line + 2, table.sum_row, "quiet")
 
-    def _add_column(self, place: int, table: Understood, at: int, *, uncertain: bool) -> None:
-        column = table.columns[at]
-        combo = Combo()
-        combo.setObjectName(f"meaning-{column.heading}")
-        for name, unit in _choices(column):
-            combo.addItem(_meaning(name, unit), (name, unit))
-        combo.setPlaceholderText(tr("Not known yet"))
-        is_open = uncertain and not column.field
-        combo.setCurrentIndex(-1 if is_open else combo.findText(_meaning(column.field, column.unit)))
+    def show_meanings(self, table: Understood, asked: Asked) -> None:
+        """Show what the columns are taken for, and why."""
+        self._table = table
+        for at, combo, why in zip(self._places, self.combos, self._reasons, strict=True):
+            column = table.columns[at]
+            uncertain = asked(column)
+            self._show_choices(combo, column, is_open=uncertain and not column.field)
+            set_property(combo, "uncertain", uncertain or is_guessed(column))
+            why.setText(tr("see the question below") if uncertain else _reason(column))
+            set_property(why, "level", "warning" if uncertain or is_guessed(column) else "")
+            examples = ", ".join(cells[at][:_LONGEST] for cells in table.first_rows[:3] if at < len(cells))
+            describe(combo, f"{combo.accessibleName()}: {why.text()}. {examples}")
+        for at, cell in self._cells:
+            figure = table.columns[at].field in self._meanings.figures
+            side = Qt.AlignmentFlag.AlignRight if figure else Qt.AlignmentFlag.AlignLeft
+            cell.setAlignment(side | Qt.AlignmentFlag.AlignVCenter)
+
+    def _show_choices(self, combo: Combo, column: ColumnMeaning, *, is_open: bool) -> None:
+        words = self._words(column.field, column.unit)
+        if combo.findText(words) < 0:
+            combo.insertItem(0, words, (column.field, column.unit))
+        combo.setCurrentIndex(-1 if is_open else combo.findText(words))
         set_property(combo, "role", "meaning" if column.field or is_open else "left-out")
         written = QFontMetrics(theme.font(theme.BASE_PIXELS, QFont.Weight.DemiBold))
         combo.setMinimumWidth(max(_WIDTH, written.horizontalAdvance(combo.currentText()) + _ARROW))
+
+    def _words(self, name: str, unit: str) -> str:
+        words = shown(self._meanings.names.get(name, Text("{name}", name=name))) if name else tr("Left out")
+        return f"{words}, {unit}" if unit else words
+
+    def _add_column(self, place: int, at: int) -> None:
+        heading = self._table.columns[at].heading
+        combo, why = Combo(), label("", "caption")
+        combo.setObjectName(f"meaning-{heading}")
+        for name in (*(self._meanings.offered or self._meanings.names), ""):
+            for unit in _UNITS.get(name, ("",)):
+                combo.addItem(self._words(name, unit), (name, unit))
+        combo.setPlaceholderText(tr("Not known yet"))
         # A column without a heading cannot be spoken of.
-        combo.setEnabled(bool(column.heading))
-        combo.activated.connect(partial(self._on_chosen, combo, column))
-        set_property(combo, "uncertain", uncertain or is_guessed(column))
-        reason = tr("see the question below") if uncertain else _reason(column)
-        why = label(reason, "caption")
-        if uncertain or is_guessed(column):
-            why.setProperty("level", "warning")
-        examples = ", ".join(cells[at][:_LONGEST] for cells in table.first_rows[:3] if at < len(cells))
-        combo.setAccessibleName(tr("Meaning of the column “{heading}”", heading=column.heading))
-        describe(combo, f"{combo.accessibleName()}: {reason}. {examples}")
+        combo.setEnabled(bool(heading))
+        combo.activated.connect(partial(self._on_chosen, combo, heading))
+        combo.setAccessibleName(tr("Meaning of the column “{heading}”", heading=heading))
         why.setContentsMargins(10, 0, 10, 0)
         self._grid.addWidget(combo, 0, place)
         self._grid.addWidget(why, 1, place)
         self._grid.setColumnStretch(place, 1)
         self.combos.append(combo)
+        self._reasons.append(why)
 
-    def _add_row(self, line: int, places: list[int], table: Understood, cells: object, role: str) -> None:
-        texts = list(cells) if isinstance(cells, list | tuple) else []
-        self._grid.addWidget(rule(), line, 0, 1, len(places))
-        for place, at in enumerate(places):
+    def _add_row(self, line: int, texts: Sequence[str], role: str) -> None:
+        self._grid.addWidget(rule(), line, 0, 1, len(self._places))
+        for place, at in enumerate(self._places):
             text = " ".join(texts[at].split()) if at < len(texts) else ""
             cell = label(text if len(text) <= _LONGEST else f"{text[: _LONGEST - 1]}…", role)
             if len(text) > _LONGEST:
                 cell.setToolTip(text[:500])
-            if table.columns[at].field in _FIGURES:
-                cell.setAlignment(Qt.AlignmentFlag.AlignRight | Qt.AlignmentFlag.AlignVCenter)
             cell.setContentsMargins(10, 0, 10, 0)
             self._grid.addWidget(cell, line + 1, place)
+            self._cells.append((at, cell))
 
-    def _on_chosen(self, combo: Combo, column: ColumnMeaning, _index: int) -> None:
-        name, unit = combo.currentData()
-        if (name, unit) != (column.field, column.unit):
-            self.meant.emit(column.heading, name, unit)
+    def _on_chosen(self, combo: Combo, heading: str, _index: int) -> None:
+        self.meant.emit(heading, *combo.currentData())
+
+
+def _places(table: Understood) -> list[int]:
+    """Return the columns that are shown; one that has only a heading may be the one for the answers."""
+    return [
+        at
+        for at, one in enumerate(table.columns)
+        if one.field or (at < _MOST and (one.heading or _says_something(table, at)))
+    ]
 
 
 def _says_something(table: Understood, at: int) -> bool:
     return any(at < len(cells) and cells[at].strip() for cells in table.first_rows)
 
 
-def _choices(column: ColumnMeaning) -> list[tuple[str, str]]:
-    """Return what a column can mean; what it means now is among it."""
-    offered = [(name, unit) for name in _OFFERED for unit in _UNITS.get(name, ("",))]
-    own = (column.field, column.unit)
-    return offered if own in offered else [own, *offered]
-
-
-def _meaning(name: str, unit: str) -> str:
-    words = shown(MEANINGS.get(name, Text("{name}", name=name)))
-    return f"{words}, {unit}" if unit else words
+def _content(table: Understood) -> object:
+    """Return all that is shown of a table but its meanings."""
+    headings = [(at, table.columns[at].heading) for at in _places(table)]
+    return table.name, headings, table.first_rows, table.sum_row, table.machines
 
 
 def _reason(column: ColumnMeaning) -> str:
