@@ -12,6 +12,7 @@ from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QComboBox, QLabel, QPushButton
 
 from tests.importers.books import Rows, workbook
+from tests.importers.test_habits import HABITS, saved
 from tests.ui.person import Person
 from tests.ui.test_start import drop
 from wizard.app import services
@@ -143,3 +144,14 @@ def test_the_bar_shows_how_far_reading_is(person: Person, tmp_path: Path, name: 
     drop(person, tmp_path / name)
     assert seen[-1] == 100
     assert all(0 < after - before < 20 for before, after in pairwise(seen)), seen
+
+
+def test_lists_of_many_people_come_in_by_a_drop(person: Person, tmp_path: Path) -> None:
+    for habit, text in HABITS.items():
+        drop(person, saved(tmp_path, text))
+        if habit == "a sum with a reserve":  # it differs from its rows, so the list is shown first
+            press(person, "list-take")
+        groups = person.session.project.workload.groups
+        assert sum(one.count * (one.disk or 0) for one in groups) == 300 * GIB, habit
+        person.session.undo()
+        assert guests(person) == []

@@ -17,9 +17,14 @@ MOST_BYTES: Final = 1 << 60
 """More than this is a broken number and not a guest."""
 _NUMBER: Final = r"\d(?:[\d.,'’ \u00a0\u202f]*\d)?(?:E[+-]\d\d)?"
 _PIECE: Final = re.compile(rf"(?:(\d{{1,3}})\s*[x×*]\s*)?({_NUMBER})\s*([a-zA-Z]{{0,9}})", re.ASCII)
-_PLUS: Final = re.compile(r"(?<![Ee])\+|[,;/\s]\s*(?=[A-Za-z]:)")
+_PLUS: Final = re.compile(r"(?<![Ee])\+|[,;/\s]\s*(?=[A-Za-z]:)|\n|(?<=[Bb]),\s")
+_ASIDE: Final = re.compile(
+    r"\b(?:ca|circa|approx|etwa|about|rund|ram|ssd|hdd|nvme)\b\.?|[~≈]|\*$|\((?![kmgt]i?b\))[^\d()]*\)", re.IGNORECASE
+)
+"""What people write around a size and that leaves it as it is."""
 _DRIVE: Final = re.compile(r"\s*[A-Za-z]:\\?")
 """“C: 60 GB, D: 500 GB” are two disks of one machine."""
+_PAIR: Final = re.compile(r"(\d{1,9})\s*/\s*(\d{1,9})\s*[a-zA-Z]*")
 _SHORTENED: Final = re.compile(r"\dE\+\d")
 _KEPT: Final = 100_000
 _STATED: Final = re.compile(_NUMBER)
@@ -61,6 +66,9 @@ class Sizes:
             number = number_of(cell, ".")
             bare = factor(self.unit)
             return None if number is None or bare is None else _plausible(Fraction(number) * bare)
+        cell = _ASIDE.sub("", cell).strip()
+        if (pair := _PAIR.fullmatch(cell)) and int(pair[1]) > int(pair[2]):
+            return None  # two disks, or a size and what is free of it
         # “19.5 / 32 GB” says what is used, and then the size.
         disks = (_DRIVE.sub("", piece, count=1).rpartition("/")[2].strip() for piece in _PLUS.split(cell))
         pieces = [_PIECE.fullmatch(disk) for disk in disks]

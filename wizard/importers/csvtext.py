@@ -19,9 +19,14 @@ _BOMS = ((b"\xef\xbb\xbf", "utf-8-sig"), (b"\xff\xfe", "utf-16"), (b"\xfe\xff", 
 _DELIMITERS = ",;\t"
 _BINARY_SAMPLE = 4096
 _GAP = re.compile(r"^.*\S {2,}\S.*$", re.MULTILINE)
+_NO_TEXT = re.compile(r"\x1b\[[\d;]*m|```\w*")
+"""The colours of a terminal, and what a chat puts around a table."""
+_DRAWN = dict.fromkeys(range(0x2500, 0x2580), "-") | dict.fromkeys(map(ord, "│┃║"), "|")
+_UNDERLINE = re.compile(r"^ *-{2,}(?: +-{2,})+ *\r?$", re.MULTILINE)
+_LINES = 60
 _GAPS = re.compile(r" {2,}")
 _WORD = re.compile(r"\S+")
-_BARS = re.compile(r"^[ \t]*\|.*\|[ \t\r]*$", re.MULTILINE)
+_BARS = re.compile(r"^[ \t]*[|│┃║].*[|│┃║][ \t\r]*$", re.MULTILINE)
 _RULE = re.compile(r"[\s|+:=-]*")
 _HEAD = 1 << 16
 """The delimiter is looked for in this much of the text."""
@@ -37,7 +42,7 @@ def decode(content: bytes) -> str:
     FileFault
         If it is binary.
     """
-    return normalize("NFC", _decode(content))
+    return _NO_TEXT.sub("", normalize("NFC", _decode(content)))
 
 
 def _decode(content: bytes) -> str:
@@ -82,7 +87,12 @@ def delimiter(text: str) -> tuple[str, int]:
         elif sign in counts and not quoted:
             counts[sign] += 1
     found = counts if any(counts.values()) else first_counts or counts
-    return max(_DELIMITERS, key=lambda sign: found[sign]), 0
+    sign = max(_DELIMITERS, key=lambda sign: found[sign])
+    # A title may have several commas, and the table below it none.
+    lines = re.sub(r'"[^"]*"', "", text[:_HEAD]).splitlines()[:_LINES]
+    divided = {one: sum(one in line for line in lines) for one in f"{_DELIMITERS}|"}
+    most = max(divided, key=divided.__getitem__)
+    return most if divided[most] > 2 * divided[sign] else sign, 0
 
 
 def parse(content: bytes) -> tuple[Iterator[tuple[int, list[str | int | float | bool]]], Text | None]:
@@ -108,8 +118,17 @@ def parse(content: bytes) -> tuple[Iterator[tuple[int, list[str | int | float | 
         except csv.Error as error:
             raise FileFault.inside(Text("cannot be read as a CSV table ({detail})", detail=str(error))) from error
         note = Text("the quotation marks of the file do not match: rows may be missing or joined; export it again")
+    if text.startswith('"') and _in_one_column(records):
+        return parse("\n".join(str(record[0]) if record else "" for record in records).encode(errors="replace"))
     # After the line of the delimiter the rest of that line is an empty record, so numbers fit in both cases.
     return enumerate(records, 1), note
+
+
+def _in_one_column(records: list[list[str | int | float | bool]]) -> bool:
+    """Whether each line of a table is one quoted cell: a spreadsheet of another country opened and saved it."""
+    first = str(records[0][0]) if len(records) > 1 and records[0] else ""
+    alone = all(len(record) <= 1 for record in records)
+    return alone and '"' not in first and any(first.count(sign) > 1 for sign in _DELIMITERS)
 
 
 def aligned(text: str) -> list[list[str | int | float | bool]]:
@@ -118,7 +137,11 @@ def aligned(text: str) -> list[list[str | int | float | bool]]:
     Programs and wikis print such tables, and an e-mail keeps them. Lines above and below are records of one cell.
     """
     if len(_BARS.findall(text[:_HEAD])) > 1:
-        return [_barred(line) for line in text.splitlines()]
+        return [_barred(line.translate(_DRAWN)) for line in text.splitlines()]
+    if under := _UNDERLINE.search(text[:_HEAD]):  # as PowerShell prints
+        above, below = text[: under.start()].splitlines(), text[under.end() :].splitlines()
+        if above and (cells := _between_rivers([above[-1], *below])):
+            return [list(row) for row in ([[line] for line in above[:-1]] + cells)]
     first = _GAP.search(text[:_HEAD])
     if first is None or any(sign in first[0] for sign in _DELIMITERS):
         return []

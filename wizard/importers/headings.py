@@ -37,6 +37,8 @@ REQUIREMENTS: Final[Mapping[RequirementField, tuple[str, ...]]] = {
 """Of a buyer's requirements, by the field of one."""
 OTHERS: Final = frozenset(_squashed(_WORDS["headings"]["other"]))
 """Headings that mean nothing of it, whichever words are in them."""
+DISKS: Final = frozenset(_squashed(_WORDS["headings"]["disks"]))
+CORES: Final = frozenset(_squashed(_WORDS["headings"]["cores"]))
 PARTS: Final[Mapping[str, frozenset[str]]] = {field: frozenset(words) for field, words in _WORDS["parts"].items()}
 """Single words of longer headings; those of ``not`` make a heading mean something else."""
 CELLS: Final[Mapping[str, frozenset[str]]] = {
@@ -119,6 +121,7 @@ def forms(heading: str) -> list[tuple[str, str]]:
 
     Currency and “net” are units, too, wherever they stand: ``HEK netto`` and ``Net price (EUR)``.
     """
+    heading = heading.replace("\uff08", "(").replace("\uff09", ")")  # as East Asian keyboards write them
     found, rest, unit = [(squash(heading), "")], heading, ""
     while match := _EACH.fullmatch(rest) or _UNIT.fullmatch(rest):
         rest, unit = match["rest"], match.groupdict().get("unit") or unit

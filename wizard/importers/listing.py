@@ -21,9 +21,11 @@ from wizard.model.inventory import Guest
 from wizard.model.progress import counted
 from wizard.model.text import Text
 from wizard.model.understood import SumCompared
+from wizard.model.units import MIB
 
 MOST_VCPUS: Final = 4_096
 _MOST_OF_ONE_ROW: Final = 10_000
+_LEAST_MEMORY: Final = 64 * MIB
 _LONGEST_NAME: Final = 10_000
 _CONTROLS: Final = dict.fromkeys((*range(32), 127), " ")
 _VCLS: Final = re.compile(r"vcls([-_ (]|$)", re.IGNORECASE)
@@ -108,11 +110,16 @@ def machines(columns: Columns, audit: Audit) -> Listed:
     for number, cells in counted(columns.table.rows):
         found.rows += 1
         machine = _machine(number, cells, columns, sizes)
-        if is_sum(cells) or (machine is not None and _adds_up(machine, sums)):
+        if is_sum(cells) or (machine.name and _adds_up(machine, sums)):
             sums.compare(number, _stated(cells, columns, sizes))
         elif repeats(cells, header):
             left.headings.append(number)
-        elif machine is None:
+        elif found.machines and _is_another_disk(machine, sums):
+            above = found.machines[-1]
+            above.figures["disk"] = (above.figures["disk"] or 0) + (machine.figures["disk"] or 0)
+            sums.add(machine.figures, above.count)
+            left.disks.append(number)
+        elif not machine.name:
             found.unnamed += 1
             left.unnamed.append(number)
         elif sum(cell != "" for cell in cells) == 1 < len(columns.found):
@@ -125,6 +132,7 @@ def machines(columns: Columns, audit: Audit) -> Listed:
         audit.add("warning", columns.table.name, note)
     sums.note(columns.table.name, audit)
     left.note(columns.table.name, audit)
+    _note_doubts(found, audit)
     found.sums = tuple(sums.compared)
     return found
 
@@ -136,8 +144,34 @@ def _adds_up(machine: Machine, sums: Sums) -> bool:
     """
     if any(text for name, text in machine.texts.items() if name != "name"):
         return False
-    first, *more = machine.name.split()
-    return is_sum_word(machine.name) or (bool(more) and is_sum_word(first) and sums.explain(machine.figures))
+    if is_sum_word(machine.name):
+        return True
+    words = machine.name.split()
+    named = len(words) > 1 and any(map(is_sum_word, words))
+    return named and (sums.explain(machine.figures) or sums.rows[-1:] == [machine.row - 1])
+
+
+def _is_another_disk(machine: Machine, sums: Sums) -> bool:
+    """Whether a row has a disk and nothing else, as where the other cells are merged with those above."""
+    if machine.name or [name for name, figure in machine.figures.items() if figure] != ["disk"]:
+        return False
+    return not sums.explain(machine.figures)
+
+
+def _note_doubts(found: Listed, audit: Audit) -> None:
+    """Name rows that are read as they stand, though they may be meant otherwise."""
+    every = found.machines
+    if rows := [one.row for one in every if not one.count]:
+        audit.add("info", found.name, Text("left out: rows whose number of VMs is 0"), rows)
+    if rows := [one.row for one in every if 0 < (one.figures.get("memory") or 0) <= _LEAST_MEMORY]:
+        text = Text("memory of {least:size} or less: check whether GB is meant", least=_LEAST_MEMORY)
+        audit.add("warning", found.name, text, rows)
+    last = {name: figure for name, figure in every[-1].figures.items() if figure} if len(every) > 2 else {}
+    if len(last) > 1 and all(sum(one.figures.get(name) or 0 for one in every[:-1]) == last[name] for name in last):
+        text = Text(
+            "“{name}” is as large as all others together: delete it if it is their sum", name=every[-1].name[:60]
+        )
+        audit.add("warning", found.name, text, [every[-1].row])
 
 
 class _Left:
@@ -146,6 +180,7 @@ class _Left:
     def __init__(self) -> None:
         self.headings: list[int] = []
         self.unnamed: list[int] = []
+        self.disks: list[int] = []
         self.titles: list[int] = []
         self.strange: dict[str, list[int]] = {}
 
@@ -164,6 +199,8 @@ class _Left:
         if self.unnamed:
             text = Text("left out: rows without a name ({count})", count=len(self.unnamed))
             audit.add("warning", sheet, text, self.unnamed)
+        if self.disks:
+            audit.add("warning", sheet, Text("a disk in a row without a name is added to the VM above it"), self.disks)
         if self.titles:
             audit.add("warning", sheet, Text("left out: rows with a single cell, such as titles"), self.titles)
 
@@ -179,7 +216,7 @@ def _stated(
     }
 
 
-def _machine(number: int, cells: Sequence[Cell], columns: Columns, sizes: Mapping[int, Sizes]) -> Machine | None:
+def _machine(number: int, cells: Sequence[Cell], columns: Columns, sizes: Mapping[int, Sizes]) -> Machine:
     texts: dict[str, str] = {}
     figures: dict[str, Number | None] = {}
     for at, one in columns.found.items():
@@ -188,16 +225,14 @@ def _machine(number: int, cells: Sequence[Cell], columns: Columns, sizes: Mappin
             size = sizes[at].bytes(cell)
             figures[one.field] = size if figures.get(one.field) is None else (figures[one.field] or 0) + (size or 0)
         elif one.field in COUNTS:
-            figures[one.field] = count_of(cell) or None
+            figures[one.field] = count_of(cell) if one.field == "count" else count_of(cell) or None
         else:
             texts[one.field] = str(int(cell) if isinstance(cell, float) and cell.is_integer() else cell).strip()
     name = plain_name(texts.get("name", ""))
-    if not name:
-        return None
     if figures.get("vcpus") is None and (sockets := figures.get("sockets")):
         figures["vcpus"] = sockets * (figures.get("cores_per_socket") or 1)
     excluded: Reason | None = "template" if truth(texts.get("template", "")) else "vcls" if is_vcls(name) else None
-    count = min(int(figures.get("count") or 1), _MOST_OF_ONE_ROW)
+    count = 1 if (stated := figures.get("count")) is None else min(int(stated), _MOST_OF_ONE_ROW)
     return Machine(number, name, texts, figures, excluded, count)
 
 

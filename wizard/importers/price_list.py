@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import re
 import tomllib
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from datetime import date, datetime
 from decimal import Decimal
@@ -27,13 +27,14 @@ from wizard.model.money import to_cents
 from wizard.model.price_list import PriceList, PriceRow, PriceTable
 from wizard.model.text import Text
 
-_CURRENCIES = {"€": "EUR", "$": "USD", "£": "GBP", "SFR.": "CHF", "FR.": "CHF"}
-_CURRENCY = re.compile(r"(€|\$|£|sfr\.|fr\.|\b[a-z]{3}\b)", re.IGNORECASE)
+_CURRENCIES = {"€": "EUR", "EURO": "EUR", "US$": "USD", "$": "USD", "£": "GBP", "SFR.": "CHF", "FR.": "CHF"}
+_CURRENCY = re.compile(r"(€|euro|us\$|\$|£|sfr\.|fr\.|\b[a-z]{3}\b)", re.IGNORECASE)
 _MONEY: tuple[PriceField, ...] = ("list", "purchase", "selling")
 _FIGURES = frozenset({*_MONEY, "discount", "price_unit"})
 _SAMPLE = 200
 _CENT = Decimal("0.01")
-_DATES = ("%Y-%m-%d", "%d.%m.%Y", "%d.%m.%y", "%d/%m/%Y", "%Y/%m/%d")
+_DATES = ("%Y-%m-%d", "%d.%m.%Y", "%d.%m.%y", "%d/%m/%Y", "%Y/%m/%d", "%d-%m-%Y")
+_SLASHED = re.compile(r"(\d\d?)/(\d\d?)/")
 _MONTH_FIRST = "%m/%d/%Y"
 
 
@@ -124,12 +125,22 @@ def read_prices(opened: PriceTable, mapping: PriceMapping) -> PriceList:
     table, currencies = _without_currency_signs(_without_others(table), mapping)
     fields: dict[str, tuple[str, ...]] = {field: (squash(heading),) for field, heading in mapping.columns.items()}
     sheet = Sheet(table, fields, "\0")
-    days = (sheet.text(row, field) or "" for row in sheet for field in ("date", "valid_until"))
+    days = sorted({*sheet.texts("date"), *sheet.texts("valid_until")})
     month_first = any(read_date(day) is None and read_date(day, month_first=True) for day in days)
     rows = tuple(
         _row(sheet, row, currencies.get(row.number) or mapping.currency, month_first=month_first) for row in sheet
     )
-    return PriceList(opened.file, mapping, rows, tuple(sheet.notes))
+    return PriceList(opened.file, mapping, rows, (*sheet.notes, *_doubts(rows, days)))
+
+
+def _doubts(rows: Sequence[PriceRow], days: Sequence[str]) -> Iterator[Text]:
+    """Say how a column was read where none of its cells decides between two readings."""
+    slashed = [(day, int(found[1]), int(found[2])) for day in days if (found := _SLASHED.match(day))]
+    both = [day for day, first, second in slashed if first != second]
+    if both and all(max(first, second) <= 12 for _, first, second in slashed):
+        yield Text("{example} may begin with the day or with the month; read with the day first", example=both[0][:20])
+    if 0 < max((row.discount_percent or 0 for row in rows), default=0) < 1:
+        yield Text("all discounts are below 1 %: where they are shares, write them as percent")
 
 
 def _table(path: Path) -> Table:
@@ -247,9 +258,11 @@ def _row(sheet: Sheet, row: Row, currency: str | None, *, month_first: bool) -> 
         written = sheet.text(row, field)
         if value is None and written is not None:
             problems.append(Text("“{written}” is not an amount", written=written[:40]))
-        if value is not None and (value < 0 or value > 10**9):
+        if value is not None and (value < 0 or value > (100 if field == "discount" else 10**9)):
             problems.append(Text("“{written}” is not a price", written=(written or "")[:40]))
             return None
+        if value and field == "discount" and value < 1 and isinstance(sheet.cell(row, field), float):
+            value *= 100  # a cell formatted as percent holds the share
         return None if value is None else to_cents(value)
 
     def price(field: PriceField) -> Decimal | None:
@@ -266,15 +279,13 @@ def _row(sheet: Sheet, row: Row, currency: str | None, *, month_first: bool) -> 
     pieces = amount("price_unit") or Decimal(1)
     unclear = bool(problems)  # it may be a hundred
     discount = amount("discount")
-    if discount is not None and 0 < discount < 1 and isinstance(sheet.cell(row, "discount"), float):
-        discount *= 100  # a cell formatted as percent holds the share
     stated = (sheet.text(row, "currency") or currency or "").upper()
     return PriceRow(
         number=row.number,
         part=(sheet.text(row, "part") or "")[:300],
         text=(sheet.text(row, "text") or "")[:300],
         list_net=price("list"),
-        discount_percent=None if discount is None else to_cents(discount),
+        discount_percent=discount,
         purchase_net=price("purchase"),
         selling_net=price("selling"),
         currency=_CURRENCIES.get(stated, stated) or None,
@@ -288,7 +299,7 @@ def read_date(written: str, *, month_first: bool = False) -> date | None:
     """Return a date as people and workbooks write it, or None."""
     for form in (_MONTH_FIRST, *_DATES) if month_first else _DATES:
         try:
-            return datetime.strptime(written.strip()[:10], form).date()  # noqa: DTZ007 - a day has no zone
+            return datetime.strptime(written.strip().partition(" ")[0][:10], form).date()  # noqa: DTZ007 - a day has no zone
         except ValueError:
             continue
     return None

@@ -4,13 +4,14 @@ from __future__ import annotations
 
 import re
 from collections import defaultdict
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from fractions import Fraction
 from itertools import islice, zip_longest
 from string import ascii_uppercase
 from typing import Final
 
+from wizard.checkpoint import with_checkpoints
 from wizard.importers.columns import Number, squash
 from wizard.importers.headings import GUESTS, SUMS, bare, known_fields
 from wizard.importers.merging import Audit
@@ -20,6 +21,8 @@ from wizard.model.understood import SumCompared
 
 _HEAD_LINES: Final = 60
 """Titles and addresses may stand above the headings."""
+_HEADINGS: Final = 3
+"""So many known words in a row are no machine."""
 _SAMPLE: Final = 200
 _SUM: Final = re.compile(r"(\D*?)[\s:=]*(?:\d[\d.,]*\s*(?:vms?|server|gäste|guests)?)?", re.IGNORECASE)
 
@@ -54,6 +57,32 @@ def headed(table: Table, known: Callable[[Sequence[str]], int] = known_guests) -
     if any(cell != "" for cell in units) and all(cell == "" or _is_unit(cell) for cell in units):
         best, header = best + 1, tuple(_joined(header, [str(cell) for cell in units]))
     return table if best == 0 else replace(table, header=header, rows=table.rows[best:])
+
+
+def lists_in(table: Table) -> Iterator[Table]:
+    """Yield the lists of machines in a table: other headings further down begin another one.
+
+    Where each machine has a column, and the headings stand at the left, the table is turned.
+    """
+    if len(table.rows) < _HEAD_LINES and known_guests(table.header) < 2:
+        lines = [*([] if is_lettered(table) else [table.header]), *(cells for _, cells in table.rows)]
+        left, *turned = list(zip_longest(*lines, fillvalue="")) or [()]
+        header = ("Name", *map(str, left[1:]))
+        if known_guests(header) >= _HEADINGS:
+            yield replace(table, header=header, rows=tuple(enumerate(map(list[Cell], turned), 2)))
+            return
+    start, rows = 0, table.rows
+    for at, (_, cells) in enumerate(with_checkpoints(rows)):
+        if _heads_machines(cells) and not repeats(cells, [squash(text) for text in table.header]):
+            yield replace(table, rows=rows[start:at])
+            start, table = at + 1, Table(table.name, tuple(map(str, cells)), ())
+    yield replace(table, rows=rows[start:])
+
+
+def _heads_machines(cells: Sequence[Cell]) -> bool:
+    if any(not isinstance(cell, str) or cell[:1].isdigit() for cell in cells):
+        return False
+    return known_guests([str(cell) for cell in cells]) >= _HEADINGS
 
 
 def lettered(table: Table) -> Table:

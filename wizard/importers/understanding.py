@@ -13,7 +13,7 @@ from typing import Final
 
 from wizard.importers.amounts import Sizes, bare_numbers, is_unknown, unit_by_size
 from wizard.importers.columns import squash, truth
-from wizard.importers.headings import GUESTS, OTHERS, PARTS, POWER, bare, forms, meanings
+from wizard.importers.headings import CORES, DISKS, GUESTS, OTHERS, PARTS, POWER, bare, forms, meanings
 from wizard.importers.table_rows import is_lettered, is_sum
 from wizard.importers.tables import Cell, Table
 from wizard.model.numerals import measures
@@ -52,6 +52,10 @@ _SAMPLE: Final = 200
 _SHOWN: Final = 5
 _WORD: Final = re.compile(r"[^\W\d_]+|%")
 _LETTER: Final = re.compile(r"[^\W\d_]")
+_DRIVE: Final = re.compile(
+    r"(?:(?:laufwerk|drive) [c-z]\b|[c-z]:\\?):?\s*(?:in |[\[(])?(?:[mgt]i?b)?[\])]?", re.IGNORECASE
+)
+_TIMES: Final = re.compile(r"\s*(\d{1,4})\s*(?:[x×*]\s*(\d{1,3})?|stk\.?|stück|pcs\.?|vms?)\s*", re.IGNORECASE)
 _NUMBERED: Final = re.compile(r"\d+|(?<=\s)[a-z]:?(?=\s*(?:[\[(].*)?$)", re.IGNORECASE)
 
 
@@ -109,6 +113,8 @@ def count_of(cell: Cell) -> int | None:
         return None
     if isinstance(cell, int | float):
         return int(cell) if 0 <= cell <= 1 << 16 and cell == int(cell) else None  # an infinity is no count
+    if times := _TIMES.fullmatch(cell):
+        return count_of(int(times[1]) * int(times[2] or 1))
     found = measures(cell, "vCPU")
     return int(found[-1]) if found and found[-1].denominator == 1 and 0 <= found[-1] <= 1 << 16 else None
 
@@ -137,7 +143,8 @@ def understand(table: Table, given: Mapping[str, str], words: Sequence[Words] = 
         _take_headings(columns, known)
     if GUESTS in words:
         _take_cells(columns)
-    _take_numbered_disks(columns)
+    _take_disks(columns)
+    _doubt_cores(columns)
     _take_parts(columns)
     _take_name(columns)
     _take_units(columns)
@@ -233,16 +240,38 @@ def _has_unit(cell: Cell) -> bool:
     return isinstance(cell, str) and not bare_numbers([cell]) and Sizes([], "").bytes(cell) is not None
 
 
-def _take_numbered_disks(columns: Columns) -> None:
-    """Take “Disk 1” and “Disk 2” together: a machine has the sum of them."""
-    disks = columns.of("disk")
-    if disks and not _NUMBERED.search(columns.table.header[disks[0]]):
+def _take_disks(columns: Columns) -> None:
+    """Take “Disk 1” and “Disk 2”, or “SSD” and “HDD”, together: a machine has the sum of them."""
+    header, taken = columns.table.header, columns.of("disk")
+    more = [
+        at
+        for at, text in enumerate(header)
+        if at not in columns.found and _is_a_disk(text) and columns.fits("disk", at)
+    ]
+    # “Disk” is the first one before “Disk 2”, and their sum beside “Disk 1”.
+    if taken and more and not _is_a_disk(header[taken[0]]) and "2" not in header[more[0]]:
         return
-    for number, heading in enumerate(columns.table.header):
-        plain, unit = bare(_NUMBERED.sub("", heading))
-        free = number not in columns.found and plain in GUESTS["disk"] and _NUMBERED.search(heading)
-        if free and columns.fits("disk", number):
-            columns.take(number, "disk", Text("one of several disks"), Sureness.CERTAIN, unit)
+    for at in more:
+        columns.take(at, "disk", Text("one of several disks"), Sureness.CERTAIN, bare(_NUMBERED.sub("", header[at]))[1])
+
+
+def _is_a_disk(heading: str) -> bool:
+    plain = bare(_NUMBERED.sub("", heading))[0]
+    return bool(plain in DISKS or _DRIVE.fullmatch(heading) or (plain in GUESTS["disk"] and _NUMBERED.search(heading)))
+
+
+def _doubt_cores(columns: Columns) -> None:
+    """Have somebody look where cores stand beside processors: they may be those of each."""
+    header = [squash(text) for text in columns.table.header]
+    cores = [at for at, text in enumerate(header) if text in CORES and columns.sample(at)]
+    several = any((count_of(cell) or 1) > 1 for at in columns.of("sockets") for cell in columns.sample(at))
+    for at in columns.of("vcpus"):
+        if not cores or columns.found[at].reason == AS_SAID:
+            continue
+        if at in cores and several:
+            columns.take(at, "vcpus", Text("may be per socket"), Sureness.LIKELY)
+        elif header[at].startswith(("cpu", "pro")) and cores[0] not in columns.found:
+            columns.take(at, "vcpus", Text("may be the sockets"), Sureness.LIKELY)
 
 
 def _take_parts(columns: Columns) -> None:

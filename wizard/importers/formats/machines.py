@@ -8,6 +8,7 @@ from wizard.importers.formats import Format, Match
 from wizard.importers.headings import GUESTS
 from wizard.importers.listing import Listed, guests, machines, note_left_out
 from wizard.importers.merging import Audit, Part
+from wizard.importers.table_rows import lists_in
 from wizard.importers.tables import Source
 from wizard.importers.understanding import FIELDS, Columns, understand, understood
 from wizard.importers.use import days_measured
@@ -26,7 +27,8 @@ def match(source: Source) -> Match:
 
 def _lists(source: Source) -> list[Columns]:
     """Return the tables that name machines, or leave open which column does, and say how large they are."""
-    found = [understand(table, source.given, (GUESTS, source.own)) for table in source.tables.values() if table.rows]
+    tables = [one for table in source.tables.values() for one in lists_in(table)]
+    found = [understand(table, source.given, (GUESTS, source.own)) for table in tables if table.rows]
     return [one for one in found if any(map(one.knows, _SIZED)) and one.knows("name")]
 
 

@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 import json
+from fractions import Fraction
 from typing import Any
 
-from wizard.importers.columns import Number
+from wizard.importers.columns import Number, number_of
 from wizard.importers.formats import Format, Match
 from wizard.importers.listing import Machine, guests, machines, note_left_out
 from wizard.importers.merging import Audit, FoundHost, Part, Reason, key
@@ -101,7 +102,8 @@ def _host(row: dict[str, Any]) -> FoundHost:
 
 def _whole(row: dict[str, Any], name: str) -> int | None:
     value = row.get(name)
-    return int(value) if isinstance(value, int | float) and 0 < value < _MOST_NUMBER else None
+    value = number_of(value, ".") if isinstance(value, str) else value
+    return int(value) if isinstance(value, int | float | Fraction) and 0 < value < _MOST_NUMBER else None
 
 
 FORMAT = Format(

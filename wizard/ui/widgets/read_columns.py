@@ -59,7 +59,7 @@ _UNITS: Final = {"memory": ("GB", "MB"), "disk": ("GB", "TB", "MB"), "used": ("G
 MACHINES: Final = Meanings(
     _MACHINES,
     figures=("vcpus", "memory", "disk", "used", "count", "sockets", "cores_per_socket", "iops"),
-    offered=("name", "vcpus", "memory", "disk", "used", "power", "count"),
+    offered=("name", "vcpus", "memory", "disk", "used", "power", "count", "os", "sockets", "cores_per_socket"),
 )
 _LONGEST: Final = 28
 _WIDTH: Final = 112

@@ -1,0 +1,101 @@
+"""Ceph: ``ceph df``, ``ceph osd df tree``, ``ceph osd pool ls detail`` and ``ceph status``, each with ``-f json``.
+
+They name no VMs. What the cluster holds is said beside the list of Proxmox VE, which knows only the first disks.
+"""
+
+from __future__ import annotations
+
+import json
+import re
+from collections import Counter
+from collections.abc import Iterator
+from typing import Any
+
+from wizard.importers.amounts import MOST_BYTES
+from wizard.importers.formats import Format, Match
+from wizard.importers.merging import Note, Part
+from wizard.importers.tables import Source
+from wizard.model.faults import FileFault
+from wizard.model.inventory import SourceFile
+from wizard.model.text import Text
+from wizard.model.units import KIB
+
+_SIGNS = re.compile(r'"(?:total_avail_bytes|kb_avail|pg_placement_num|pgmap)"\s*:')
+_NO_NUMBER = re.compile(r":\s*-?(?:nan|inf)\b")
+"""What some releases print for an empty OSD."""
+_ERASURE = 3
+
+
+def match(source: Source) -> Match:
+    """Know the fields that only Ceph has."""
+    return Match.YES if _SIGNS.search(source.text) else Match.NO
+
+
+def read(source: Source) -> Part:
+    """Return what a cluster holds, as notes.
+
+    Raises
+    ------
+    FileFault
+        If the JSON is damaged.
+    """
+    try:
+        said = list(_said(json.loads(_NO_NUMBER.sub(":0", source.text))))
+    except (ValueError, RecursionError, LookupError, TypeError, AttributeError) as error:
+        raise FileFault(source.name, [Text("is damaged or incomplete JSON: export it again")]) from error
+    notes = tuple(Note("info", text, source.name) for text in said)
+    return Part(SourceFile(name=source.name, format="Ceph"), source.digest, None, 0, 0, (), None, notes)
+
+
+def _said(found: Any) -> Iterator[Text]:
+    if isinstance(found, list):
+        yield from _pools(found)
+    elif "data" in found:  # as the API of Proxmox VE wraps it
+        yield from _said(found["data"])
+    elif "nodes" in found:
+        yield from _osds(found["nodes"])
+    elif "pgmap" in found:
+        yield _raw(found["pgmap"]["bytes_total"], found["pgmap"]["bytes_used"])
+    else:
+        stats, pools = found["stats"], [pool["stats"] for pool in found.get("pools", ())]
+        yield _raw(stats["total_bytes"], stats["total_bytes"] - stats["total_avail_bytes"])
+        if pools and all("stored" in pool for pool in pools):
+            stored = sum(_whole(pool["stored"]) for pool in pools)
+            yield Text("the pools hold {stored:size} of data, without its copies", stored=stored)
+
+
+def _osds(nodes: Any) -> Iterator[Text]:
+    """Add up each OSD once: hosts and roots repeat their sizes, and a second root the OSDs themselves."""
+    classes: dict[str, list[Any]] = {}
+    for osd in {node["id"]: node for node in nodes if node["type"] == "osd"}.values():
+        classes.setdefault(str(osd.get("device_class") or "–")[:40], []).append(osd)
+    for name, osds in classes.items():
+        raw = _raw(*(KIB * sum(_whole(osd[field]) for osd in osds) for field in ("kb", "kb_used")))
+        yield Text("{n:OSD|OSDs} of the class {name}: {raw}", n=len(osds), name=name, raw=raw)
+
+
+def _pools(pools: Any) -> Iterator[Text]:
+    alike = Counter((pool["type"] == _ERASURE, _whole(pool["size"]), _whole(pool["min_size"])) for pool in pools)
+    for (erasure, size, least), number in alike.items():
+        coded = Text("pools with erasure coding, size {size} and min_size {least}: {n}")
+        text = coded if erasure else Text("replicated pools with size {size} and min_size {least}: {n}")
+        yield text.filled(size=size, least=least, n=number)
+
+
+def _raw(total: Any, used: Any) -> Text:
+    return Text("raw capacity {total:size}, of which {used:size} in use", total=_whole(total), used=_whole(used))
+
+
+def _whole(value: Any) -> int:
+    if not 0 <= value <= MOST_BYTES:
+        raise ValueError(value)
+    return int(value)
+
+
+FORMAT = Format(
+    name=Text("Ceph"),
+    endings=("json",),
+    match=match,
+    read=read,
+    lacks=Text("Ceph names no VMs, and nothing is sized on its figures: import the list of Proxmox VE with it"),
+)
