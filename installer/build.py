@@ -30,7 +30,7 @@ TOOLS = {
     "windows": WINDOWS,
     "deb": {"dpkg-deb": "dpkg"},
     "wheel": {},
-    "check": {**WINDOWS, "wine": "wine", "debootstrap": "debootstrap"},
+    "check": {**WINDOWS, "wine": "wine", "debootstrap": "debootstrap", "Xvfb": "xvfb"},
 }
 
 

@@ -15,9 +15,10 @@ from installer.packages import contents, deb, trial, windows
 def _check() -> list[Path]:
     setup, portable = windows.built()
     package, wheel = deb.built(), contents.built_wheel()
-    trial.windows(setup, portable)
-    for suite in trial.DEBIAN:
-        trial.debian(package, suite)
+    with trial.screen() as display:
+        trial.windows(setup, portable, display)
+        for suite in trial.DEBIAN:
+            trial.debian(package, suite, display)
     return [setup, portable, package, wheel]
 
 

@@ -9,8 +9,8 @@ import signal
 import subprocess
 import sys
 import time
-from collections.abc import Sequence
-from contextlib import suppress
+from collections.abc import Iterator, Sequence
+from contextlib import contextmanager, suppress
 from pathlib import Path
 from subprocess import DEVNULL, PIPE
 from typing import Final
@@ -65,22 +65,41 @@ def held(*folders: Path) -> dict[Path, bytes]:
     return {path: path.read_bytes() for one in folders for path in one.rglob("*") if path.is_file()}
 
 
+@contextmanager
+def screen() -> Iterator[str]:
+    """Yield the name of a screen of its own: only on one does Qt load what draws a user's window."""
+    command = ["Xvfb", "-displayfd", "1", "-noreset", "-nolisten", "tcp", "-screen", "0", "1500x960x24"]
+    with subprocess.Popen(command, stdout=PIPE, stderr=DEVNULL, text=True) as server:
+        try:
+            number = server.stdout.readline().strip() if server.stdout else ""
+            demand(number, "Xvfb gave them no screen")
+            yield f":{number}"
+        finally:
+            server.terminate()
+
+
 class Wine:
     """A fresh Windows of its own."""
 
-    def __init__(self) -> None:
+    def __init__(self, display: str) -> None:
         self.home = contents.WORK / "wine"
         shutil.rmtree(self.home, ignore_errors=True)
-        quiet = {"WINEDEBUG": "-all", "WINEDLLOVERRIDES": "mscoree,mshtml,winemenubuilder.exe="}
-        # Wine keeps the settings of this system's Qt from its programs, but for those with its own name before them.
-        quiet["WINEQT_QPA_PLATFORM"] = "offscreen"
-        self.environment = {**os.environ, **quiet, "WINEPREFIX": str(self.home), "WINEARCH": "win64"}
-        for name in ("DISPLAY", "PYTHONPATH", "QT_QPA_PLATFORM", "RACKWRIGHT_CONFIG"):
+        quiet = {"WINEDEBUG": "-all", "WINEDLLOVERRIDES": "mscoree,mshtml,winemenubuilder.exe=;mscms=n"}
+        self.environment = {
+            **os.environ,
+            **quiet,
+            "WINEPREFIX": str(self.home),
+            "WINEARCH": "win64",
+            "DISPLAY": display,
+        }
+        for name in ("WAYLAND_DISPLAY", "PYTHONPATH", "QT_QPA_PLATFORM", "RACKWRIGHT_CONFIG"):
             self.environment.pop(name, None)
         self.run("wineboot", "--init")
         self.wait()
+        system = self.home / "drive_c/windows/system32"
+        (system / "mscms.dll").unlink(missing_ok=True)
         for source in (_FILES / "wine").glob("*.c"):
-            library = self.home / "drive_c/windows/system32" / f"{source.stem}.dll"
+            library = system / f"{source.stem}.dll"
             if not library.exists():
                 compiler = ["x86_64-w64-mingw32-gcc", "-shared", "-o", str(library), str(source), "-ladvapi32"]
                 logged("Compiling what Wine lacks", compiler)
@@ -128,9 +147,9 @@ class Wine:
         return {str(path.relative_to(users)) for path in users.rglob("*") if "Temp" not in path.parts}
 
 
-def windows(setup: Path, portable: Path) -> None:
+def windows(setup: Path, portable: Path, display: str) -> None:
     """Install the setup under Wine, use it, install it once more over itself, and remove it; then try the archive."""
-    wine = Wine()
+    wine = Wine(display)
     try:
         _use(wine, setup)
         _use_portable(wine, portable)
@@ -196,7 +215,7 @@ def _write_inventory(path: Path) -> None:
     book.save(path)
 
 
-def debian(package: Path, suite: str) -> None:
+def debian(package: Path, suite: str, display: str) -> None:
     """Install the package in a fresh Debian, use it, and remove it."""
     root = contents.WORK / suite
     shutil.rmtree(root, ignore_errors=True)
@@ -215,7 +234,7 @@ def debian(package: Path, suite: str) -> None:
     quote = [*inside, "rackwright", "quote", f"/srv/{_EXAMPLE.name}", "--out", "/srv/offer", *_DAY]
     demand(subprocess.run(quote, env=plain, capture_output=True, check=False).returncode == 0, "it made no offer")
     demand({path.suffix for path in (root / "srv/offer").iterdir()} == {".pdf", ".xlsx"}, "the offer is not whole")
-    _double_click(root, plain)
+    _double_click(root, {**plain, "DISPLAY": display})
     logged(f"Removing from Debian {suite}", [*inside, "dpkg", "--purge", "rackwright"])
     left = [str(path) for path in (root / "usr").rglob("*rackwright*")]
     demand(not left, f"removing it left {left[:5]}")
@@ -236,7 +255,7 @@ def _double_click(root: Path, plain: dict[str, str]) -> None:
     demand(first == "viewer.desktop", "PDFs open with the program instead of their reader")
     demand("zz-rackwright-offer.desktop" in others, '"Open with" does not offer the program for a PDF')
     shutil.copyfile(_EXAMPLE, root / "srv/Mühle.rackwright")
-    own = {**plain, "QT_QPA_PLATFORM": "offscreen", "RACKWRIGHT_CONFIG": "/srv/settings", "HOME": "/srv"}
+    own = {**plain, "RACKWRIGHT_CONFIG": "/srv/settings", "HOME": "/srv"}
     # The program goes on when this has returned, so it has no pipe that would be waited for.
     subprocess.run(
         [*inside, "gio", "open", "/srv/Mühle.rackwright"], env=own, stdout=DEVNULL, stderr=DEVNULL, check=True
