@@ -50,6 +50,8 @@ def laid_out(runtime: Path | None = None) -> Path:
             (program / name).write_bytes(content)
     else:
         shutil.copytree(runtime, program, dirs_exist_ok=True)
+    # Python names the system without this too. With it, the preview of an offer ends the program under Wine 8.
+    (program / "_wmi.pyd").unlink(missing_ok=True)
     library = program / "lib"
     contents.unpack(contents.fetched(contents.program_packages(), contents.WINDOWS, PYTHON), library)
     contents.unpack([contents.built_wheel()], library)
