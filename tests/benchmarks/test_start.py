@@ -51,7 +51,8 @@ def _start(code: str, folder: Path) -> float:
     environment = os.environ | {"QT_QPA_PLATFORM": "offscreen", "RACKWRIGHT_CONFIG": str(folder)}
     environment.pop("PYTHONDONTWRITEBYTECODE", None)  # users have compiled bytecode
     began = perf_counter()
-    subprocess.run([sys.executable, "-c", code], check=True, env=environment, timeout=60)
+    # Without pipes to wait on, the end would be looked for every 50 ms only.
+    subprocess.run([sys.executable, "-c", code], check=True, env=environment, timeout=60, capture_output=True)
     return (perf_counter() - began) * 1000
 
 
