@@ -165,12 +165,6 @@ def test_ports_to_the_storage_are_none_to_the_network(text: str, status: str | N
     assert propose(Requirement(1, "1", text, "exclusion"), found).status == status
 
 
-def test_a_long_note_beside_a_requirement_is_part_of_it() -> None:
-    more = "Jeder Server verfügt über mindestens {} GB Arbeitsspeicher und über mindestens 2 Netzwerkanschlüsse."
-    assert answer("Mindestens 32 Kerne", more.format(512)).status == "fulfilled"
-    assert answer("Mindestens 32 Kerne", more.format(768)).status is None
-
-
 def test_an_open_answer_names_the_nearest_figure() -> None:
     found = answer("Nach dem Ausfall eines Servers stehen mindestens 100 Prozessorkerne zur Verfügung.")
     assert str(found.hint) == "Cores for VMs after the failure of a server: 96"

@@ -6,6 +6,7 @@ with the nearest figures as a hint: an open answer costs a minute, a wrong yes t
 
 from __future__ import annotations
 
+from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from textwrap import shorten
@@ -14,8 +15,9 @@ from pydantic import ValidationError
 
 from wizard.checkpoint import with_checkpoints
 from wizard.documents.proofs import proofs as proofs_of
-from wizard.flow.tender_proving import fits_place, proves
-from wizard.flow.tender_reading import Condition, Reading, read
+from wizard.flow.tender_proving import proves
+from wizard.flow.tender_reading import Condition
+from wizard.flow.tender_rows import ParsedRow, parse_row
 from wizard.model.faults import InputFault
 from wizard.model.names import joined, listed
 from wizard.model.offer import Offer
@@ -52,8 +54,6 @@ _SHOWN = 80
 """Letters of an own answer in the checklist."""
 _HINTS = 3
 """Figures that are named beside an open requirement."""
-_TITLE = 60
-"""Letters of an area or a title; a longer note is read like the requirement."""
 
 
 def answers(requirements: RequirementList, offer: Offer, project: Project) -> tuple[Answer, ...]:
@@ -75,8 +75,10 @@ def with_own(proposed: Sequence[Answer], project: Project) -> tuple[Answer, ...]
 
     What the project says goes before what is written in the list, each part by itself.
     """
-    own = {(one.row, one.requirement): one for one in project.tender}
-    return tuple(_own(one, own.get((one.requirement.row, one.requirement.text))) for one in proposed)
+    by_row: dict[int, list[TenderAnswer]] = defaultdict(list)
+    for own in project.tender:
+        by_row[own.row].append(own)
+    return tuple(_own(answer, answer.requirement.own_answer(by_row[answer.requirement.row])) for answer in proposed)
 
 
 def _own(proposed: Answer, said: TenderAnswer | None) -> Answer:
@@ -130,15 +132,15 @@ def answer_requirement(project: Project, requirement: Requirement, **said: str |
     kept = {name: value for name, value in said.items() if value is not None}
     if not kept:
         return project.model_copy(update={"tender": others})
-    answer = TenderAnswer.model_validate({"row": requirement.row, "requirement": requirement.text, **kept})
+    answer = TenderAnswer.model_validate({"row": requirement.row, "requirement": requirement.full_text, **kept})
     return project.model_copy(update={"tender": (*others, answer)})
 
 
 def change_answer(project: Project, requirement: Requirement, **changes: str | None) -> Project:
     """Return the project with a part of the bidder's own answer changed; None takes that part back to the proposal."""
-    said = next((one for one in project.tender if one.row == requirement.row), None)
+    said = requirement.own_answer(project.tender)
     kept: dict[str, str | None] = {}
-    if said is not None and said.requirement == requirement.text:
+    if said is not None:
         kept = {name: getattr(said, name) for name in ("status", "comment", "value", "evidence")}
     try:
         return answer_requirement(project, requirement, **(kept | changes))
@@ -150,12 +152,10 @@ def change_answer(project: Project, requirement: Requirement, **changes: str | N
 
 def propose(requirement: Requirement, proved: Sequence[Proof]) -> Answer:
     """Return what the design proves of a requirement: all of it, or nothing but a hint."""
-    # A note beside it may hold demands of its own; a short one is the area or the title.
-    areas = [words for words in requirement.beside if len(words) <= _TITLE]
-    readings = [read(requirement.text), *(read(words) for words in requirement.beside if len(words) > _TITLE)]
-    found = [_proof(condition, proved, areas) for reading in readings for condition in reading.conditions]
-    if None in found or not all(reading.conditions for reading in readings):
-        return Answer(requirement, None, hint=_hint(readings[0], proved, areas))
+    row = parse_row(requirement)
+    found = [_proof(condition, proved, row) for condition in row.conditions]
+    if None in found or not found:
+        return Answer(requirement, None, hint=_hint(row, proved))
     proofs = tuple(dict.fromkeys(one for one in found if one is not None))
     return Answer(requirement, "fulfilled", _sentences(proofs), joined(one.value for one in proofs), proofs=proofs)
 
@@ -165,21 +165,21 @@ def _sentences(proofs: Sequence[Proof]) -> Text:
     return joined((Text("{name}: {value}", name=proof.label, value=proof.value) for proof in proofs), "; ")
 
 
-def _proof(condition: Condition, proved: Sequence[Proof], areas: Sequence[str]) -> Proof | None:
+def _proof(condition: Condition, proved: Sequence[Proof], row: ParsedRow) -> Proof | None:
     """Return the figure that proves a demand. What is left after failures counts only if the design plans for them."""
     if condition.scope == "failed" and condition.subject != "quorum":
         lost = Amount("count", condition.failures)
         planned = [Condition(subject, lost, "at least") for subject in ("failures", "planned")]
         if not any(proves(proof, one) for proof in proved for one in planned):
             return None
-    return next((proof for proof in proved if proves(proof, condition) and fits_place(proof, areas)), None)
+    return next((proof for proof in proved if proves(proof, condition) and row.admits(proof)), None)
 
 
-def _hint(reading: Reading, proved: Sequence[Proof], areas: Sequence[str]) -> Text | None:
+def _hint(row: ParsedRow, proved: Sequence[Proof]) -> Text | None:
     """Return the figures next to what is asked: of the same subject, and about the same if there is one."""
-    open_ = [(one.subject, one.scope) for one in reading.conditions if _proof(one, proved, areas) is None]
+    open_ = [(one.subject, one.scope) for one in row.conditions if _proof(one, proved, row) is None]
     # A sentence that was not understood names servers and guests whatever it is about.
-    subjects = [name for name, _ in open_] or [name for name in reading.subjects if name not in ("servers", "guests")]
+    subjects = [name for name, _ in open_] or [name for name in row.subjects if name not in ("servers", "guests")]
     near = [proof for proof in proved if proof.subject in subjects]
     same = [proof for proof in near if any(name == proof.subject and scope in proof.scopes for name, scope in open_)]
     return _sentences((same or near)[:_HINTS]) if near else None

@@ -1,29 +1,11 @@
-"""Whether a figure of the design proves a demand, and whether the buyer means the same machines."""
+"""Whether a figure of the design proves a demand."""
 
 from __future__ import annotations
 
-import re
-from collections.abc import Iterable
 from fractions import Fraction
 
 from wizard.flow.tender_reading import Comparison, Condition
 from wizard.model.tender import Bound, Proof
-
-_BACKUP = re.compile(r"backup|sicherung|\btapes?\b|\bb(and|änder)\b", re.IGNORECASE)
-_OTHERS = re.compile(
-    r"switch|router|firewall|client|notebook|laptop|arbeitspl|drucker|telefon|workstation|printer|\busv\b|\bups\b",
-    re.IGNORECASE,
-)
-"""What other machines are called: below such a heading, cores are not those of the servers for guests."""
-_SUPPLY = re.compile(r"netzteil|strom|klima|kühl|lüfter|power|cooling|\bfans?\b", re.IGNORECASE)
-"""Below such a heading N+1 counts no servers."""
-
-
-def fits_place(proof: Proof, areas: Iterable[str]) -> bool:
-    """Whether a figure is about the machines that the buyer's headings name."""
-    own = {"backup": _BACKUP, "running": _SUPPLY}.get(proof.chapter)
-    foreign = [words for words in (_OTHERS, _BACKUP, _SUPPLY) if words is not own]
-    return not any(words.search(area) for words in foreign for area in areas)
 
 
 def proves(proof: Proof, condition: Condition) -> bool:

@@ -10,7 +10,7 @@ from wizard.documents.buyers.csv_file import fill_csv
 from wizard.documents.buyers.file import Filled, choices, fill_workbook
 from wizard.documents.buyers.sheet import REFERENCE, column_number
 from wizard.flow.tender_answers import STATUS_WORDS
-from wizard.flow.tender_reading import read
+from wizard.flow.tender_rows import parse_row
 from wizard.importers import csvtext, tables
 from wizard.importers.requirement_answers import offered
 from wizard.model.faults import naming
@@ -143,7 +143,7 @@ def _status(one: Answer, admitted: _Words | None, heading: str, language: Langua
     if known:
         folded = {word.casefold(): word for word in known}
         return next((folded[word] for word in BUYERS_WORDS[one.status] if word in folded), None)
-    figure_wanted = any(condition.asks_figure for condition in read(one.requirement.text).conditions)
+    figure_wanted = any(condition.asks_figure for condition in parse_row(one.requirement).conditions)
     if figure_wanted and one.value is not None and _FREE.search(heading):
         return one.value.render(language)
     return STATUS_WORDS[one.status].render(language)

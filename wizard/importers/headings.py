@@ -35,6 +35,7 @@ REQUIREMENTS: Final[Mapping[RequirementField, tuple[str, ...]]] = {
     field: _squashed(_WORDS["requirements"][field]) for field in get_args(RequirementField)
 }
 """Of a buyer's requirements, by the field of one."""
+REQUIREMENT_VALUES: Final = _squashed(_WORDS["requirement_values"]["headings"])
 OTHERS: Final = frozenset(_squashed(_WORDS["headings"]["other"]))
 """Headings that mean nothing of it, whichever words are in them."""
 DISKS: Final = frozenset(_squashed(_WORDS["headings"]["disks"]))

@@ -75,10 +75,16 @@ def _plain(heading: str) -> str:
 
 def _status_columns(words: Sequence[str]) -> dict[AnswerStatus, int]:
     """Return the columns whose headings are the answers."""
+    headings = [word.casefold().strip(" ?:") for word in words]
+    statuses = {
+        column: status
+        for column, heading in enumerate(headings)
+        for status, names in reversed(list(BUYERS_WORDS.items()))
+        if heading in names and len(heading) > 1
+    }
     found: dict[AnswerStatus, int] = {}
-    for column, word in enumerate(words):
-        folded = word.casefold().strip(" ?:")
-        status = next((status for status, names in BUYERS_WORDS.items() if folded in names), None)
-        if status is not None and len(folded) > 1:
+    for column, status in statuses.items():
+        # "No" heads the row numbers, unless it stands among answers that include "Yes".
+        if headings[column] != "no" or ("yes" in headings and statuses.keys() & {column - 1, column + 1}):
             found.setdefault(status, column)
     return found if {"fulfilled", "not"} <= set(found) else {}

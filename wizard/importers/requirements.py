@@ -11,6 +11,7 @@ from wizard.importers import tables
 from wizard.importers.headings import REQUIREMENTS
 from wizard.importers.inventories import file_kind
 from wizard.importers.requirement_answers import read_written
+from wizard.importers.requirement_cells import CellReader
 from wizard.importers.requirement_classes import (
     ClassColumns,
     class_in_text,
@@ -128,8 +129,7 @@ def _list(file: str, table: Table, head: Head, given: Mapping[str, str]) -> Requ
         classes = find_classes(head.words, whole, free, likely, named="class" in given)
     if classes.columns:
         columns["class"] = classes.columns[0]
-    other = [column for column in free if column not in classes.columns]
-    found = tuple(_requirements(table.rows, head, columns, classes, other, classless=given.get("class") == ""))
+    found = tuple(_requirements(table.rows, head, columns, classes, classless=given.get("class") == ""))
     headings = {field: head.words[column] for field, column in columns.items()}
     headings |= {field: "" for field in REQUIREMENTS if given.get(field) == ""}
     return RequirementList(file, table.name, columns, headings, found, head.marks) if found else None
@@ -144,50 +144,55 @@ def _requirements(
     head: Head,
     columns: Mapping[RequirementField, int],
     classes: ClassColumns,
-    other: Sequence[int],
     *,
     classless: bool,
 ) -> Iterator[Requirement]:
     """Yield the requirements; what stands above some of them as a heading is said to each."""
-
-    def cell(cells: list[Cell], column: int | None) -> str:
-        if column is None or column >= len(cells):
-            return ""
-        value = cells[column]
-        return str(int(value)) if isinstance(value, float) and value.is_integer() else str(value)
-
+    reader, previous = CellReader(head, columns, classes), ""
     chapters: dict[str, str] = {}
     block: RequirementClass | None = None
-    names = [cell(cells, columns.get("id")).strip().rstrip(".") for _, cells in rows]
+    names = [_cell_text(cells, columns.get("id")).strip().rstrip(".") for _, cells in rows]
     for place, (number, cells) in enumerate(rows):
         name, following = names[place], "".join(names[place + 1 : place + 2])
-        text, filled = cell(cells, columns["text"]), _filled(cells)
+        text, filled = _cell_text(cells, columns["text"]), _filled(cells)
         numbered = len(filled) == _NUMBER_AND_WORDS and bool(name) and following.startswith(f"{name}.")
         if (len(filled) == 1 or numbered) and _between(filled[-1], text, numbered="id" in columns):
             own = _NUMBERED.match(filled[-1])
             chapters[name if numbered else own[1] if own else ""] = filled[-1]
             block = class_of_block(filled[-1]) or block
+            reader.start_section()
             continue
-        if not text.strip() or text.strip() == head.words[columns["text"]]:
+        if text.strip() == head.words[columns["text"]]:
             continue
+        others = reader.read([_cell_text(cells, column) for column in range(len(cells))])
+        if not text.strip() and any(other.is_value for other in others):
+            text = previous  # a feature merged over several rows
+        if not text.strip():
+            continue
+        previous = text
         klass, said = _class(classes, cells, text, block)
-        if klass is None:
-            klass = "exclusion" if classless else "unknown"
         above = (words for chapter, words in chapters.items() if not chapter or name.startswith(f"{chapter}."))
-        beside = (*above, *(cell(cells, column).strip() for column in other))
         yield Requirement(
             number,
-            cell(cells, columns.get("id")).strip(),
+            _cell_text(cells, columns.get("id")).strip(),
             text,
-            klass,
-            cell(cells, columns.get("weight")).strip(),
+            klass or ("exclusion" if classless else "unknown"),
+            _cell_text(cells, columns.get("weight")).strip(),
             said,
-            tuple(words for words in beside if words),
+            (*above, *(other.text for other in others)),
             read_written(
-                {field: cell(cells, columns.get(field)) for field in ANSWER_FIELDS},
-                {status: cell(cells, column) for status, column in head.marks.items()},
+                {field: _cell_text(cells, columns.get(field)) for field in ANSWER_FIELDS},
+                {status: _cell_text(cells, column) for status, column in head.marks.items()},
             ),
+            others,
         )
+
+
+def _cell_text(cells: Sequence[Cell], column: int | None) -> str:
+    if column is None or column >= len(cells):
+        return ""
+    value = cells[column]
+    return str(int(value)) if isinstance(value, float) and value.is_integer() else str(value)
 
 
 def _between(words: str, text: str, *, numbered: bool) -> bool:

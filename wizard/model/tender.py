@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
 from fractions import Fraction
 from typing import Annotated, Literal
@@ -133,6 +133,16 @@ class Written:
 
 
 @dataclass(frozen=True, slots=True)
+class RequirementCell:
+    """A further cell in the row of a requirement."""
+
+    heading: str
+    text: str
+    is_value: bool
+    """Whether its column continues the requirement, such as "Minimum" or "Quantity"; otherwise it is a label."""
+
+
+@dataclass(frozen=True, slots=True)
 class Requirement:
     """One requirement as the buyer wrote it, and where the answers belong: column of each field, from 0."""
 
@@ -144,8 +154,25 @@ class Requirement:
     class_words: str = ""
     """What the list says about its class."""
     beside: tuple[str, ...] = ()
-    """What else the buyer says to it: the heading above it, and columns such as area, title or scale."""
+    """The section headings above it, followed by the texts of ``cells``."""
     written: Written | None = None
+    cells: tuple[RequirementCell, ...] = ()
+
+    @property
+    def headings(self) -> tuple[str, ...]:
+        """The section headings above it."""
+        return self.beside[: len(self.beside) - len(self.cells)]
+
+    @property
+    def full_text(self) -> str:
+        """The text with the other cells of its row."""
+        cells = (f"{cell.heading}: {cell.text}" if cell.heading else cell.text for cell in self.cells)
+        return " · ".join((self.text, *cells))
+
+    def own_answer(self, answers: Iterable[TenderAnswer]) -> TenderAnswer | None:
+        """Return the bidder's answer, unless the row has changed since. Version 0.1.0 stored only the text."""
+        in_row = (answer for answer in answers if answer.row == self.row)
+        return next((answer for answer in in_row if answer.requirement in (self.full_text, self.text)), None)
 
 
 @dataclass(frozen=True, slots=True)

@@ -66,8 +66,8 @@ class AnswersModel(EditedModel[Answer]):
 
     def raw(self, record: Answer, column: Column) -> Any:
         """Return the status that was chosen by hand."""
-        own = next((one for one in self.session.project.tender if one.row == record.requirement.row), None)
-        return own.status if own is not None and own.requirement == record.requirement.text else None
+        own = record.requirement.own_answer(self.session.project.tender)
+        return own.status if own is not None else None
 
     def typed(self, record: Answer, column: Column) -> str:
         """Return what an editor starts from."""
@@ -78,7 +78,7 @@ class AnswersModel(EditedModel[Answer]):
         """Return the whole words of a cell; of an open answer, what the design has."""
         if column.key == "status" and record.status is None and record.hint is not None:
             return shown(record.hint)
-        return record.requirement.text if column.key == "text" else self.write(record, column)
+        return record.requirement.full_text if column.key == "text" else self.write(record, column)
 
     def ink(self, record: Answer, column: Column) -> str | None:
         """Mark what keeps the bid from going out; words and a sign say it too."""
@@ -101,7 +101,7 @@ class AnswersModel(EditedModel[Answer]):
                 said = tr("✕ {kind}: open", kind=words) if record.blocks else f"✓ {words}"
                 return said.replace(" ", "\u00a0", 1)
             case "text":
-                return requirement.text
+                return requirement.full_text
             case "status":
                 return shown(status_words(record))
             case "evidence":

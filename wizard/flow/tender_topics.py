@@ -1,0 +1,55 @@
+"""Topics that head or label a buyer's requirements, and the figures that may answer under each.
+
+This is an allow list: an unknown label may name another machine, such as a management server.
+"""
+
+from __future__ import annotations
+
+import re
+from typing import Final
+from unicodedata import normalize
+
+_ALL: Final = "compute storage network failure backup running"
+_TOPICS: Final = {
+    r"((virtualisierungs|virtuali[sz]ation|compute|cluster|hypervisor|proxmox|hci|rack) ?)?"
+    r"(servers?|servern|hosts?|nodes?|knoten)( ?(hardware|systeme?|systems|infrastruktur|virtualisierung))?": _ALL,
+    r"((virtualisierungs|virtuali[sz]ation|gesamt|proxmox) ?)?"
+    r"(platt?form|cluster|lösung|solution|system|umgebung|environment|infrastru(ktur|cture))": _ALL,
+    r"hardware|software|hypervisor|virtualisierung|virtuali[sz]ation|architektur|architecture|technik|funktion(en)?|"
+    r"features?|leistung|performance|kapazität|capacity|sizing|dimensionierung|vms?": _ALL,
+    r"compute|rechenleistung|cpus?|prozessor(en)?|processors?|kerne|cores|ram|memory|"
+    r"(arbeits|haupt)speicher": "compute",
+    r"(daten|massen)?speicher(platz|kapazität)?|storage( capacity)?": "storage failure",
+    r"netz(werk)?(anbindung)?|network(ing)?|connectivity|schnittstellen|ports": "network storage",
+    r"(hoch)?verfügbarkeit|(high )?availability|ha|ausfallsicherheit|resilience|failover": "failure compute storage",
+    r"(backups?|(daten)?sicherungs?)( ?servers?)?|restore|wiederherstellung|data protection": "backup",
+    r"sicherheit|security|betrieb|operations?": "failure backup running",
+    r"energie|energy|strom|power|umwelt|kühlung|cooling|rack|support|services?|wartung|maintenance|lizenzen|"
+    r"licen[cs](es|ing)|subs[ck]ription(en|s)?": "running",
+}
+"""Pattern of a topic, and the values of ``Proof.chapter`` that it admits."""
+_FILLER: Final = re.compile(
+    r"\b((los|lot|teil|part|kapitel|chapter|abschnitt|section) \w{1,2}|"
+    r"((mindest|ausschluss|bewertungs|zuschlags|leistungs|muss|soll|kann|ko|a|b) ?)?"
+    r"(anforderung(en)?|kriteri(um|en)|merkmale)|requirements?|criteria|specifications?|mandatory|minimum|optional|"
+    r"desirable|technical|general|functional|technische?|allgemeine?s?|funktionale?|an|die|das|den|der|für|for|the)\b"
+)
+_SEPARATOR: Final = re.compile(r"\b(?:und|and)\b|[&,]")
+
+
+def topic_chapters(label: str) -> frozenset[str] | None:
+    """Return the chapters whose figures apply under a label, or None if it is not a known topic.
+
+    Examples
+    --------
+    >>> sorted(topic_chapters("Requirements for backup and power")), topic_chapters("Management server")
+    (['backup', 'running'], None)
+    """
+    words = _FILLER.sub(" ", re.sub(r"[\s\-–:.()]+", " ", normalize("NFC", label).casefold()))
+    chapters: set[str] = set()
+    for phrase in filter(None, (" ".join(part.split()) for part in _SEPARATOR.split(words))):
+        admitted = next((names for pattern, names in _TOPICS.items() if re.fullmatch(pattern, phrase)), None)
+        if admitted is None:
+            return None
+        chapters.update(admitted.split())
+    return frozenset(chapters or _ALL.split())
