@@ -4,8 +4,11 @@ from __future__ import annotations
 
 import pytest
 
+from wizard.flow.programs import with_program
+from wizard.flow.questions import survey
 from wizard.flow.steps import new_project
-from wizard.flow.sums import Totals, totals_of, with_totals
+from wizard.flow.sums import Totals, keep_totals, totals_of, with_totals
+from wizard.model.faults import InputFault
 from wizard.model.units import GIB
 from wizard.persistence.languages import language
 
@@ -27,3 +30,18 @@ def test_sums_are_read_back_as_they_were_said(said: Totals) -> None:
     if said.guests:
         project = with_totals(project, said, ENGLISH)
     assert totals_of(project) == said
+
+
+def test_chosen_applications_count_towards_the_totals():
+    first, second = survey().programs[:2]
+    chosen = with_program(new_project("en"), first, "large", ENGLISH)
+    totals = Totals(guests=30, disk=40 * TIB)
+    project = with_totals(chosen, totals, ENGLISH)
+    assert project.workload.groups[0] == chosen.workload.groups[0]
+    extended = keep_totals(project, with_program(project, second, "small", ENGLISH), ENGLISH)
+    for result in (project, extended):
+        assert sum(group.count for group in result.workload.groups) == 30
+        assert totals_of(result) == totals
+    assert with_totals(project, Totals(), ENGLISH) == chosen
+    with pytest.raises(InputFault, match="already entered"):
+        with_totals(chosen, Totals(guests=30, disk=GIB), ENGLISH)

@@ -8,7 +8,7 @@ from typing import Any
 
 from PySide6.QtCore import Qt
 from PySide6.QtTest import QTest
-from PySide6.QtWidgets import QApplication, QLabel, QPushButton, QWidget
+from PySide6.QtWidgets import QApplication, QLabel, QLineEdit, QPushButton, QWidget
 
 from tests.documents import sample
 from tests.ui import fakes
@@ -241,7 +241,7 @@ def test_only_the_sums_are_known(open_window: OpenWindow) -> None:
     plain(person)
     answer(person, "people", "about 50")
     person.go(StepId.WORKLOAD)
-    guests, disk = (person.found(QPushButton, "take-sums").parent().lines[key] for key in ("guests", "disk"))
+    guests, disk = (person.found(QLineEdit, f"sum-{key}") for key in ("guests", "disk"))
     assert guests.placeholderText() == "assumed: 10"
     disk.setFocus()
     person.write("lots")

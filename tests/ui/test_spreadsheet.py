@@ -209,9 +209,9 @@ def test_only_sums_are_entered_where_there_is_no_list(open_window: OpenWindow) -
     person.press("Return")
     (group,) = person.session.project.workload.groups
     assert (group.count, group.vcpus, group.memory, group.disk) == (40, 4, 16 * GIB, 104_858 * MIB)
-    assert not sums.isVisible()
-    person.press("Ctrl+Z")
     assert sums.isVisible()
+    person.click(person.table(PATH).add_button)
+    assert not sums.isVisible()
 
 
 def test_sums_stay_in_sight_and_are_taken_once(open_window: OpenWindow) -> None:
@@ -223,9 +223,8 @@ def test_sums_stay_in_sight_and_are_taken_once(open_window: OpenWindow) -> None:
     for line, text in ((guests, "14"), (disk, "2 TB")):
         line.setFocus()
         person.write(text)
-    take = person.found(QPushButton, "take-sums")
     for _ in range(2):
-        person.click(take)
+        person.press("Return")
         assert [group.count for group in person.session.project.workload.groups] == [14]
         assert (guests.text(), disk.text()) == ("14", "2 TB")
     # Another language has other fields: they say what the project holds.
@@ -257,7 +256,7 @@ def test_an_inventory_asks_what_becomes_of_the_guests(
     if says:
         take = person.found(QPushButton, "list-take")
         assert take.text() == says
-        person.click(take)
+        person.press("Return")
     person.wait()
     assert [group.name for group in person.session.project.workload.groups] == names
     if answer == "question-guests-0":
@@ -266,3 +265,33 @@ def test_an_inventory_asks_what_becomes_of_the_guests(
         person.wait()
         groups = [(group.name, group.count) for group in person.session.project.workload.groups]
         assert groups == [("a", 1), ("b", 1), ("imported", 9)], "counted in another way, the others stay"
+
+
+def test_typed_totals_replace_assumed_applications_without_a_button(open_window):
+    person = open_window()
+    person.session.set_plain(plain=True)
+    person.rest()
+    person.go(StepId.WORKLOAD)
+    person.click(person.found(QPushButton, "usual-programs"))
+    for name, text in (("sum-disk", "20 TB"), ("sum-guests", "30")):
+        person.found(QLineEdit, name).setFocus()
+        person.write(text)
+    person.go(StepId.SITES)
+    (group,) = person.session.project.workload.groups
+    assert (group.count, group.count * group.disk // GIB) == (30, 20 * 1024)
+    assert not person.session.drafts
+
+
+def test_delete_after_a_paste_removes_only_the_pasted_rows(open_window):
+    person = open_window()
+    person.session.open(sample.project(), None)
+    person.go(StepId.WORKLOAD)
+    before = person.session.project.workload.groups
+    person.select_row(PATH, 0)
+    QApplication.clipboard().setText("Name\tvCPU\tRAM (GB)\tDisk (GB)\na\t2\t4\t50\nb\t4\t8\t90\n")
+    # Sent through the window, so that Qt knows that Ctrl is down.
+    QTest.keyClick(person.window.windowHandle(), Qt.Key.Key_V, Qt.KeyboardModifier.ControlModifier)
+    person.wait()
+    assert len(person.session.project.workload.groups) == len(before) + 2
+    person.click(person.table(PATH).delete_button)
+    assert person.session.project.workload.groups == before

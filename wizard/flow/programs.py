@@ -54,11 +54,21 @@ def with_program(project: Project, program: Program, size: str | None, words: La
 
 def with_usual_programs(project: Project, words: Language) -> Project:
     """Return the project with the programs that are usual there, and a note that nobody knew which ones run."""
-    kind = project.survey.get("organisation")
-    usual = [one for one in survey().programs if one.assumed or kind in one.usual_for]
+    usual = _usual_programs(project)
     there = {one.name for one in project.workload.groups}
     groups = [program_group(one, "medium", one.text.render(words)) for one in usual]
     fresh = [group for one, group in zip(usual, groups, strict=True) if there.isdisjoint(program_names(one))]
     workload = changed(project.workload, groups=(*project.workload.groups, *fresh))
     others = tuple(path for path in project.unknown if path != "workload.groups")
     return changed(project, workload=workload, unknown=(*others, "workload.groups"))
+
+
+def assumed_programs(project: Project) -> set[str]:
+    """Return the names of the rows that are still as :func:`with_usual_programs` makes them."""
+    unchanged = (program for program in _usual_programs(project) if program_size(project, program) == "medium")
+    return {name for program in unchanged for name in program_names(program)}
+
+
+def _usual_programs(project: Project) -> list[Program]:
+    kind = project.survey.get("organisation")
+    return [program for program in survey().programs if program.assumed or kind in program.usual_for]

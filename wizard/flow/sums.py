@@ -1,19 +1,28 @@
-"""Guests of average size, of whom only the sums are known: taken again, they take the place of those before."""
+"""A workload that is known only by its totals, stored as a group of VMs of average size."""
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from fractions import Fraction
 from typing import Final
 
+from pydantic import ValidationError
+
 from wizard.flow.answers import changed
+from wizard.flow.programs import assumed_programs
 from wizard.flow.questions import survey
+from wizard.model.faults import InputFault
 from wizard.model.project import GuestGroup, Project
 from wizard.model.text import Language, Text
-from wizard.model.units import GIB, KIB, MIB, TIB, count, parse_size
+from wizard.model.units import GIB, MIB, TIB, count, parse_size
+from wizard.persistence.faults import faults_of
 from wizard.persistence.languages import LANGUAGES, language
 
 _OF_SUMS: Final = Text("VMs of average size")
+_GROUPS: Final = "workload.groups"
+_STEPS: Final = {"vcpus": 1, "memory": MIB, "disk": MIB}
+"""The step to which each figure of an average VM is rounded up."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -32,27 +41,40 @@ def guests_assumed(project: Project) -> int | None:
     return None if people is None else count(Fraction(int(people), int(survey().totals["people_per_server"])))
 
 
-def from_totals(totals: Totals, name: str) -> GuestGroup:
-    """Return guests of average size with these sums; each is rounded up, so that nothing is missing.
-
-    Raises
-    ------
-    ValueError
-        If not even the number of guests is known.
-    """
+def _average_group(totals: Totals, listed: Sequence[GuestGroup], name: str) -> GuestGroup | None:
+    """Return VMs of average size that complete the listed ones to the totals, rounded up; None if none are needed."""
     if not totals.guests:
-        raise ValueError("the number of guests is not known")
-    usual = survey().totals
-    each = {
-        "vcpus": int(usual["vcpus"]) if totals.vcpus is None else _each(totals.vcpus, totals.guests),
-        "memory": parse_size(usual["memory"]) if totals.memory is None else _each(totals.memory, totals.guests, MIB),
-        "disk": parse_size(usual["disk"]) if totals.disk is None else _each(totals.disk, totals.guests, MIB),
-    }
-    return GuestGroup.model_validate({"name": name, "count": totals.guests, **each})
+        raise InputFault(Text("Please enter at least the number."))
+    guests = totals.guests - sum(group.count for group in listed)
+    stated = {field: total for field in _STEPS if (total := getattr(totals, field)) is not None}
+    rest = {field: total - _sum(listed, field) for field, total in stated.items()}
+    if not guests and not any(rest.values()):
+        return None
+    if listed and min(guests, *rest.values(), 1) <= 0:
+        raise InputFault(
+            Text(
+                "The totals include the {n:server|servers} with {disk:size} of data already entered. Enter larger "
+                "totals, or remove those servers.",
+                n=totals.guests - guests,
+                disk=_sum(listed, "disk"),
+            )
+        )
+    each = {field: _per_guest(field, rest.get(field), guests) for field in _STEPS}
+    try:
+        return GuestGroup.model_validate({"name": name, "count": guests, **each})
+    except ValidationError as error:
+        raise InputFault(*faults_of(error, GuestGroup)) from None
 
 
-def _each(total: int, guests: int, step: int = 1) -> int:
-    return count(Fraction(total, guests * step)) * step
+def _sum(groups: Sequence[GuestGroup], field: str) -> int:
+    return sum(group.count * int(getattr(group, field)) for group in groups)
+
+
+def _per_guest(field: str, total: int | None, guests: int) -> int:
+    if total is None:
+        default = survey().totals[field]
+        return int(default) if field == "vcpus" else parse_size(default)
+    return count(Fraction(total, guests * _STEPS[field])) * _STEPS[field]
 
 
 def totals_group(project: Project) -> GuestGroup | None:
@@ -61,41 +83,56 @@ def totals_group(project: Project) -> GuestGroup | None:
     return next((group for group in project.workload.groups if group.name in names), None)
 
 
-def with_totals(project: Project, totals: Totals, words: Language, *, known: bool = True) -> Project:
-    """Return the project with guests of these sums in the place of those that sums gave before.
+def with_totals(project: Project, totals: Totals, words: Language) -> Project:
+    """Return the project with a workload that adds up to the totals.
+
+    VMs that the user entered stay and count towards them. Applications that were only assumed are replaced.
 
     Raises
     ------
-    ValueError
-        If not even the number of guests is known.
+    InputFault
+        If the number of VMs is unknown, or the totals are below the VMs already entered.
     """
-    groups, before = project.workload.groups, totals_group(project)
-    row = len(groups) if before is None else groups.index(before)
-    group = from_totals(totals, _OF_SUMS.render(words))
-    workload = changed(project.workload, groups=(*groups[:row], group, *groups[row + 1 :]))
-    others = tuple(path for path in project.unknown if path != "workload.groups")
-    return changed(project, workload=workload, unknown=others if known else (*others, "workload.groups"))
+    before = totals_group(project)
+    if before is None and totals == Totals():
+        return project
+    groups = [group for group in project.workload.groups if group is not before]
+    if before is None and _GROUPS in project.unknown:
+        assumed = assumed_programs(project)
+        groups = [group for group in groups if group.name not in assumed]
+    unknown = [path for path in project.unknown if path != _GROUPS]
+    if totals != Totals():
+        if totals.guests is None:
+            totals = replace(totals, guests=guests_assumed(project))
+            unknown.append(_GROUPS)
+        if average := _average_group(totals, groups, _OF_SUMS.render(words)):
+            sizes = {field: getattr(average, field) for field in ("count", *_STEPS)}
+            groups.append(average if before is None else before.model_copy(update=sizes))
+    return changed(project, workload=changed(project.workload, groups=tuple(groups)), unknown=tuple(unknown))
+
+
+def keep_totals(before: Project, after: Project, words: Language) -> Project:
+    """Return a project whose applications changed with its earlier totals, if they still cover the applications."""
+    try:
+        return with_totals(after, totals_of(before), words)
+    except InputFault:
+        return after
 
 
 def totals_of(project: Project) -> Totals:
-    """Return sums that lead to the guests that sums gave, as round as they can be; what is usual was not said."""
-    group = totals_group(project)
-    if group is None:
+    """Return the roundest totals that give the project's workload; None where the default per VM applies."""
+    average, groups = totals_group(project), project.workload.groups
+    if average is None:
         return Totals()
 
-    def sum_of(name: str, *steps: int) -> int | None:
-        each: int = getattr(group, name)
-
-        def leads_there(total: int | None) -> bool:
-            made = from_totals(replace(Totals(group.count), **{name: total}), group.name)
-            return bool(getattr(made, name) == each)
-
-        if leads_there(None):
+    def total(field: str, *steps: int) -> int | None:
+        each = getattr(average, field)
+        if each == _per_guest(field, None, average.count):
             return None
-        whole = each * group.count
-        rounded = (whole // step * step for step in steps)
-        return next(total for total in rounded if total and leads_there(total))
+        exact = _sum(groups, field)
+        listed = exact - each * average.count
+        rounded = (exact // step * step for step in steps)
+        return next((value for value in rounded if _per_guest(field, value - listed, average.count) == each), exact)
 
-    said = None if "workload.groups" in project.unknown else group.count
-    sizes = (TIB, GIB, MIB, KIB, 1)
-    return Totals(said, sum_of("vcpus", 1), sum_of("memory", *sizes), sum_of("disk", *sizes))
+    guests = None if _GROUPS in project.unknown else sum(group.count for group in groups)
+    return Totals(guests, total("vcpus"), total("memory", TIB, GIB), total("disk", TIB, GIB))

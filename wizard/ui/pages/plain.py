@@ -12,6 +12,7 @@ from PySide6.QtWidgets import QGridLayout, QHBoxLayout, QWidget
 from wizard.flow.programs import with_usual_programs
 from wizard.flow.questions import survey
 from wizard.flow.steps import StepId
+from wizard.flow.sums import keep_totals
 from wizard.model.text import Text
 from wizard.ui import i18n
 from wizard.ui.entry import TextEntry
@@ -128,7 +129,10 @@ class PlainPage(Page):
             self.others.setVisible(bool(guests))
 
     def _on_usual(self) -> None:
-        self.session.change(with_usual_programs(self.session.project, i18n.current()), Text("Usual programs"))
+        project, language = self.session.project, i18n.current()
+        self.session.change(
+            keep_totals(project, with_usual_programs(project, language), language), Text("Usual programs")
+        )
 
 
 PLAIN_PAGES: Final[dict[StepId, Callable[[Session], Page]]] = {step: partial(PlainPage, step) for step in _HEADS}

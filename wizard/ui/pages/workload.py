@@ -11,6 +11,7 @@ from PySide6.QtGui import QKeyEvent, QKeySequence
 from PySide6.QtWidgets import QGridLayout, QWidget
 
 from wizard.flow.steps import workload_totals
+from wizard.flow.sums import totals_group
 from wizard.importers.headings import GUESTS
 from wizard.model.project import GuestGroup, Project
 from wizard.model.text import Language, Text
@@ -27,7 +28,7 @@ from wizard.ui.widgets.default_field import DefaultField
 from wizard.ui.widgets.form import Grid
 from wizard.ui.widgets.import_report import ImportReport
 from wizard.ui.widgets.table import RowsTable
-from wizard.ui.widgets.totals import TotalsEntry
+from wizard.ui.widgets.totals import TOTALS_PATH, TotalsEntry
 from wizard.ui.widgets.use_card import UseCard
 
 
@@ -186,7 +187,9 @@ class WorkloadPage(Page):
     def showing(self) -> Steps:
         """Show the rows; with some there, sums by themselves are no longer asked for."""
         yield from super().showing()
-        self.sums_card.setVisible(not self.session.project.workload.groups)
+        project = self.session.project
+        only_totals = project.workload.groups in ((), (totals_group(project),))
+        self.sums_card.setVisible(only_totals or any(path.startswith(TOTALS_PATH) for path in self.session.drafts))
 
     def _growth_card(self) -> Card:
         card, grid, session = Card(tr("Growth and density")), Grid(3), self.session

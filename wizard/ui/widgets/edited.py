@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Any, Final
 
-from PySide6.QtCore import QModelIndex, Qt
+from PySide6.QtCore import QItemSelectionModel, QModelIndex, Qt
 from PySide6.QtGui import QResizeEvent
 from PySide6.QtWidgets import (
     QApplication,
@@ -78,7 +78,8 @@ class EditedView(TableView):
         """Begin to write in a row, wherever on the page it is, unless something else is being written already."""
         if isinstance(QApplication.focusWidget(), QLineEdit | QPlainTextEdit):
             return
-        self.setCurrentIndex(self.edited.index(row, self._stretch))
+        index = self.edited.index(row, self._stretch)
+        self.selectionModel().setCurrentIndex(index, QItemSelectionModel.SelectionFlag.ClearAndSelect)
         self.setFocus(Qt.FocusReason.OtherFocusReason)
         self._wanted = True
         self._fit()

@@ -27,6 +27,7 @@ from wizard.flow.questions import (
     reply,
     with_answer,
 )
+from wizard.flow.sums import keep_totals
 from wizard.model.text import Text
 from wizard.ui import i18n
 from wizard.ui.i18n import shown, tr
@@ -160,4 +161,5 @@ class ProgramRow(QWidget):
     def _on_activated(self, index: int) -> None:
         if index < len(self._sizes):
             project = with_program(self._session.project, self.program, self._sizes[index], i18n.current())
+            project = keep_totals(self._session.project, project, i18n.current())
             self._session.change(project, Text("{name}", name=self.program.text))

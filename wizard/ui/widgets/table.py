@@ -6,7 +6,7 @@ from collections.abc import Callable, Sequence
 from typing import Final
 
 from pydantic import BaseModel
-from PySide6.QtCore import Qt
+from PySide6.QtCore import QItemSelection, QItemSelectionModel, QMimeData, Qt
 from PySide6.QtGui import QKeyEvent, QKeySequence
 from PySide6.QtWidgets import QApplication, QHBoxLayout, QHeaderView, QVBoxLayout, QWidget
 
@@ -168,6 +168,13 @@ class RowsTable(QWidget):
         """Return the selected rows that are shown, in order."""
         return self.view.rows()
 
+    def _select_rows(self, first: int, last: int) -> None:
+        # The view's own setCurrentIndex() extends the selection while Ctrl or Shift is down, as in a shortcut.
+        selection, flags = self.view.selectionModel(), QItemSelectionModel.SelectionFlag
+        top = self.model.index(first, 0)
+        selection.setCurrentIndex(top, flags.NoUpdate)
+        selection.select(QItemSelection(top, self.model.index(last, 0)), flags.ClearAndSelect)
+
     def add_row(self) -> None:
         """Add a row and begin to edit it."""
         row = self._template()
@@ -180,7 +187,7 @@ class RowsTable(QWidget):
         self.refresh()
         last = self.model.index(self.model.rowCount() - 1, 0)
         self.view.setFocus(Qt.FocusReason.OtherFocusReason)
-        self.view.setCurrentIndex(last)
+        self._select_rows(last.row(), last.row())
         self.view.edit(last)
 
     def duplicate_rows(self) -> None:
@@ -205,8 +212,9 @@ class RowsTable(QWidget):
 
     def paste_clipboard(self) -> None:
         """Take what the clipboard holds."""
-        data = QApplication.clipboard().mimeData()
-        self.sheet.paste(data.text(), copied_from(data))
+        data: QMimeData | None = QApplication.clipboard().mimeData()
+        if data is not None:
+            self.sheet.paste(data.text(), copied_from(data))
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
         """Paste while the buttons have the focus: an empty table shows nothing else."""
@@ -223,10 +231,10 @@ class RowsTable(QWidget):
             self.sheet.sort(column)
 
     def _on_added(self, added: Added) -> None:
-        """Show the first of the new rows, and what was made of the table."""
+        """Select the pasted rows and report how they were read."""
         self.filter.clear()
         first = self.model.index(added.start, 0)
-        self.view.setCurrentIndex(first)
+        self._select_rows(added.start, self.model.rowCount() - 1)
         self.view.scrollTo(first, self.view.ScrollHint.PositionAtTop)
         self.pasted.tell(added)
 

@@ -1,11 +1,13 @@
-"""Only the sums: for those who have no list of their guests."""
+"""Fields for the totals of all VMs, for users who have no list."""
 
 from __future__ import annotations
 
-from PySide6.QtCore import Signal
-from PySide6.QtWidgets import QGridLayout, QVBoxLayout, QWidget
+from dataclasses import replace
+from typing import Final
 
-from wizard.flow.sums import Totals, guests_assumed, totals_group, totals_of, with_totals
+from PySide6.QtWidgets import QGridLayout, QWidget
+
+from wizard.flow.sums import guests_assumed, totals_of, with_totals
 from wizard.model.faults import InputFault
 from wizard.model.project import GuestGroup
 from wizard.model.text import Text
@@ -13,91 +15,82 @@ from wizard.ui import i18n
 from wizard.ui.entry import GUEST_SIZE, Entry, NumberEntry, refusal
 from wizard.ui.i18n import shown, tr
 from wizard.ui.session import Session
-from wizard.ui.widgets.base import button, label, set_property
+from wizard.ui.undoing import Draft
+from wizard.ui.widgets.base import label, set_property
 from wizard.ui.widgets.form import Line
+
+TOTALS_PATH: Final = "workload.totals"
+"""Key of the drafts and of the undo step; the project stores the totals as a group of VMs."""
 
 
 class TotalsEntry(QWidget):
-    """Sums that are one row of guests of average size. An empty sum takes a usual value per guest."""
-
-    taken = Signal()
+    """Applies the totals while they are typed. Text that cannot be applied is kept as a draft."""
 
     def __init__(self, session: Session, names: dict[str, Text] | None = None) -> None:
         super().__init__()
         self._session = session
-        names = names or {
+        self._names = names or {
             "guests": Text("VMs"),
             "vcpus": Text("vCPU"),
             "memory": Text("Memory"),
             "disk": Text("Disk"),
         }
         whole: Entry = NumberEntry(whole=True)
-        self._entries = {key: GUEST_SIZE if key in ("memory", "disk") else whole for key in names}
-        self._taken: GuestGroup | None = None
-        """The guests that the lines speak of."""
+        self._entries = {key: GUEST_SIZE if key in ("memory", "disk") else whole for key in self._names}
+        self._displayed: tuple[tuple[GuestGroup, ...], dict[str, Draft]] | None = None
         self.lines: dict[str, Line] = {}
-        column = QVBoxLayout(self)
-        column.setContentsMargins(0, 0, 0, 0)
-        grid = QGridLayout()
+        grid = QGridLayout(self)
+        grid.setContentsMargins(0, 0, 0, 0)
         grid.setHorizontalSpacing(16)
-        for number, (key, name) in enumerate(names.items()):
-            line = Line()
+        for column, (key, name) in enumerate(self._names.items()):
+            line = self.lines[key] = Line()
             line.setObjectName(f"sum-{key}")
             line.setAccessibleName(shown(name))
             line.setPlaceholderText("16 GiB" if key == "memory" else "2 TB" if key == "disk" else "")
-            line.returnPressed.connect(self.take)
+            line.textEdited.connect(lambda _text, key=key: self._apply(key))
+            line.editingFinished.connect(session.seal)
             head = label(shown(name), "label")
             head.setBuddy(line)
-            grid.addWidget(head, 0, number)
-            grid.addWidget(line, 1, number)
-            grid.setColumnStretch(number, 1)
-            self.lines[key] = line
-        self.button = button(tr("Use these totals"), name="take-sums")
-        self.button.clicked.connect(self.take)
-        grid.addWidget(self.button, 1, len(names))
-        column.addLayout(grid)
+            grid.addWidget(head, 0, column)
+            grid.addWidget(line, 1, column)
+            grid.setColumnStretch(column, 1)
         self.message = label("", "error", wrap=True)
         self.message.hide()
-        column.addWidget(self.message)
+        grid.addWidget(self.message, 2, 0, 1, len(self._names))
 
     def refresh(self) -> None:
-        """Show the sums of the project, and propose the number of guests that the number of people leads to."""
-        project = self._session.project
-        if (group := totals_group(project)) != self._taken:
-            self._taken, totals = group, totals_of(project)
+        """Show the project's totals, unless they are the ones just typed."""
+        project, drafts = self._session.project, self._drafts()
+        if self._displayed != (project.workload.groups, drafts):
+            self._displayed, totals = (project.workload.groups, drafts), totals_of(project)
             for key, line in self.lines.items():
-                line.setText(self._entries[key].write(getattr(totals, key), i18n.current()))
-        assumed = guests_assumed(project)
-        if "guests" in self.lines:
-            words = tr("assumed: {n}", n=assumed) if assumed is not None else ""
-            self.lines["guests"].setPlaceholderText(words)
-
-    def take(self) -> None:
-        """Take the sums instead of those before; what cannot be read is said and stays."""
-        read: dict[str, int | None] = {}
+                stored = self._entries[key].write(getattr(totals, key), i18n.current())
+                line.setText(drafts[key].text if key in drafts else stored)
         for key, line in self.lines.items():
-            set_property(line, "invalid", False)
-            try:
-                read[key] = self._entries[key].parse(line.text(), i18n.current())
-            except InputFault as error:
-                set_property(line, "invalid", True)
-                self._say(refusal(error))
-                line.setFocus()
-                return
-        known = read.get("guests") is not None
-        totals = Totals(**{**read, "guests": read.get("guests") or guests_assumed(self._session.project)})
-        try:
-            project = with_totals(self._session.project, totals, i18n.current(), known=known)
-        except ValueError:
-            self._say(tr("Please enter at least the number."))
-            self.lines["guests"].setFocus()
-            return
-        self._say("")
-        # What was typed stays as it is.
-        self._taken = totals_group(project)
-        self._session.change(project, Text("Totals taken"))
-        self.taken.emit()
+            set_property(line, "invalid", key in drafts)
+        self.message.setText(next((draft.message for draft in reversed(drafts.values())), ""))
+        self.message.setVisible(bool(drafts))
+        assumed = guests_assumed(project)
+        self.lines["guests"].setPlaceholderText("" if assumed is None else tr("assumed: {n}", n=assumed))
 
-    def _say(self, message: str) -> None:
-        self.message.setText(message)
-        self.message.setVisible(bool(message))
+    def _drafts(self) -> dict[str, Draft]:
+        prefix = f"{TOTALS_PATH}."
+        return {
+            key.removeprefix(prefix): draft for key, draft in self._session.drafts.items() if key.startswith(prefix)
+        }
+
+    def _apply(self, edited: str) -> None:
+        session, project = self._session, self._session.project
+        try:
+            typed = {key: self._entries[key].parse(line.text(), i18n.current()) for key, line in self.lines.items()}
+            # Plain mode has no fields for vCPUs and memory: totals from expert mode stay.
+            project = with_totals(project, replace(totals_of(project), **typed), i18n.current())
+        except InputFault as error:
+            draft = Draft(self.lines[edited].text(), refusal(error), self._names[edited])
+            session.keep_draft(f"{TOTALS_PATH}.{edited}", draft)
+        else:
+            for key in self._drafts():
+                session.drop_draft(f"{TOTALS_PATH}.{key}")
+        self._displayed = project.workload.groups, self._drafts()
+        session.change(project, Text("Totals taken"), TOTALS_PATH)
+        self.refresh()
