@@ -77,7 +77,7 @@ def _run(command: Callable[[argparse.Namespace], int], options: argparse.Namespa
     chosen = language(options.language or "en")
     try:
         with naming(options.subject(options)):
-            _tell_lost_catalogue(options)
+            _select_catalogue(options)
             return command(options)
     except Fault as fault:
         return _refuse(*fault.lines_in(chosen))
@@ -93,14 +93,21 @@ def _run(command: Callable[[argparse.Namespace], int], options: argparse.Namespa
         return 1
 
 
-def _tell_lost_catalogue(options: argparse.Namespace) -> None:
-    """Say that a sizing uses other prices than the user has chosen."""
-    from wizard.persistence.home import lost_catalogue
+def _select_catalogue(options: argparse.Namespace) -> None:
+    """Default ``--catalogue`` to the one in the settings, and say so on standard error."""
+    if "catalogue" not in options or options.catalogue is not None or options.bundled_catalogue:
+        return
+    from wizard.persistence.settings import lost_catalogue, read_settings
 
-    lost = lost_catalogue() if getattr(options, "catalogue", options) is None else None
-    if lost is not None:
-        said = Text("this catalogue of the settings is not there; the bundled one is used")
-        warn([f"{lost}: {said.render(language(options.language or 'en'))}"])
+    selected = read_settings().catalogue
+    if selected is None:
+        return
+    if lost_catalogue():
+        note = Text("this catalogue of the settings is not there; the bundled one is used")
+    else:
+        options.catalogue = Path(selected)
+        note = Text("using this catalogue from the settings; --bundled-catalogue selects the example prices")
+    warn([f"{selected}: {note.render(language(options.language or 'en'))}"])
 
 
 def _refuse(*lines: str) -> int:
@@ -266,9 +273,14 @@ def _add_common(command: Any, default_language: str | None, *, branded: bool = F
         default=default_language,
         help="language of the texts (default: " + (default_language or "the customer's") + ")",
     )
-    command.add_argument(
-        "--catalogue", type=Path, metavar="FILE", help="use these parts and prices instead of the bundled"
+    catalogue = command.add_mutually_exclusive_group()
+    catalogue.add_argument(
+        "--catalogue",
+        type=Path,
+        metavar="FILE",
+        help="parts and prices (default: the catalogue selected with prices --use, else the bundled one)",
     )
+    catalogue.add_argument("--bundled-catalogue", action="store_true", help="use the bundled example prices")
     command.add_argument(
         "--on",
         type=date.fromisoformat,

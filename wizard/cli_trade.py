@@ -65,7 +65,7 @@ def _add_prices(commands: Any, common: Common) -> None:
     prices.add_argument("--currency", metavar="EUR", help="currency where the list does not say")
     prices.add_argument("--valid-days", type=int, metavar="N", help="days that a price holds where the list is silent")
     prices.add_argument("--markup", metavar="PERCENT", help="makes selling prices of purchase prices")
-    prices.add_argument("--use", action="store_true", help="let the window size and price with it from now on")
+    prices.add_argument("--use", action="store_true", help="make it the default for the window and all commands")
     common(prices, default_language="en")
 
 

@@ -45,6 +45,7 @@ class _Line:
 
 FIELDS = (
     *("offer", "revision", "customer", "date", "valid_until", "currency", "product", "net", "vat", "gross"),
+    *("base_unit_net", "base_net", "base_vat", "base_gross"),
     *(field.name for field in fields(_Line)),
 )
 
@@ -109,6 +110,8 @@ def _cell(pattern: str, values: _Values) -> str:
 def _values(offer: Offer, line: _Line) -> _Values:
     net = to_cents(line.quantity * line.unit_net)
     vat = to_cents(net * line.vat_percent / 100)
+    rate = 1 if offer.exchange is None else offer.exchange.rate
+    base_net, base_vat = to_cents(net / rate), to_cents(vat / rate)
     return vars(line) | {
         "offer": offer.number,
         "revision": offer.revision,
@@ -122,6 +125,10 @@ def _values(offer: Offer, line: _Line) -> _Values:
         "net": net,
         "vat": vat,
         "gross": net + vat,
+        "base_unit_net": to_cents(line.unit_net / rate),
+        "base_net": base_net,
+        "base_vat": base_vat,
+        "base_gross": base_net + base_vat,
     }
 
 
