@@ -35,7 +35,7 @@ if TYPE_CHECKING:
     from wizard.model.commercial import Particulars
     from wizard.model.inventory import Inventory
     from wizard.model.offer import Offer, OfferChange, View
-    from wizard.model.project import Project, Topology
+    from wizard.model.project import Project
     from wizard.model.text import Language
     from wizard.persistence.settings import Settings
     from wizard.process import Run
@@ -119,12 +119,11 @@ def _make_offer(
     *,
     on: date,
     view: View,
-    topology: Topology | None = None,
 ) -> Offer:
     from wizard.flow.offers import make_offer
 
     usual, said = particulars(project.customer.language), words(project.customer.language)
-    return make_offer(project, assessment, on=on, view=view, topology=topology, usual=usual, words=said)
+    return make_offer(project, assessment, on=on, view=view, usual=usual, words=said)
 
 
 def _completed(sizer: Callable[[], Sizer], offer: Offer, record: Project) -> Offer:
@@ -163,12 +162,10 @@ def _write_pdf(run: Run, offer: Offer, words: Language, order: Order) -> bytes:
     return run(partial(order_pdf, offer, words, order))
 
 
-def _changes(
-    sizer: Callable[[], Sizer], project: Project, on: date, topology: Topology | None
-) -> tuple[OfferChange, ...]:
+def _changes(sizer: Callable[[], Sizer], project: Project, on: date) -> tuple[OfferChange, ...]:
     from wizard.flow.revisions import changes_since
 
-    return changes_since(project, sizer().size, on, topology)
+    return changes_since(project, sizer().size, on)
 
 
 def _brands(run: Run, on_change: Callable[[], None]) -> BrandDesk:

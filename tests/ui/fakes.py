@@ -80,7 +80,7 @@ def explore(project: Project, assessment: Assessment, tell: Callable[[], None] =
     return assessment
 
 
-def make_offer(project: Project, assessment: Assessment, *, on: date, view: str, topology: Any = None) -> Offer:
+def make_offer(project: Project, assessment: Assessment, *, on: date, view: str) -> Offer:
     made = replace(sample.offer(), project=project, assessment=assessment, view=view)
     return replace(made, costs=yearly_costs(made, project.offer.costs, running_defaults()))
 
@@ -165,7 +165,7 @@ def services(sizer: Callable[[Project, date], Assessment] = size) -> Services:
         write_pdf=write_pdf,
         send_order=send_order,
         write_again=write_again,
-        changes=lambda project, on, topology: (),
+        changes=lambda project, on: (),
         read_project=open_project,
         write_project=write_project,
         read_inventory=read_inventory,

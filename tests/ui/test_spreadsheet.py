@@ -256,7 +256,7 @@ def test_an_inventory_asks_what_becomes_of_the_guests(
     if says:
         take = person.found(QPushButton, "list-take")
         assert take.text() == says
-        person.press("Return")
+        person.click(take)
     person.wait()
     assert [group.name for group in person.session.project.workload.groups] == names
     if answer == "question-guests-0":

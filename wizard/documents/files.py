@@ -21,7 +21,7 @@ _GERMAN = str.maketrans({"ä": "ae", "ö": "oe", "ü": "ue", "Ä": "Ae", "Ö": "
 def file_name(
     offer: Offer,
     extension: str,
-    edition: Edition = "complete",
+    edition: Edition = "short",
     language: Language = ENGLISH,
     *,
     sent: bool = False,
@@ -34,9 +34,13 @@ def file_name(
     ``AN-2026-001_RevA_Musterwerk_offer.pdf``: no later file has its name. ``own`` is the partner's own workbook,
     ``layout`` names the columns of a CSV file.
     """
-    words = [Text("server-check") if offer.check_only and edition in OFFERS else FILE_WORDS[edition]]
+    words = [] if edition == "short" else [FILE_WORDS[edition]]
     if offer.view == "internal":
-        words = [*(words if edition in ("annex", "self-assessment") else []), Text("internal")]
+        words.append(Text("internal"))
+    elif offer.check_only and edition in OFFERS:
+        words.insert(0, Text("server-check"))
+    elif edition in OFFERS:
+        words.insert(0, Text("offer"))
     if own:
         words.append(Text("own"))
     if layout:
@@ -47,6 +51,12 @@ def file_name(
     head = "_".join(part for part in (number, f"Rev{offer.revision}" if sent else "") if part)
     customer = plain_name(offer.project.customer.name, LONGEST - len(f"{head}_{end}_".encode()))
     return "_".join(part for part in (head, customer, end) if part)
+
+
+def handover_folder_name(offer: Offer, language: Language) -> str:
+    """Return the name of an offer's hand-over folder, such as ``AN-2026-001_Musterwerk_Hand-over``."""
+    parts = (offer.number, offer.project.customer.name, Text("Hand-over").render(language))
+    return "_".join(filter(None, (plain_name(part, _NUMBER) for part in parts)))
 
 
 def plain_name(text: str, length: int) -> str:

@@ -15,6 +15,7 @@ from wizard.model.backup import BackupDesign
 from wizard.model.names import STORAGES
 from wizard.model.offer import Offer
 from wizard.model.project import Keep
+from wizard.model.selling import edited_lines, sold_quantity
 from wizard.model.tender import Amount, Bound, Proof, Scope
 from wizard.model.text import Text
 from wizard.model.units import HOURS_PER_DAY, MINUTES_PER_HOUR, SECONDS_PER_HOUR, SECONDS_PER_MINUTE
@@ -27,7 +28,9 @@ _MONTHS = 12
 
 
 def proofs(offer: Offer) -> tuple[Proof, ...]:
-    """Return what the design of an offer proves, by the chapters of the bid."""
+    """Return what the design of an offer proves, by the chapters of the bid; nothing if other hardware is sold."""
+    if not offer.matches_design:
+        return ()
     nodes = [one for one in offer.design.nodes if one.role == "compute"]
     guests = (
         _machines(offer, nodes),
@@ -369,7 +372,10 @@ def _running(offer: Offer) -> Iterator[Proof]:
     yield drawn(Text("The same heat in watts"), watts, peak, subject="heat")
     units = Text("{n} U", n=power.rack_units)
     yield drawn(Text("Height in the rack"), units, Amount("units", power.rack_units), subject="height")
-    if any(line.counted and line.group == "subscriptions" and line.per == "year" for line in offer.lines):
+    keys = [line for line in offer.sized.bill if line.group == "subscriptions" and line.per == "year"]
+    if keys and all(
+        sold_quantity(line, edit) >= line.quantity for line, edit in edited_lines(keys, offer.project.offer)
+    ):
         yield _years("subscription", Text("Years of Proxmox subscription in the price"), offer.years)
     if years := _support_years(offer):
         yield _years("support", Text("Years of support for every device"), years)

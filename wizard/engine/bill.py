@@ -14,6 +14,7 @@ from wizard.engine.demand.context import Context
 from wizard.engine.network.cabling import Cabling, quorum_cable
 from wizard.engine.storage.arrays import Filled
 from wizard.engine.storage.pools import Pool
+from wizard.engine.surplus import surplus_limits
 from wizard.engine.topologies.kind import StorageKind
 from wizard.model.assessment import BillLine
 from wizard.model.catalogue import Part, QuorumHost
@@ -35,6 +36,9 @@ class Item:
     quantity: int
     because: Text
     per: Literal["once", "year"] = "once"
+    installed: bool = True
+    surplus_limit: int | None = None
+    """Set for parts of existing servers; for new ones it follows from the chassis."""
 
 
 def node_items(candidate: Candidate, context: Context, site: Text) -> list[Item]:
@@ -214,7 +218,7 @@ def _media_items(plan: BackupPlan) -> Iterable[Item]:
             yield Item("backup", tape.cleaning, each, Text("Cleans the tape drives"))
     if removable is not None:
         because = Text("Removable sets: {sets}, disks of each: {n}", sets=each * removable.sets, n=removable.per_set)
-        yield Item("backup", removable.drive, each * removable.sets * removable.per_set, because)
+        yield Item("backup", removable.drive, each * removable.sets * removable.per_set, because, installed=False)
 
 
 def bill(items: Iterable[Item], context: Context) -> tuple[BillLine, ...]:
@@ -229,11 +233,14 @@ def bill(items: Iterable[Item], context: Context) -> tuple[BillLine, ...]:
         In the order of :data:`GROUPS`.
     """
     merged: dict[tuple[str, str, str, Text], Item] = {}
-    for item in items:
+    items = list(items)
+    for item, limit in zip(items, surplus_limits(items), strict=True):
         key = (item.group, item.part.id, item.per, item.because)
         known = merged.get(key)
         quantity = item.quantity + (0 if known is None else known.quantity)
-        merged[key] = Item(item.group, item.part, quantity, item.because, item.per)
+        if known is not None and limit is not None:
+            limit += known.surplus_limit or 0
+        merged[key] = Item(item.group, item.part, quantity, item.because, item.per, surplus_limit=limit)
     lines = []
     for number, group in enumerate(GROUPS, start=1):
         members = [item for item in merged.values() if item.group == group and item.quantity]
@@ -266,4 +273,5 @@ def _line(position: str, item: Item, context: Context) -> BillLine:
         purchase_net=price.purchase_net,
         at_cost=price.at_cost,
         article=part.article,
+        surplus_limit=item.surplus_limit,
     )

@@ -19,7 +19,7 @@ from wizard.model.cluster import Cluster
 from wizard.model.existing import Extension
 from wizard.model.faults import FileFault, InputFault
 from wizard.model.offer import Offer
-from wizard.model.project import Project, Topology
+from wizard.model.project import Project
 from wizard.model.text import Language, Text
 from wizard.persistence.files import read_bytes
 from wizard.persistence.reproducible import write_reproducible
@@ -31,7 +31,6 @@ def compare(
     sizer: Sizer,
     on: date,
     site: str | None = None,
-    topology: Topology | None = None,
 ) -> Protocol:
     """Compare the files or folders of one cluster with what was sold; of a fleet, with that of ``site``.
 
@@ -44,7 +43,7 @@ def compare(
     """
     files = list(dict.fromkeys(file for path in paths for file in _files(path)))
     cluster, notes = _read(files)
-    what = sold(project, sizer, on, topology)
+    what = sold(project, sizer, on)
     sized = _of_site(what.offer, site)
     rules = sizer.rulebook.with_changes(project.rules)
     parts = {one.part for one in sized.bill} & {one.part for one in what.offer.lines if one.counted}

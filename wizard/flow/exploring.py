@@ -4,10 +4,13 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from decimal import Decimal
+from functools import partial
 
 from wizard.engine.explore.trials import figures
+from wizard.flow.offers import offered_total
 from wizard.model.assessment import Assessment
 from wizard.model.exploration import Figures, Relaxation, Sensitivity, Variant
+from wizard.model.project import Project
 from wizard.model.text import Language, Text
 
 
@@ -38,9 +41,9 @@ def exploration_lines(assessment: Assessment, language: Language) -> Iterator[st
     yield from (f"  {_sensitivity_line(one, currency, language)}" for one in found.moving)
 
 
-def own_figures(assessment: Assessment) -> Figures | None:
-    """Return the recommended design in few numbers, before anything was explored."""
-    return figures(assessment.best)
+def own_figures(project: Project, assessment: Assessment) -> Figures | None:
+    """Return the key figures of the recommended design at the offer's total."""
+    return figures(assessment.best, partial(offered_total, project, assessment.priced_on))
 
 
 def _variant_lines(variant: Variant, currency: str, language: Language) -> Iterator[str]:

@@ -118,7 +118,7 @@ def write_handover(plan: Plan, folder: Path, language: Language) -> tuple[Path, 
     Raises
     ------
     InputFault
-        If names or addresses do not fit together.
+        If names or addresses do not fit together, or the folder holds the hand-over of another offer.
     SaveFault
         If a file cannot be written.
     """
@@ -128,8 +128,22 @@ def write_handover(plan: Plan, folder: Path, language: Language) -> tuple[Path, 
     if plan.faults:
         raise InputFault(*plan.faults)
     files = {folder / name: content for name, content in contents(plan, language).items()}
+    runbook = folder / "runbook.md"
+    if runbook.is_file() and not _is_same_offer(runbook.read_bytes(), files[runbook], plan.offer):
+        reason = Text("{folder} holds the hand-over of another offer. Choose an empty folder.", folder=str(folder))
+        raise InputFault(reason)
     write_reproducible(files, None)
     return tuple(files)
+
+
+def _is_same_offer(old_runbook: bytes, new_runbook: bytes, offer: Offer) -> bool:
+    """Compare the subtitles of two runbooks: "Offer NUMBER · customer · title".
+
+    A draft's automatic number follows its content, so the number decides only if no customer is named.
+    """
+    subtitle = [line for line in new_runbook.splitlines() if line][1]
+    identity = subtitle[subtitle.index(" · ".encode() if offer.project.customer.name.strip() else b" ") :]
+    return any(line.endswith(identity) for line in old_runbook.splitlines())
 
 
 def remarks(plan: Plan, folder: Path) -> Iterator[Text]:

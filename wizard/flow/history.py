@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from collections.abc import Callable
+from dataclasses import dataclass, replace
 from typing import Generic, TypeVar
 
 from wizard.model.text import Text
@@ -71,6 +72,16 @@ class History(Generic[_Value]):
         self._undone.clear()
         self._sealed = key is None
         return True
+
+    def rewrite(self, update: Callable[[_Value], _Value]) -> None:
+        """Apply a permanent update to the current value and to every undo and redo step."""
+        steps = (*self._done, *self._undone)
+        values = (self._value, *(step.before for step in steps), *(step.after for step in steps))
+        # Neighbouring steps must go on sharing one object: ``dirty`` compares by identity.
+        updated = {id(value): update(value) for value in values}
+        self._value = updated[id(self._value)]
+        for stack in (self._done, self._undone):
+            stack[:] = [replace(step, before=updated[id(step.before)], after=updated[id(step.after)]) for step in stack]
 
     def seal(self) -> None:
         """End the merging: the next change of the same field is a step of its own."""

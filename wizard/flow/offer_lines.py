@@ -8,6 +8,7 @@ from datetime import date
 from decimal import Decimal
 
 from wizard.engine.demand.remembered import Remembered
+from wizard.flow.hardware_edits import describe_purpose
 from wizard.flow.numbering import place_numbers
 from wizard.model.article import Article
 from wizard.model.assessment import BillLine
@@ -209,7 +210,7 @@ def _sized(key: str, line: BillLine, edit: SizedEdit, setting: Setting) -> Price
         unit_net=each,
         net=to_cents(quantity * each),
         vat_percent=_vat(edit, setting, line.group),
-        because=line.because,
+        because=describe_purpose(line, edit),
         note=edit.note,
         list_net=price.before_net,
         discount_percent=price.discount_percent,

@@ -177,7 +177,7 @@ def cost_remarks(terms: OfferTerms, lines: Sequence[Priced], costs: Costing, hol
                 reason=terms.validity_reason,
             ),
         )
-    for one in lines if not terms.self_assessment else ():
+    for one in lines:
         if one.at_cost and one.line.priced:
             yield Remark(
                 "blocker",

@@ -69,6 +69,5 @@ def as_new(project: Project, language: Language) -> Project:
 
 
 def _draft(project: Project, mark: str) -> Project:
-    # The title is a part of the number that is given automatically: so a copy never has that of its original.
     title = f"{project.title} ({mark})".strip()[-_LONGEST_TITLE:]
     return changed(answered(answered(project, "offer.number", None), "revisions", None), title=title)

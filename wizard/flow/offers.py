@@ -12,9 +12,11 @@ from functools import cache
 from wizard import __version__
 from wizard.assets import Assets, folder
 from wizard.engine.demand.remembered import Remembered
+from wizard.flow.hardware_edits import check_hardware_edits
 from wizard.flow.numbering import revision_of, was_sent
 from wizard.flow.offer_choices import Choices
 from wizard.flow.offer_lines import Priced, Setting, priced_lines
+from wizard.flow.offer_numbers import automatic_number
 from wizard.flow.offer_remarks import (
     Validity,
     cost_remarks,
@@ -119,14 +121,17 @@ def _made(
     offer = replace(offer, revision=revision_of(project, offer))
     sent = project.revisions[-1].particulars if was_sent(project, offer) else None
     offer = made_by(offer, sent or usual)
+    offer = replace(offer, number=offer.number or automatic_number(offer))
     terms = project.offer.model_copy(update=dict(offer.particulars))
     offer = replace(offer, costs=yearly_costs(offer, terms.costs, running_defaults()))
     holds = validity(terms, lines, _wanted(terms, on))
     costs = costing(lines, offer.total_net, offer.years, terms)
     ours = (*cost_remarks(terms, lines, costs, holds), *left_out(assessment, plain.sized))
-    at_cost = any(one.at_cost and one.line.priced for one in lines) and not terms.self_assessment
+    at_cost = any(one.at_cost and one.line.priced for one in lines)
     keys = line_keys(plain.sized.bill)
+    conflicts = tuple(check_hardware_edits(plain.sized.bill, terms))
     theirs = (
+        *conflicts,
         *paper_remarks(terms, lines, words),
         *customer_remarks(terms, assessment, lines, holds),
         *sizing_remarks(terms, keys, lines),
@@ -140,6 +145,7 @@ def _made(
         remarks=(*theirs, *ours),
         sendable=all(remark.level != "blocker" for remark in (*theirs, *ours)),
         at_cost=at_cost,
+        matches_design=not conflicts,
     )
     if view == "internal":
         return replace(offer, view=view, costing=costs)
@@ -202,7 +208,7 @@ def _plain(project: Project, assessment: Assessment, topology: Topology | None, 
     terms = project.offer
     solution, sized = _solution(terms, assessment, topology)
     return Offer(
-        number=terms.number or _number(assessment, on),
+        number=terms.number or "",
         vendor="",
         project=project,
         # Variants are those of a new design.
@@ -281,11 +287,6 @@ def _for_customer(offer: Offer, lines: Sequence[Priced]) -> Offer:
             replace(group, lines=tuple(customer_line(line) for line in group.lines)) for group in offer.groups
         ),
     )
-
-
-def _number(assessment: Assessment, on: date) -> str:
-    """Return an offer number that the same project always gets on the same day."""
-    return f"AN-{on:%Y}-{assessment.fingerprint[:6].upper()}"
 
 
 def _wanted(terms: OfferTerms, on: date) -> date:

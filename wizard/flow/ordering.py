@@ -27,7 +27,7 @@ class Order:
     explore: bool = False
     """With variants, relaxed requirements and what moves the price."""
     topology: Topology | None = None
-    """Offered instead of the recommended one."""
+    """Accepted for compatibility; the topology is an argument of ``make_offer``."""
     brand: Path | None = None
     """Folder of a branding; unset is the one that the settings name."""
     plain: bool = False

@@ -21,7 +21,7 @@ from wizard.flow.drilling import drilled_offer
 from wizard.flow.ordering import FileKind, Order
 from wizard.flow.readers import chosen, chosen_columns
 from wizard.model.brand import Brand
-from wizard.model.faults import InputFault, naming
+from wizard.model.faults import naming
 from wizard.model.offer import Offer
 from wizard.model.text import Language, Text
 from wizard.persistence.brands import own_brand, read_brand
@@ -195,17 +195,11 @@ def _contents(
     paper: Paper,
     sent: bool = False,
 ) -> Contents:
-    if offer.at_cost and offer.view == "customer" and paper.edition != "self-assessment":
-        reason = Text(
-            "for some parts only the purchase price is known, which no customer may see; enter a markup or a margin, "
-            "in the offer or for the price list"
-        )
-        raise InputFault(Text("offer: {reason}", reason=reason))
     report = progress or (lambda percent: None)
     report(0)
     made = {}
     for kind, tell in zip(kinds, _tells(kinds, report), strict=True):
-        name = file_name(offer, kind, paper.edition if kind in ("pdf", "docx") else "complete", language, sent=sent)
+        name = file_name(offer, kind, paper.edition if kind in ("pdf", "docx") else "short", language, sent=sent)
         made[name] = file_content(offer, kind, language, tender=tender, paper=paper, tell=tell)
         tell(1.0)
     return made

@@ -14,7 +14,6 @@ from wizard.engine.pricing import OfferPrices
 from wizard.flow.offers import offered_total
 from wizard.model.assessment import Assessment
 from wizard.model.catalogue import Catalogue, Part
-from wizard.model.money import ZERO
 from wizard.model.project import Project
 from wizard.model.rulebook import Rulebook
 from wizard.model.text import Text
@@ -73,20 +72,11 @@ class Sizer:
         """
         from wizard.engine.explore.around import explore
 
+        on = assessment.priced_on
         found = explore(
-            _less_beside(project, assessment), self.catalogue, self.rulebook, assessment.priced_on, assessment, tell
+            project, self.catalogue, self.rulebook, on, assessment, tell, partial(offered_total, project, on)
         )
         return replace(assessment, exploration=found)
-
-
-def _less_beside(project: Project, assessment: Assessment) -> Project:
-    """Return a project whose budget is what is left for parts, once the rest of the offer is paid."""
-    best, budget = assessment.best, assessment.budget_net
-    if best is None or best.design is None or budget is None:
-        return project
-    beside = offered_total(project, assessment.priced_on, best.design) - best.design.price.total_net
-    left = project.budget.model_copy(update={"net": max(budget - beside, ZERO), "currency": assessment.currency})
-    return project.model_copy(update={"budget": left}) if beside else project
 
 
 def bundled_sizer(catalogue: Path | None = None) -> Sizer:

@@ -38,8 +38,8 @@ def sold_revision(project: Project) -> Revision | None:
     return next((one for outcome in ("accepted", None) for one in newest if one.outcome == outcome), None)
 
 
-def sold(project: Project, sizer: Sizer, on: date, topology: Topology | None = None) -> Sold:
-    """Return what was sold; ``topology`` is what is offered where nothing was sent.
+def sold(project: Project, sizer: Sizer, on: date) -> Sold:
+    """Return what was sold.
 
     Raises
     ------
@@ -48,7 +48,7 @@ def sold(project: Project, sizer: Sizer, on: date, topology: Topology | None = N
     """
     sent = sold_revision(project)
     if sent is None:
-        offer = make_offer(project, sizer.size(project, on), on=on, topology=topology)
+        offer = make_offer(project, sizer.size(project, on), on=on)
         goods = tuple(
             Delivered(one.position, one.text, one.quantity) for one in offer.lines if one.counted and one.goods
         )

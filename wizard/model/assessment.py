@@ -299,7 +299,7 @@ class Assessment:
 
     def judged(self, topology: Topology) -> JudgedTopology:
         """Return the judgement of one topology."""
-        return next(judged for judged in self.topologies if judged.id is topology)
+        return next(judged for judged in self.topologies if judged.id == topology)
 
     @property
     def extension(self) -> Extension | None:

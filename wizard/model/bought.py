@@ -4,7 +4,9 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 from datetime import date
-from typing import Literal
+from typing import Annotated, Literal
+
+from pydantic import Field
 
 from wizard.model.article import NO_ARTICLE, Article
 from wizard.model.catalogue import Confidence
@@ -109,6 +111,8 @@ class BillLine:
     on_request: bool = False
     """Whether no catalogue has a price for it: it then stands at nothing, and the sums lack it."""
     article: Article = NO_ARTICLE
+    surplus_limit: Annotated[int | None, Field(exclude=True)] = None
+    """How many more may be sold without describing different machines; None is unlimited."""
 
     @property
     def usual_net(self) -> Money:

@@ -28,7 +28,7 @@ from wizard.model.commercial import (
 from wizard.model.existing import Extension
 from wizard.model.findings import Finding
 from wizard.model.money import ZERO, to_cents
-from wizard.model.names import TOPOLOGIES
+from wizard.model.names import TOPOLOGIES, joined
 from wizard.model.project import Project, Topology
 from wizard.model.remedy import Accepted, Remedy
 from wizard.model.running import Expansion, YearlyCosts
@@ -285,6 +285,8 @@ class Offer:
     remedies: tuple[Remedy, ...] = ()
     """For the warnings that money can mend, where they were worked out."""
     accepted: tuple[Accepted, ...] = ()
+    matches_design: bool = True
+    """False if hardware quantities were edited so that the design's figures no longer apply."""
 
     @property
     def findings(self) -> tuple[Finding, ...]:
@@ -323,6 +325,17 @@ class Offer:
         """What has to stand beside a sum that lacks prices."""
         count = sum(line.on_request and line.counted for line in self.lines)
         return Text("The sums do not include {n:item|items} with a price on request.", n=count) if count else None
+
+    @property
+    def caveat(self) -> Text | None:
+        """The notice printed beside the total if prices are missing or the bill differs from the design."""
+        if self.matches_design:
+            return self.lacking
+        mismatch = Text(
+            "Draft: hardware quantities differ from the design. The capacity and failover figures do not apply to "
+            "this bill of materials."
+        )
+        return joined(filter(None, (mismatch, self.lacking)), " ")
 
     @property
     def licensable_cores(self) -> int:

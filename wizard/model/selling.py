@@ -3,12 +3,12 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from decimal import Decimal
 
 from wizard.model.assessment import BillLine
-from wizard.model.commercial import OfferTerms, PositionTerms, Pricing, SizedEdit
+from wizard.model.commercial import COUNTED, OfferTerms, PositionTerms, Pricing, SizedEdit
 from wizard.model.money import to_cents
 
 NO_EDIT = SizedEdit(key="-")
@@ -36,6 +36,19 @@ def line_keys(bill: Iterable[BillLine]) -> list[str]:
         seen[name] += 1
         keys.append(name if seen[name] == 1 else f"{name}#{seen[name]}")
     return keys
+
+
+def edited_lines(bill: Sequence[BillLine], terms: OfferTerms) -> list[tuple[BillLine, SizedEdit]]:
+    """Return the lines of a bill that an offer edits, each with its edit."""
+    edits = {edit.key: edit for edit in terms.edits}
+    return [(line, edits[key]) for key, line in zip(line_keys(bill), bill, strict=True) if key in edits]
+
+
+def sold_quantity(line: BillLine, edit: SizedEdit) -> Decimal:
+    """Return how many of a line the total includes: none if it is removed, optional or an alternative."""
+    if edit.removed or edit.kind not in (None, *COUNTED):
+        return Decimal(0)
+    return Decimal(line.quantity) if edit.quantity is None else edit.quantity
 
 
 def selling_price(

@@ -266,11 +266,11 @@ class Exports(QObject):
         return True
 
     def _offer(self, project: Project, view: View) -> Offer:
-        services, order = self._session.services, self._session.order
+        services = self._session.services
         assessment = self._session.assessment
         if assessment is None or self._session.assessed_project is not project:
             assessment = services.size(project, services.today())
-        return services.make_offer(project, assessment, on=services.today(), view=view, topology=order.topology)
+        return services.make_offer(project, assessment, on=services.today(), view=view)
 
     def _begin(self, folder: Path, view: View, then: Callable[[Written], None], fixed: Order | None = None) -> None:
         order = self._with_passphrase() if fixed is None else fixed
@@ -299,16 +299,23 @@ class Exports(QObject):
                 last[0] = percent
                 self.progress_changed.emit(percent)
 
-        def work() -> T:
+        def work() -> tuple[str, T]:
             assessment = known or services.size(project, today)
             if not order.explore:
                 assessment = replace(assessment, exploration=None)
             elif assessment.exploration is None:
                 assessment = services.explore(project, assessment)
-            offer = services.make_offer(project, assessment, on=today, view=view, topology=order.topology)
-            return write(services.complete(offer, project), progress)
+            offer = services.make_offer(project, assessment, on=today, view=view)
+            return offer.number, write(services.complete(offer, project), progress)
 
-        self._files.ask(tr("The files cannot be written."), tr("Writing …"), work, then, reading=False)
+        def finish(result: tuple[str, T]) -> None:
+            number, written = result
+            # A self-assessment has no number: several partners may quote from the same file.
+            if order.edition != "self-assessment":
+                session.keep_offer_number(number)
+            then(written)
+
+        self._files.ask(tr("The files cannot be written."), tr("Writing …"), work, finish, reading=False)
 
     def _with_passphrase(self) -> Order | None:
         order = self._session.order
@@ -323,11 +330,13 @@ class Exports(QObject):
         self.exported.emit(paths)
 
     def _sent(self, path: Path, base: Project, frozen: Project, paths: Written) -> None:
+        from wizard.flow.offer_numbers import with_number
+
         session, now = self._session, self._session.project
         session.freeze(frozen)
         session.mark_saved(path, project_version(frozen))
         session.services.recent.remember(path)
-        if now is not base:
+        if now != with_number(base, frozen.revisions[-1].number):
             # Something was typed while the files were written: it belongs to the next revision.
             number = changed(now.offer, number=frozen.offer.number)
             later = now.model_copy(update={"offer": number, "revisions": frozen.revisions})

@@ -94,6 +94,7 @@ class Files(QObject):
 
     def copy(self, *, variant: bool) -> None:
         """Go on with a copy of the project, which no file holds yet."""
+        from wizard.flow.offer_numbers import random_number, with_number
         from wizard.flow.offer_states import as_new, as_variant
 
         commit_cell()
@@ -101,7 +102,7 @@ class Files(QObject):
             session, project = self._session, self._session.project
             made = (as_variant if variant else as_new)(project, session.services.language(project.customer.language))
             self.began.emit()
-            session.open(made, None, saved=False)
+            session.open(with_number(made, random_number(session.services.today())), None, saved=False)
             self.opened.emit(StepId.CUSTOMER)
 
     def take(self, paths: list[Path], *, anew: bool) -> None:

@@ -194,7 +194,7 @@ class Rail(QWidget):
             assumed = len(open_problems(session.project, step.id))
             return Text("{n} assumed", n=assumed) if assumed else None
         if step.id is StepId.OFFER and session.assessment is not None:
-            total = session.total(session.order.topology)
+            total = session.total()
             return (
                 None
                 if total is None

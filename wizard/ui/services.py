@@ -26,7 +26,7 @@ if TYPE_CHECKING:
     from wizard.model.commercial import Particulars
     from wizard.model.inventory import Inventory
     from wizard.model.offer import Offer, OfferChange, View
-    from wizard.model.project import Project, Revision, Topology
+    from wizard.model.project import Project, Revision
     from wizard.model.rulebook import Rulebook
     from wizard.model.text import Language, Text
     from wizard.process import Run
@@ -35,10 +35,8 @@ if TYPE_CHECKING:
 class MakeOffer(Protocol):
     """Turns an assessment into what a document is made of."""
 
-    def __call__(
-        self, project: Project, assessment: Assessment, *, on: date, view: View, topology: Topology | None = None
-    ) -> Offer:
-        """Return the offer of the recommended topology, or of another that was sized."""
+    def __call__(self, project: Project, assessment: Assessment, *, on: date, view: View) -> Offer:
+        """Return the offer of the recommended topology."""
 
 
 class WriteOrder(Protocol):
@@ -135,7 +133,7 @@ class Services:
     write_again: Callable[[Path, Revision, Path], tuple[Path, ...]]
     """Writes the files of a sent revision once more, as they went out: from the file of the project into a folder."""
     write_pdf: Callable[[Offer, Language, Order], bytes]
-    changes: Callable[[Project, date, Topology | None], tuple[OfferChange, ...]]
+    changes: Callable[[Project, date], tuple[OfferChange, ...]]
     """What changed since the last revision that was sent, by cause."""
     read_project: Callable[[Path], Project]
     write_project: Callable[[Project, Path, str | None], str]

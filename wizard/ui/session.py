@@ -16,7 +16,7 @@ from wizard.flow.ordering import USUAL
 from wizard.flow.outcome import offered
 from wizard.flow.places import spoken
 from wizard.flow.steps import StepId, new_project
-from wizard.model.project import GuestGroup, Project, Topology
+from wizard.model.project import GuestGroup, Project
 from wizard.model.text import Text
 from wizard.ui import i18n
 from wizard.ui.exploring import Explorer
@@ -132,6 +132,14 @@ class Session(Undoable[Project, str], QObject):
         self.order = replace(self.order, **changes)
         self.order_changed.emit()
 
+    def keep_offer_number(self, number: str) -> None:
+        """Store the number under which the offer was exported; undo does not remove it."""
+        if not self.project.offer.number:
+            from wizard.flow.offer_numbers import with_number
+
+            self._history.rewrite(lambda project: with_number(project, number))
+            self._after_change()
+
     def freeze(self, project: Project) -> None:
         """Go on from a project with a sent revision: no undo takes back what has gone out."""
         self._history = History(project)
@@ -172,7 +180,6 @@ class Session(Undoable[Project, str], QObject):
         self.visited.clear()
         self.imports.clear()
         self.assessment, self.milliseconds, self.faults = None, None, ()
-        self.order = replace(self.order, topology=None)
         self.requirements = None
         self.replaced.emit()
         self._after_change()
@@ -279,7 +286,7 @@ class Session(Undoable[Project, str], QObject):
         self.assessment = assessment
         self.explored.emit()
 
-    def make_offer(self, topology: Topology | None = None) -> Offer | None:
+    def make_offer(self) -> Offer | None:
         """Return the offer of the shown assessment, or None where there is no design.
 
         Whoever shows a total asks for it here: the bill, the panel, the steps and the budget have the same.
@@ -292,18 +299,18 @@ class Session(Undoable[Project, str], QObject):
         assessment = self.assessment
         if assessment is None or offered(assessment) is None:
             return None
-        return self._offer(self.assessed_project or self.project, assessment, topology)
+        return self._offer(self.assessed_project or self.project, assessment)
 
-    def _offer(self, project: Project, assessment: Assessment, topology: Topology | None) -> Offer:
+    def _offer(self, project: Project, assessment: Assessment) -> Offer:
         if not self.order.explore and assessment.exploration is not None:
             assessment = replace(assessment, exploration=None)
         services = self.services
-        return services.make_offer(project, assessment, on=services.today(), view=self.view, topology=topology)
+        return services.make_offer(project, assessment, on=services.today(), view=self.view)
 
-    def total(self, topology: Topology | None = None) -> Decimal | None:
+    def total(self) -> Decimal | None:
         """Return what the offer comes to over its years; of a design that cannot be offered yet, what its parts do."""
         try:
-            offer = self.make_offer(topology)
+            offer = self.make_offer()
         except self.services.faults:
             bought = offered(self.assessment)
             return None if bought is None else bought.price.total_net
@@ -337,7 +344,7 @@ class Session(Undoable[Project, str], QObject):
             if offered(assessment) is not None:
                 # Every total is that of the offer: it is ready when the window asks for it.
                 with suppress(*self.services.faults):
-                    self._offer(project, assessment, None)
+                    self._offer(project, assessment)
             return project, assessment
 
         self._worker.ask(work)

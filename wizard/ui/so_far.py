@@ -73,7 +73,7 @@ class Total(Cut):
 
     def _tell(self) -> None:
         session = self._session
-        assessment, total = session.assessment, session.total(session.order.topology)
+        assessment, total = session.assessment, session.total()
         if assessment is None or (bought := offered(assessment)) is None or total is None:
             self._price = self._remark = ""
             self._fit()

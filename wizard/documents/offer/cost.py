@@ -41,8 +41,8 @@ def band_chapter(source: Source) -> Iterable[Block]:
         )
     )
     yield KeyFigures(band_figures(source))
-    if source.offer.lacking is not None:
-        yield Paragraph(say(source.offer.lacking), "strong")
+    if source.offer.caveat is not None:
+        yield Paragraph(say(source.offer.caveat), "strong")
     yield from cost_chapter(source)
 
 

@@ -64,8 +64,8 @@ def _price(source: Source) -> Iterator[Block]:
     said = [*([say(total)] if offer.per_year_net else []), *tax_words(source), *indicative_words(source)]
     if said:
         yield Paragraph(" ".join(said), "small")
-    if offer.lacking is not None:
-        yield Paragraph(say(offer.lacking), "strong")
+    if offer.caveat is not None:
+        yield Paragraph(say(offer.caveat), "strong")
 
 
 def _vat(offer: Offer, per: Literal["once", "year"]) -> Decimal:

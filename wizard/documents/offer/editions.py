@@ -20,12 +20,13 @@ READERS: tuple[Edition, ...] = ("short", "purchasing", "offer")
 """The documents whose chapters a partner chooses."""
 OFFERS: tuple[Edition, ...] = (*READERS, "complete")
 FILE_WORDS: Mapping[Edition, Text] = {
-    **dict.fromkeys(OFFERS, Text("offer")),
-    "purchasing": Text("offer-purchasing"),
+    "offer": Text("technical"),
+    "complete": Text("complete"),
+    "purchasing": Text("purchasing"),
     "annex": Text("annex"),
     "self-assessment": Text("self-assessment"),
 }
-"""What the name of a file says."""
+"""The word that distinguishes each edition's file name from that of the short offer."""
 
 CHAPTERS: Mapping[str, Text] = {
     "letter": Text("Cover letter"),

@@ -61,7 +61,7 @@ def cover(source: Source, title: str) -> Cover:
         facts.append(Fact(say(Text("Prepared by") if offer.check_only else Text("Offered by")), " · ".join(sender)))
     if offer.contact.said:
         facts.append(Fact(say(Text("Your contact")), contact_words(source)))
-    lacking = [] if offer.lacking is None else [say(offer.lacking)]
+    lacking = [] if offer.caveat is None else [say(offer.caveat)]
     label = "" if unpriced else " ".join((*lacking, *indicative_words(source)))
     return Cover(
         eyebrow=eyebrow(source),
@@ -153,8 +153,8 @@ def _extension(source: Source, way: Extension) -> Iterable[Block]:
         figures.append(KeyFigure(total, voice.money(offer.total_net), _budget_words(source), SUMS))
     if figures:
         yield KeyFigures(tuple(figures))
-    if offer.lacking is not None:
-        yield Paragraph(say(offer.lacking), "strong")
+    if offer.caveat is not None:
+        yield Paragraph(say(offer.caveat), "strong")
 
 
 def _why_words(source: Source) -> str:

@@ -172,8 +172,8 @@ def validity_words(source: Source) -> Iterable[str]:
     if offer.check_only:
         yield say(Text("There is nothing to order."))
         return
-    if offer.lacking is not None:
-        yield say(offer.lacking)
+    if offer.caveat is not None:
+        yield say(offer.caveat)
     yield say(Text("Valid until {day}.", day=source.day(offer.valid_until)))
     limit = offer.validity_limited_by
     if limit is not None:

@@ -18,6 +18,7 @@ from wizard.model.assessment import JudgedTopology
 from wizard.model.calculation import Calculation, Known, behind, renamed
 from wizard.model.existing import Extension, Standing
 from wizard.model.failures import Downtime
+from wizard.model.faults import InputFault
 from wizard.model.names import BILL_GROUPS, TOPOLOGIES
 from wizard.model.offer import Offer, OfferLine
 from wizard.model.text import Text
@@ -39,6 +40,15 @@ class Source:
     """Number of the site of a fleet that this is about, and whose calculations its figures lead to."""
     chapters: frozenset[str] | None = None
     """Unset are the usual ones of the edition."""
+
+    def __post_init__(self) -> None:
+        # Every file with prices is written from a Source, so this guard covers them all.
+        if self.offer.at_cost and self.offer.view == "customer":
+            reason = Text(
+                "for some parts only the purchase price is known, which no customer may see; enter a markup or a "
+                "margin, in the offer or for the price list"
+            )
+            raise InputFault(Text("offer: {reason}", reason=reason))
 
     def has(self, chapter: str) -> bool:
         """Tell whether a chapter was chosen."""

@@ -27,7 +27,7 @@ def proof_anchor(chapter: str) -> str:
 
 def proof_chapter(source: Source) -> Iterable[Block]:
     """Return the technical data, which only a bid needs."""
-    if not source.bid:
+    if not (source.bid and source.offer.matches_design):
         return
     say = source.voice.say
     yield Heading(1, say(Text("Technical data")), "data")

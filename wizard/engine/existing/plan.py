@@ -7,6 +7,7 @@ from typing import Literal
 
 from wizard.engine.bill import Item
 from wizard.engine.existing.cluster import Cluster
+from wizard.engine.surplus import surplus_limit
 from wizard.model.assessment import NodeSet
 from wizard.model.catalogue import Part
 from wizard.model.project import Server, Way
@@ -76,7 +77,8 @@ class Plan:
             cluster=replace(self.cluster, servers=tuple(servers)),
             taken=(*self.taken, (number, kind, item.quantity)),
         )
-        return made.buying(replace(item, quantity=item.quantity * server.count))
+        limit = surplus_limit(made.free(number, kind) * server.count, server.count)
+        return made.buying(replace(item, quantity=item.quantity * server.count, surplus_limit=limit))
 
     def built(self, *items: Item, **changes: object) -> Plan:
         """Return the plan with items in each new node, which change them so."""

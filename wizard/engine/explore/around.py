@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator, Sequence
 from datetime import date
 
+from wizard.engine.choice.ranking import Total, parts_alone
 from wizard.engine.demand.defaults import resolve
 from wizard.engine.demand.ledger import calculated
 from wizard.engine.explore.relaxation import relaxations, smallest_that_fits
@@ -26,6 +27,7 @@ def explore(
     on: date,
     assessment: Assessment,
     tell: Callable[[], None] = lambda: None,
+    total: Total = parts_alone,
 ) -> Exploration:
     """Look around a project: what else could be bought, given up, or was stated too high.
 
@@ -37,6 +39,8 @@ def explore(
         Its recommended design is what everything is compared with.
     tell
         Called before every trial: it may count them.
+    total
+        Returns the price of a design in the offer, with its discounts and own items.
 
     Returns
     -------
@@ -48,9 +52,9 @@ def explore(
     It takes some thirty assessments, so it is asked for apart.
     """
     rules = rulebook.with_changes(project.rules)
-    trials = Trials(project, resolve(project, rules), catalogue, rules, rulebook, on, assessment.best, tell)
+    trials = Trials(project, resolve(project, rules), catalogue, rules, rulebook, on, assessment.best, tell, total)
     relaxed = relaxations(trials)
-    own = figures(trials.best)
+    own = figures(trials.best, total)
     lasts = None if own is None else trials.lasts(own, trials.answers.growth, trials.answers.years)
     variants = (economy(relaxed, trials), growth(trials))
     return Exploration(

@@ -75,7 +75,7 @@ def _smallest(steps: list[Step], trials: Trials) -> Relaxation:
 
 def _tried(step: Step, trials: Trials) -> Relaxation:
     judged = trials.of(step.project)
-    found = figures(judged)
+    found = figures(judged, trials.total)
     if found is None or judged is None or judged.design is None or judged.verdict is Verdict.EXCLUDED:
         return Relaxation(step.requirement, step.text, None, None, None, None)
     difference = trials.difference(found, f"exploration.relaxation.{step.requirement}")

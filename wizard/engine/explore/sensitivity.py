@@ -60,7 +60,7 @@ def _measured(one: _Input, part: Fraction, trials: Trials) -> Sensitivity:
 def _change(found: JudgedTopology | None, trials: Trials) -> Decimal | None:
     if found is None or found.design is None or trials.price is None:
         return None
-    return found.design.price.total_net - trials.price
+    return trials.total(found.design) - trials.price
 
 
 def _inputs(trials: Trials) -> Iterator[_Input]:

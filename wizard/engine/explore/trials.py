@@ -10,6 +10,7 @@ from fractions import Fraction
 from typing import Any
 
 from wizard.engine.assess import assess
+from wizard.engine.choice.ranking import Total, parts_alone
 from wizard.engine.demand.answers import Answers
 from wizard.model.assessment import Design, JudgedTopology
 from wizard.model.calculation import known, plain
@@ -37,6 +38,8 @@ class Trials:
         What was recommended for it.
     tell
         Called before every trial.
+    total
+        Returns the price of a design in the offer, with its discounts and own items.
     """
 
     project: Project
@@ -47,13 +50,14 @@ class Trials:
     on: date
     best: JudgedTopology | None
     tell: Callable[[], None] = lambda: None
+    total: Total = parts_alone
     at_cost: list[Topology] = field(default_factory=list)
     """What was recommended with a part that nobody has said a selling price for."""
 
     def of(self, project: Project) -> JudgedTopology | None:
         """Return what is recommended for another project, or nothing if no topology can be sized."""
         self.tell()
-        best = assess(project, self.catalogue, self.rulebook, self.on).best
+        best = assess(project, self.catalogue, self.rulebook, self.on, self.total).best
         if best is not None and best.design is not None and any(line.at_cost for line in best.design.bill):
             self.at_cost.append(best.id)
         return best
@@ -71,11 +75,11 @@ class Trials:
     @property
     def price(self) -> Decimal | None:
         """Price of the recommended design."""
-        return None if self.best is None or self.best.design is None else self.best.design.price.total_net
+        return None if self.best is None or self.best.design is None else self.total(self.best.design)
 
     def difference(self, found: Figures, key: str) -> Difference | None:
         """Return how far figures are from those of the recommended design; the price's calculation has the key."""
-        own = figures(self.best)
+        own = figures(self.best, self.total)
         if own is None or self.best is None or self.best.design is None:
             return None
         return Difference(
@@ -121,7 +125,7 @@ def changed(project: Project, part: str, **values: Any) -> Project:
     return project.model_copy(update={part: old.model_copy(update=values)})
 
 
-def figures(judged: JudgedTopology | None) -> Figures | None:
+def figures(judged: JudgedTopology | None, total: Total = parts_alone) -> Figures | None:
     """Return a sized topology in few numbers."""
     if judged is None or judged.design is None:
         return None
@@ -133,7 +137,7 @@ def figures(judged: JudgedTopology | None) -> Figures | None:
         cores=sum(one.count * one.cores for one in nodes),
         memory_bytes=sum(one.count * one.memory_bytes for one in nodes),
         usable_bytes=design.storage.usable_bytes,
-        total_net=plain(design.price.total_net),  # here it stands beside others
+        total_net=plain(total(design)),  # here it stands beside others
         spare=spare(design),
     )
 

@@ -41,7 +41,7 @@ def economy(found: Sequence[Relaxation], trials: Trials) -> Variant | None:
     chosen = smallest_that_fits(found, trials) or cheapest
     if chosen is None or chosen.figures is None:
         return None
-    own = figures(trials.best)
+    own = figures(trials.best, trials.total)
     if own is not None and chosen.figures.total_net >= own.total_net:
         return None
     title = Text("Economy: the budget suffices if one requirement is relaxed")
@@ -82,9 +82,9 @@ def growth(trials: Trials) -> Variant | None:
     node can be added, for the growth that the rulebook assumes. Where adding cannot do it, the same topology sized
     anew, and it says so.
     """
-    own = figures(trials.best)
+    own = figures(trials.best, trials.total)
     for title, gained, project, yearly, years in _larger(trials):
-        found = figures(trials.of(project))
+        found = figures(trials.of(project), trials.total)
         if found is None or own is None or found.topology is not own.topology:
             continue
         lasts = trials.lasts(found, yearly, years)

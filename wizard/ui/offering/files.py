@@ -16,9 +16,6 @@ from wizard.documents.signing import can_sign
 from wizard.flow.ordering import FILE_KINDS, FileKind
 from wizard.flow.readers import chosen, chosen_columns, remember, remember_columns
 from wizard.model.faults import Fault
-from wizard.model.names import SOLUTIONS, TOPOLOGIES
-from wizard.model.offer import EXTENSION, usual_solution
-from wizard.model.project import Topology
 from wizard.model.text import Text
 from wizard.ui.i18n import shown as said
 from wizard.ui.i18n import tr
@@ -81,7 +78,7 @@ class FilesTab(Tab):
 
     def _choices(self) -> QWidget:
         grid = Grid()
-        self.edition, self.attach, self.topology, self.columns = (Combo() for _ in range(4))
+        self.edition, self.attach, self.columns = Combo(), Combo(), Combo()
         for edition, words in EDITIONS.items():
             self.edition.addItem(said(words), edition)
         for attach, words in _ATTACH:
@@ -89,14 +86,12 @@ class FilesTab(Tab):
         rows = (
             (tr("Document"), self.edition),
             (tr("PDF"), self.attach),
-            (tr("Offered topology"), self.topology),
             (tr("CSV for your ERP"), self.columns),
         )
         for name, combo in rows:
             grid.add(Labelled(name, combo))
         self.edition.activated.connect(lambda: self._choose(self.edition.currentData(), None))
         self.attach.activated.connect(lambda: self._order(attach=self.attach.currentData()))
-        self.topology.activated.connect(lambda: self._order(topology=self.topology.currentData()))
         self.columns.activated.connect(self._on_columns)
         return grid
 
@@ -208,7 +203,6 @@ class FilesTab(Tab):
         for name, box in self.chapters.items():
             check(box, name in chapters)
         self.attach.setCurrentIndex(self.attach.findData(order.attaches(mode)))
-        self.topology.setCurrentIndex(max(self.topology.findData(order.topology), 0))
         for kind, box in self.kinds.items():
             check(box, kind in order.kinds)
         self._show_columns()
@@ -238,16 +232,6 @@ class FilesTab(Tab):
     def show_offer(self, shown: Shown) -> None:
         """Show what is ordered of an offer, and whether it can be sent."""
         self._shown = shown
-        assessment = shown.offer.assessment
-        sized = [one.id for one in assessment.topologies if one.design is not None]
-        usual = usual_solution(self.session.assessment or assessment)
-        first = said(SOLUTIONS[EXTENSION]) if usual == EXTENSION else tr("the recommended one")
-        choices: list[tuple[Topology | None, str]] = [(None, first)]
-        choices += [(id, said(TOPOLOGIES[id])) for id in sized if id is not usual]
-        if [self.topology.itemText(row) for row in range(self.topology.count())] != [words for _, words in choices]:
-            self.topology.clear()
-            for id, words in choices:
-                self.topology.addItem(words, id)
         self._show_order()
         self.sending.show_offer(shown)
 

@@ -155,7 +155,7 @@ class SendingCard(Card):
     def _ask_changes(self, project: Project, *, sent: bool) -> None:
         """Let the changes be worked out beside the window: each cause takes a sizing."""
         session = self._session
-        wanted = None if sent or not project.revisions else (project, session.order.topology)
+        wanted = None if sent or not project.revisions else project
         if wanted == self._about:
             return
         self._about = wanted
@@ -166,8 +166,7 @@ class SendingCard(Card):
             return
         self.changes_head.setText(tr("Working out changes since revision {label} …", label=project.revisions[-1].label))
         services, on = session.services, session.services.today()
-        topology = session.order.topology
-        session.changes_worker.ask(lambda: services.changes(project, on, topology))
+        session.changes_worker.ask(lambda: services.changes(project, on))
 
     def _on_changes(self, answer: Answer) -> None:
         if self._about is None:

@@ -80,12 +80,10 @@ class RemedyRow(QWidget):
         self._option.setVisible(bool(prices or remedy.positions))
         self._renew.setVisible(bool(against))
 
-    def _change(self, project: Project) -> bool:
-        # What was changed since it was priced would be lost.
-        current = self._mending.before.project == self._session.project
-        if current:
+    def _change(self, project: Project) -> None:
+        # Edits made since the remedy was priced would be lost.
+        if self._mending.before.project == self._session.project:
             self._session.change(project, self._mending.remedy.title)
-        return current
 
     def _offer(self) -> None:
         session = self._session
@@ -98,8 +96,7 @@ class RemedyRow(QWidget):
             self._offer()
 
     def _on_take(self) -> None:
-        if self._change(self._mending.taken):
-            self._session.set_order(topology=None)  # the project names it now
+        self._change(self._mending.taken)
 
 
 class WarningRow(Notice):

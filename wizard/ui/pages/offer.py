@@ -198,7 +198,7 @@ class OfferPage(Page):
         if usual_solution(assessment) is None:
             return None, shown(assessment.recommendation)
         try:
-            return session.make_offer(session.order.topology), ""
+            return session.make_offer(), ""
         except session.services.faults as fault:
             return None, "\n".join(fault_lines(fault, i18n.current()))
 

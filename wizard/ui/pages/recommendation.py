@@ -234,7 +234,7 @@ class RecommendationPage(ResultPage):
     def _show_exploration(self, assessment: Assessment) -> None:
         """Show the variants, where something was found around the design or is being looked for."""
         found = assessment.exploration
-        own = (found.recommended if found else None) or own_figures(assessment)
+        own = (found.recommended if found else None) or own_figures(self.session.project, assessment)
         self.variants.setVisible(own is not None or (found is not None and bool(found.variants)))
         self.variants.show_assessment(assessment, own, self._voice)
         self.variants.show_progress()

@@ -107,11 +107,11 @@ class AsBuilt(QWidget):
         session, site = self._tool.session, self.site.currentText()
         before = self._awaited if self._job.busy else self._compared.get(site, ([], None))[0]
         self._awaited = files = [*(one for one in before if one not in paths and one.exists()), *paths]
-        project, services, topology = session.project, session.services, session.order.topology
+        project, services = session.project, session.services
         self._job.run(
             tr("Reading …"),
             tr("The files cannot be compared."),
-            lambda: compare(project, files, services.sizer(), services.today(), site, topology),
+            lambda: compare(project, files, services.sizer(), services.today(), site),
             partial(self._on_compared, site, files),
         )
 

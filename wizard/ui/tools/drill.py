@@ -46,7 +46,7 @@ class DrillTool(Tool):
     def __init__(self, session: Session, dialogs: Dialogs, parent: QWidget, topology: Topology | None = None) -> None:
         super().__init__(session, dialogs, parent, tr("Failure drill"))
         self.setAcceptDrops(False)
-        self._topology = topology or session.order.topology
+        self._topology = topology
         self._voice = Voice(i18n.current(), session.services.currency())
         self._playing, self._judging, self._pricing = self.job(), self.job(), self.job()
         self._drill: Drill | None = None

@@ -9,6 +9,7 @@ from pathlib import Path
 from PySide6.QtGui import QKeySequence
 from PySide6.QtWidgets import QHBoxLayout, QStackedWidget, QVBoxLayout, QWidget
 
+from wizard.documents.files import handover_folder_name
 from wizard.flow.as_built import write_protocol
 from wizard.flow.handover import plan_of, write_handover
 from wizard.flow.sold import Sold, sold
@@ -129,7 +130,7 @@ class HandoverTool(Tool):
     # --- the plan ---------------------------------------------------------------------------------------------------
 
     def _plan(self) -> None:
-        project, services, topology = self.session.project, self.session.services, self.session.order.topology
+        project, services = self.session.project, self.session.services
         # Undo reaches the other answers too.
         rest = project.model_copy(update={"handover": {}})
         known = self._sold if rest == self._sold_of else None
@@ -137,7 +138,7 @@ class HandoverTool(Tool):
         def work() -> tuple[Sold | None, Plan | InputFault]:
             what = known
             try:
-                what = what or sold(rest, services.sizer(), services.today(), topology)
+                what = what or sold(rest, services.sizer(), services.today())
                 return what, plan_of(what.offer, project.handover, services.sizer())
             except InputFault as fault:
                 return what, fault
@@ -194,6 +195,7 @@ class HandoverTool(Tool):
             return
         offer, project, services = self._sold.offer, self.session.project, self.session.services
         language = services.language(project.customer.language)
+        folder /= handover_folder_name(offer, language)
 
         def work() -> tuple[Path, ...]:
             # The plan on the screen may lack what was typed last.
@@ -201,6 +203,7 @@ class HandoverTool(Tool):
             return services.run(partial(write_handover, plan, folder, language))
 
         self._write(folder, work)
+        self.session.keep_offer_number(offer.number)
 
     def _write_protocol(self) -> None:
         folder = self.dialogs.folder(self, tr("Folder for the protocol"))

@@ -177,7 +177,7 @@ class PartsPage(QWidget):
 
     def _offered(self) -> tuple[Part, ...]:
         try:
-            offer = self._session.make_offer(self._session.order.topology)
+            offer = self._session.make_offer()
         except self._session.services.faults:
             offer = None
         parts = self._editor.catalogue.parts

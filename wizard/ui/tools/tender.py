@@ -338,7 +338,7 @@ class TenderTool(Tool):
         answer = self.view.current()
         self.words.setVisible(isinstance(answer, Answer))
         if isinstance(answer, Answer):
-            words = " ".join(answer.requirement.text.split())[:1000]
+            words = " ".join(answer.requirement.full_text.split())[:1000]
             if answer.status is None and answer.hint is not None:
                 words += "\n" + tr("The design has: {hint}", hint=answer.hint)
             self.words.setText(words)
@@ -381,7 +381,9 @@ class TenderTool(Tool):
         self._refresh()
 
     def _written(self, answer: tuple[Bundle, tuple[Path, ...]]) -> None:
-        self.bundle, paths = answer
+        bundle, paths = answer
+        self.session.keep_offer_number(bundle.offer.number)
+        self.bundle = bundle
         self.progress.hide()
         self._refresh()
         names = ", ".join(path.name for path in paths)

@@ -75,8 +75,6 @@ class WayCard(Card):
 
     def _on_take(self) -> None:
         if self._choice is not None and not self._choice.chosen:
-            # A topology that was picked for the offer would be offered in its place.
-            self._session.set_order(topology=None)
             self._session.change(with_way(self._session.project, self._choice.way), self._choice.title)
 
 

@@ -1,0 +1,106 @@
+"""Prices, numbers and file names of the offers that the commands write."""
+
+import csv
+import json
+from decimal import Decimal
+
+import pytest
+
+from tests.purchases import bought
+from wizard.assets import Assets, folder
+from wizard.cli import main
+from wizard.persistence.catalogues import bundled_catalogue, write_catalogue
+from wizard.persistence.settings import change_settings
+
+
+@pytest.fixture
+def run(tmp_path, monkeypatch, capsys):
+    """Run a command on the branch shop with the given terms; return status, output and errors."""
+    monkeypatch.chdir(tmp_path)
+    monkeypatch.setenv("RACKWRIGHT_CONFIG", str(tmp_path / "settings"))
+
+    def command(words, customer="Example Shop", **terms):
+        project = json.loads((folder(Assets.TEMPLATES) / "examples" / "branch-shop.json").read_bytes())
+        project |= {"offer": {"vendor": "Example Systems", **terms}, "customer": {"name": customer, "language": "en"}}
+        (tmp_path / "project.json").write_text(json.dumps(project))
+        return main([*words.split(), "project.json", "--on", "2026-11-22"]), *capsys.readouterr()
+
+    return command
+
+
+@pytest.mark.parametrize(
+    ("words", "terms"),
+    [
+        ("quote --document self-assessment", {}),
+        ("quote --document self-assessment --formats xlsx", {}),
+        ("quote --formats csv", {"self_assessment": True}),
+        ("quote --formats docx", {"self_assessment": True}),
+        ("tender --draft --requirements list.csv", {}),
+    ],
+)
+def test_no_customer_file_is_written_at_purchase_prices(run, tmp_path, words, terms):
+    write_catalogue(bought(bundled_catalogue(), 8), tmp_path / "cost.json")
+    (tmp_path / "list.csv").write_text("No;Requirement;Class;Answer\n1;At least 1 server;A;\n")
+    status, _, errors = run(f"{words} --catalogue cost.json --out out", **terms)
+    assert status == 2
+    assert "only the purchase price is known" in errors
+    assert not (tmp_path / "out").exists()
+
+
+def test_commands_use_the_selected_catalogue_and_say_so(run, tmp_path):
+    path = tmp_path / "own.json"
+    write_catalogue(bought(bundled_catalogue(), 8, sold=True), path)
+    bundled, own = run("size"), run("size --catalogue own.json")
+    change_settings(lambda settings: settings.model_copy(update={"catalogue": str(path)}))
+    _, output, errors = run("size")
+    assert output == own[1] != bundled[1]
+    assert str(path) in errors
+    assert run("size --bundled-catalogue") == bundled
+
+
+def test_variants_include_discount_and_own_items(run):
+    def totals(**terms):
+        found = json.loads(run("size --explore --json", **terms)[1])["exploration"]
+        return [Decimal(one["total_net"]) for one in (found["recommended"], *(v["figures"] for v in found["variants"]))]
+
+    plain, work = totals(), {"id": "work", "text": "Installation", "unit_net": "1000.00"}
+    assert len(plain) > 1
+    assert totals(discount_percent=15, positions=[work]) == [(total + 1000) * Decimal("0.85") for total in plain]
+
+
+def test_erp_lines_name_the_currency(run, tmp_path):
+    def first_line(layout, **terms):
+        path = run(f"quote --out out --formats json --columns {layout}", **terms)[1].splitlines()[-1]
+        return next(csv.DictReader((tmp_path / path).read_text(encoding="utf-8").splitlines()))
+
+    francs = {"code": "CHF", "rate": "0.5", "date": "2026-11-22"}
+    odoo, dolibarr = (first_line(layout, currency=francs) for layout in ("odoo", "dolibarr"))
+    assert odoo["Pricelist"] == dolibarr["cd.multicurrency_code"] == "CHF"
+    assert odoo["order_line/product_id"]
+    assert dolibarr["cd.subprice"] == first_line("dolibarr")["cd.subprice"]
+    assert Decimal(dolibarr["cd.multicurrency_subprice"]) * 2 == Decimal(dolibarr["cd.subprice"])
+
+
+def test_different_offers_have_different_numbers(run):
+    terms = ({}, {"discount_percent": 3}, {"discount_percent": 9}, {"payment": "In advance"}, {"valid_days": 7}, {})
+    names = [run("quote --out out --formats csv", **each)[1] for each in terms]
+    assert len(set(names)) == 5
+    assert names[0] == names[-1]
+
+
+@pytest.mark.parametrize("view", ["customer", "internal"])
+def test_editions_do_not_overwrite_each_other(run, tmp_path, view):
+    for edition in ("short", "purchasing", "offer", "complete"):
+        run(f"quote --out out --formats pdf --view {view} --document {edition}")
+    assert len(list(tmp_path.glob("out/*.pdf"))) == 4
+
+
+def test_a_handover_replaces_its_own_files_but_not_another_customers(run, tmp_path):
+    assert run("handover --out out")[0] == 0
+    assert run("handover --out out --language de", discount_percent=5)[0] == 0
+    before = (tmp_path / "out" / "runbook.md").read_bytes()
+    for customer in ("Shop", ""):
+        status, _, errors = run("handover --out out", customer=customer)
+        assert status == 2
+        assert "hand-over of another offer" in errors
+    assert (tmp_path / "out" / "runbook.md").read_bytes() == before

@@ -1,0 +1,115 @@
+"""Operate every drop-down, checkbox and button of every page by keyboard, then export."""
+
+import logging
+from collections import Counter
+
+import pytest
+from PySide6.QtCore import Qt, QTimer
+from PySide6.QtTest import QTest
+from PySide6.QtWidgets import QAbstractButton, QApplication, QComboBox, QDialog, QMenu
+from shiboken6 import isValid
+
+from tests.ui.at_offer import EXAMPLE
+from tests.ui.waiting import wait_while
+from wizard.flow.positions import change_terms
+from wizard.flow.steps import STEPS
+from wizard.model.text import Text
+from wizard.persistence.projects import read_project
+from wizard.ui.work import Worker
+
+LONG_LIST = 15
+"""Of longer lists, such as countries and rules, only this many entries are selected."""
+
+
+class Walk:
+    def __init__(self, person):
+        self.person, self.project = person, person.session.project
+        self.operated = Counter()
+
+    def page(self, step):
+        """Operate the page's controls, those that a tab, fold or answer reveals first."""
+        self.person.go(step)
+        self.settle()
+        self.explore(step, set(), self.project)
+
+    def explore(self, step, seen, project):
+        found = [key for key in self.controls() if key not in seen]
+        seen.update(found)
+        # Tabs hide controls, so they come last.
+        for key in sorted(found, key=lambda key: key[1].startswith("tab-")):
+            if (control := self.controls().get(key)) is None:
+                continue
+            self.operate(control)
+            if self.person.window.view.step is not step:
+                self.person.go(step)
+            # Only forms are followed into a changed project: results would offer new buttons without end.
+            if step in {known.id for known in STEPS[:-2]} and project is self.project:
+                self.explore(step, seen, self.person.session.project)
+            self.person.session.change(project, Text("Undo"))
+            self.settle()
+            if project is self.project:
+                self.explore(step, seen, project)
+
+    def controls(self):
+        page, counts, found = self.person.window.view.stack.currentWidget(), Counter(), {}
+        for control in (*page.findChildren(QComboBox), *page.findChildren(QAbstractButton)):
+            if control.isVisible() and control.isEnabled():
+                name = (type(control).__name__, control.objectName(), control.accessibleName())
+                counts[name] += 1
+                found[*name, counts[name]] = control
+        return found
+
+    def operate(self, control):
+        self.operated[isinstance(control, QComboBox)] += 1
+        keys = [Qt.Key.Key_Space]
+        if isinstance(control, QComboBox):
+            keys = [Qt.Key.Key_Home] + [Qt.Key.Key_Down] * min(control.count() - 1, LONG_LIST)
+        control.setFocus()
+        for key in keys:
+            if isValid(control):
+                QTest.keyClick(control, key)
+                self.person.wait()
+        self.settle()
+        for dialog in self.person.window.findChildren(QDialog):
+            if dialog.isVisible():
+                dialog.reject()
+        while popup := QApplication.activePopupWidget():
+            popup.close()
+
+    def settle(self):
+        self.person.wait()
+        session, workers = self.person.session, self.person.window.findChildren(Worker)
+        assert wait_while(lambda: session.explorer.running or any(isValid(one) and one.busy for one in workers))
+        self.person.rest()
+
+
+def choose_from_menu():
+    """Select the first entry of a button's menu, which runs its own event loop."""
+    if isinstance(menu := QApplication.activePopupWidget(), QMenu):
+        for key in (Qt.Key.Key_Down, Qt.Key.Key_Return):
+            QTest.keyClick(menu, key)
+
+
+@pytest.mark.parametrize("mode", ["expert", "plain"])
+@pytest.mark.parametrize("example", ["small-company-ha", "server-check", "fleet"])
+def test_no_control_raises(person, caplog, example, mode):
+    person.session.open(change_terms(read_project(EXAMPLE.with_stem(example)), vendor="Example Systems"), None)
+    person.session.set_plain(plain=mode == "plain")
+    person.wait()
+    menus = QTimer(person.window, interval=50)
+    menus.timeout.connect(choose_from_menu)
+    menus.start()
+    walk = Walk(person)
+    try:
+        for step in STEPS:
+            walk.page(step.id)
+    finally:
+        menus.stop()
+    person.session.set_order(kinds=("pdf", "xlsx"))
+    person.press("Ctrl+E")
+    person.wait()
+    assert person.answers.reports == []
+    assert [record for record in caplog.records if record.levelno >= logging.ERROR] == []
+    assert person.window.exports.written[0].read_bytes().startswith(b"%PDF")
+    assert walk.operated[True] > 5
+    assert walk.operated[False] > 50
