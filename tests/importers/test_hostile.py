@@ -156,12 +156,27 @@ def test_that_the_child_dies_alone_when_the_scan_is_fooled(tmp_path: Path, monke
     assert "needs more than 2 GiB of memory" in reason(path)
 
 
+@pytest.mark.posix
 def test_a_workbook_is_read_where_there_are_no_signals(tmp_path: Path) -> None:
     path = books.workbook(tmp_path / "book.xlsx", GOOD)
     as_on_windows = "import signal, sys; del signal.SIGXCPU; from wizard.cli import main; sys.exit(main(sys.argv[1:]))"
     command = [sys.executable, "-c", as_on_windows, "import", str(path)]
     done = subprocess.run(command, capture_output=True, text=True, check=False)
     assert (done.returncode, done.stderr) == (0, "")
+
+
+@pytest.mark.posix
+def test_a_workbook_is_read_where_limits_cannot_be_set(tmp_path, monkeypatch):
+    """macOS refuses a limit on the address space."""
+    path, script = books.workbook(tmp_path / "book.xlsx", GOOD), tmp_path / "macos.py"
+    expected = inventories.import_files([path])
+    script.write_text(
+        "import resource, sys\nfrom wizard.importers import child\n"
+        "def refuse(*_): raise ValueError('current limit exceeds maximum limit')\n"
+        "resource.setrlimit = refuse\nsys.exit(child.main(sys.argv[1:]))\n"
+    )
+    monkeypatch.setattr(tables, "child_command", lambda: [sys.executable, str(script)])
+    assert inventories.import_files([path]) == expected
 
 
 def test_that_a_child_that_hangs_is_ended(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:

@@ -90,14 +90,16 @@ def _limit_work() -> None:
         import resource
     except ImportError:  # Windows: the scan before the reader is the guard there.
         return
-    _, hard = resource.getrlimit(resource.RLIMIT_AS)
-    limit = limits.CHILD_MEMORY if hard == resource.RLIM_INFINITY else min(limits.CHILD_MEMORY, hard)
-    resource.setrlimit(resource.RLIMIT_AS, (limit, hard))
-    _, hard = resource.getrlimit(resource.RLIMIT_CPU)
-    seconds = limits.CHILD_SECONDS if hard == resource.RLIM_INFINITY else min(limits.CHILD_SECONDS, hard)
-    resource.setrlimit(resource.RLIMIT_CPU, (seconds, hard))
-    # An abort for lack of memory is expected; a core dump of it is of no use to anyone.
-    resource.setrlimit(resource.RLIMIT_CORE, (0, 0))
+    wanted = {
+        resource.RLIMIT_AS: limits.CHILD_MEMORY,
+        resource.RLIMIT_CPU: limits.CHILD_SECONDS,
+        resource.RLIMIT_CORE: 0,  # running out of memory is expected and needs no core dump
+    }
+    for kind, limit in wanted.items():
+        # macOS refuses an address space limit below what is already mapped; the scan is the guard there too.
+        with suppress(ValueError, OSError):
+            _, hard = resource.getrlimit(kind)
+            resource.setrlimit(kind, (limit if hard == resource.RLIM_INFINITY else min(limit, hard), hard))
 
 
 def _read_known(book: IO[bytes], wanted: Wanted, answer: _Answer) -> None:
