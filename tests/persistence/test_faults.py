@@ -169,6 +169,7 @@ def test_very_many_faults_are_counted(tmp_path: Path) -> None:
     assert len(lines) == SHOWN_FAULTS + 1
 
 
+@pytest.mark.posix
 def test_files_that_are_none(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     for path, reason in [
         (tmp_path / "absent.json", "cannot be read: No such file or directory"),

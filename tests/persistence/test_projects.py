@@ -290,6 +290,7 @@ def titled(title: str) -> Project:
     return SMALL.model_copy(update={"title": title})
 
 
+@pytest.mark.posix
 def test_the_previous_file_and_its_mode_are_kept(tmp_path: Path) -> None:
     path = tmp_path / "p.json"
     write_project(titled("one"), path)
@@ -303,6 +304,7 @@ def test_the_previous_file_and_its_mode_are_kept(tmp_path: Path) -> None:
     assert sorted(entry.name for entry in tmp_path.iterdir()) == ["p.json", "p.json.bak"]
 
 
+@pytest.mark.posix
 def test_a_new_file_follows_the_umask(tmp_path: Path) -> None:
     before = os.umask(0o027)
     try:
@@ -312,6 +314,7 @@ def test_a_new_file_follows_the_umask(tmp_path: Path) -> None:
     assert stat.S_IMODE((tmp_path / "p.json").stat().st_mode) == 0o640
 
 
+@pytest.mark.posix
 def test_a_link_stays_a_link(tmp_path: Path) -> None:
     (tmp_path / "real").mkdir()
     link = tmp_path / "p.json"

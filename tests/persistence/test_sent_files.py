@@ -10,6 +10,7 @@ from pathlib import Path
 
 import pytest
 
+from wizard.flow.opening import open_project
 from wizard.model.project import Project, Revision
 from wizard.persistence.faults import FileFault, OtherVersionFault, SaveFault
 from wizard.persistence.projects import read_project, write_project
@@ -139,6 +140,7 @@ def test_where_nothing_can_be_written_nothing_is(path: Path, tmp_path: Path, pla
     assert not (path.parent / FOLDER).exists()
 
 
+@pytest.mark.posix
 def test_killed_at_any_moment_the_next_start_writes_it_or_takes_it_back(tmp_path: Path) -> None:
     """Every call that changes something on the disk is once the last one of a process."""
     outcomes = set()
@@ -181,3 +183,32 @@ def die_at(moment: int) -> None:
 
     for name in ("open", "fsync", "replace", "rename", "unlink", "mkdir", "rmdir", "write"):
         setattr(os, name, deadly(getattr(os, name)))
+
+
+def test_opening_leaves_the_users_own_folders(tmp_path):
+    own = tmp_path / FOLDER / "Notes"
+    own.mkdir(parents=True)
+    finish_sending(tmp_path / "p.json", project())
+    assert own.is_dir()
+
+
+@pytest.mark.parametrize("unreadable", [FOLDER, "2026-11-22_RevA_0123abcd"])
+def test_an_unreadable_folder_does_not_keep_a_project_shut(tmp_path, monkeypatch, unreadable):
+    kept = tmp_path / FOLDER / "2026-11-22_RevA_0123abcd"
+    kept.mkdir(parents=True)
+    (kept / "offer.pdf").write_bytes(b"%PDF")
+    write_project(project(), tmp_path / "p.json")
+
+    def denying(call):
+        def denied(path, *arguments, **named):
+            if Path(path).name == unreadable:
+                raise PermissionError(13, "Permission denied")
+            return call(path, *arguments, **named)
+
+        return denied
+
+    with monkeypatch.context() as patch:
+        for name in ("scandir", "listdir", "stat"):
+            patch.setattr(os, name, denying(getattr(os, name)))
+        opened = open_project(tmp_path / "p.json")
+    assert opened == project()

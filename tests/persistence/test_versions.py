@@ -19,7 +19,6 @@ from wizard.persistence.projects import read_project
 from wizard.persistence.reproducible import write_reproducible
 from wizard.persistence.versions import set_aside, version_of
 
-POSIX = pytest.mark.skipif(os.name == "nt", reason="rights and locks of POSIX")
 _DIES = """
 import os, signal, sys
 from pathlib import Path
@@ -78,7 +77,7 @@ def test_nothing_is_said_of_a_file_that_is_gone(tmp_path: Path) -> None:
         write_file(tmp_path / "gone" / "p.json", b"new")
 
 
-@POSIX
+@pytest.mark.posix
 def test_what_is_private_stays_so(tmp_path: Path) -> None:
     path = tmp_path / "p.json"
     path.write_bytes(b"of an earlier version")
@@ -88,7 +87,7 @@ def test_what_is_private_stays_so(tmp_path: Path) -> None:
         assert stat.S_IMODE(file.stat().st_mode) == 0o600
 
 
-@POSIX
+@pytest.mark.posix
 def test_leftovers_of_a_killed_save_go_and_those_of_a_running_one_stay(tmp_path: Path) -> None:
     path = tmp_path / "p.json"
     command = [sys.executable, "-c", _DIES, str(path)]
@@ -106,7 +105,7 @@ def test_leftovers_of_a_killed_save_go_and_those_of_a_running_one_stay(tmp_path:
     assert [file.name for file in tmp_path.glob(".*")] == []
 
 
-@POSIX
+@pytest.mark.posix
 def test_leftovers_of_earlier_versions_go_once_nobody_can_write_them(tmp_path: Path) -> None:
     old, young, other = (tmp_path / f".{name}.part" for name in ("0" * 16, "1" * 16, "somebody-elses"))
     for file in (old, young, other):

@@ -5,6 +5,7 @@ from __future__ import annotations
 import json
 import os
 import stat
+import time
 from collections.abc import Iterator, Mapping
 from contextlib import ExitStack, suppress
 from dataclasses import dataclass
@@ -34,6 +35,7 @@ from wizard.persistence.versions import version, version_of
 
 LARGEST_FILE = 50 * MB
 _ANYBODY_WRITES = 0o222
+_RETRY_SECONDS = (0.05, 0.1, 0.2, 0.4)
 
 T = TypeVar("T")
 
@@ -241,8 +243,8 @@ def write_file(
                 if instead_of is not None and not version(previous) == version_of(target) == instead_of:
                     raise OtherVersionFault(path)
                 if keep_previous:
-                    copy.replace(backup)
-            fresh.replace(target)
+                    replace_file(copy, backup)
+            replace_file(fresh, target)
     except OSError as error:
         raise SaveFault(path, system_reason(error)) from error
     except ValueError as error:  # a null character in the name
@@ -263,13 +265,16 @@ def write_files(contents: Mapping[Path, bytes], *, private: bool = False) -> Non
     path = next(iter(contents))
     try:
         with ExitStack() as made:
-            fresh: dict[Path, Path] = {}
+            staged = {}
             for path, content in contents.items():
                 path.parent.mkdir(parents=True, exist_ok=True)
-                _mode_of(path, path)
-                fresh[path] = made.enter_context(temporary_file(path, content, private=private))
-            for path, new in fresh.items():
-                new.replace(path)
+                previous = _stage_copy(made, path)
+                staged[path] = made.enter_context(temporary_file(path, content, private=private)), previous
+            with ExitStack() as rollback:
+                for path, (new, previous) in staged.items():
+                    replace_file(new, path)
+                    rollback.callback(_restore, path, previous)
+                rollback.pop_all()
         for folder in {path.parent for path in contents}:
             flush_folder(folder)
             remove_leftovers(folder)
@@ -277,6 +282,44 @@ def write_files(contents: Mapping[Path, bytes], *, private: bool = False) -> Non
         raise SaveFault(path, system_reason(error)) from error
     except ValueError as error:  # a null character in the name
         raise SaveFault(path, str(error)) from error
+
+
+def replace_file(new: Path, target: Path) -> None:
+    """Rename a file over another, and retry briefly: Windows refuses while a virus scanner has either open.
+
+    Raises
+    ------
+    SaveFault
+        If the target stays locked, as a workbook does while Excel shows it.
+    """
+    for pause in _RETRY_SECONDS:
+        with suppress(PermissionError):
+            new.replace(target)
+            return
+        time.sleep(pause)
+    try:
+        new.replace(target)
+    except PermissionError as error:
+        raise SaveFault(target, Text("access was denied; if it is open in another program, close it there")) from error
+
+
+def _stage_copy(made: ExitStack, path: Path) -> Path | None:
+    """Return a temporary copy of a file with its mode and times, or None if there is no file."""
+    mode = _mode_of(path, path)
+    if mode is None:
+        return None
+    status = path.stat()
+    copy = made.enter_context(temporary_file(path, path.read_bytes(), mode, flush=False))
+    with suppress(OSError):
+        os.utime(copy, ns=(status.st_atime_ns, status.st_mtime_ns))
+    return copy
+
+
+def _restore(path: Path, previous: Path | None) -> None:
+    if previous is None:
+        path.unlink()
+    else:
+        replace_file(previous, path)
 
 
 def _mode_of(target: Path, path: Path) -> int | None:

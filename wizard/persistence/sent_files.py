@@ -25,13 +25,15 @@ from wizard.model.faults import FileFault, system_reason
 from wizard.model.project import Project, Revision
 from wizard.model.text import Text
 from wizard.persistence.faults import SaveFault
-from wizard.persistence.files import flush_folder, read_bytes, write_files
+from wizard.persistence.files import flush_folder, read_bytes, replace_file, write_files
 from wizard.persistence.projects import read_project, write_project
 from wizard.persistence.temporary import remove_leftovers, temporary_file
 
 FOLDER: Final = "sent-offers"
 _FINISHING = Lock()
 """The preview of the start page may read a project while it is being opened."""
+_KEPT_FOLDERS: Final = "????-??-??_Rev*_????????"
+"""Matches the names of :func:`kept_folder`; other folders are the user's."""
 _NOTES: Final = ".rackwright-*.part"
 
 
@@ -87,8 +89,8 @@ def write_sent(
         write_project(project, path, instead_of)
         try:
             for place, new in fresh.items():
-                new.replace(place)
-        except OSError:
+                replace_file(new, place)
+        except (OSError, SaveFault):
             return project, kept_folder(path, revision)
         flush_folder(directory)
     return project, directory
@@ -155,12 +157,14 @@ def finish_sending(path: Path, project: Project) -> None:
     """
     home = path.resolve().parent / FOLDER
     recorded = {kept_folder(path, one): one for one in project.revisions}
-    with _FINISHING:
-        for folder in home.iterdir() if home.is_dir() else ():
-            for note in folder.glob(_NOTES):
-                name, directory = _read_note(note)
-                if name in (path.name, ""):  # others are those of other projects
-                    _settle(path, note, recorded.get(folder), Path(directory))
+    # A colleague's folders may be unreadable, which must not keep the project from opening.
+    with _FINISHING, suppress(OSError):
+        for folder in list(home.glob(_KEPT_FOLDERS)):
+            with suppress(OSError):
+                for note in folder.glob(_NOTES):
+                    name, directory = _read_note(note)
+                    if name in (path.name, ""):  # others are those of other projects
+                        _settle(path, note, recorded.get(folder), Path(directory))
             _remove_empty(folder)
         _remove_empty(home)
 
