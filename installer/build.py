@@ -7,7 +7,7 @@
     python3 installer/build.py check      all of them, tried under Wine and in a fresh Debian 12 and 13
 
 The files are in ``dist``. The same commit gives the same bytes: everything inside is named by its hash in
-``requirements-packages.lock``, and carries the time of the commit.
+``requirements-packages.lock`` or ``installer/packages/windows-runtime.lock``, and carries the time of the commit.
 """
 
 from __future__ import annotations
@@ -25,7 +25,7 @@ sys.path.insert(0, str(ROOT))  # started by its path, this file does not know th
 from installer import bootstrap  # noqa: E402
 
 # What each target uses of the system: a command, and the Debian package that has it.
-WINDOWS = {"makensis": "nsis", "x86_64-w64-mingw32-gcc": "gcc-mingw-w64-x86-64-win32"}
+WINDOWS = {"makensis": "nsis", "x86_64-w64-mingw32-gcc": "gcc-mingw-w64-x86-64-win32", "zstd": "zstd"}
 TOOLS = {
     "windows": WINDOWS,
     "deb": {"dpkg-deb": "dpkg"},

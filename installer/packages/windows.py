@@ -4,15 +4,14 @@ from __future__ import annotations
 
 import io
 import shutil
-import tarfile
 import zipfile
-from collections.abc import Iterator
 from datetime import UTC, datetime
 from pathlib import Path
 from typing import Final
 
 from installer.bootstrap import logged
 from installer.packages import contents
+from installer.packages.windows_runtime import STANDARD_LIBRARY, runtime_files
 
 PYTHON: Final = "3.13"
 _DLL: Final = "python313.dll"
@@ -34,58 +33,23 @@ def built() -> list[Path]:
     return [setup, portable]
 
 
-def laid_out(runtime: Path | None = None) -> Path:
-    """Return a folder that holds the program as it will lie on the user's system.
-
-    Parameters
-    ----------
-    runtime
-        A folder with another embeddable Python of the same minor version, such as the official download.
-    """
+def laid_out() -> Path:
+    """Return a folder that holds the program as it is installed on the user's system."""
     program = contents.WORK / "windows"
     shutil.rmtree(program, ignore_errors=True)
     program.mkdir(parents=True)
-    if runtime is None:
-        for name, content in _python():
-            (program / name).write_bytes(content)
-    else:
-        shutil.copytree(runtime, program, dirs_exist_ok=True)
-    # Python names the system without this too. With it, the preview of an offer ends the program under Wine 8.
-    (program / "_wmi.pyd").unlink(missing_ok=True)
+    for name, content in runtime_files():
+        (program / name).parent.mkdir(parents=True, exist_ok=True)
+        (program / name).write_bytes(content)
     library = program / "lib"
     contents.unpack(contents.fetched(contents.program_packages(), contents.WINDOWS, PYTHON), library)
     contents.unpack([contents.built_wheel()], library)
-    (program / _DLL).with_suffix("._pth").write_text("python313.zip\n.\nlib\n", encoding="utf-8")
-    for path in (library / "PySide6").glob("msvcp140*.dll"):
-        # Python has the rest of the C++ library; all modules share the one beside it.
-        path.replace(program / path.name)
+    (program / _DLL).with_suffix("._pth").write_text(f"{STANDARD_LIBRARY}\n.\nlib\n", encoding="utf-8")
     shutil.copyfile(_FILES / "start.py", program / "start.py")
     (program / "rackwright.ico").write_bytes(_icon())
     _compile_starters(program)
     contents.settle(program)
     return program
-
-
-def _python() -> Iterator[tuple[str, bytes]]:
-    """Yield the files of the official embeddable Python, then those that a later patch release has mended."""
-    embedded, later = contents.WINDOWS_PYTHON
-    names = set()
-    with tarfile.open(contents.fetched_source(embedded)) as source:
-        (inner,) = (member for member in source.getmembers() if member.name.endswith("/data.zip"))
-        packed = source.extractfile(inner)
-        assert packed is not None
-        with zipfile.ZipFile(io.BytesIO(packed.read())) as archive:
-            for member in archive.infolist():
-                if not member.is_dir():
-                    name = Path(member.filename).name
-                    names.add(name)
-                    yield name, archive.read(member)
-    (wheel,) = contents.fetched([later], contents.WINDOWS, PYTHON)
-    with zipfile.ZipFile(wheel) as archive:
-        for member in archive.infolist():
-            folder, _, name = member.filename.rpartition("/")
-            if folder == "deploy_libs" and name in names:
-                yield name, archive.read(member)
 
 
 def _icon() -> bytes:

@@ -13,7 +13,8 @@ from xml.etree import ElementTree
 
 import pytest
 
-from installer.packages import contents, deb, windows
+from installer.bootstrap import SetupError
+from installer.packages import contents, deb, windows, windows_runtime
 from tests.heavy_tools import need_tool
 from wizard.ui.dialogs import PROJECT_SUFFIX
 
@@ -29,7 +30,7 @@ def _small(tmp_path_factory: pytest.TempPathFactory) -> Iterator[None]:
         patch.setattr(contents, "WORK", place / "work")
         patch.setattr(contents, "DIST", place / "dist")
         patch.setattr(contents, "fetched", lambda *_: [])
-        patch.setattr(windows, "_python", lambda: iter(()))
+        patch.setattr(windows, "runtime_files", lambda: iter(()))
         patch.setattr(windows, "_compile_starters", lambda program: (program / "rackwright.exe").write_bytes(b"MZ"))
         patch.setenv("SOURCE_DATE_EPOCH", str(contents.moment()))
         yield
@@ -122,3 +123,29 @@ def test_wheels_for_several_pythons_lie_in_one_another_unless_they_differ(tmp_pa
     assert files == {"part/__init__.py", "beside.py", *native}
     with pytest.raises(ValueError, match=r"part/__init__\.py of part-1-cp314\.whl differs"):
         contents.unpack(wheels[2:], tmp_path / "lib")
+
+
+@pytest.mark.parametrize(
+    ("member", "target"),
+    [
+        ("python313.dll", "python313.dll"),
+        ("DLLs/_decimal.pyd", "_decimal.pyd"),
+        ("Library/bin/libmpdec-4.dll", "libmpdec-4.dll"),
+        ("Lib/html/parser.py", "stdlib/html/parser.py"),
+        ("info/licenses/LICENSE", "licenses/python/LICENSE"),
+        ("Lib/test/test_os.py", None),
+        ("python.exe", None),
+    ],
+)
+def test_the_windows_runtime_is_laid_out_beside_the_program(member, target):
+    assert windows_runtime.target_path("python", member) == target
+
+
+def test_a_runtime_package_with_another_hash_is_refused(tmp_path, monkeypatch):
+    (tmp_path / "win-64").mkdir()
+    (tmp_path / "win-64" / "python-3-0.conda").write_bytes(b"changed")
+    (tmp_path / "runtime.lock").write_text(f"{sha256(b'original').hexdigest()}  python-3-0.conda")
+    monkeypatch.setattr(windows_runtime, "LOCK", tmp_path / "runtime.lock")
+    monkeypatch.setenv("CONDA_FORGE_URL", tmp_path.as_uri())
+    with pytest.raises(SetupError, match="does not have the hash"):
+        list(windows_runtime.runtime_files())
