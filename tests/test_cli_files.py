@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import json
-import os
 import stat
 from pathlib import Path
 
@@ -52,12 +51,12 @@ def test_an_import_keeps_every_project_that_was_there(folder: Path, capsys: pyte
     assert sorted(folder.iterdir()) == before
 
 
+@pytest.mark.posix
 def test_a_price_list_keeps_the_catalogue_that_was_there(folder: Path, capsys: pytest.CaptureFixture[str]) -> None:
     (folder / "list.csv").write_text("Part,Price,Currency\nnic-1g-4,100,EUR\n", encoding="utf-8")
     words = ["prices", "list.csv", "--map", "part=Part", "--map", "selling=Price", "--out"]
     assert cli.main([*words, "new.json"]) == 0, capsys.readouterr()
-    if os.name != "nt":
-        assert stat.S_IMODE((folder / "new.json").stat().st_mode) == 0o600
+    assert stat.S_IMODE((folder / "new.json").stat().st_mode) == 0o600
     (folder / "shared.json").write_text("of a colleague", encoding="utf-8")
     (folder / "shared.json").chmod(0o644)
     assert cli.main([*words, "shared.json"]) == 0
@@ -104,9 +103,10 @@ def test_examples_are_listed_and_copied_as_projects(folder: Path, capsys: pytest
     own.write_text("worked on for a day", encoding="utf-8")
     assert cli.main(["examples", "--out", "mine"]) == 0
     said = capsys.readouterr()
-    assert "mine/vmware-replacement.rackwright" in said.out
+    assert str(Path("mine/vmware-replacement.rackwright")) in said.out
     assert len(list(Path("mine").glob("*.rackwright"))) == 9
     assert json.loads(own.read_text(encoding="utf-8"))["format"] == "rackwright-project/1"
     (kept,) = Path("mine").glob("fleet-*.bak")
     assert kept.name in said.err
     assert kept.read_text(encoding="utf-8") == "worked on for a day"
+    assert cli.main(["capacity", "mine/three-hosts-ceph.json"]) == 0

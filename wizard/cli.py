@@ -184,14 +184,15 @@ def _schema(options: argparse.Namespace) -> int:
 
 
 def _examples(options: argparse.Namespace) -> int:
-    from wizard.flow.templates import TEMPLATES, copied
+    from wizard.flow.templates import TEMPLATES, copy_example, example_files
 
     chosen = language(options.language)
-    for one in TEMPLATES:
-        if options.out is None:
-            say([f"{one.id}: {one.title.render(chosen)}. {one.text.render(chosen)}"])
-            continue
-        path, kept = copied(one, options.out)
+    if options.out is None:
+        say(f"{each.id}: {each.title.render(chosen)}. {each.text.render(chosen)}" for each in TEMPLATES)
+        return 0
+    for name, source in example_files().items():
+        path = options.out / name
+        kept = copy_example(source, path)
         say([str(path)])
         say_kept(path, kept, chosen)
     return 0

@@ -48,6 +48,8 @@ def test_everything_follows_the_prefix_but_what_was_changed():
         ("bmc.vlan", "100", "collides with Production"),
         ("prefix", "10.0.0.0/28", "too few"),
         ("prefix", "10.0.0.1/16", "cannot be used"),
+        ("cluster.name", "AUX", "Windows"),
+        ("node-2.name", "com1", "Windows"),
         ("dns", "300.1.1.1", "cannot be used"),
     ],
 )

@@ -28,6 +28,8 @@ CHOICES: Final[Mapping[Kind, tuple[str, ...]]] = {
 _RANGES: Final[Mapping[Kind, tuple[int, int]]] = {"vlan": (1, 4094), "mtu": (1280, 65520), "id": (100, 900_000_000)}
 _LABEL: Final = r"[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
 _DOMAIN: Final = rf"(?=.{{1,200}}$){_LABEL}(\.{_LABEL})*"
+_WINDOWS_DEVICES: Final = re.compile(r"con|prn|aux|nul|(com|lpt)\d")
+"""Names become folders and files, and Windows reserves these (Microsoft, "Naming Files, Paths, and Namespaces")."""
 _LETTERS: Final = Text("3 to {most} small letters, digits or hyphens, beginning with a letter")
 _LIKE: Final = Text("a value such as {example}")
 _SHAPES: Final[Mapping[Kind, tuple[str, Text]]] = {
@@ -66,7 +68,9 @@ def valid(kind: Kind, typed: str) -> str:
         If it is not of its kind.
     """
     value = typed.strip() if kind == "zone" else typed.strip().lower()
-    if kind in CHOICES:
+    if kind in ("word", "name") and _WINDOWS_DEVICES.fullmatch(value):
+        fits, wanted = False, Text("a name that Windows does not reserve for a device")
+    elif kind in CHOICES:
         fits, wanted = value in CHOICES[kind], Text("{text}", text=", ".join(CHOICES[kind]))
     elif kind in _RANGES:
         low, high = _RANGES[kind]

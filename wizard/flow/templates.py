@@ -79,13 +79,20 @@ TEMPLATES: Final = (
 )
 
 
-def copied(template: Template, directory: Path) -> tuple[Path, Path | None]:
-    """Copy an example into a folder, as a project that a double click opens.
+def example_files() -> dict[str, Path]:
+    """Return the example projects and storage layouts by the names of their copies."""
+    layouts = sorted((folder(Assets.TEMPLATES) / "layouts").glob("*.json"))
+    projects = {f"{template.id}.rackwright": template.path for template in TEMPLATES}
+    return projects | {layout.name: layout for layout in layouts}
+
+
+def copy_example(source: Path, path: Path) -> Path | None:
+    """Copy an example file.
 
     Returns
     -------
-    tuple[Path, Path | None]
-        The project, and where another file is kept that lay in its place.
+    Path or None
+        Where the file that was at ``path`` is kept.
 
     Raises
     ------
@@ -95,9 +102,8 @@ def copied(template: Template, directory: Path) -> tuple[Path, Path | None]:
     from wizard.persistence.files import write_file
     from wizard.persistence.versions import replacing
 
-    directory.mkdir(parents=True, exist_ok=True)
-    path = directory / f"{template.id}.rackwright"
-    return path, replacing(path, lambda: write_file(path, template.path.read_bytes(), keep_previous=False))
+    path.parent.mkdir(parents=True, exist_ok=True)
+    return replacing(path, lambda: write_file(path, source.read_bytes(), keep_previous=False))
 
 
 def from_template(template: Template, language: Language) -> Project:
