@@ -58,6 +58,7 @@ TEST_TOOLS = {
     "LibreOffice Calc": ("localc", "libreoffice-calc"),
     "poppler": ("pdftotext", "poppler-utils"),
     "Java": ("java", "default-jre-headless"),
+    "a Chinese font": ("/usr/share/fonts/truetype/wqy/wqy-microhei.ttc", "fonts-wqy-microhei"),
     "NSIS": ("makensis", "nsis"),
     "JAXB for veraPDF": ("/usr/share/java/jaxb-runtime.jar", "libjaxb-java"),
     "Xvfb": ("Xvfb", "xvfb"),

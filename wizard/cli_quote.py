@@ -11,7 +11,7 @@ from operator import attrgetter
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from wizard.cli_terminal import Command, Common, naming_kept
+from wizard.cli_terminal import Command, Common, naming_kept, warn
 
 if TYPE_CHECKING:
     from wizard.flow.ordering import Order
@@ -111,6 +111,7 @@ def _add_look(quote: argparse.ArgumentParser) -> None:
 
 
 def _quote(options: argparse.Namespace) -> int:
+    from wizard.flow.missing_glyphs import check_glyphs
     from wizard.flow.opening import open_project
     from wizard.flow.preparing import whole_offer
     from wizard.flow.quoting import brand_of, write_order
@@ -149,6 +150,8 @@ def _quote(options: argparse.Namespace) -> int:
             paths = write_order(offer, options.out, chosen, order)
     for path in paths:
         print(path)
+    if "pdf" in order.kinds:
+        warn(remark.text.render(chosen) for remark in check_glyphs(offer))
     if options.as_default:
         _remember(order, project)
     return 0

@@ -1,10 +1,12 @@
-"""Fonts of the documents: Inter, and Noto for the scripts that Inter lacks. Everything is embedded.
+"""Fonts of the documents: Inter, and Noto for the scripts that Inter lacks, else an installed font. All are embedded.
 
 Right-to-left text is shaped and ordered here, because a PDF stores glyphs in the order in which they are seen.
 """
 
 from __future__ import annotations
 
+import hashlib
+import struct
 import unicodedata
 from collections.abc import Iterator
 from functools import cache, lru_cache
@@ -18,10 +20,11 @@ from bidi import get_display
 from reportlab import rl_config
 from reportlab.lib import fonts as font_families
 from reportlab.pdfbase import pdfmetrics
-from reportlab.pdfbase.ttfonts import TTFont
+from reportlab.pdfbase.ttfonts import TTFError, TTFont
 
 from wizard.assets import Assets, folder
 from wizard.documents.drawings.scene import Weight
+from wizard.documents.system_fonts import fonts_with
 
 REGULAR, SEMIBOLD = "Inter", "Inter-SemiBold"
 TABULAR, TABULAR_SEMIBOLD = "InterTabular", "InterTabular-SemiBold"
@@ -37,6 +40,8 @@ _FILES = {
 }
 _FALLBACKS = (REGULAR, HEBREW, ARABIC, EMOJI)
 _NO_GLYPH = "□"
+_INVISIBLE = ("Cc", "Cf", "Mn", "Me")
+"""Unicode categories that are dropped, not boxed, where no font has them."""
 _DIGITS = "0123456789"
 
 
@@ -84,22 +89,54 @@ def _glyphs(font: str) -> frozenset[int]:
 
 @lru_cache(maxsize=10_000)
 def _font_of(character: str, font: str) -> str | None:
-    """Return the font that draws a character, or ``None`` if it is invisible or nobody can draw it."""
+    """Return ``font`` or the bundled fallback that has a character."""
     code = ord(character)
     return next((name for name in (font, *_FALLBACKS) if code in _glyphs(name)), None)
+
+
+@cache
+def _register_system_font(path: Path, index: int) -> str | None:
+    """Register an installed font and return its name; None if it is damaged or forbids embedding."""
+    name = f"System-{hashlib.sha256(f'{path.name}:{index}'.encode(errors='replace')).hexdigest()[:10]}"
+    try:
+        pdfmetrics.registerFont(TTFont(name, str(path), subfontIndex=index))
+    except (TTFError, OSError, ValueError, LookupError, struct.error):
+        return None
+    return name
+
+
+@lru_cache(maxsize=2_000)
+def _system_fonts_for(characters: frozenset[str]) -> dict[str, str]:
+    """Return an installed font for each character that has one; as few fonts as possible, so a name looks uniform."""
+    found: dict[str, str] = {}
+    for font in fonts_with(characters):
+        missing = [char for char in characters - found.keys() if ord(char) in font.characters]
+        if missing and (name := _register_system_font(font.path, font.index)):
+            found |= {char: name for char in missing if ord(char) in _glyphs(name)}
+    return found
+
+
+def _assign_fonts(text: str, font: str) -> Iterator[tuple[str | None, str]]:
+    """Yield each visible character with its font, or with None if no font has it."""
+    lacking = frozenset(char for char in text if _font_of(char, font) is None)
+    letters = any(unicodedata.category(char) not in _INVISIBLE for char in lacking)
+    installed = _system_fonts_for(lacking) if letters else {}
+    for char in text:
+        name = _font_of(char, font) or (installed.get(char) if char.isprintable() else None)
+        if name is not None or unicodedata.category(char) not in _INVISIBLE:
+            yield name, char
+
+
+def unprintable(text: str) -> list[str]:
+    """Return the distinct characters of a text that no font has."""
+    return list(dict.fromkeys(char for name, char in _assign_fonts(text, REGULAR) if name is None))
 
 
 def runs(text: str, font: str) -> tuple[tuple[str, str], ...]:
     """Split a text into stretches of one font each: (font, text). What no font can draw becomes a small square."""
     if _glyphs(font).issuperset(map(ord, text)):
         return ((font, text),) if text else ()
-    drawn = []
-    for character in text:
-        name = _font_of(character, font)
-        if name is not None:
-            drawn.append((name, character))
-        elif unicodedata.category(character) not in ("Cc", "Cf", "Mn", "Me"):
-            drawn.append((font, _NO_GLYPH))
+    drawn = [(font, _NO_GLYPH) if name is None else (name, char) for name, char in _assign_fonts(text, font)]
     return tuple((name, "".join(c for _, c in group)) for name, group in groupby(drawn, key=lambda pair: pair[0]))
 
 

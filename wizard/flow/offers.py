@@ -13,6 +13,7 @@ from wizard import __version__
 from wizard.assets import Assets, folder
 from wizard.engine.demand.remembered import Remembered
 from wizard.flow.hardware_edits import check_hardware_edits
+from wizard.flow.missing_glyphs import check_glyphs
 from wizard.flow.numbering import revision_of, was_sent
 from wizard.flow.offer_choices import Choices
 from wizard.flow.offer_lines import Priced, Setting, priced_lines
@@ -136,6 +137,7 @@ def _made(
         *customer_remarks(terms, assessment, lines, holds),
         *sizing_remarks(terms, keys, lines),
         *option_remarks(offer),
+        *check_glyphs(offer),
         *survey_remarks(project, plain.licensable_cores, lines),
     )
     offer = replace(
