@@ -4,8 +4,11 @@ from __future__ import annotations
 
 import os
 from collections.abc import Iterator
+from pathlib import Path
 
 import pytest
+
+from wizard.persistence.home import FOLDER_VARIABLE
 
 
 @pytest.fixture(scope="session", autouse=True)
@@ -14,3 +17,24 @@ def _quick_disk() -> Iterator[None]:
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr(os, "fsync", lambda handle: os.fstat(handle) and None)
         yield
+
+
+@pytest.fixture(scope="session", autouse=True)
+def _shared_settings(tmp_path_factory: pytest.TempPathFactory) -> Iterator[None]:
+    """Keep module and session fixtures away from the user's real settings."""
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setenv(FOLDER_VARIABLE, str(tmp_path_factory.mktemp("settings")))
+        yield
+
+
+@pytest.fixture(autouse=True)
+def _own_settings(request: pytest.FixtureRequest, _shared_settings: None) -> Iterator[None]:
+    """Give each test an empty settings folder; it is created only when the test writes to it."""
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setenv(FOLDER_VARIABLE, str(Path(os.environ[FOLDER_VARIABLE], f"test-{id(request.node)}")))
+        yield
+
+
+def pytest_runtest_setup(item: pytest.Item) -> None:
+    if item.get_closest_marker("posix") and os.name != "posix":
+        pytest.skip("needs POSIX: file modes, links, signals, fork or shell scripts")

@@ -86,6 +86,7 @@ def different(one: Any, other: Any, place: str = "") -> Iterator[str]:
         yield place
 
 
+@pytest.mark.posix
 def test_the_command_writes_a_key_and_puts_the_names_back(tmp_path: Path) -> None:
     here, away, key, back = (tmp_path / name for name in ("here.json", "away.json", "key.json", "back.json"))
     here.write_text(json.dumps(NAMED), encoding="utf-8")

@@ -233,6 +233,7 @@ def test_in_ci_a_missing_test_tool_stops_the_run(
         boot.supply_needs(testing=True)
 
 
+@pytest.mark.posix
 def test_root_installs_what_is_missing_and_looks_again(
     boot: ModuleType, ran: Recorder, as_user: None, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -360,6 +361,7 @@ def test_python_keeps_what_it_compiles_wherever_the_tests_run(
     assert capfd.readouterr().out.splitlines()[-1] == "False"
 
 
+@pytest.mark.posix
 def test_continuous_integration_runs_the_tests_and_then_measures_without_a_verdict(tmp_path: Path) -> None:
     """The script of CI, with a Python that notes what it is asked for."""
     asked = tmp_path / "asked"

@@ -31,7 +31,7 @@ from wizard.ui.window import Window
 
 
 @pytest.fixture(autouse=True)
-def _own_settings(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[None]:
+def _window_settings(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[None]:
     monkeypatch.setenv("RACKWRIGHT_CONFIG", str(tmp_path / "settings"))
     yield
     i18n.use(ENGLISH)

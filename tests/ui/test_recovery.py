@@ -69,7 +69,7 @@ def wait_for_copy(holds: str) -> None:
     raise AssertionError("no copy was written")
 
 
-@pytest.mark.skipif(not hasattr(signal, "SIGKILL"), reason="needs a signal that cannot be caught")
+@pytest.mark.posix
 def test_a_killed_program_loses_nothing(open_window: OpenWindow) -> None:
     title = "Typed before the crash"
     process = subprocess.Popen([sys.executable, "-c", _TYPES, title], env={**os.environ, "PYTHONPATH": str(Path.cwd())})
