@@ -11,13 +11,16 @@ from pathlib import Path
 import pytest
 from jsonschema import Draft202012Validator
 
-from tests.handover.designs import ASKED, blocks, commands, files, plan
+from tests.handover.designs import ASKED, blocks, commands, files, offered, plan
 from tests.heavy_tools import need_checkers, need_tool
 from wizard.documents.handover.folder import texts
 from wizard.documents.handover.runbook import folded
 from wizard.engine.demand.defaults import resolve
 from wizard.engine.drill.play import Drill
-from wizard.model.project import Topology
+from wizard.flow.handover import plan_of
+from wizard.flow.sizing import bundled_sizer
+from wizard.model.project import Project, Topology
+from wizard.model.text import ENGLISH
 from wizard.persistence.languages import language
 
 HERE = Path(__file__).parent
@@ -258,3 +261,12 @@ def test_a_guest_that_overfills_the_pools_of_its_nodes_is_said():
     made = replace(made, installations=(replace(cluster, guests=(replace(cluster.guests[0], group=large),)),))
     assert texts(made, language("en"))["runbook.md"].count("Caution") == 2
     assert not any("Caution" in text for text in called("runbook.md"))
+
+
+@pytest.mark.parametrize("domains", [1, 2])
+def test_the_last_tape_job_exports_the_set(domains):
+    asked = Project.model_validate(ASKED["nfs"] | {"backup": {"tape": True, "domains": domains}})
+    runbook = texts(plan_of(offered(asked), asked.handover, bundled_sizer()), ENGLISH)["runbook.md"]
+    jobs = [line for line in runbook.replace("\\\n", " ").splitlines() if "backup-job create" in line]
+    assert ["--export-media-set true" in line for line in jobs] == [False] * (domains - 1) + [True]
+    assert "Remove the whole set every week" in " ".join(runbook.split())

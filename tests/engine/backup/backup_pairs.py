@@ -263,12 +263,19 @@ BACKUP_PAIRS = [
         TAPE,
         PLAIN,
     ),
-    # Two drives write 600 MB/s, in 84 hours 165.02 TiB
+    # A job writes 300 MB/s, in 84 hours 82.51 TiB
     (
         WARNING,
         "A tape set takes 85 hours to write, more than the planned 84.",
+        ("cluster-shared", much(8.3, tape=True)),
+        ("cluster-shared", much(8.25, tape=True)),
+    ),
+    (
+        WARNING,
+        "A tape set takes 169 hours to write, more than the planned 84. A job writes with one drive. To use all 2, "
+        "split the VMs by group filters over one job and one media pool for each drive.",
         ("cluster-shared", much(16.6, tape=True)),
-        ("cluster-shared", much(16.5, tape=True)),
+        ("cluster-shared", much(8.3, tape=True)),
     ),
     # --- disks that are taken out
     (

@@ -193,7 +193,7 @@ def test_the_device_holds_a_set_without_a_hand():
     several = chosen(40 * TB, tape=True).tape
     assert (several.device.id, several.per_set, several.sets) == ("tape-lto9-autoloader", 3, 5)
     assert chosen(130 * TB, tape=True).tape.device.id == "tape-lto9-library"  # 8 cartridges, 7 slots beside cleaning
-    assert chosen(100 * TB, tape=True).tape.device.id == "tape-lto9-library"  # one drive takes more than half a week
+    assert chosen(100 * TB, tape=True).tape.device.id == "tape-lto9-autoloader"  # a second drive is no faster
     too_much = chosen(1000 * TB, tape=True).tape
     assert too_much.by_hand
     assert too_much.per_set == 59
@@ -221,6 +221,16 @@ def test_tape_is_in_the_bill_and_kept_busy(catalogue, rules):
     plain = design(catalogue, rules)
     assert found.price.once_net > plain.price.once_net + 7_000
     assert found.power.typical_watts > plain.power.typical_watts
+
+
+@pytest.mark.parametrize(("guests", "drives"), [(30, 1), (120, 2)])
+def test_a_tape_job_writes_with_one_drive(guests, drives, catalogue, rules):
+    workload = {"groups": [group(count=guests, disk="1536 GiB")], "years": 0}
+    found = size(catalogue, rules, workload=workload, backup=asked(tape=True)).judged(Topology.HCI_CEPH).design
+    tape = found.backup.tape
+    assert tape.drives == drives
+    assert tape.job_hours == -(-found.backup.stored.typical_bytes // (300 * 10**6 * 3600))
+    assert ("A job writes with one drive" in str(findings(found, "tape.window_hours"))) == (drives > 1)
 
 
 def test_tape_without_parts_is_said(catalogue, rules):

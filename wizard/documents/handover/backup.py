@@ -180,9 +180,18 @@ def _tape(servers: tuple[Machine, ...], stores: list[str], tape: TapeCopy) -> St
     # A set is protected from the start of the next one, and has to be free on the day before its turn.
     retention = f"{(tape.sets - 1) * 7 - 1}d" if tape.sets > 1 else "overwrite"
     lines.append(f"proxmox-tape pool create weekly --allocation sat --retention {retention}")
-    job = "--pool weekly --drive drive0 --schedule 'sat 08:00'"
-    lines += (f"proxmox-tape backup-job create tape-{store} --store {store} {job}" for store in stores)
-    return Step(Text("Copy to tape"), [words, run(servers, *lines)], _RAN)
+    job = "--pool weekly --drive drive0"
+    for store in stores:
+        # Only the last job exports: a job that finds the set's cartridge gone starts a new set.
+        when = "'sat 09:00' --export-media-set true" if store == stores[-1] else "'sat 08:00'"
+        lines.append(f"proxmox-tape backup-job create tape-{store} --store {store} {job} --schedule {when}")
+    offline = Text(
+        "The job tape-{store} ejects the cartridge, or moves the set to the changer's import/export slots. Remove "
+        "the whole set every week, from the other slots too: an intruder can erase any cartridge left in a changer.",
+        store=stores[-1],
+    )
+    spare = [Text("Jobs write with drive0 only; the other drives are free for restores.")] if tape.drives > 1 else []
+    return Step(Text("Copy to tape"), [words, run(servers, *lines), offline, *spare], _RAN)
 
 
 def _removable(servers: tuple[Machine, ...], stores: list[str], disks: RemovableCopy, plan: Plan) -> Step:

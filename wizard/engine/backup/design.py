@@ -29,7 +29,7 @@ RESTORE_ONTO = (
 )
 """The same where it is known what the drives of the nodes take."""
 VERIFY = "ceil(stored / min(drives * chunks, threads * thread) / minute)"
-TAPE_HOURS = "ceil(stored / min(tapes * mb_s * mega, disks * chunks) / hour)"
+TAPE_HOURS = "ceil(stored / min(mb_s * mega, disks * chunks) / hour)"
 
 
 def meeting_gbps(ports: Mapping[str, int], context: Context, sites: int = 1) -> int:
@@ -281,7 +281,6 @@ def _tape(server: BackupServer, plan: BackupPlan, ledger: Ledger) -> TapeCopy | 
         "hours",
         {
             "stored": (stored, "bytes"),
-            "tapes": (chosen.device.drives, "drives"),
             "mb_s": (chosen.device.mb_s, "MB/s"),
             "mega": (MB, ""),
             "disks": (server.store.drives, "drives"),

@@ -237,6 +237,13 @@ def _tape_use(plan: BackupPlan, design: BackupDesign, context: Context) -> Itera
             hours=tape.job_hours,
             window=rules("tape.window_hours"),
         )
+        if tape.drives > 1:
+            text = Text(
+                "{told} A job writes with one drive. To use all {n}, split the VMs by group filters over one job and "
+                "one media pool for each drive.",
+                told=text,
+                n=tape.drives,
+            )
         yield context.finding(Level.WARNING, "tape.window_hours", text)
 
 

@@ -70,7 +70,7 @@ class Media:
     @property
     def feed(self) -> int:
         """Rate that the datastore must give, or tape stops and starts [bytes/s]."""
-        return 0 if self.tape is None else self.tape.device.mb_s * self.tape.device.drives * MB
+        return 0 if self.tape is None else self.tape.device.mb_s * MB
 
     @property
     def slots(self) -> int:
@@ -129,6 +129,7 @@ def disks_per_set(stored: int, disk: int) -> Amount:
 def tape(stored: int, context: Context) -> TapeChoice | None:
     """Return the cheapest device that holds a set without a hand and writes it in time; else what comes closest.
 
+    A tape job writes with one drive, however many the device has.
     Drives that are built in need a bay that no platform states, so they are left out.
     """
     choices = [
@@ -139,7 +140,7 @@ def tape(stored: int, context: Context) -> TapeChoice | None:
     hours = context.rules("tape.window_hours")
 
     def order(choice: TapeChoice) -> tuple[bool, bool, int, str]:
-        seconds = Fraction(stored, choice.device.mb_s * choice.device.drives * MB)
+        seconds = Fraction(stored, choice.device.mb_s * MB)
         late = seconds > hours * SECONDS_PER_HOUR
         return choice.by_hand, late, choice.cents, choice.device.id
 
