@@ -637,7 +637,9 @@ PAIRS = [
     ),
     (
         ADVICE,
-        "Networks with all their ports on one card of a node: Production. If that card fails, the node fails.",
+        "Networks with all their ports on one card of a node: Production. If that card fails, the node loses these "
+        "networks. HA reacts only if the node also loses its quorum: otherwise VMs that are cut off from users or "
+        "disks wait for an administrator.",
         ("two-node-replicated", {**REPLICATED, "existing": {"quorum_host": True}}),
         ("single-zfs", ALONE),
     ),

@@ -100,6 +100,10 @@ def test_a_hundred_guests_with_the_mouse(play: Play) -> None:
     assert me.tool.failure.state == "stops"
     me.switch("node-2", "cable-1", "node-1/drive-2")
     assert me.tool.failure.devices == ("node-3", "cable-1", "node-1/drive-2")
+    me.row("One network card")
+    cut = [one.spot for one in me.tool.stage.board.buttons if one.isChecked()]
+    assert [one.network for one in cut] == ["ceph"] * 3
+    assert "Switch the affected node off" in me.words()
     me.row("Backup server")
     assert [one.spot.key for one in me.tool.stage.board.buttons if one.isChecked()] == ["backup"]
     me.press("Esc")

@@ -3,7 +3,7 @@
 Devices are named as in a design's links and cabling (``node-1``, ``qdevice``, ``backup``, ``lan``, ``array``, a switch
 by its part and number), and besides: ``node-1/drive-2``, ``array/drive-2``, ``lan/1`` and ``array/1`` for one side of
 these, ``cable-7``, ``feed-1``, ``rack-1``, ``site-1``, ``site-link``. In a fleet, what belongs to a site has its number
-in front: ``2:node-1``, ``2:site-1``, ``2:site-link``.
+in front: ``2:node-1``, ``2:site-1``, ``2:site-link``. A network card fails as all the cables in it.
 """
 
 from __future__ import annotations
@@ -16,10 +16,11 @@ from wizard.model.text import Text
 from wizard.model.units import Exact
 
 What = Literal["node", "drive", "switch", "link", "site-link", "site", "witness", "power-feed", "backup-server"]
-State = Literal["runs", "returns", "stops"]
+State = Literal["runs", "returns", "manual", "stops"]
 STATES: dict[State, Text] = {
     "runs": Text("Runs on"),
     "returns": Text("Comes back by itself"),
+    "manual": Text("Needs an administrator"),
     "stops": Text("Stops until repaired"),
 }
 """From harmless to grave."""
@@ -92,7 +93,7 @@ class Failure:
     state: State
     quorum: bool
     storage: Literal["writes", "read-only", "stopped"]
-    """Ceph below min_size serves no reads either: it is ``stopped``."""
+    """An inactive Ceph pool serves no reads either: it is ``stopped``."""
     guests: GuestCounts
     down_names: tuple[str, ...]
     seconds: int | None

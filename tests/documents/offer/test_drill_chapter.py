@@ -46,6 +46,15 @@ def test_the_matrix_stands_on_one_page(name: str) -> None:
     assert ["wenn etwas ausfällt?" in page for page in pages if "Was zu tun ist" in page] == [True]
 
 
+def test_the_table_names_what_an_administrator_has_to_do() -> None:
+    offer = played("two-sites")
+    said = " ".join(pdf_text(pdf(offer, ENGLISH, None, "short", LETTERHEAD, None, frozenset(["drill"]))).split())
+    assert "Needs an administrator" in said
+    assert "Corosync" in said[said.index("Needs an administrator") : said.index("Stops until repaired")]
+    sheet = cells(workbook(offer, ENGLISH))["Failures"]
+    assert any(str(one).startswith("If Corosync and Ceph choose different sites") for one in sheet.values())
+
+
 def test_the_workbook_has_each_failure_and_live_minutes(tmp_path: Path) -> None:
     offer = played("small-company-ha")
     content = workbook(offer, ENGLISH)

@@ -60,6 +60,7 @@ CASES = {
     "mixed": ("hci-ceph-mesh", guests(group(name="db", count=2, memory="200 GiB", apart="db"), group(ha=False))),
     "stretch": ("stretch-ceph", STRETCH | BACKUP),
     "far": ("stretch-ceph", STRETCH | nodes(3) | {"site_links": [{"between": ["A", "C"], "rtt_ms": 40}]}),
+    "wide": ("stretch-ceph", STRETCH | nodes(5)),
     "fleet": ("fleet", FLEET | LOSSY),
     "standby": ("fleet", {"sites": SITES, "availability": {"survive_site_loss": True}, **BACKUP}),
 }
@@ -113,7 +114,11 @@ def test_no_single_device_does_more_than_the_design_says(name):
             expected = "returns" if sized.recovery.site_loss_survived else "stops"
         elif device.what == "drive" and name == "disk":
             expected = "stops"
-        assert one.state == expected or (name, key) == ("mixed", "node-3"), key  # it has no guest with HA
+        if key == "site-link":
+            expected = "manual"
+        if name == "mixed" and device.what == "node":  # the third has no guest with HA, and has to make room
+            expected = "stops" if key == "node-3" else "manual"
+        assert one.state == expected, key
         if expected != "stops":
             assert (one.quorum, one.storage, one.data_lost) == (True, "writes", False), key
             assert one.fill_percent <= 90, key
@@ -165,6 +170,14 @@ def test_where_any_further_node_may_fail_each_does(name):
         ("stretch", "site-link node-1", "stops", False, "stopped"),
         ("stretch", "site-link tie-breaker", "stops", False, "stopped"),
         ("stretch", "site-1 node-3/drive-1", "returns", True, "writes"),
+        ("stretch", "node-3/drive-1 node-4/drive-1", "returns", True, "stopped"),
+        ("stretch", "node-1/drive-1 node-3/drive-1", "runs", True, "writes"),
+        ("stretch", "node-1 node-2/drive-1", "returns", True, "stopped"),
+        ("stretch", "node-1 node-2", "returns", True, "writes"),
+        ("far", "node-5 node-6", "stops", True, "stopped"),
+        ("far", "node-3 node-6", "returns", True, "writes"),
+        ("far", "node-4 node-5 node-6", "returns", True, "writes"),
+        ("wide", "node-4 node-5", "returns", True, "stopped"),
         ("fleet", "1:node-1 2:node-1", "returns", True, "writes"),
         ("fleet", "2:site-link 2:node-1", "stops", False, "writes"),
     ],

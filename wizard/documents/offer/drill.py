@@ -56,7 +56,7 @@ def drill_chapter(source: Source) -> Iterator[Block]:
 def _row(failure: Failure, source: Source) -> Row:
     _, pause, *others = (one.short for one in answers(failure))
     guests = failure.guests
-    if failure.seconds == 0 and not guests.down:
+    if failure.state == "runs":
         pause = Text("none")
     elif guests.down and (guests.run or guests.restart):
         pause = Text("{answer}; {n:VM stops|VMs stop}", answer=pause, n=guests.down)

@@ -4,7 +4,8 @@ CRUSH spreads every guest's disk over all OSDs, so the placement group that is h
 
 References
 ----------
-Ceph documentation: Pools (min_size); Stretch Clusters (min_size 1 while a site is lost); Monitor/OSD Interaction.
+Ceph documentation: Pools (min_size); Stretch Clusters (Stretch Peering Rule; min_size 1 while a site is lost);
+Monitor/OSD Interaction.
 """
 
 from __future__ import annotations
@@ -35,6 +36,13 @@ class Held(NamedTuple):
     """Nodes, or the storage system, whose drives no longer hold their own pool."""
     osds: tuple[tuple[int, ...], ...] = ()
     """Those that are left, by site or rack and by host."""
+    site_missing: bool = False
+    """Whether stretch mode requires a copy at each site and some data have none at one of them."""
+
+    @property
+    def active(self) -> bool:
+        """Whether all data can be read and written."""
+        return self.copies >= self.min_size and not self.site_missing
 
 
 def held(plant: Plant, failed: Keys, there: Keys) -> list[Held]:
@@ -71,9 +79,11 @@ def _ceph(plant: Plant, pool: int, lost: dict[str, set[int]], there: Keys) -> He
         return sum(not {place, every + place // drives.width} & lost[node] for place in range(every))
 
     osds = tuple(tuple(left(node) if node in there else 0 for node in domain) for domain in plant.domains)
-    copies = sum(max(0, kept - sum(host < every for host in domain)) for domain in osds)
-    alone = len(plant.sites) > 1 and any(there.isdisjoint(domain) for domain in plant.domains)
-    return Held(pool, copies, 1 if alone else plant.design.storage.min_size or 1, frozenset(), osds)
+    copies = [max(0, kept - sum(host < every for host in domain)) for domain in osds]
+    stretched = len(plant.sites) > 1
+    if stretched and any(there.isdisjoint(domain) for domain in plant.domains):  # degraded stretch mode
+        return Held(pool, sum(copies), 1, frozenset(), osds)
+    return Held(pool, sum(copies), plant.design.storage.min_size or 1, frozenset(), osds, stretched and not all(copies))
 
 
 def _kept(plant: Plant) -> int:
@@ -88,6 +98,13 @@ def _each(plant: Plant, one: Held) -> int:
 def placeable(plant: Plant, one: Held) -> int:
     """Return the copies that the hosts which are left can hold."""
     return sum(min(_kept(plant), sum(map(bool, domain))) for domain in one.osds)
+
+
+def reactivates(plant: Plant, one: Held) -> bool:
+    """Return whether Ceph rebuilds enough copies by itself for an inactive pool to become active."""
+    if one.site_missing and not all(map(any, one.osds)):
+        return False
+    return placeable(plant, one) >= one.min_size and refill(plant, one) is not None
 
 
 def fill(plant: Plant, one: Held) -> Amount:

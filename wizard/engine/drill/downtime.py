@@ -26,6 +26,7 @@ _LEFT_OUT = (
     Text("Updates and planned maintenance"),
     Text("Operating mistakes and attacks"),
     Text("Faults of applications and their operating systems"),
+    Text("Network cards and cables"),
     Text("The internet line and lines between sites"),
     Text("Power cuts without a UPS, cooling, fire and water"),
 )
@@ -104,6 +105,17 @@ class _Model:
         fatal = next((n for n in range(1, len(nodes)) if self.hit(*nodes[:n])), len(nodes))
         given = {"down": down, "hit": (self.hit(*nodes[:fatal]), "share")}
         self.cause("nodes", Text("Several nodes at once"), f"hit * {more_than(fatal - 1, len(nodes))}", given)
+        if len(plant.sites) > 1:
+            self._several_at_one_site(down)
+
+    def _several_at_one_site(self, down: Any) -> None:
+        """Stretch mode stops once the nodes with a site's copies are down, unless they are the whole site."""
+        plant = self.plant
+        site, copies = plant.domains[0], plant.design.storage.copies // len(plant.sites)
+        if hit := self.hit(*site[:copies]):
+            given = {"down": down, "hit": (hit, "share"), "sites": (len(plant.sites), "")}
+            share = f"min(1, sites * hit * {more_than(copies - 1, len(site))})"
+            self.cause("site_nodes", Text("Several nodes of one site at once"), share, given)
 
     def switches(self) -> None:
         alone = {key: self.hit(key) for key in self.plant.switches}
@@ -124,8 +136,9 @@ class _Model:
                 first = next(key for key, at in plant.drives.items() if at[1] == pool)
                 time = refill(plant, self.cluster.after(frozenset([first])).pools[pool])
                 minutes = None if time is None else time.value(plant.rules)
-                osds = len(plant.nodes) * drives.groups * drives.width
-                groups, share = 1, more_than(storage.copies - (storage.min_size or 1), osds)
+                groups = len(plant.sites)  # in stretch mode each site has to keep a copy
+                spare = min(storage.copies - (storage.min_size or 1), storage.copies // groups - 1)
+                share = more_than(spare, len(plant.nodes) // groups * drives.groups * drives.width)
             rate = "downtime.disk_failures" if drives.kind == "hdd" else "downtime.flash_failures"
             given = {"down": self.down(name, Text("Drive"), rate, minutes), "groups": (groups, "")}
             self.cause(name, title, f"min(1, groups * {share})", given)

@@ -53,8 +53,10 @@ def figures(plant: Plant, now: Outcome, ledger: Ledger) -> Figures:
 
 
 def _seconds(plant: Plant, now: Outcome, refilled: int | None, ledger: Ledger) -> tuple[int | None, int | None]:
-    if now.state != "returns":
-        return (0, 0) if now.state == "runs" else (None, None)
+    if now.state == "stops":
+        return None, None
+    if not now.waits and not now.fates.moved:
+        return 0, 0
     if now.waits:
         given = {"rebuild": (refilled, "minutes"), "minute": (SECONDS_PER_MINUTE, "s")}
         pause = ledger.figure("failure.seconds", Text("Time that the VMs stand still"), "rebuild * minute", "s", given)

@@ -45,6 +45,10 @@ class Fates:
     tight: list[Lot] = field(default_factory=list)
     """Of the moved ones: the design has proven a place for them, but not with all guests spread evenly."""
 
+    def number_down(self, why: Why) -> int:
+        """Return how many guests are without service for one reason."""
+        return sum(len(lot.names) for its, lot in self.down if its == why)
+
 
 @dataclass
 class _Room:

@@ -8,7 +8,7 @@ from functools import cached_property, lru_cache
 
 from wizard.checkpoint import checkpoint
 from wizard.engine.compute.placement import Crowd, Places
-from wizard.engine.drill.copies import Held, held, placeable, refill
+from wizard.engine.drill.copies import Held, held, reactivates
 from wizard.engine.drill.guests import Fates, Seating
 from wizard.engine.drill.plant import Keys, Plant, pair
 from wizard.engine.drill.reach import Reach, Wires
@@ -34,6 +34,8 @@ class Outcome:
     state: State
     cramped: bool
     """Whether the nodes that are left are too few for the guests at the horizon."""
+    may_split: bool
+    """Whether both sites run without their link, so that Corosync and Ceph can choose different ones."""
 
     @property
     def harmful(self) -> bool:
@@ -72,16 +74,18 @@ class Cluster:
         pools = held(plant, failed, frozenset([plant.store]) - off if plant.store else reach.storage)
         watched = not plant.ceph or 2 * reach.monitors > (plant.design.quorum.monitors or 0)
         working = (reach.users & reach.storage) - lost if watched else frozenset()
-        blocked = [one for one in pools if one.copies < one.min_size] if plant.ceph or plant.store else []
+        blocked = [one for one in pools if not one.active] if plant.ceph or plant.store else []
         fates = self._fates(lost, tuple(frozenset() if one in blocked else working - one.dead for one in pools))
         waits = (
             bool(blocked and fates.down)
-            and all(placeable(plant, one) >= one.min_size and refill(plant, one) for one in blocked)
+            and all(reactivates(plant, one) for one in blocked)
             and _state(self._fates(lost, (working,) * len(pools))) != "stops"
         )
         writes = watched and not blocked and bool(reach.storage) and not any(one.dead - lost for one in pools)
-        state, cramped = _state(fates, waits=waits), bool(fates.moved) and self._cramped(len(lost))
-        return Outcome(failed, off, reach, lost, pools, watched, writes, waits, fates, state, cramped)
+        may_split = "site-link" in failed and len(plant.sites) > 1 and writes and off.isdisjoint(nodes)
+        state = _state(fates, waits=waits, may_split=may_split)
+        cramped = bool(fates.moved) and self._cramped(len(lost))
+        return Outcome(failed, off, reach, lost, pools, watched, writes, waits, fates, state, cramped, may_split)
 
     @cached_property
     def _places(self) -> Places:
@@ -148,8 +152,10 @@ class Cluster:
         return [node for node in plant.nodes if node in sorts.values()]
 
 
-def _state(fates: Fates, *, waits: bool = False) -> State:
+def _state(fates: Fates, *, waits: bool = False, may_split: bool = False) -> State:
     if not fates.down and not fates.moved:
-        return "runs"
+        return "manual" if may_split else "runs"
     as_planned = fates.moved and all(why in ("planned", "gives-way") for why, _ in fates.down)
-    return "returns" if waits or as_planned else "stops"
+    if not waits and not as_planned:
+        return "stops"
+    return "manual" if may_split or fates.tight or fates.number_down("gives-way") else "returns"

@@ -116,6 +116,16 @@ class Plant:
             for run in self.design.cabling
         ]
 
+    @cached_property
+    def cards(self) -> dict[tuple[str, int], tuple[str, ...]]:
+        """The cables in each network card of a node; a card with a single cable fails as that cable does."""
+        found: dict[tuple[str, int], list[str]] = {}
+        for run, cable in zip(self.design.cabling, self.cables, strict=True):
+            for end in (run.start, run.end):
+                if end.device in self.nodes and end.card is not None:
+                    found.setdefault((end.device, end.card), []).append(cable.key)
+        return {card: tuple(keys) for card, keys in found.items() if len(keys) > 1}
+
     def _end(self, end: PortEnd, run: CableRun) -> str:
         path = (end.path or 1) - 1
         if end.device in STORES:  # its own cables to the customer's switches are counted controller by controller

@@ -40,6 +40,9 @@ def _network(plant: Plant, nodes: list[str]) -> Iterator[Case]:
             yield Text("Direct link between two nodes ({network})", network=named(NETWORKS, one.network)), (one.key,)
         elif one.start in nodes or one.start in plant.switches:
             yield Text("One cable"), (one.key,)
+    for (node, _), cables in plant.cards.items():
+        if node in nodes:
+            yield Text("One network card"), cables
     for key in plant.switches:
         bought = Text("One switch ({networks})", networks=plant.carried(key))
         yield Text("One existing switch") if key.startswith("lan/") else bought, (key,)

@@ -68,6 +68,8 @@ class Told:
         short = Text("Only in part") if guests.run or guests.restart else Text("No")
         if self.now.waits:
             short = Text("Only after a long pause")
+        elif self.now.state == "manual":
+            short = Text("Yes, with an administrator's help")
         elif self.now.state != "stops":
             short = Text("Yes, after a short break") if guests.restart else Text("Yes")
         said = [Text("{n:VM runs|VMs run} on.", n=guests.run)] if guests.run else []
@@ -96,14 +98,18 @@ class Told:
             return
         if not now.watched:
             yield Text("Ceph's monitors have no majority, so all disk access stops.")
+        elif any(one.site_missing for one in now.pools):
+            yield Text(
+                "Some data have no copy at one of the sites: in stretch mode Ceph neither reads nor writes them."
+            )
         elif plant.ceph and not now.writes:
             yield Text("Some data have too few copies: Ceph neither reads nor writes them.")
         elif running - now.reach.storage or not now.writes:
             yield Text("VMs have lost their disks; HA does not react to that.")
 
     def _taken_for_granted(self) -> Iterator[Text]:
-        plant, now = self.plant, self.now
-        if "site-link" in now.failed and len(plant.sites) > 1 and now.writes and now.off.isdisjoint(plant.nodes):
+        now = self.now
+        if now.may_split:
             yield Text(
                 "Corosync and Ceph each choose the site that goes on. If they differ, all VMs stop until one site is "
                 "switched off: test this before production."
@@ -119,7 +125,13 @@ class Told:
         if self.now.waits:
             why = Text("Ceph waits {wait} s and then rebuilds the missing copies.", wait=rules("ceph.recovery_out_s"))
             return Answer(Text("Up to {time:minutes}", time=self.figures.refill), why)
-        stall = []
+        if self.now.may_split:
+            usual = self._restart_pause(first, last)
+            return Answer(Text("{usual}; at worst all VMs stop", usual=usual.short), usual.evidence)
+        return self._restart_pause(first, last)
+
+    def _restart_pause(self, first: int, last: int) -> Answer:
+        stall, rules = [], self.plant.rules
         if self.plant.ceph and self.figures.copies < self.plant.design.storage.copies:
             stall = [Text("Disk access of any VM can stall for about {n} s.", n=rules("ceph.recovery_grace_s"))]
         if not first:
@@ -200,7 +212,22 @@ class Told:
             yield Text("Ceph does not rebuild all copies by itself before the repair.")
 
     def remedy(self) -> Text:
-        """Say what to do first."""
+        """Say what an administrator has to do for the guests, and what to repair first."""
+        steps = [*self._manual_steps(), self._repair()]
+        if self.now.state != "stops" and self.now.fates.number_down("planned"):
+            steps.append(Text("VMs without HA stay off until then"))
+        return joined(steps, ". ")
+
+    def _manual_steps(self) -> Iterator[Text]:
+        now = self.now
+        if now.may_split:
+            yield Text("If Corosync and Ceph choose different sites, switch one site off")
+        if number := now.fates.number_down("gives-way"):
+            yield Text("Shut down {n:VM|VMs} without HA by hand to free memory", n=number)
+        if number := sum(len(lot.names) for lot in now.fates.tight):
+            yield Text("Migrate VMs by hand to make room for {n:VM|VMs}", n=number)
+
+    def _repair(self) -> Text:
         plant, now = self.plant, self.now
         if self.data_lost and self.backups_kept:
             return Text("Replace the hardware, restore from backup")
@@ -218,6 +245,8 @@ class Told:
             return Text("Switch the affected node off and start its VMs elsewhere")
         if now.harmful and self.kinds.count("node") > 1:
             return Text("Bring the nodes back, one after the other")
+        if now.failed in map(frozenset, plant.cards.values()):
+            return Text("Replace the network card or its cables")
         return next((text for what, text in _MEND.items() if what in self.kinds), Text("Nothing to do"))
 
     def technical(self, cores: int, memory: int) -> Iterator[Text]:

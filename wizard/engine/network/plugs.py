@@ -87,7 +87,7 @@ def _management_ports(runs: Sequence[CableRun], machines: Iterable[NodeSet], con
 
 
 def _single_card(runs: Sequence[CableRun], context: Context) -> Iterator[Finding]:
-    """A bond does not outlive its card: where one card has all ports of a network, its failure is that of the node."""
+    """A bond does not outlive its card: where one card has all ports of a network, the node loses that network."""
     used: dict[str, list[int | None]] = {}
     for run in runs:
         for end in (run.start, run.end):
@@ -96,7 +96,9 @@ def _single_card(runs: Sequence[CableRun], context: Context) -> Iterator[Finding
     alone = [name for name, cards in used.items() if len(cards) > 1 and len(set(cards)) == 1]
     if alone and any("node-2" in (run.start.device, run.end.device) for run in runs):
         text = Text(
-            "Networks with all their ports on one card of a node: {networks}. If that card fails, the node fails.",
+            "Networks with all their ports on one card of a node: {networks}. If that card fails, the node loses "
+            "these networks. HA reacts only if the node also loses its quorum: otherwise VMs that are cut off from "
+            "users or disks wait for an administrator.",
             networks=named(NETWORKS, *alone),
         )
         yield context.finding(Level.ADVICE, "default.node_failures", text)

@@ -22,10 +22,11 @@ from wizard.ui.widgets.table_view import CellPainter, TableView
 _STATE: Final = 1
 _ROOM_FOR_SHAPE: Final = "\u2003\u2002"
 _QUARTER: Final = 90 * 16
+_QUARTERS: Final = {"runs": 4, "returns": 2, "manual": 1}
 
 
 class _Painter(CellPainter):
-    """Gives each state a shape beside its words: a full disc, half a disc, a crossed square."""
+    """Gives each state a shape beside its words: a full disc, half a disc, a quarter, a crossed square."""
 
     @guarded
     def paint(
@@ -37,7 +38,7 @@ class _Painter(CellPainter):
         asked: Any = option
         state = index.data(RECORD_ROLE).state
         place = QRectF(asked.rect.left() + 9, asked.rect.center().y() - 5, 11, 11)
-        colour = theme.colour("red" if state == "stops" else "accent")
+        colour = theme.colour({"stops": "red", "manual": "amber"}.get(state, "accent"))
         painter.save()
         painter.setRenderHint(QPainter.RenderHint.Antialiasing)
         painter.setPen(QPen(colour, 1.4))
@@ -47,7 +48,7 @@ class _Painter(CellPainter):
         else:
             painter.drawEllipse(place)
             painter.setBrush(colour)
-            painter.drawPie(place, _QUARTER, _QUARTER * (4 if state == "runs" else 2))
+            painter.drawPie(place, _QUARTER, _QUARTER * _QUARTERS[state])
         painter.restore()
 
 
