@@ -50,7 +50,8 @@ SIZE = 'is not a size: write a number and a unit, such as "16 GiB" or "3.84 TB"'
             project(existing={"xyz": 1}),
             [
                 'existing.xyz: unknown; known here are "servers", "storage", "quorum_host", "switch_gbps", '
-                '"keep_nodes", "way", "retire", "topology", "version", "subscription"; '
+                '"keep_nodes", "way", "retire", "topology", "version", "subscription", "replication", "ceph_pools", '
+                '"storage_used", "storage_fill_percent"; '
                 "a newer version may know it"
             ],
         ),

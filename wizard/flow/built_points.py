@@ -203,7 +203,7 @@ def _ceph_design(design: Design, cluster: Cluster) -> Iterator[Point]:
     yield _point(Text("Monitors in quorum"), _plain(monitors), HEALTH, seen)
     copies = Text("size {size}, min_size {least}")
     sold = copies.filled(size=storage.copies, least=storage.min_size)
-    pools = [one for one in cluster.pools if one.name not in (".mgr", "device_health_metrics")]
+    pools = [one for one in cluster.pools if one.has_data]
     for pool in pools:
         found = Text("erasure coding") if pool.erasure else copies.filled(size=pool.size, least=pool.min_size)
         yield _point(Text("Pool {name}", name=pool.name), sold, POOLS, (found, found == sold))

@@ -16,7 +16,7 @@ from wizard.model.faults import FileFault
 from wizard.model.inventory import LARGEST_PLAUSIBLE, AuditEntry, Guest, Inventory
 from wizard.model.project import Customer, Existing, GuestGroup, Measured, Project, Workload
 from wizard.model.text import ENGLISH, Language, Text
-from wizard.model.units import GIB, count
+from wizard.model.units import count
 
 Basis = Literal["disk", "provisioned", "used"]
 
@@ -159,7 +159,7 @@ def draft(
         If a figure is known of no guest and was not answered: it has to be asked.
     """
     audit = _Audit(language, ", ".join(file.name for file in inventory.files)[:200])
-    guests = _running(_with_further_disks(inventory, audit), basis, include_powered_off, audit)
+    guests = _running(_with_cluster_use(inventory, audit), basis, include_powered_off, audit)
     sizes = _sizes(guests, basis, 1024 if memory_in_gib else 1, audit)
     sizes = _estimated(sizes, assumed or Assumed(), audit)
     workload = Workload(groups=_groups(sizes, audit), obstacles=obstacles(guests))
@@ -173,20 +173,13 @@ def draft(
     return Draft(project, tuple(audit.entries))
 
 
-def _with_further_disks(inventory: Inventory, audit: _Audit) -> Inventory:
-    """Share out what the storage of a Proxmox VE cluster holds beyond the first disks, which are all that it lists."""
-    from wizard.importers.cluster import held  # slow to import
+def _with_cluster_use(inventory: Inventory, audit: _Audit) -> Inventory:
+    from wizard.flow.cluster_guests import corrected  # slow to import
 
-    nodes, total = {node.name for node in inventory.cluster.nodes}, held(inventory.cluster)
-    disks = {one.key: one.disk_bytes or 0 for one in inventory.guests if one.host in nodes}
-    if not disks or total <= sum(disks.values()):
-        return inventory
-    each = count(Fraction(total - sum(disks.values()), len(disks) * GIB)) * GIB
-    text = Text("the storage holds {held:size}, more than the first disks: {each:size} are added to each VM")
-    audit.add("warning", text.filled(held=total, each=each))
-    sizes = {key: dict.fromkeys(("disk_bytes", "provisioned_bytes"), size + each) for key, size in disks.items()}
-    guests = tuple(one.model_copy(update=sizes.get(one.key)) for one in inventory.guests)
-    return inventory.model_copy(update={"guests": guests})
+    inventory, warnings = corrected(inventory)
+    for text in warnings:
+        audit.add("warning", text)
+    return inventory
 
 
 def with_inventory(existing: Existing, inventory: Inventory, *, added: bool = True) -> Existing:
@@ -194,7 +187,8 @@ def with_inventory(existing: Existing, inventory: Inventory, *, added: bool = Tr
 
     Nodes that the project has by name keep what was entered for them.
     """
-    from wizard.importers.cluster import BETWEEN, with_cluster  # as slow
+    from wizard.flow.cluster_guests import first_disk_bytes  # as slow
+    from wizard.importers.cluster import BETWEEN, with_cluster
 
     nodes = with_cluster(Existing(), inventory.cluster)[0].servers
     names = {node.name for node in inventory.cluster.nodes}
@@ -202,9 +196,11 @@ def with_inventory(existing: Existing, inventory: Inventory, *, added: bool = Tr
     if not added and (hosts or names):
         before = tuple(one for one in before if names.intersection(one.name.split(BETWEEN)))
     if existing.servers and not before:
-        existing = existing.model_copy(update=dict.fromkeys(("topology", "version", "subscription")))
+        of_servers = ("topology", "version", "subscription", "replication", "storage_used", "storage_fill_percent")
+        existing = existing.model_copy(update={**dict.fromkeys(of_servers), "ceph_pools": ()})
     servers = (*before, *(one for one in hosts if one not in before))
-    return with_cluster(existing.model_copy(update={"servers": servers}), inventory.cluster)[0]
+    existing = existing.model_copy(update={"servers": servers})
+    return with_cluster(existing, inventory.cluster, first_disk_bytes(inventory))[0]
 
 
 def _running(inventory: Inventory, basis: Basis, include_powered_off: bool, audit: _Audit) -> list[Guest]:

@@ -8,11 +8,12 @@ from __future__ import annotations
 import re
 from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
-from typing import Any
+from fractions import Fraction
+from typing import Any, NamedTuple
 
 from wizard.importers.equipment import installed, together
 from wizard.model.cluster import Cluster, Node, Status, Store
-from wizard.model.project import Existing, ExternalStorage, Server, ServerDrives, Topology
+from wizard.model.project import CephPool, Existing, ExternalStorage, Server, ServerDrives, Topology
 from wizard.model.text import Text
 
 BETWEEN = ", "
@@ -23,15 +24,35 @@ _TOPOLOGIES = {
     "ceph": (None, None, Topology.HCI_CEPH),
     "shared": (Topology.SINGLE_EXTERNAL, Topology.TWO_NODE_SHARED, Topology.CLUSTER_SHARED),
     "zfs": (Topology.SINGLE_ZFS, Topology.TWO_NODE_REPLICATED, Topology.CLUSTER_REPLICATED),
+    "local": (Topology.SINGLE_RAID, None, None),
 }
 """By where the guests lie: with one node, two, and more."""
+_REPLICATION = {"zfs": "assumed", "local": "none"}
+_MOST_POOLS = 100
 
 
-def with_cluster(existing: Existing, cluster: Cluster) -> tuple[Existing, list[Text]]:
+class StorageUse(NamedTuple):
+    """What the storages of a cluster hold [bytes]."""
+
+    least: int
+    """Data that is known to belong to the guests, each replica counted once."""
+    most: int | None
+    """All that may belong to them; None where a storage does not state it."""
+    unattributed: int
+    """On shared storage that may hold other data as well."""
+
+    def of_guests(self, first_disks: int) -> int | None:
+        """Return the space that the guests take up, given the size of their first disks."""
+        return None if self.most is None else max(self.least, min(first_disks, self.most))
+
+
+def with_cluster(existing: Existing, cluster: Cluster, first_disks: int = 0) -> tuple[Existing, list[Text]]:
     """Return what exists with what the files say of it, and what was assumed or could not be used.
 
-    What they do not say stays as it was entered.
+    What they do not say stays as it was entered. ``first_disks`` is the size of the disks that the guests list [bytes].
     """
+    if pools := _ceph_pools(cluster):
+        existing = existing.model_copy(update={"ceph_pools": pools})
     if not (cluster.nodes or cluster.statuses or cluster.osds):
         return existing, []
     servers = _listed(list(_each(existing.servers)), cluster.nodes) or [one.server for one in cluster.statuses]
@@ -41,26 +62,64 @@ def with_cluster(existing: Existing, cluster: Cluster) -> tuple[Existing, list[T
     found: dict[str, Any] = {
         "servers": _alike(servers),
         "keep_nodes": servers != [] and bool(cluster.nodes or not existing.servers),
-        "storage": existing.storage or tuple(_external(one, cluster) for one in _shared(cluster, where)),
+        "storage": existing.storage or tuple(_external(one, cluster, first_disks) for one in _shared(cluster, where)),
+        "storage_used": storage_use(cluster).of_guests(first_disks),
+        "storage_fill_percent": _fill_percent(cluster, where),
         "version": ".".join(map(str, min((one.version for one in cluster.statuses if one.version), default=()))),
     }
     if len(levels := {one.level for one in _online(cluster.nodes)}) == 1:
         found["subscription"] = LEVELS.get(levels.pop())
-    if servers and where in _TOPOLOGIES:
-        found["topology"] = existing.topology or _TOPOLOGIES[where][: sum(one.count for one in servers)][-1]
+    if servers and where in _TOPOLOGIES and existing.topology is None:
+        nodes = sum(one.count for one in servers)
+        found["topology"] = _TOPOLOGIES[where][:nodes][-1]
+        found["replication"] = _REPLICATION.get(where) if nodes > 1 else None
     notes = [*_node_notes(servers, cluster), *_storage_notes(servers, cluster, where)]
     if where != "ceph" and servers != bare:
         notes.append(Text("the drives behind local storage are not stated: a mirror of two of its size is assumed"))
     return existing.model_copy(update={name: value for name, value in found.items() if value}), notes
 
 
-def held(cluster: Cluster) -> int:
-    """Return the bytes that shared storage holds for the guests; local storage may hold their replicas too."""
+def storage_use(cluster: Cluster) -> StorageUse:
+    """Return what the storages hold. Local ZFS pools are assumed to hold each guest twice: it and one replica."""
+    where = _where(_listed([], cluster.nodes), cluster)
     stores = {one.name: one for one in cluster.stores if one.shared and one.only_guests}.values()
-    ceph = sum({one.used for one in stores if one.plugin == "rbd"})
-    own = cluster.stored if _where(_listed([], cluster.nodes), cluster) == "ceph" else ()
-    # What a share calls used is that of the whole volume, whoever put it there.
-    return max((ceph, *own)) + sum(one.used for one in stores if one.plugin == "lvm")
+    ceph = max((sum({one.used for one in stores if one.plugin == "rbd"}), *(cluster.stored if where == "ceph" else ())))
+    shared = ceph + sum(one.used for one in stores if one.plugin == "lvm")
+    unattributed = sum(one.used for one in _shared(cluster, where) if _may_hold_other_data(one))
+    local, zfs = _local(cluster, where), Counter[str]()
+    for one in local:
+        zfs[one.node] += one.used if one.plugin == "zfspool" else 0
+    replicas = min(zfs.total() // 2, zfs.total() - max(zfs.values(), default=0))
+    # An iSCSI target states no use: only a volume group on it does.
+    targets = ("iscsi",) if any(one.plugin == "lvm" for one in stores) else ()
+    stated = all(one.online for one in cluster.nodes) and all(
+        one.size or one.plugin in targets for one in cluster.stores
+    )
+    most = shared + unattributed + sum(one.used for one in _local(cluster, "local"))
+    return StorageUse(
+        shared + sum(one.used for one in local) - replicas, most if most and stated else None, unattributed
+    )
+
+
+def _may_hold_other_data(store: Store) -> bool:
+    """What a share calls used is that of the whole volume, whoever put it there."""
+    return not (store.only_guests and store.plugin in ("rbd", "lvm"))
+
+
+def _local(cluster: Cluster, where: str) -> list[Store]:
+    """Return each local storage once; one that also takes backups only where the guests are on local storage."""
+    found = {(one.node, one.name): one for one in cluster.stores if one.size and not one.shared}.values()
+    return [one for one in found if one.only_guests or where in _REPLICATION]
+
+
+def _fill_percent(cluster: Cluster, where: str) -> int:
+    stores = (*_local(cluster, where), *(one for one in cluster.stores if one.shared and one.size))
+    return min(100, max((round(Fraction(100 * one.used, one.size)) for one in stores), default=0))
+
+
+def _ceph_pools(cluster: Cluster) -> tuple[CephPool, ...]:
+    settings = sorted({(one.size, one.min_size) for one in cluster.pools if one.has_data and not one.erasure})
+    return tuple(CephPool(size=size, min_size=least) for size, least in settings[:_MOST_POOLS])
 
 
 def _each(servers: Iterable[Server]) -> Iterator[Server]:
@@ -147,9 +206,9 @@ def _where(servers: Sequence[Server], cluster: Cluster) -> str:
     shared, local = _shared(cluster, ""), [one for one in stores if not one.shared]
     if shared and sum(one.used for one in shared) >= sum(one.used for one in local):
         return "shared"
-    return (
-        "zfs" if local and {one.node for one in local if one.plugin == "zfspool"} == {one.node for one in local} else ""
-    )
+    if not local:
+        return ""
+    return "zfs" if {one.node for one in local if one.plugin == "zfspool"} == {one.node for one in local} else "local"
 
 
 def _shared(cluster: Cluster, where: str) -> list[Store]:
@@ -166,10 +225,14 @@ def _shared(cluster: Cluster, where: str) -> list[Store]:
     return list(found.values())
 
 
-def _external(store: Store, cluster: Cluster) -> ExternalStorage:
+def _external(store: Store, cluster: Cluster, first_disks: int) -> ExternalStorage:
     block = "iscsi" if any(one.plugin == "iscsi" for one in cluster.stores) else "fc"
     kind = block if store.plugin == "lvm" else _KINDS.get(store.plugin, "plugin")
-    return ExternalStorage.model_validate({"kind": kind, "usable": store.size})
+    use, other = storage_use(cluster), 0
+    if _may_hold_other_data(store) and use.unattributed:
+        # The first disks that no other storage accounts for are taken to be on the shares, in proportion.
+        other = store.used * max(0, use.unattributed - max(0, first_disks - use.least)) // use.unattributed
+    return ExternalStorage.model_validate({"kind": kind, "usable": store.size, "other_data": other or None})
 
 
 def _with_drives(server: Server, cluster: Cluster, where: str) -> Server:
@@ -180,7 +243,7 @@ def _with_drives(server: Server, cluster: Cluster, where: str) -> Server:
             (one for one in cluster.stores if one.node == server.name and not one.shared), key=lambda one: one.size
         )
         sizes = {installed(one.size - one.used): one.size for one in local if one.size}
-        drives = together(2 * [ServerDrives(count=1, size=size) for size in sizes.values()])
+        drives = together(2 * [ServerDrives(count=1, size=size, assumed=True) for size in sizes.values()])
     return server.model_copy(update={"drives": drives}) if drives else server
 
 

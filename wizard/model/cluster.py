@@ -60,6 +60,11 @@ class Pool:
     size: int
     min_size: int
 
+    @property
+    def has_data(self) -> bool:
+        """Whether it is a pool for data, not that of the Ceph manager."""
+        return self.name not in (".mgr", "device_health_metrics")
+
 
 @dataclass(frozen=True, slots=True)
 class Health:

@@ -3,10 +3,13 @@
 from __future__ import annotations
 
 import re
+from collections.abc import Sequence
 from dataclasses import dataclass
+from fractions import Fraction
 from functools import lru_cache
 from typing import Literal
 
+from wizard.model.catalogue import Cpu
 from wizard.model.project import Server
 
 Vendor = Literal["AMD", "Intel"]
@@ -98,6 +101,17 @@ class Hardware:
         }
         unset = {name: value for name, value in found.items() if value is not None and getattr(server, name) is None}
         return server.model_copy(update=unset)
+
+    def core_share(self, server: Server, cpus: Sequence[Cpu]) -> Fraction | None:
+        """Return ``Cpu.core_share`` for a server: that of its processor, else the lowest of its generation."""
+        if server.core_share is not None:
+            return server.core_share
+        name, generation = f" {_plain(server.cpu or '')} ", self.generation(server)
+        if same := [cpu.core_share for cpu in cpus if f" {_plain(cpu.name)} " in name]:
+            return min(same)
+        if generation is None:
+            return None
+        return min((cpu.core_share for cpu in cpus if _generation(self, cpu.name) is generation), default=Fraction(1))
 
     def free_memory(self, server: Server) -> tuple[int, int] | None:
         """Return the fewest slots that equal modules leave free, and the size of these modules."""

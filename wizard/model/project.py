@@ -157,6 +157,8 @@ class ExternalStorage(InputModel):
     redundant: bool | None = None
     snapshots: bool | None = None
     live_migration: bool | None = None
+    other_data: Room | None = None
+    """Space that data other than the disks of the guests takes up."""
 
 
 class ServerDrives(InputModel):
@@ -165,6 +167,8 @@ class ServerDrives(InputModel):
     count: Annotated[int, Field(ge=1, le=1000)]
     size: Annotated[Room, Field(gt=0)]
     kind: Literal["flash", "disk"] | None = None
+    assumed: bool = False
+    """Whether an import derived these drives from the size of a storage."""
 
 
 class ServerPorts(InputModel):
@@ -184,6 +188,8 @@ class Server(InputModel):
     sockets: Annotated[int, Field(ge=1, le=64)] | None = None
     cores: Annotated[int, Field(ge=1, le=100_000)]
     threads: Annotated[int, Field(ge=1, le=100_000)] | None = None
+    core_share: Annotated[Exact, Field(gt=0, le=1)] | None = None
+    """Throughput of one core as a share of a core with two threads; unset, it is looked up by ``cpu``."""
     memory: Annotated[Room, Field(gt=0)]
     memory_type: Name | None = None
     free_memory_slots: Annotated[int, Field(ge=0, le=1000)] | None = None
@@ -194,6 +200,15 @@ class Server(InputModel):
     typical_watts: Annotated[int, Field(ge=0, le=1_000_000)] | None = None
     year: Annotated[int, Field(ge=1990, le=2100)] | None = None
     support_until: date | None = None
+
+
+class CephPool(InputModel):
+    """The settings of a replicated Ceph pool."""
+
+    size: Annotated[int, Field(ge=0)]
+    """Number of copies."""
+    min_size: Annotated[int, Field(ge=0)]
+    """Fewest copies with which the pool serves I/O."""
 
 
 Way = Literal["parts", "nodes", "both"]
@@ -219,6 +234,14 @@ class Existing(InputModel):
     """Of Proxmox VE, where they run it."""
     subscription: Literal["community", "basic", "standard", "premium"] | None = None
     """What they have already."""
+    replication: Literal["none", "assumed"] | None = None
+    """Whether guests on local storage have no replicas, or are only assumed to; unset, ``topology`` says it."""
+    ceph_pools: Annotated[tuple[CephPool, ...], Field(max_length=100)] = ()
+    """The distinct settings of the replicated Ceph pools."""
+    storage_used: Room | None = None
+    """Space that the disks of the guests take up today, without Ceph's copies."""
+    storage_fill_percent: Percent | None = None
+    """Fill level of the fullest storage with disks of guests."""
 
 
 class Keep(InputModel):

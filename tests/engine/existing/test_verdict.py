@@ -57,7 +57,7 @@ def test_growth_has_a_date_and_memory_goes_into_free_slots():
     small = vms(320, vcpus=1, memory=1, disk=1, vcpus_per_core=20)
     found = verdict([server(free_memory_slots=2)], small, growth=10)
     assert (found.verdict, found.lasts_until) == ("extend", date(2028, 3, 22))
-    assert str(found.answer) == "Yes, until March 2028"
+    assert str(found.answer).startswith("Yes, until March 2028, if the topology is")
     assert [one.memory for one in found.extension.kept] == [288 * GIB]
     assert [(line.quantity, line.net) for line in found.extension.bill if line.group == "kept"] == [(3, 0)]
     assert verdict([server(free_memory_slots=0)], small, growth=10).extension.way == "nodes"
@@ -123,7 +123,7 @@ def test_an_extension_is_offered_only_to_who_keeps_the_servers():
 @pytest.mark.parametrize(("runs", "count"), [("single-zfs", 1), ("cluster-replicated", 3), ("hci-ceph", 3)])
 def test_what_runs_is_judged_as_it_was_built(runs, count):
     for drives, answer in ((flash(), "Yes"), ([], "Yes, if the storage suffices")):
-        found = verdict([server(count, drives=drives)], vms(10), there={"topology": runs})
+        found = verdict([server(count, drives=drives)], vms(10), there={"topology": runs, "switch_gbps": 25})
         assert (found.topology, str(found.answer)) == (runs, answer)
 
 

@@ -33,7 +33,7 @@ def _full_snapshots(kind: str, rules: Rulebook, snapshots: int | None) -> int:
     return rules.whole("lvm.chain.snapshots") if snapshots is None else snapshots
 
 
-def usable(kind: str, stated_bytes: int, rules: Rulebook, snapshots: int | None = None) -> Shared:
+def usable(kind: str, stated_bytes: int, rules: Rulebook, snapshots: int | None = None, other_bytes: int = 0) -> Shared:
     """Return the guest data that a shared storage is planned to hold.
 
     Parameters
@@ -47,6 +47,8 @@ def usable(kind: str, stated_bytes: int, rules: Rulebook, snapshots: int | None 
     snapshots
         Snapshots of each disk kept at a time [count]; None takes the rulebook's number. They count on block storage
         only, where each is a volume of the full size of the disk.
+    other_bytes
+        Space that other data takes up [bytes].
 
     Notes
     -----
@@ -67,12 +69,13 @@ def usable(kind: str, stated_bytes: int, rules: Rulebook, snapshots: int | None 
         )
     else:
         limited = Text("the storage is filled to {fill:percent}", fill=fill)
+    other = {"other": (Fraction(other_bytes), "bytes")} if other_bytes else {}
     step = calculated(
         "storage.usable",
         Text("VM data within the fill limit, each disk with its snapshots"),
-        "floor(stated*fill/(1+snapshots))",
+        "floor(max(0, stated*fill-other)/(1+snapshots))" if other else "floor(stated*fill/(1+snapshots))",
         "bytes",
-        {"stated": (Fraction(stated_bytes), "bytes"), "fill": (fill, "share"), "snapshots": (kept, "")},
+        {"stated": (Fraction(stated_bytes), "bytes"), "fill": (fill, "share"), "snapshots": (kept, ""), **other},
         ("lvm.external.fill_limit", "lvm.chain.snapshots"),
     )
     return Shared(stated_bytes, int(step.figure), limited, (step,))

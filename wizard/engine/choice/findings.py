@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from fractions import Fraction
 from typing import TYPE_CHECKING
 
 from wizard.engine.candidate import Candidate
@@ -108,17 +109,20 @@ def _bays(candidate: Candidate, context: Context) -> Text | None:
     return Text("The drive bays are full: more storage means more nodes.")
 
 
+def efficiency_cores(cpu: str, share: Fraction, context: Context) -> Finding:
+    """Return the warning on a processor whose cores count as a share of one."""
+    text = Text(
+        "Each core of the {cpu} counts as {share:percent} of one with two threads: it suits many small VMs, and "
+        "not databases."
+    )
+    return context.finding(Level.WARNING, "default.vcpus_per_core", text.filled(cpu=cpu, share=share))
+
+
 def processors(candidate: Candidate, extras: Extras, context: Context) -> Iterator[Finding]:
     """Say what cores without a second thread are worth."""
     cpu = candidate.cpu
     if cpu.core_share != 1:
-        text = Text(
-            "Each core of the {cpu} counts as {share:percent} of one with two threads: it suits many small VMs, and "
-            "not databases.",
-            cpu=cpu.name,
-            share=cpu.core_share,
-        )
-        yield context.finding(Level.WARNING, "default.vcpus_per_core", text)
+        yield efficiency_cores(cpu.name, cpu.core_share, context)
     elif cpu.threads == cpu.cores:
         text = Text(
             "The cores of the {cpu} have no second thread, and the catalogue does not say what they are worth: compare "

@@ -82,6 +82,14 @@ def _placement(left: Unplaced | None, shape: Shape, demand: Demand) -> Text:
     return Text("no place for {guest}", guest=left.name)
 
 
+def full_cores(cores: int, share: int | Fraction, key: str, ledger: Ledger) -> int | Fraction:
+    """Return the cores of a node with each efficiency core counted as a share of one [cores]."""
+    if share == 1:
+        return cores
+    title = Text("Cores of a node, counted as those with two threads")
+    return ledger.exact(key, title, "cores * share", "cores", {"cores": (cores, "cores"), "share": (share, "share")})
+
+
 def _guest_cores(candidate: Candidate, ledger: Ledger) -> int:
     option, cpu, sockets = candidate.storage, candidate.cpu, candidate.variant.sockets
     reserved = ledger.amount(
@@ -90,15 +98,7 @@ def _guest_cores(candidate: Candidate, ledger: Ledger) -> int:
         reserved_threads(candidate.shape.storage, [(pool.drive, pool.drives) for pool in option.pools]),
         "threads",
     )
-    cores: int | Fraction = cpu.cores * sockets
-    if cpu.core_share != 1:
-        cores = ledger.exact(
-            "compute.full_cores",
-            Text("Cores of a node, counted as those with two threads"),
-            "cores * share",
-            "cores",
-            {"cores": (cores, "cores"), "share": (cpu.core_share, "share")},
-        )
+    cores = full_cores(cpu.cores * sockets, cpu.core_share, "compute.full_cores", ledger)
     return ledger.figure(
         "compute.guest_cores_per_node",
         Text("Cores for VMs per node"),

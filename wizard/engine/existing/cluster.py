@@ -20,7 +20,7 @@ from wizard.engine.topologies.kind import Fabric, NetworkNeed, Shape, StorageKin
 from wizard.model.assessment import Reason
 from wizard.model.existing import Missing
 from wizard.model.names import NETWORKS
-from wizard.model.project import Server
+from wizard.model.project import Existing, Server
 from wizard.model.text import Text
 from wizard.model.units import whole
 
@@ -38,6 +38,10 @@ class Cluster:
     """What external storage holds [bytes]; None where the storage that is in use is not described."""
     switch_gbps: Fraction | None
     third_vote: bool
+    existing: Existing
+    """What the project says of the servers as they run today."""
+    rebuild: bool
+    """Whether the shape is another topology than the one that runs."""
 
     def reserved(self, server: Server) -> tuple[Amount, Amount]:
         """Return the threads and the memory that the host of a server keeps."""
@@ -53,7 +57,7 @@ class Cluster:
     def room(self, server: Server) -> tuple[int, int]:
         """Return the cores and the memory [bytes] that one server gives to guests."""
         busy, memory = (one.value(self.context.rules) for one in self.reserved(server))
-        cores = GUEST_CORES(threads=threads(server), cores=server.cores, reserved=busy)
+        cores = GUEST_CORES(threads=threads(server), cores=server.cores * (server.core_share or 1), reserved=busy)
         return max(0, cores), max(0, server.memory - memory)
 
     @cached_property

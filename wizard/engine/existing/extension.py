@@ -30,7 +30,7 @@ from wizard.model.assessment import BillLine
 from wizard.model.existing import Extension, Lasting
 from wizard.model.hardware import Hardware
 from wizard.model.money import ZERO
-from wizard.model.names import joined
+from wizard.model.names import TOPOLOGIES, joined
 from wizard.model.project import Existing, Server, Topology, Way
 from wizard.model.text import Text
 
@@ -179,7 +179,11 @@ def _title(plans: Sequence[Plan], setting: Setting) -> Text:
             setting.backup.servers if setting.backup and setting.backup.server else 0,
         ),
     )
-    if not (parts := [words.filled(n=n) for words, n in counted if n]):
+    parts = [words.filled(n=n) for words, n in counted if n]
+    if rebuilt := [TOPOLOGIES[plan.cluster.shape.topology] for plan in plans if plan.cluster.rebuild]:
+        title = Text("Rebuild as “{name}”", name=joined(dict.fromkeys(rebuilt)))
+        return Text("{rebuild} and add {parts}", rebuild=title, parts=joined(parts)) if parts else title
+    if not parts:
         if setting.keys:
             return Text("Add subscriptions")
         if setting.existing.retire:
@@ -189,6 +193,8 @@ def _title(plans: Sequence[Plan], setting: Setting) -> Text:
 
 
 def _work(plans: Sequence[Plan], existing: Existing) -> Text:
+    if any(plan.cluster.rebuild for plan in plans):
+        return Text("Storage or network is set up again; VMs may have to stop and be moved")
     opened = [plan for plan in plans if any(kind != "free_bays" for _, kind, _ in plan.taken)]
     if any(not plan.cluster.shape.failures or plan.cluster.shape.nodes == 1 for plan in opened):
         return Text("Each server is switched off once, with its VMs")

@@ -5,8 +5,10 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Iterator
 
+from wizard.engine.choice.findings import efficiency_cores
 from wizard.engine.demand.context import Context
 from wizard.engine.existing.cluster import Cluster
+from wizard.engine.existing.conditions import conditions
 from wizard.engine.existing.drives import STAND_INS, ceph_pool, sizes
 from wizard.engine.existing.parts import USUAL_MEMORY
 from wizard.engine.existing.plan import Free, Plan
@@ -31,13 +33,10 @@ def depends_on(cluster: Cluster) -> Iterator[Finding]:
     if any(one.threads is None for one in servers):
         text = Text("The threads are not known: one per core is counted. With two, the host takes fewer cores.")
         yield context.finding(Level.ADVICE, "host.threads", text)
-    if cluster.backbone is not None and any(not one.ports for one in servers):
-        text = Text("The network ports are not known: the verdict holds if each server has {links} × {gbps} Gbit/s.")
-        yield context.finding(
-            Level.WARNING,
-            "network.ceph_gbps_minimum",
-            text.filled(links=cluster.backbone.links, gbps=cluster.backbone.gbps),
-        )
+    for one in servers:
+        if one.cpu and one.core_share is not None and one.core_share != 1:
+            yield efficiency_cores(one.cpu, one.core_share, context)
+    yield from (one.warning for one in conditions(cluster) if one.warning is not None)
     wanted = sum(need.links for need in cluster.shape.networks if need.medium == "ethernet")
     fewest = min((sum(port.count for port in one.ports) for one in servers if one.ports), default=wanted)
     if cluster.shape.nodes > 1 and fewest < wanted:
@@ -51,23 +50,12 @@ def depends_on(cluster: Cluster) -> Iterator[Finding]:
 
 def _storage(cluster: Cluster) -> Iterator[Finding]:
     context, storage = cluster.context, cluster.shape.storage
-    if cluster.pools is None:
-        text = Text(
-            "Neither drives nor a storage system are named: the verdict holds if every server reaches {size:size} "
-            "of storage for all VMs."
-        )
-        yield context.finding(Level.WARNING, "existing.storage", text.filled(size=context.demand.disk_bytes))
-    if context.demand.iops and storage is not StorageKind.CEPH and cluster.shape.array is None:
-        text = Text("It is not known whether the storage delivers {n} I/O operations per second: measure it.")
-        yield context.finding(Level.WARNING, "existing.storage", text.filled(n=context.demand.iops))
     if storage is StorageKind.EXTERNAL:
         if isinstance(array := context.catalogue.parts.get(cluster.shape.array or ""), Array):
             yield from on_luns(array.protocol, context)
         elif (kept := store(context)) is not None:
             yield from on_luns(kept.kind, context)
         return
-    if any(drive.kind is None for one in cluster.servers for drive in one.drives):
-        yield context.finding(Level.WARNING, "existing.storage", Text("Drives of no stated kind are counted as flash."))
     if context.demand.disk is None and any(sizes(one, "disk") for one in cluster.servers):
         text = Text("The hard disks are not counted: no VM says that they are fast enough for it.")
         yield context.finding(Level.WARNING, "existing.storage", text)

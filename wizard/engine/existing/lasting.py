@@ -10,6 +10,7 @@ from datetime import date
 from fractions import Fraction
 
 from wizard.engine.compute.cores import GUEST_CORES
+from wizard.engine.compute.figures import full_cores
 from wizard.engine.demand.context import Context
 from wizard.engine.demand.horizon import MONTHS_LEFT, demand
 from wizard.engine.demand.ledger import Ledger
@@ -113,9 +114,10 @@ def _room(cluster: Cluster, server: Server, number: int, key: str, ledger: Ledge
         return Text("Server {name}: {figure}", name=server.name or str(number), figure=figure)
 
     key, (busy, kept) = f"{key}.server_{number}", cluster.reserved(server)
+    full = full_cores(server.cores, server.core_share or 1, f"{key}.full_cores", ledger)
     cores = {
         "threads": (threads(server), "threads"),
-        "cores": (server.cores, "cores"),
+        "cores": (full, "cores"),
         "reserved": ledger.amount(f"{key}.host_threads", title(Text("Threads for the host")), busy, "threads"),
     }
     memory = {

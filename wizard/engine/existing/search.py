@@ -20,6 +20,7 @@ from wizard.engine.existing.cluster import Cluster
 from wizard.engine.existing.new_nodes import with_nodes, with_system
 from wizard.engine.existing.parts import stored, with_memory
 from wizard.engine.existing.plan import Plan
+from wizard.engine.existing.rebuild import is_rebuild
 from wizard.engine.existing.wiring import wired
 from wizard.engine.recovery import in_time
 from wizard.engine.storage.arrays import attached
@@ -106,6 +107,8 @@ class Place:
                         self._outside(shape, any(more.values())),
                         self.existing.switch_gbps,
                         vote,
+                        self.existing,
+                        is_rebuild(self.existing, shape.topology, adds_nodes=any(more.values())),
                     ),
                     len(old),
                 )
@@ -125,7 +128,11 @@ class Place:
             else:
                 text = Text("It needs {n:more server|more servers}.", n=first.added)
             other = kind.against(self.context) or (self.context.reason("cluster.nodes_minimum", text),)
-            yield Tried(kind.id, tuple(self.as_they_are[kind.id].against()) if kind.id in self.as_they_are else other)
+            cluster = self.as_they_are.get(kind.id)
+            reasons = other if cluster is None else tuple(cluster.against())
+            if cluster is not None and cluster.rebuild:
+                reasons += (self.context.reason("existing.storage", Text("It takes a rebuild.")),)
+            yield Tried(kind.id, reasons)
 
     def ways(self, limit: int) -> dict[Way, Plan]:
         """Return the cheapest plan of each way below a price [cents]; both together only where that is cheapest."""

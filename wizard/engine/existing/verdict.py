@@ -16,10 +16,12 @@ from wizard.engine.choice.workshop import Workshop
 from wizard.engine.demand.context import Context
 from wizard.engine.demand.ledger import Ledger
 from wizard.engine.existing.cluster import Cluster, lacking
+from wizard.engine.existing.conditions import qualified
 from wizard.engine.existing.extension import Setting, extension
 from wizard.engine.existing.findings import depends_on
 from wizard.engine.existing.lasting import after, day_after, lasting, months_enough
 from wizard.engine.existing.plan import Plan
+from wizard.engine.existing.rebuild import rebuild_reason
 from wizard.engine.existing.search import Place
 from wizard.engine.fleet.sites import guests_by_site, site_context
 from wizard.engine.meeting import meeting
@@ -97,7 +99,10 @@ def _places(existing: Existing, hardware: Hardware, context: Context, parts: Cat
     servers = [(one.site if one.site in names else home, hardware.completed(one)) for one in existing.servers]
 
     def place(name: str, here: Iterable[tuple[str | None, Server]], own: Context) -> Place:
-        there = tuple(one.model_copy(update={"site": site}) for site, one in here)
+        there = tuple(
+            one.model_copy(update={"site": site, "core_share": hardware.core_share(one, parts.cpus)})
+            for site, one in here
+        )
         makers = Counter(maker for one in there if (maker := hardware.vendor(one)) is not None)
         vendor = own.answers.cpu_vendor or max(makers, key=makers.__getitem__, default=None)
         own = replace(own, answers=replace(own.answers, cpu_vendor=vendor))
@@ -123,7 +128,7 @@ def _together(found: dict[str, dict[Way, Plan]]) -> Iterator[tuple[Way, dict[str
 
 
 def _best(place: Place, extended: Topology | None) -> tuple[int, Cluster | None]:
-    """Return the topology in which the servers last longest or lack the least, with its months."""
+    """Return the topology in which the servers last longest or lack the least, with its months; a rebuild has none."""
     drives = any(one.drives for one in place.existing.servers)
     # Who has drives and no storage system is not told that all of its space is missing.
     every = [
@@ -131,7 +136,10 @@ def _best(place: Place, extended: Topology | None) -> tuple[int, Cluster | None]
         for one in place.as_they_are.values()
         if one.enough or not (drives and one.shape.storage is StorageKind.EXTERNAL and one.outside == 0)
     ]
-    found = [(months_enough(one), one) for one in [one for one in every if one.enough][:1] or every]
+    every = [one for one in every if not one.rebuild] or every
+    found = [
+        (-1 if one.rebuild else months_enough(one), one) for one in [one for one in every if one.enough][:1] or every
+    ]
     return max(
         ((NEVER if months is None else months, one) for months, one in found),
         key=lambda pair: (pair[0], pair[1].shape.topology is extended, -pair[1].missing.usable_bytes),
@@ -144,15 +152,16 @@ def _judged(places: Sequence[Place], ways: Sequence[Extension], setting: Setting
     ledger = Ledger(context.rules)
     best = [(*_best(place, cheapest.topology if cheapest else None), place) for place in places]
     months, cluster, place = min(best, key=lambda one: one[0])
-    enough = cluster is not None and cluster.enough
+    enough = cluster is not None and cluster.enough and not cluster.rebuild
     until = day_after(context.on, None if months == NEVER else months)
     tried = tuple(place.tried())
     answer, because = _words(cluster, months, until) if cluster is not None else _unbuilt(place, tried)
-    lacks = [one.missing for _, one, _ in best if one is not None]
-    findings = [found for _, one, _ in best if one is not None for found in depends_on(one)]
+    clusters = [one for _, one, _ in best if one is not None]
+    lacks = [one.missing for one in clusters]
+    findings = [found for one in clusters for found in depends_on(one)]
     return Standing(
         verdict="enough" if enough else "extend",
-        answer=answer,
+        answer=qualified(answer, clusters) if months >= 0 else answer,
         because=Text("{site}: {reason}", site=place.name, reason=because) if place.name and not enough else because,
         topology=Topology.FLEET if len(places) > 1 else None if cluster is None else cluster.shape.topology,
         failures_tolerated=min(_tolerated(one) for _, one, _ in best),
@@ -169,14 +178,45 @@ def _judged(places: Sequence[Place], ways: Sequence[Extension], setting: Setting
 
 def _tolerated(cluster: Cluster | None) -> int:
     """Return how many of the planned failures the guests of today survive."""
-    if cluster is None:
+    if cluster is None or cluster.rebuild:
         return 0
     today, planned = after(cluster, 0), range(cluster.shape.failures, 0, -1)
     return next((n for n in planned if replace(today, shape=replace(today.shape, failures=n)).enough), 0)
 
 
 def _words(cluster: Cluster, months: int, until: date | None) -> tuple[Text, Text]:
-    answer = Text("Yes") if until is None else Text("Yes, until {day:month}", day=until)
+    """Return the headline of the verdict and its reasons."""
+    reasons = [*_reasons(cluster), *_storage_in_use(cluster)]
+    if cluster.rebuild:
+        reasons.insert(0, rebuild_reason(cluster.existing, cluster.shape.topology))
+    if months >= 0:
+        answer = Text("Yes") if until is None else Text("Yes, until {day:month}", day=until)
+    elif today := [words for _, words in lacking(after(cluster, 0).missing)]:
+        answer = Text("No, short of {what}", what=joined(today))
+    else:
+        answer = Text("No, not as they are")
+    return answer, joined(reasons, " ")
+
+
+def _storage_in_use(cluster: Cluster) -> Iterator[Text]:
+    """Where storage is short, name the thin provisioning or the other data that accounts for it."""
+    if not cluster.missing.usable_bytes:
+        return
+    today = after(cluster, 0)
+    used, disks = cluster.existing.storage_used, today.context.demand.disk_bytes
+    if used is not None and disks - used >= (today.missing.usable_bytes or cluster.missing.usable_bytes):
+        text = Text("The disks of the VMs count with their full size of {disks:size}; {used:size} are in use today.")
+        yield text.filled(disks=disks, used=used)
+    for one in cluster.existing.storage if cluster.shape.storage is StorageKind.EXTERNAL else ():
+        if one.other_data:
+            text = Text(
+                "Of the {size:size} of the storage system, other data takes up {other:size}. If these are further "
+                "disks of the VMs, add them to the VMs."
+            )
+            yield text.filled(size=one.usable, other=one.other_data)
+
+
+def _reasons(cluster: Cluster) -> list[Text]:
     reasons = [one.text for one in cluster.against()]
     if not reasons:
         because = Text("They carry all VMs to the end of the planning period.")
@@ -185,10 +225,7 @@ def _words(cluster: Cluster, months: int, until: date | None) -> tuple[Text, Tex
                 "They carry the VMs to the end of the planning period, also while {n:server is|servers are} down.",
                 n=failures,
             )
-        return Text("{yes}, if the storage suffices", yes=answer) if cluster.pools is None else answer, because
-    if months < 0:
-        today = [words for _, words in lacking(after(cluster, 0).missing)]
-        answer = Text("No, short of {what}", what=joined(today)) if today else Text("No, not as they are")
+        return [because]
     short = [words for _, words in lacking(cluster.missing)]
     if short:
         first = Text("At the end of the planning period they are short of {what}.")
@@ -201,7 +238,7 @@ def _words(cluster: Cluster, months: int, until: date | None) -> tuple[Text, Tex
             if max(cluster.cases):
                 first = Text("That is for the VMs of today, with room for the planned failure and without growth.")
         reasons[: len(short)] = [first.filled(what=joined(short))]
-    return answer, joined(reasons, " ")
+    return reasons
 
 
 def _unbuilt(place: Place, tried: Sequence[Tried]) -> tuple[Text, Text]:

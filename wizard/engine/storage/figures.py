@@ -292,7 +292,7 @@ def _external(context: Context, ledger: Ledger, needed: int) -> Storage:
     existing = store(context)
     if existing is None:
         raise ValueError("there is no external storage")
-    held = external.usable(existing.kind, existing.usable, context.rules)
+    held = external.usable(existing.kind, existing.usable, context.rules, other_bytes=existing.other_data or 0)
     raw, nominal = (
         ledger.figure(key, title, "stated", "bytes", {"stated": (existing.usable, "bytes")})
         for key, title in (

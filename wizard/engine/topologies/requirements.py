@@ -136,7 +136,7 @@ def _fails_alone(one: ExternalStorage, context: Context) -> bool:
 
 def held(store: ExternalStorage, context: Context) -> int:
     """Return the guest data that an existing storage is planned to hold [bytes]."""
-    return external.usable(store.kind, store.usable, context.rules).usable_bytes
+    return external.usable(store.kind, store.usable, context.rules, other_bytes=store.other_data or 0).usable_bytes
 
 
 def unfit(one: ExternalStorage, context: Context) -> Reason | None:

@@ -40,6 +40,7 @@ def _columns() -> tuple[Column, ...]:
     return (
         Column("kind", Text("Access"), TextEntry(), 200, options=_kinds),
         Column("usable", Text("Usable"), SizeEntry(), 100, numeric=True),
+        Column("other_data", Text("Other data"), SizeEntry(), 110, numeric=True),
         Column("redundant", Text("Two controllers"), TextEntry(), 130, options=_yes_no),
         Column("snapshots", Text("Snapshots"), TextEntry(), 110, options=_yes_no),
         Column("live_migration", Text("Live migration"), TextEntry(), 120, options=_yes_no),

@@ -37,6 +37,11 @@ _TOPOLOGIES: Final = (
     (None, Text("try every topology")),
     *((id, name) for id, name in TOPOLOGIES.items() if id is not Topology.FLEET),
 )
+_REPLICATION: Final = (
+    (None, Text("as in the topology")),
+    ("assumed", Text("assumed, not checked")),
+    ("none", Text("no replicas")),
+)
 _SUBSCRIPTIONS: Final = (
     (None, Text("none, or unknown")),
     ("community", Text("Community")),
@@ -116,6 +121,7 @@ class ServersCard(Card):
     def _cluster_fields(self) -> Iterator[Field]:
         session = self._session
         yield ChoiceField(session, "existing.topology", Text("They run as"), _TOPOLOGIES)
+        yield ChoiceField(session, "existing.replication", Text("Replicas of local disks"), _REPLICATION)
         yield LineField(session, "existing.retire", Text("Oldest servers to retire"), _WHOLE)
         yield LineField(session, "existing.version", Text("Version of Proxmox VE"), _WORDS, empty=unknown_hint())
         yield ChoiceField(session, "existing.subscription", Text("Present subscription"), _SUBSCRIPTIONS)

@@ -1,0 +1,133 @@
+"""The assumed facts that a verdict on existing servers depends on. Each one qualifies its “Yes”."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+from dataclasses import dataclass, replace
+
+from wizard.engine.existing.cluster import Cluster, threads
+from wizard.engine.topologies.kind import Fabric, StorageKind
+from wizard.engine.topologies.requirements import store
+from wizard.model.assessment import Finding, Level
+from wizard.model.names import TOPOLOGIES, joined
+from wizard.model.project import Topology
+from wizard.model.text import Text
+from wizard.model.units import share
+
+_STORAGE = Text("the storage suffices")
+
+
+@dataclass(frozen=True, slots=True)
+class Condition:
+    """A clause that follows “Yes, if”, and the warning that explains it where the clause does not say enough."""
+
+    clause: Text
+    warning: Finding | None = None
+
+
+def conditions(cluster: Cluster) -> Iterator[Condition]:
+    """Yield what was assumed in judging the servers."""
+    yield from _topology(cluster)
+    yield from _storage(cluster)
+    yield from _drives(cluster)
+    yield from _ceph_pools(cluster)
+    yield from _network(cluster)
+    yield from _processors(cluster)
+
+
+def qualified(answer: Text, clusters: Iterable[Cluster]) -> Text:
+    """Return a positive answer with the conditions of all clusters."""
+    clauses = list(dict.fromkeys(one.clause for cluster in clusters for one in conditions(cluster)))
+    if len(clauses) > 1:
+        clauses = [Text("{first} and {last}", first=joined(clauses[:-1]), last=clauses[-1])]
+    return Text("{yes}, if {conditions}", yes=answer, conditions=clauses[0]) if clauses else answer
+
+
+def _topology(cluster: Cluster) -> Iterator[Condition]:
+    existing, shape = cluster.existing, cluster.shape
+    if existing.topology in (None, Topology.FLEET):
+        yield Condition(Text("the topology is “{name}”", name=TOPOLOGIES[shape.topology]))
+    elif existing.replication == "assumed" and shape.storage is StorageKind.ZFS and shape.nodes > 1:
+        text = Text(
+            "The VMs are assumed to be replicated, so the data in the ZFS pools counts once for two copies. Without "
+            "replication no VM survives the failure of its node, and the VMs hold up to twice as much data."
+        )
+        yield Condition(Text("the VMs are replicated"), _warning(cluster, "existing.storage", text))
+
+
+def _storage(cluster: Cluster) -> Iterator[Condition]:
+    context, shape = cluster.context, cluster.shape
+    if cluster.pools is None:
+        text = Text(
+            "Neither drives nor a storage system are named: the verdict holds if every server reaches {size:size} "
+            "of storage for all VMs.",
+            size=context.demand.disk_bytes,
+        )
+        yield Condition(_STORAGE, _warning(cluster, "existing.storage", text))
+    if (fill := share(cluster.existing.storage_fill_percent or 0)) > context.rules("existing.fill_warning"):
+        text = Text("The fullest storage is {fill:percent} full today.", fill=fill)
+        yield Condition(_STORAGE, _warning(cluster, "existing.fill_warning", text))
+    if context.demand.iops and shape.storage is not StorageKind.CEPH and shape.array is None:
+        text = Text("It is not known whether the storage delivers {n} I/O operations per second: measure it.")
+        yield Condition(_STORAGE, _warning(cluster, "existing.storage", text.filled(n=context.demand.iops)))
+    kept = store(context) if shape.storage is StorageKind.EXTERNAL else None
+    if kept is not None and kept.redundant is None and context.answers.ha:
+        yield Condition(Text("the storage system is redundant"))
+
+
+def _drives(cluster: Cluster) -> Iterator[Condition]:
+    if cluster.shape.storage is StorageKind.EXTERNAL:
+        return
+    drives = [drive for one in cluster.servers for drive in one.drives]
+    clause = Text("the drives are as assumed")
+    if any(drive.assumed for drive in drives):
+        text = Text("The drives are not known: each local storage is assumed to be a mirror of two. Enter the drives.")
+        yield Condition(clause, _warning(cluster, "existing.storage", text))
+    if any(drive.kind is None for drive in drives):
+        text = Text("Drives of no stated kind are counted as flash.")
+        yield Condition(clause, _warning(cluster, "existing.storage", text))
+
+
+def _ceph_pools(cluster: Cluster) -> Iterator[Condition]:
+    """The capacity and the planned failure are judged with the copies of the shape, whatever the pools have today."""
+    planned = {"size": cluster.shape.copies, "least": cluster.context.rules.whole("ceph.min_size")}
+    for pool in cluster.existing.ceph_pools if cluster.shape.storage is StorageKind.CEPH else ():
+        if (pool.size, pool.min_size) == tuple(planned.values()):
+            continue
+        text = Text(
+            "A Ceph pool has size {has} and min_size {has_least}; the verdict is for size {size} and min_size {least}."
+        ).filled(has=pool.size, has_least=pool.min_size, **planned)
+        if pool.min_size < planned["least"]:
+            text = Text("{pool} The pool accepts writes to a single copy, and these can be lost.", pool=text)
+        elif pool.size - cluster.shape.host_failures < pool.min_size:
+            text = Text("{pool} With the planned failure, the VMs on the pool stop.", pool=text)
+        clause = Text("the Ceph pools are set to size {size} and min_size {least}").filled(**planned)
+        yield Condition(clause, _warning(cluster, "ceph.min_size", text))
+
+
+def _network(cluster: Cluster) -> Iterator[Condition]:
+    need = cluster.backbone
+    if need is None:
+        return
+    clause = Text("the network has {gbps} Gbit/s", gbps=need.gbps)
+    if any(not one.ports for one in cluster.servers):
+        text = Text("The network ports are not known: the verdict holds if each server has {links} × {gbps} Gbit/s.")
+        text = text.filled(links=need.links, gbps=need.gbps)
+        yield Condition(clause, _warning(cluster, "network.ceph_gbps_minimum", text))
+    if need.fabric is Fabric.PAIR and cluster.switch_gbps is None:
+        yield Condition(clause)
+
+
+def _processors(cluster: Cluster) -> Iterator[Condition]:
+    """An unknown processor without a second thread matters only if efficiency cores would not suffice."""
+    least = min((cpu.core_share for cpu in cluster.context.catalogue.cpus), default=1)
+    servers = tuple(
+        one.model_copy(update={"core_share": least}) if one.core_share is None and threads(one) == one.cores else one
+        for one in cluster.servers
+    )
+    if servers != cluster.servers and replace(cluster, servers=servers).missing.cores > cluster.missing.cores:
+        yield Condition(Text("the processors have no efficiency cores"))
+
+
+def _warning(cluster: Cluster, rule: str, text: Text) -> Finding:
+    return cluster.context.finding(Level.WARNING, rule, text)

@@ -1,0 +1,39 @@
+"""Whether a topology is a rebuild of the one that runs."""
+
+from __future__ import annotations
+
+from wizard.model.names import TOPOLOGIES
+from wizard.model.project import Existing, Topology
+from wizard.model.text import Text
+
+_REPLICATED = (Topology.TWO_NODE_REPLICATED, Topology.CLUSTER_REPLICATED)
+_FAMILIES = (
+    {Topology.SINGLE_ZFS, *_REPLICATED},
+    {Topology.SINGLE_EXTERNAL, Topology.TWO_NODE_SHARED, Topology.CLUSTER_SHARED},
+)
+"""Topologies that differ only in their number of nodes."""
+
+
+def is_rebuild(existing: Existing, topology: Topology, *, adds_nodes: bool) -> bool:
+    """Return whether a topology takes more than adding or retiring nodes; not where the present one is unknown."""
+    runs = existing.topology
+    if not existing.servers:
+        return False
+    if _is_unreplicated(existing):
+        return True
+    if runs in (None, Topology.FLEET, topology):
+        return False
+    return not ((adds_nodes or existing.retire) and any({runs, topology} <= family for family in _FAMILIES))
+
+
+def rebuild_reason(existing: Existing, topology: Topology) -> Text:
+    """Say what runs today, and as what the servers were judged instead."""
+    if existing.topology is None or _is_unreplicated(existing):
+        today = Text("The VMs are on local storage without replicas: today no VM survives the failure of its node.")
+    else:
+        today = Text("Today the topology is “{name}”.", name=TOPOLOGIES[existing.topology])
+    return Text("{today} The figures are for a rebuild as “{name}”.", today=today, name=TOPOLOGIES[topology])
+
+
+def _is_unreplicated(existing: Existing) -> bool:
+    return existing.replication == "none" and existing.topology in (None, *_REPLICATED)
