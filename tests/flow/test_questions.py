@@ -34,8 +34,9 @@ from wizard.flow.questions import (
 )
 from wizard.flow.sizing import Sizer, bundled_sizer
 from wizard.flow.steps import STEPS, StepId, new_project
-from wizard.flow.sums import Totals, from_totals, guests_assumed
+from wizard.flow.sums import Totals, guests_assumed, with_totals
 from wizard.model.assessment import Design
+from wizard.model.faults import InputFault
 from wizard.model.project import Backup, Preferences, Project, Topology
 from wizard.model.text import ENGLISH
 from wizard.model.units import GIB, MIB, TB
@@ -257,14 +258,17 @@ def test_programs_are_rows_of_the_workload() -> None:
 
 
 def test_sums_become_guests_of_average_size_and_nothing_is_missing() -> None:
-    group = from_totals(Totals(guests=7, vcpus=20, memory=100 * GIB, disk=5 * TB), "all")
+    def average_group(totals):
+        return with_totals(new_project("en"), totals, ENGLISH).workload.groups[0]
+
+    group = average_group(Totals(guests=7, vcpus=20, memory=100 * GIB, disk=5 * TB))
     assert group.count * group.vcpus >= 20
     assert 0 <= group.count * group.memory - 100 * GIB < 7 * MIB
     assert 0 <= group.count * group.disk - 5 * TB < 7 * MIB
-    usual = from_totals(Totals(guests=3), "all")
+    usual = average_group(Totals(guests=3))
     assert (usual.vcpus, usual.memory, usual.disk) == (4, 8 * GIB, 100 * GIB)
-    with pytest.raises(ValueError, match="not known"):
-        from_totals(Totals(disk=TB), "all")
+    with pytest.raises(InputFault, match="at least the number"):
+        average_group(Totals(disk=TB))
 
 
 def test_the_number_of_servers_follows_from_the_number_of_people() -> None:
