@@ -1,9 +1,46 @@
-"""Functions that programs of other people import: their modules keep their names."""
+"""Commands, functions and classes of earlier versions keep working. ``tests/public_api.py`` records them."""
+
+import json
+import pkgutil
+from pathlib import Path
+
+import pytest
+
+from tests.public_api import field_names, flags, parameters
+
+RELEASES = {path.stem: json.loads(path.read_bytes()) for path in (Path(__file__).parent / "data/api").glob("*.json")}
+DROPPED_FIELDS = {
+    "wizard.model.loads.Load": {"needed_key", "there_key"},
+    "wizard.model.running.ExpansionPart": {"change"},
+    "wizard.model.tender.Answer": {"anchor", "target", "reached"},
+}
+"""Fields of the first build that the second no longer had."""
 
 
-def test_promised_functions_stand_where_they_were():
-    from wizard.documents.pdf import pdf
-    from wizard.documents.workbook import workbook
-    from wizard.engine.assess import assess
+def resolve(path):
+    owner, _, name = path.rpartition(".")
+    return getattr(pkgutil.resolve_name(owner), name)
 
-    assert [one.__name__ for one in (pdf, workbook, assess)] == ["pdf", "workbook", "assess"]
+
+@pytest.mark.parametrize("release", sorted(RELEASES))
+def test_commands_keep_their_options(release):
+    for command, options in RELEASES[release]["commands"].items():
+        assert set(options.split()) <= set(flags(command)), command
+
+
+@pytest.mark.parametrize("release", sorted(RELEASES))
+def test_functions_accept_the_same_calls(release):
+    for path, recorded in RELEASES[release]["functions"].items():
+        before, now = recorded.split(), parameters(resolve(path))
+        positional = [name.rstrip("=") for name in before if name[0] != "*"]
+        assert [name.rstrip("=") for name in now[: len(positional)]] == positional, path
+        assert {name.strip("*=") for name in before} <= {name.strip("*=") for name in now}, path
+        assert {name for name in now if name[-1] != "="} <= set(before), f"{path} has a new required parameter"
+
+
+@pytest.mark.parametrize("release", sorted(RELEASES))
+def test_classes_keep_their_import_paths_and_fields(release):
+    for path, recorded in RELEASES[release]["classes"].items():
+        cls = resolve(path)
+        missing = set(recorded.split()) - {*field_names(cls), *dir(cls)}
+        assert missing <= DROPPED_FIELDS.get(path, set()), path

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
 from fractions import Fraction
+from importlib import import_module
 from typing import Annotated, Literal
 
 from pydantic import BaseModel, ConfigDict, Field
@@ -211,3 +212,10 @@ class Answer:
     def blocks(self) -> bool:
         """Whether it keeps the bid from going out: an exclusion criterion that is not met or not answered."""
         return self.requirement.klass == "exclusion" and self.status not in MET
+
+
+def __getattr__(name: str) -> object:
+    """Keep the import path of 0.1.0; ``mappings`` imports this module, so the name is resolved on use."""
+    if name == "RequirementMapping":
+        return getattr(import_module("wizard.model.mappings"), name)
+    raise AttributeError(f"module {__name__!r} has no attribute {name!r}")

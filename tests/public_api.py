@@ -1,0 +1,81 @@
+"""Describe the public API of the importable ``wizard`` package.
+
+``python -m tests.public_api > tests/data/api/VERSION.json`` records a release; ``test_promised.py`` checks against it.
+"""
+
+import argparse
+import dataclasses
+import inspect
+import json
+import pkgutil
+from contextlib import suppress
+from enum import Enum
+from importlib import import_module
+from unittest.mock import patch
+
+FUNCTIONS = ("wizard.cli.main", "wizard.engine.assess.assess", "wizard.documents.pdf.pdf")
+FUNCTIONS += ("wizard.documents.workbook.workbook",)
+MODULES = (
+    *(f"wizard.persistence.{name}" for name in ("projects", "catalogues", "rulebook", "languages")),
+    *(f"wizard.flow.{name}" for name in ("sizing", "offers", "quoting")),
+)
+COMMANDS = ("size", "quote", "import", "capacity", "schema", "prices", "tender", "handover", "examples", "names")
+
+
+def parameters(function):
+    """Return the parameters as text: ``*`` marks a keyword-only one, ``=`` one with a default."""
+    return [
+        f"{'*' * (each.kind is each.KEYWORD_ONLY)}{each.name}{'=' * (each.default is not each.empty)}"
+        for each in inspect.signature(function).parameters.values()
+    ]
+
+
+def field_names(cls):
+    if issubclass(cls, Enum):
+        return list(cls.__members__)
+    if dataclasses.is_dataclass(cls):
+        return [field.name for field in dataclasses.fields(cls)]
+    return list(getattr(cls, "model_fields", None) or getattr(cls, "_fields", ()))
+
+
+def flags(command):
+    """Return the options of a command."""
+    from wizard.cli import main
+
+    stop = patch.object(argparse.ArgumentParser, "parse_known_args", autospec=True, side_effect=KeyError)
+    with stop as parse, suppress(KeyError):
+        main([command, "--help"])
+    actions = parse.call_args.args[0]._actions
+    parser = next(action for action in actions if isinstance(action.choices, dict)).choices[command]
+    return sorted(parser._option_string_actions)
+
+
+def _public(module, is_kind):
+    members = inspect.getmembers(import_module(module), is_kind)
+    return {f"{module}.{name}": each for name, each in members if name[0] != "_" and each.__module__ == module}
+
+
+def _is_function(value):
+    return callable(value) and inspect.isfunction(inspect.unwrap(value))
+
+
+def describe():
+    models = [f"wizard.model.{info.name}" for info in pkgutil.iter_modules(import_module("wizard.model").__path__)]
+    functions = {path: pkgutil.resolve_name(":".join(path.rsplit(".", 1))) for path in FUNCTIONS}
+    classes = {}
+    for module in MODULES:
+        functions |= _public(module, _is_function)
+        for path, cls in _public(module, inspect.isclass).items():
+            methods = {name: each for name, each in vars(cls).items() if name[0] != "_" and inspect.isfunction(each)}
+            functions |= {f"{path}.{name}": method for name, method in methods.items()}
+    for module in (*MODULES, *models):
+        classes |= _public(module, inspect.isclass)
+    return {
+        "commands": {command: " ".join(flags(command)) for command in COMMANDS},
+        "functions": {path: " ".join(parameters(function)) for path, function in functions.items()},
+        "classes": {path: " ".join(field_names(cls)) for path, cls in classes.items()},
+    }
+
+
+if __name__ == "__main__":
+    print(json.dumps(describe(), indent=1))
