@@ -46,7 +46,7 @@ def _little(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     """Pack one module in place of the program: to press it all together takes long."""
     little = tmp_path / "little.whl"
     with zipfile.ZipFile(little, "w") as archive:
-        archive.writestr("wizard/cli.py", "")
+        archive.writestr("wizard/cli/__init__.py", "")
     monkeypatch.setattr(contents, "built_wheel", lambda: little)
 
 

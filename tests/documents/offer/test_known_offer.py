@@ -13,9 +13,9 @@ from functools import cache
 import openpyxl
 import pytest
 
+from tests.cli.test_report import FOUND
 from tests.documents import sample
 from tests.documents.once import workbook
-from tests.flow.test_report import FOUND
 from wizard.documents.blocks import Block, Facts, Heading, KeyFigures, Table
 from wizard.documents.offer.document import offer_document
 from wizard.model.backup import BackupDesign, BackupRange, CopyRule, ObjectCopy, OffsiteCopy, RemovableCopy, TapeCopy

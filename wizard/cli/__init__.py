@@ -15,8 +15,9 @@ from operator import attrgetter
 from pathlib import Path
 from typing import Any
 
-from wizard import __version__, cli_handover, cli_import, cli_names, cli_quote, cli_trade
-from wizard.cli_terminal import Command, Common, say, say_json, say_kept, warn
+from wizard import __version__
+from wizard.cli import handover, inventory, pseudonyms, quote, trade
+from wizard.cli.terminal import Command, Common, say, say_json, say_kept, warn
 from wizard.model.text import Text
 from wizard.persistence.languages import LANGUAGES, language
 from wizard.process import FROZEN_SWITCH, rare_collection
@@ -127,8 +128,8 @@ def _open_window(words: list[str]) -> int:
 
 
 def _size(options: argparse.Namespace) -> int:
+    from wizard.cli.report import assessment_lines
     from wizard.flow.opening import open_project
-    from wizard.flow.report import assessment_lines
     from wizard.flow.sizing import bundled_sizer
 
     chosen = language(options.language)
@@ -152,8 +153,8 @@ def _size(options: argparse.Namespace) -> int:
 
 
 def _capacity(options: argparse.Namespace) -> int:
+    from wizard.cli.report import capacity_lines
     from wizard.flow.layouts import capacity_of
-    from wizard.flow.report import capacity_lines
     from wizard.persistence.projects import read_layout
 
     chosen = language(options.language)
@@ -293,16 +294,12 @@ def _add_common(command: Any, default_language: str | None, *, branded: bool = F
 
 _COMMANDS = {
     "size": Command(_add_size, _size),
-    **cli_quote.COMMANDS,
-    **cli_import.COMMANDS,
-    **cli_names.COMMANDS,
+    **quote.COMMANDS,
+    **inventory.COMMANDS,
+    **pseudonyms.COMMANDS,
     "capacity": Command(_add_capacity, _capacity),
-    **cli_trade.COMMANDS,
-    **cli_handover.COMMANDS,
+    **trade.COMMANDS,
+    **handover.COMMANDS,
     "schema": Command(_add_schema, _schema),
     "examples": Command(_add_examples, _examples),
 }
-
-
-if __name__ == "__main__":
-    raise SystemExit(main())

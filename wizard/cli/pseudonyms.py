@@ -7,7 +7,7 @@ from operator import attrgetter
 from pathlib import Path
 from typing import Any
 
-from wizard.cli_terminal import Command, Common, say, say_kept
+from wizard.cli.terminal import Command, Common, say, say_kept
 from wizard.persistence.languages import LANGUAGES, language
 
 

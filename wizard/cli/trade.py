@@ -8,7 +8,7 @@ from operator import attrgetter
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, get_args
 
-from wizard.cli_terminal import Command, Common, naming_kept, say, say_kept
+from wizard.cli.terminal import Command, Common, naming_kept, say, say_kept
 
 if TYPE_CHECKING:
     from wizard.model.catalogue import Catalogue

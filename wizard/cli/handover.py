@@ -7,7 +7,7 @@ from operator import attrgetter
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from wizard.cli_terminal import Command, Common, naming_kept, say, warn
+from wizard.cli.terminal import Command, Common, naming_kept, say, warn
 from wizard.model.text import Language, Text
 from wizard.persistence.languages import language
 

@@ -6,8 +6,8 @@ import argparse
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from wizard import cli_trade
-from wizard.cli_terminal import Command, Common, say, say_json, say_kept
+from wizard.cli import trade
+from wizard.cli.terminal import Command, Common, say, say_json, say_kept
 from wizard.model.text import Language, Text
 from wizard.persistence.languages import LANGUAGES, language
 
@@ -71,7 +71,7 @@ def _write_import(inventory: Inventory, options: argparse.Namespace, chosen: Lan
 
 
 def _show_inventory(inventory: Inventory, options: argparse.Namespace, chosen: Language) -> None:
-    from wizard.flow.report import inventory_lines
+    from wizard.cli.report import inventory_lines
 
     if options.json:
         say_json(inventory.model_dump(mode="json"))
@@ -101,7 +101,7 @@ def _add_import(commands: Any, _common: Common) -> None:
     read.add_argument("--assume-vcpus", type=int, metavar="N", help="vCPUs of a guest of which none is known")
     read.add_argument(
         "--map",
-        type=cli_trade.pair,
+        type=trade.pair,
         action="append",
         default=[],
         metavar="FIELD=HEADING",

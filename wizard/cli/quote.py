@@ -11,7 +11,7 @@ from operator import attrgetter
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from wizard.cli_terminal import Command, Common, naming_kept, warn
+from wizard.cli.terminal import Command, Common, naming_kept, warn
 
 if TYPE_CHECKING:
     from wizard.flow.ordering import Order
