@@ -15,7 +15,14 @@ SIZED = "templates/examples/small-company-ha.json"
 WINDOW = {"PySide6", "shiboken6", "wizard.ui", "wizard.app"}
 READERS = {"openpyxl", "python_calamine", "wizard.importers"}
 WRITERS = {"reportlab", "pikepdf", "xlsxwriter", "docx", "PIL", "wizard.documents.pdf", "wizard.documents.workbook"}
-RARE = {"jinja2", "cryptography", "pyhanko", "wizard.engine.explore", "wizard.flow.exploring", "multiprocessing"}
+RARE = {
+    "jinja2",
+    "cryptography",
+    "pyhanko",
+    "wizard.engine.explore",
+    "wizard.flow.results.exploring",
+    "multiprocessing",
+}
 """Brands, signatures, what other answers would change, and the second process of the window."""
 _READ = """
 import sys

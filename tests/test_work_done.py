@@ -25,7 +25,7 @@ from wizard.documents.pdf.tags import TaggedCanvas
 from wizard.engine.assess import assess
 from wizard.engine.compute.placement import Crowd, place
 from wizard.engine.demand.horizon import GuestClass
-from wizard.flow.answers import answered
+from wizard.flow.project.answers import answered
 from wizard.importers import inventories
 from wizard.model.text import ENGLISH
 from wizard.model.units import GIB, MIB, TIB

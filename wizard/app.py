@@ -27,8 +27,8 @@ from wizard.ui.versions import versions
 from wizard.ui.window import Window
 
 if TYPE_CHECKING:
-    from wizard.flow.brand_desk import BrandDesk
-    from wizard.flow.importing import Draft, Reading
+    from wizard.flow.export.branding import BrandDesk
+    from wizard.flow.inventory.importing import Draft, Reading
     from wizard.flow.ordering import Order
     from wizard.flow.sizing import Sizer
     from wizard.model.assessment import Assessment
@@ -127,7 +127,7 @@ def _make_offer(
 
 
 def _completed(sizer: Callable[[], Sizer], offer: Offer, record: Project) -> Offer:
-    from wizard.flow.preparing import completed
+    from wizard.flow.export.preparing import completed
 
     return completed(offer, record, lambda project, on: sizer().size(project, on))
 
@@ -151,7 +151,7 @@ def _send_order(
     progress: Callable[[int], None],
     instead_of: str | None,
 ) -> tuple[Project, tuple[Path, ...]]:
-    from wizard.flow.sending import send_order
+    from wizard.flow.export.sending import send_order
 
     return send_order(frozen, offer, path, directory, language, order, progress, instead_of, run)
 
@@ -163,25 +163,25 @@ def _write_pdf(run: Run, offer: Offer, words: Language, order: Order) -> bytes:
 
 
 def _changes(sizer: Callable[[], Sizer], project: Project, on: date) -> tuple[OfferChange, ...]:
-    from wizard.flow.revisions import changes_since
+    from wizard.flow.export.revisions import changes_since
 
     return changes_since(project, sizer().size, on)
 
 
 def _brands(run: Run, on_change: Callable[[], None]) -> BrandDesk:
-    from wizard.flow.brand_desk import BrandDesk
+    from wizard.flow.export.branding import BrandDesk
 
     return BrandDesk(run, on_change)
 
 
 def _read_inventory(paths: Sequence[Path], words: Language, given: Mapping[str, str]) -> Inventory:
-    from wizard.flow.importing import read_inventory
+    from wizard.flow.inventory.importing import read_inventory
 
     return read_inventory(paths, words, given)
 
 
 def _draft(inventory: Inventory, words: Language, reading: Reading) -> Draft:
-    from wizard.flow.importing import draft
+    from wizard.flow.inventory.importing import draft
 
     return draft(
         inventory,
@@ -195,9 +195,9 @@ def _draft(inventory: Inventory, words: Language, reading: Reading) -> Draft:
 def services(memory: _Memory | None = None) -> Services:
     """Join the window to the real engine and the real files: one list, longer than other functions, with all of it."""
     # What is slow to import is imported when it is first used, so that the window stands early.
-    from wizard.flow.opening import open_project
-    from wizard.flow.price_desk import PriceDesk
-    from wizard.flow.tender_desk import TenderDesk
+    from wizard.flow.prices.service import PriceDesk
+    from wizard.flow.project.opening import open_project
+    from wizard.flow.tender.service import TenderDesk
     from wizard.model.faults import Fault
     from wizard.persistence.brands import own_particulars, own_words
     from wizard.persistence.projects import write_project

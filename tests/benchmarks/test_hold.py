@@ -22,8 +22,8 @@ from tests.benchmarks.test_typing import project
 from tests.importers import books
 from tests.ui.person import in_turns
 from wizard.app import services
-from wizard.flow.steps import STEPS, StepId
-from wizard.flow.templates import TEMPLATES
+from wizard.flow.guided.steps import STEPS, StepId
+from wizard.flow.project.examples import TEMPLATES
 from wizard.model.project import Project, Topology
 from wizard.model.text import ENGLISH
 from wizard.persistence.projects import write_project

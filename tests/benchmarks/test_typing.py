@@ -21,7 +21,7 @@ from PySide6.QtWidgets import QApplication, QLineEdit, QWidget
 from tests.benchmarks.gui import Pulse, at, settle
 from tests.ui.person import come_to_rest
 from wizard.app import services
-from wizard.flow.steps import STEPS, StepId
+from wizard.flow.guided.steps import STEPS, StepId
 from wizard.model.project import Project
 from wizard.model.text import ENGLISH
 from wizard.ui import i18n

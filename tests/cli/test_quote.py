@@ -8,7 +8,7 @@ import pytest
 from tests.documents.helpers import pdf_text
 from tests.documents.workbook.test_template_book import template
 from wizard import cli
-from wizard.flow.brand_desk import BrandDesk
+from wizard.flow.export.branding import BrandDesk
 from wizard.model.brand import Brand
 from wizard.model.mappings import RequirementMapping
 from wizard.model.tender import RequirementField

@@ -10,7 +10,7 @@ from fractions import Fraction
 from tests.documents import sample
 from tests.importers.test_audit import GUEST, export, read
 from wizard.cli.report import assessment_lines, inventory_lines
-from wizard.flow.exploring import exploration_lines
+from wizard.flow.results.exploring import exploration_lines
 from wizard.model.exploration import Difference, Exploration, Figures, Relaxation, Sensitivity, Variant
 from wizard.model.project import Topology
 from wizard.model.text import ENGLISH, Text

@@ -9,10 +9,10 @@ from pathlib import Path
 import pytest
 
 from wizard import cli
-from wizard.flow.answers import changed
-from wizard.flow.brand_desk import BrandDesk
-from wizard.flow.numbering import is_sent
-from wizard.flow.opening import open_project
+from wizard.flow.export.branding import BrandDesk
+from wizard.flow.offer.position_numbers import is_sent
+from wizard.flow.project.answers import changed
+from wizard.flow.project.opening import open_project
 from wizard.model.brand import Brand
 from wizard.model.project import Project
 from wizard.persistence import sent_files

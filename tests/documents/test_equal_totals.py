@@ -33,7 +33,7 @@ from wizard.documents.package import packaged
 from wizard.documents.pdf.document import document_pdf
 from wizard.documents.words import Voice
 from wizard.documents.workbook.document import workbook
-from wizard.flow import positions
+from wizard.flow.offer import positions
 from wizard.flow.offers import make_offer
 from wizard.model.assessment import BillLine
 from wizard.model.commercial import OfferTerms

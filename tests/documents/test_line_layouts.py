@@ -9,8 +9,8 @@ import pytest
 from tests.documents import sample
 from tests.documents.test_equal_totals import rich
 from wizard.documents.line_layouts import FIELDS, bundled_layouts, lines_csv
+from wizard.flow.offer.positions import add_position
 from wizard.flow.offers import make_offer
-from wizard.flow.positions import add_position
 from wizard.model.faults import FileFault
 from wizard.model.text import ENGLISH
 

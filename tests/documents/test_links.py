@@ -15,8 +15,8 @@ from wizard.documents.blocks import Cover, Derivation, Document, Facts, Heading,
 from wizard.documents.offer.document import offer_document
 from wizard.documents.pdf.document import pdf
 from wizard.documents.workbook.document import workbook
-from wizard.flow.drilling import drilled_offer
-from wizard.flow.preparing import whole_offer
+from wizard.flow.export.preparing import whole_offer
+from wizard.flow.results.drill import drilled_offer
 from wizard.flow.sizing import bundled_sizer
 from wizard.model.offer import Offer
 from wizard.model.project import Project

@@ -17,9 +17,9 @@ from wizard.engine.choice.cheapest import qdevice_cents
 from wizard.engine.choice.workshop import Workshop
 from wizard.engine.sizing import anew, expanded
 from wizard.engine.stages import Stage, becomes
-from wizard.flow.preparing import whole_offer
+from wizard.flow.export.preparing import whole_offer
+from wizard.flow.results.pins import taken
 from wizard.flow.sizing import Sizer, bundled_sizer
-from wizard.flow.whatif import taken
 from wizard.model.loads import loads
 from wizard.model.project import Topology
 

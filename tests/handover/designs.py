@@ -7,7 +7,7 @@ from functools import cache
 from pathlib import Path
 
 from wizard.documents.handover.folder import texts
-from wizard.flow.handover import plan_of
+from wizard.flow.handover.plan import plan_of
 from wizard.flow.offers import make_offer
 from wizard.flow.sizing import bundled_sizer
 from wizard.model.project import Project

@@ -17,7 +17,7 @@ from wizard.documents.handover.folder import texts
 from wizard.documents.handover.runbook import folded
 from wizard.engine.demand.defaults import resolve
 from wizard.engine.drill.play import Drill
-from wizard.flow.handover import plan_of
+from wizard.flow.handover.plan import plan_of
 from wizard.flow.sizing import bundled_sizer
 from wizard.model.project import Project, Topology
 from wizard.model.text import ENGLISH

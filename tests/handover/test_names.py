@@ -8,12 +8,12 @@ import pytest
 
 from tests.handover.designs import ASKED, DAY, EVIL, EXAMPLES, offered, plan, project
 from wizard.cli import main
-from wizard.flow.handover import plan_of, with_value, write_handover
-from wizard.flow.numbering import is_sent
-from wizard.flow.offer_states import as_new
-from wizard.flow.offer_views import answers_alone
-from wizard.flow.pseudonyms import pseudonymous
-from wizard.flow.revisions import send
+from wizard.flow.export.revisions import send
+from wizard.flow.export.status import as_new
+from wizard.flow.handover.plan import plan_of, with_value, write_handover
+from wizard.flow.offer.customer_view import answers_alone
+from wizard.flow.offer.position_numbers import is_sent
+from wizard.flow.project.pseudonyms import pseudonymous
 from wizard.flow.sizing import bundled_sizer
 from wizard.model.faults import InputFault
 from wizard.model.text import ENGLISH

@@ -5,9 +5,9 @@ from itertools import permutations
 
 import pytest
 
-from wizard.flow.dropping import what_happens
-from wizard.flow.importing import draft, with_inventory
-from wizard.flow.pseudonyms import pseudonymous
+from wizard.flow.inventory.dropping import what_happens
+from wizard.flow.inventory.importing import draft, with_inventory
+from wizard.flow.project.pseudonyms import pseudonymous
 from wizard.importers.inventories import import_files
 from wizard.model.project import Existing, Project
 from wizard.model.units import GIB, TIB

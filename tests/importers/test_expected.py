@@ -8,7 +8,7 @@ from typing import Any
 
 import pytest
 
-from wizard.flow.importing import draft
+from wizard.flow.inventory.importing import draft
 from wizard.importers.inventories import import_files
 from wizard.model.faults import FileFault
 from wizard.model.inventory import Inventory

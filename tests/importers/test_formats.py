@@ -12,8 +12,8 @@ import pytest
 
 from tests.importers import books
 from wizard import cli
-from wizard.flow.dropping import what_happens
-from wizard.flow.importing import inventory_endings, read_inventory
+from wizard.flow.inventory.dropping import what_happens
+from wizard.flow.inventory.importing import inventory_endings, read_inventory
 from wizard.importers import beginning, formats
 from wizard.model.faults import FileFault
 

@@ -8,8 +8,8 @@ from typing import Any
 import pytest
 
 from tests.importers import books
-from wizard.flow.importing import draft
-from wizard.flow.moving import together
+from wizard.flow.inventory.importing import draft
+from wizard.flow.inventory.migration_obstacles import together
 from wizard.importers.inventories import import_files
 from wizard.importers.systems import is_old, is_windows_server
 from wizard.model.project import Obstacle

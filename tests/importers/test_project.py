@@ -11,7 +11,7 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from tests.importers import books
-from wizard.flow.importing import MOST_GROUPS, Assumed, Basis, draft, read_inventory
+from wizard.flow.inventory.importing import MOST_GROUPS, Assumed, Basis, draft, read_inventory
 from wizard.model.faults import FileFault
 from wizard.model.inventory import Excluded, Guest, Hosts, Inventory, SourceFile, Totals
 from wizard.model.project import Project

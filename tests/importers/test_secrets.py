@@ -9,7 +9,7 @@ import pytest
 
 from tests.importers import books
 from wizard.cli import main
-from wizard.flow.importing import draft, read_inventory
+from wizard.flow.inventory.importing import draft, read_inventory
 from wizard.persistence.projects import write_project
 
 KEY, SERIAL, PASSWORD, NOTE = "AAAAA-BBBBB-CCCCC-DDDDD-EEEEE", "CZJ1234567", "Passw0rd!", "call Erika"

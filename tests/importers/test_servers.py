@@ -6,7 +6,7 @@ from pathlib import Path
 from typing import Any
 
 from tests.importers import books
-from wizard.flow.importing import draft
+from wizard.flow.inventory.importing import draft
 from wizard.importers.inventories import import_files
 from wizard.model.units import GIB
 

@@ -9,7 +9,7 @@ from hypothesis import strategies as st
 
 from tests.documents import sample
 from wizard.assets import Assets, folder
-from wizard.flow.brand_desk import BrandDesk
+from wizard.flow.export.branding import BrandDesk
 from wizard.model.brand import WORDS, Brand, BrandFile
 from wizard.model.text import ENGLISH
 from wizard.persistence import files

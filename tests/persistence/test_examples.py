@@ -5,7 +5,7 @@ from pathlib import Path
 import pytest
 
 from wizard.assets import Assets, folder
-from wizard.flow.templates import TEMPLATES
+from wizard.flow.project.examples import TEMPLATES
 from wizard.model.project import Project
 from wizard.model.units import TIB
 from wizard.persistence.projects import project_text, read_project

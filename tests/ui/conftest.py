@@ -19,8 +19,8 @@ from tests.ui.at_offer import DAY, EXAMPLE
 from tests.ui.fakes import Answers, services
 from tests.ui.person import Person
 from wizard import app, process
-from wizard.flow.positions import change_terms
-from wizard.flow.steps import StepId
+from wizard.flow.guided.steps import StepId
+from wizard.flow.offer.positions import change_terms
 from wizard.model.text import ENGLISH
 from wizard.persistence.projects import read_project
 from wizard.ui import i18n

@@ -13,16 +13,16 @@ from types import SimpleNamespace
 from typing import Any
 
 from tests.documents import sample
-from wizard.flow.brand_desk import BrandDesk
-from wizard.flow.importing import Reading
+from wizard.flow.export.branding import BrandDesk
+from wizard.flow.export.conflicts import OtherVersion
+from wizard.flow.inventory.importing import Reading
+from wizard.flow.offer.yearly_costs import yearly_costs
 from wizard.flow.offers import running_defaults
-from wizard.flow.opening import open_project
 from wizard.flow.ordering import Order
-from wizard.flow.other_versions import OtherVersion
-from wizard.flow.price_desk import PriceDesk
+from wizard.flow.prices.service import PriceDesk
+from wizard.flow.project.opening import open_project
 from wizard.flow.sizing import bundled_sizer
-from wizard.flow.tender_desk import TenderDesk
-from wizard.flow.yearly_costs import yearly_costs
+from wizard.flow.tender.service import TenderDesk
 from wizard.model.assessment import Assessment
 from wizard.model.commercial import UNSAID
 from wizard.model.faults import Fault, InputFault

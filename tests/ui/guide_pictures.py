@@ -22,11 +22,11 @@ from tests.ui.tool_scenes import rest
 from wizard import app
 from wizard.assets import Assets, folder
 from wizard.documents.drawings.scene import Label
-from wizard.flow.answers import changed
-from wizard.flow.pasting import PastedTable
-from wizard.flow.positions import change_terms
-from wizard.flow.steps import StepId
-from wizard.flow.templates import TEMPLATES, from_template
+from wizard.flow.guided.steps import StepId
+from wizard.flow.inventory.pasting import PastedTable
+from wizard.flow.offer.positions import change_terms
+from wizard.flow.project.answers import changed
+from wizard.flow.project.examples import TEMPLATES, from_template
 from wizard.model.project import Project
 from wizard.persistence.languages import language
 from wizard.persistence.projects import read_project

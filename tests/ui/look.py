@@ -23,7 +23,7 @@ from tests.ui.person import come_to_rest
 from tests.ui.screenshots import settle
 from tests.ui.tool_scenes import scenes
 from tests.ui.window_scenes import cards, views
-from wizard.flow.steps import STEPS
+from wizard.flow.guided.steps import STEPS
 from wizard.persistence.languages import language
 from wizard.ui import theme
 from wizard.ui.rail import StepButton

@@ -12,7 +12,7 @@ from pytestqt.qtbot import QtBot
 
 from tests.ui.fakes import Answers
 from tests.ui.waiting import wait_while
-from wizard.flow.steps import STEPS, StepId
+from wizard.flow.guided.steps import STEPS, StepId
 from wizard.ui.rail import StepButton
 from wizard.ui.tools.branding import BrandingTool
 from wizard.ui.tools.prices import PricesTool

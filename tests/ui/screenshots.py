@@ -19,7 +19,7 @@ from tests.ui.person import come_to_rest, in_turns
 from tests.ui.tool_scenes import scenes
 from tests.ui.waiting import wait_while
 from tests.ui.window_scenes import cards, views
-from wizard.flow.steps import STEPS, StepId, new_project
+from wizard.flow.guided.steps import STEPS, StepId, new_project
 from wizard.model.project import Project
 from wizard.persistence.languages import language
 from wizard.persistence.projects import read_project

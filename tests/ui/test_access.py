@@ -21,7 +21,7 @@ from tests.ui.look import faults_of_look
 from tests.ui.person import Person
 from tests.ui.tool_scenes import scenes
 from tests.ui.window_scenes import views
-from wizard.flow.steps import STEPS, StepId
+from wizard.flow.guided.steps import STEPS, StepId
 from wizard.model.inventory import Inventory
 
 OpenWindow = Callable[..., Person]

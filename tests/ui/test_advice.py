@@ -17,7 +17,7 @@ from tests.ui.person import Person
 from wizard.app import services
 from wizard.assets import Assets, folder
 from wizard.checkpoint import checkpoint
-from wizard.flow.steps import StepId
+from wizard.flow.guided.steps import StepId
 from wizard.model.assessment import Assessment
 from wizard.model.project import Project
 from wizard.persistence.projects import read_project

@@ -19,7 +19,7 @@ from pytestqt.qtbot import QtBot
 from tests.heavy_tools import need_screen_reader
 from tests.ui.person import Person
 from wizard.assets import Assets, folder
-from wizard.flow.steps import StepId
+from wizard.flow.guided.steps import StepId
 from wizard.ui.widgets.question import QuestionCard
 from wizard.ui.widgets.scroll import ScrollArea, ScrollPage
 

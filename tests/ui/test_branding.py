@@ -19,9 +19,9 @@ from tests.ui.at_offer import DAY, EXAMPLE
 from tests.ui.person import Person
 from wizard import app
 from wizard.assets import Assets, folder
-from wizard.flow.answers import changed
-from wizard.flow.brand_desk import BrandDesk, own_brand
-from wizard.flow.steps import STEPS, StepId
+from wizard.flow.export.branding import BrandDesk, own_brand
+from wizard.flow.guided.steps import STEPS, StepId
+from wizard.flow.project.answers import changed
 from wizard.model.brand import Brand
 from wizard.persistence import files
 from wizard.persistence.brands import read_brand

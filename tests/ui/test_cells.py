@@ -11,8 +11,8 @@ from PySide6.QtWidgets import QApplication, QLineEdit, QTableView, QVBoxLayout, 
 
 from tests.documents import sample
 from tests.ui.person import Person
-from wizard.flow.answers import answered
-from wizard.flow.steps import StepId
+from wizard.flow.guided.steps import StepId
+from wizard.flow.project.answers import answered
 from wizard.model.project import GuestGroup, Project
 from wizard.model.text import Text
 from wizard.model.units import GIB

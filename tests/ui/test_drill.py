@@ -15,9 +15,9 @@ from tests.ui.at_offer import DAY
 from tests.ui.person import Person
 from tests.ui.waiting import wait_while
 from wizard.app import services
-from wizard.flow.drilling import drill_of
-from wizard.flow.steps import StepId
-from wizard.flow.templates import TEMPLATES
+from wizard.flow.guided.steps import StepId
+from wizard.flow.project.examples import TEMPLATES
+from wizard.flow.results.drill import drill_of
 from wizard.model.failures import NO_DRILL
 from wizard.persistence.projects import read_project
 from wizard.ui import aloud

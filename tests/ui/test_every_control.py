@@ -11,8 +11,8 @@ from shiboken6 import isValid
 
 from tests.ui.at_offer import EXAMPLE
 from tests.ui.waiting import wait_while
-from wizard.flow.positions import change_terms
-from wizard.flow.steps import STEPS
+from wizard.flow.guided.steps import STEPS
+from wizard.flow.offer.positions import change_terms
 from wizard.model.text import Text
 from wizard.persistence.projects import read_project
 from wizard.ui.work import Worker

@@ -15,8 +15,8 @@ from PySide6.QtWidgets import QApplication, QMessageBox, QPushButton
 from tests.documents import sample
 from tests.ui import fakes
 from tests.ui.person import Person
-from wizard.flow.positions import change_terms
-from wizard.flow.steps import StepId
+from wizard.flow.guided.steps import StepId
+from wizard.flow.offer.positions import change_terms
 from wizard.model.assessment import Assessment
 from wizard.model.faults import InputFault
 from wizard.model.project import Project

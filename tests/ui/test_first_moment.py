@@ -15,7 +15,7 @@ from PySide6.QtWidgets import QPushButton
 
 from tests.ui.fakes import Answers, services
 from tests.ui.waiting import wait_while
-from wizard.flow.templates import TEMPLATES
+from wizard.flow.project.examples import TEMPLATES
 from wizard.persistence.home import recent_files, recovery_folder, remembered, settings_path
 from wizard.persistence.projects import read_project
 from wizard.persistence.recovery import Recovery, write_recovery

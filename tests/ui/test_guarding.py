@@ -16,7 +16,7 @@ from pytestqt.qtbot import QtBot
 import wizard.ui
 from tests.documents import sample
 from tests.ui.person import Person
-from wizard.flow.steps import StepId
+from wizard.flow.guided.steps import StepId
 from wizard.ui.guarding import guarded
 from wizard.ui.pages.budget import BudgetPage
 

@@ -4,8 +4,8 @@ from dataclasses import replace
 
 import pytest
 
-from tests.flow.built_files import printed, saved
-from tests.flow.test_as_built import ON, example
+from tests.flow.handover.built_files import printed, saved
+from tests.flow.handover.test_as_built import ON, example
 from tests.ui import fakes
 from tests.ui.tool_scenes import rest
 from wizard.app import services

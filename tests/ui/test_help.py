@@ -23,9 +23,9 @@ from tests.ui.person import Person
 from tests.ui.screenshots import end
 from wizard import app
 from wizard.assets import Assets, folder
-from wizard.flow.glossary import glossary, terms_in
-from wizard.flow.guide_search import places
-from wizard.flow.steps import STEPS, StepId
+from wizard.flow.guided.glossary import glossary, terms_in
+from wizard.flow.guided.guide_search import places
+from wizard.flow.guided.steps import STEPS, StepId
 from wizard.persistence.catalogues import bundled_catalogue
 from wizard.persistence.languages import language
 from wizard.ui.guide import PAGES

@@ -16,7 +16,7 @@ from tests.importers.test_habits import HABITS, saved
 from tests.ui.person import Person
 from tests.ui.test_start import drop
 from wizard.app import services
-from wizard.flow.steps import StepId, new_project
+from wizard.flow.guided.steps import StepId, new_project
 from wizard.model.units import GIB
 from wizard.persistence.settings import read_settings
 from wizard.ui.list_dialog import ListDialog

@@ -29,7 +29,7 @@ from tests.ui.person import Person
 from tests.ui.screenshots import render
 from tests.ui.window_scenes import views
 from wizard.documents.drawings.scene import PALETTE
-from wizard.flow.steps import STEPS, StepId
+from wizard.flow.guided.steps import STEPS, StepId
 from wizard.model.text import Text
 from wizard.ui import theme as themes
 from wizard.ui.models.rows import RowsModel

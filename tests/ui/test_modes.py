@@ -13,8 +13,8 @@ from PySide6.QtWidgets import QApplication, QLabel, QLineEdit, QPushButton, QWid
 from tests.documents import sample
 from tests.ui import fakes
 from tests.ui.person import Person
-from wizard.flow.questions import chosen, chosen_all, is_unknown, said
-from wizard.flow.steps import STEPS, StepId
+from wizard.flow.guided.questions import chosen, chosen_all, is_unknown, said
+from wizard.flow.guided.steps import STEPS, StepId
 from wizard.model.project import Project
 from wizard.model.units import MIB
 from wizard.persistence.projects import read_project

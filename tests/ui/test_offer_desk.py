@@ -5,8 +5,8 @@ from PySide6.QtWidgets import QPushButton
 from tests.ui.at_offer import tab
 from tests.ui.person import Person
 from tests.ui.waiting import wait_while
-from wizard.flow.revisions import send
-from wizard.flow.steps import StepId
+from wizard.flow.export.revisions import send
+from wizard.flow.guided.steps import StepId
 from wizard.model.text import ENGLISH
 from wizard.ui.tools.branding import BrandingTool
 

@@ -2,11 +2,11 @@
 
 from PySide6.QtWidgets import QTableView
 
-from tests.flow.test_extension_offer import CASES, SERVER, asked
+from tests.flow.offer.test_extension_offer import CASES, SERVER, asked
 from tests.ui.at_offer import page, tab
 from tests.ui.person import Person
 from tests.ui.test_offer_terms import edit, internal, sums_agree
-from wizard.flow.steps import StepId
+from wizard.flow.guided.steps import StepId
 from wizard.model.project import Project
 
 

@@ -1,6 +1,6 @@
 """An offer keeps the number under which it was first exported."""
 
-from wizard.flow.steps import StepId
+from wizard.flow.guided.steps import StepId
 from wizard.ui.dialogs import Unsaved
 
 

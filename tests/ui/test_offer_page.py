@@ -18,8 +18,8 @@ from tests.ui import fakes
 from tests.ui.at_offer import page, tab
 from tests.ui.person import Person
 from wizard.checkpoint import checkpoint
+from wizard.flow.guided.steps import StepId
 from wizard.flow.ordering import Order
-from wizard.flow.steps import StepId
 from wizard.model.offer import Offer
 from wizard.model.text import Language, Text
 from wizard.ui.models.positions import columns

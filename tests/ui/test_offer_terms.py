@@ -19,8 +19,8 @@ from tests.ui.at_offer import DAY, page, tab
 from tests.ui.person import Person, wait_while
 from wizard.app import services
 from wizard.documents.signing import Certificate
-from wizard.flow.answers import changed
-from wizard.flow.preparing import whole_offer
+from wizard.flow.export.preparing import whole_offer
+from wizard.flow.project.answers import changed
 from wizard.flow.quoting import file_content
 from wizard.flow.sizing import bundled_sizer
 from wizard.model.offer import View

@@ -9,7 +9,7 @@ from PySide6.QtWidgets import QLabel
 
 from tests.documents import sample
 from tests.ui.person import Person
-from wizard.flow.steps import StepId
+from wizard.flow.guided.steps import StepId
 from wizard.persistence.languages import language
 from wizard.ui import i18n
 from wizard.ui.widgets.notice import Notice

@@ -17,7 +17,7 @@ from tests.ui import fakes
 from tests.ui.person import Person, in_turns
 from wizard.app import services
 from wizard.assets import Assets, folder
-from wizard.flow.steps import StepId
+from wizard.flow.guided.steps import StepId
 from wizard.model.assessment import Assessment
 from wizard.model.names import TOPOLOGIES
 from wizard.persistence.projects import read_project

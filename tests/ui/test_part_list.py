@@ -14,7 +14,7 @@ from PySide6.QtWidgets import QPushButton
 from tests.documents import sample
 from tests.ui import fakes
 from tests.ui.person import Person
-from wizard.flow.steps import StepId
+from wizard.flow.guided.steps import StepId
 from wizard.model.catalogue import Part
 from wizard.model.project import Project
 from wizard.model.text import Text

@@ -10,7 +10,7 @@ from PySide6.QtWidgets import QApplication, QComboBox, QPushButton
 from tests.ui.person import Person
 from tests.ui.test_list_dialog import is_asked, mean, press
 from tests.ui.test_spreadsheet import project_of, select
-from wizard.flow.steps import StepId
+from wizard.flow.guided.steps import StepId
 from wizard.model.units import GIB
 from wizard.ui.widgets.table import RowsTable
 

@@ -19,9 +19,9 @@ from tests.ui import fakes
 from tests.ui.person import Person
 from tests.ui.test_modes import answer, pick
 from wizard.app import services
-from wizard.flow.positions import change_terms
-from wizard.flow.revisions import send
-from wizard.flow.steps import StepId
+from wizard.flow.export.revisions import send
+from wizard.flow.guided.steps import StepId
+from wizard.flow.offer.positions import change_terms
 from wizard.model.text import ENGLISH
 from wizard.persistence.projects import read_project
 from wizard.ui import so_far

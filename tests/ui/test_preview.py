@@ -16,7 +16,7 @@ from pytestqt.qtbot import QtBot
 from tests.ui import fakes
 from tests.ui.at_offer import page
 from tests.ui.person import Person
-from wizard.flow.steps import new_project
+from wizard.flow.guided.steps import new_project
 from wizard.ui.session import Session
 from wizard.ui.widgets.preview import Preview, page_images
 

@@ -21,8 +21,8 @@ from tests.documents import sample
 from tests.ui import fakes
 from tests.ui.person import Person
 from wizard import app
-from wizard.flow.price_desk import PriceDesk
-from wizard.flow.steps import StepId
+from wizard.flow.guided.steps import StepId
+from wizard.flow.prices.service import PriceDesk
 from wizard.persistence import files
 from wizard.persistence.catalogues import bundled_catalogue, read_catalogue
 from wizard.persistence.languages import language

@@ -12,9 +12,9 @@ from PySide6.QtWidgets import QApplication, QListView
 from tests.documents import sample
 from tests.ui.at_offer import tab
 from tests.ui.person import Person
-from wizard.flow.answers import answered
+from wizard.flow.guided.steps import StepId
 from wizard.flow.offers import vat_countries
-from wizard.flow.steps import StepId
+from wizard.flow.project.answers import answered
 from wizard.persistence.languages import language
 from wizard.ui import i18n
 from wizard.ui.countries import countries, currencies

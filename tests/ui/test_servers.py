@@ -8,8 +8,8 @@ import pytest
 
 from tests.documents import sample
 from tests.ui.person import Person
-from wizard.flow.answers import answered, remove_sites, rename_site
-from wizard.flow.steps import StepId
+from wizard.flow.guided.steps import StepId
+from wizard.flow.project.answers import answered, remove_sites, rename_site
 from wizard.model.project import Server
 from wizard.model.text import ENGLISH
 from wizard.model.units import GIB

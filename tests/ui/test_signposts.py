@@ -17,7 +17,7 @@ from tests.ui.person import Person
 from tests.ui.waiting import wait_while
 from wizard.documents.words import Voice
 from wizard.engine.explore.trials import figures
-from wizard.flow.steps import StepId
+from wizard.flow.guided.steps import StepId
 from wizard.model.assessment import Assessment
 from wizard.model.exploration import Exploration, Relaxation, Sensitivity, Variant
 from wizard.model.project import Budget, Project

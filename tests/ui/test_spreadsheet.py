@@ -13,8 +13,8 @@ from PySide6.QtWidgets import QApplication, QCheckBox, QLabel, QLineEdit, QPushB
 from tests.documents import sample
 from tests.ui import fakes
 from tests.ui.person import Person
-from wizard.flow.answers import answered
-from wizard.flow.steps import StepId
+from wizard.flow.guided.steps import StepId
+from wizard.flow.project.answers import answered
 from wizard.model.project import GuestGroup, Project
 from wizard.model.text import Text
 from wizard.model.units import GIB, MIB

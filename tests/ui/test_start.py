@@ -15,9 +15,9 @@ from tests.documents import sample
 from tests.ui import fakes
 from tests.ui.person import Person
 from tests.ui.tool_scenes import rest
+from wizard.flow.guided.steps import StepId
+from wizard.flow.project.examples import TEMPLATES, Template, from_template
 from wizard.flow.quoting import write_quote
-from wizard.flow.steps import StepId
-from wizard.flow.templates import TEMPLATES, Template, from_template
 from wizard.model.text import ENGLISH
 from wizard.persistence.languages import language
 from wizard.persistence.projects import write_project

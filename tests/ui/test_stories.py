@@ -18,7 +18,7 @@ from tests.ui.test_modes import answer, pick
 from tests.ui.test_start import drop
 from wizard.app import services
 from wizard.cli import main
-from wizard.flow.steps import STEPS, StepId
+from wizard.flow.guided.steps import STEPS, StepId
 from wizard.model.names import TOPOLOGIES
 from wizard.model.project import Topology
 from wizard.model.units import GIB

@@ -21,7 +21,7 @@ from tests.ui.person import Person
 from wizard.app import services
 from wizard.cli import main
 from wizard.documents.words import Voice
-from wizard.flow.steps import StepId
+from wizard.flow.guided.steps import StepId
 from wizard.model.names import TOPOLOGIES
 from wizard.model.text import ENGLISH
 

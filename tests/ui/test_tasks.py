@@ -14,7 +14,7 @@ from tests.ui import fakes
 from tests.ui.at_offer import DAY, tab
 from tests.ui.person import Person
 from wizard.app import services
-from wizard.flow.steps import StepId
+from wizard.flow.guided.steps import StepId
 from wizard.model.project import Topology
 from wizard.ui.dialogs import Unsaved
 from wizard.ui.tools.prices import PricesTool

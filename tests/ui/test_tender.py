@@ -13,14 +13,14 @@ from PySide6.QtCore import Qt
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QComboBox, QLabel, QLineEdit, QPushButton
 
-from tests.flow.test_tender import ROWS, buyers_workbook, firm_sizer
+from tests.flow.tender.test_tender import ROWS, buyers_workbook, firm_sizer
 from tests.ui import fakes
 from tests.ui.person import Person
 from tests.ui.tool_scenes import rest
 from wizard.app import services
 from wizard.assets import Assets, folder
-from wizard.flow.positions import change_terms
-from wizard.flow.tender_desk import TenderDesk
+from wizard.flow.offer.positions import change_terms
+from wizard.flow.tender.service import TenderDesk
 from wizard.persistence.projects import read_project
 from wizard.persistence.settings import read_settings
 from wizard.ui.tools.tender import TenderTool

@@ -8,8 +8,8 @@ from PySide6.QtWidgets import QLabel, QPushButton
 
 from tests.ui.at_offer import tab
 from tests.ui.person import Person
-from wizard.flow import positions
-from wizard.flow.steps import StepId
+from wizard.flow.guided.steps import StepId
+from wizard.flow.offer import positions
 from wizard.model.assessment import Verdict
 from wizard.ui.offering.remarks import RemarkList
 from wizard.ui.rail import StepButton

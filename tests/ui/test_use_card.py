@@ -5,8 +5,8 @@ from __future__ import annotations
 from PySide6.QtWidgets import QLabel
 
 from tests.ui.person import Person
-from wizard.flow.answers import answered
-from wizard.flow.steps import StepId
+from wizard.flow.guided.steps import StepId
+from wizard.flow.project.answers import answered
 from wizard.model.project import GuestGroup, Measured
 from wizard.model.text import Text
 from wizard.model.units import GIB, TIB

@@ -6,8 +6,8 @@ from collections.abc import Callable
 from decimal import Decimal
 
 from tests.ui.person import Person
-from wizard.flow.answers import answered
-from wizard.flow.steps import StepId
+from wizard.flow.guided.steps import StepId
+from wizard.flow.project.answers import answered
 from wizard.ui.widgets.form import LineField
 
 OpenWindow = Callable[..., Person]

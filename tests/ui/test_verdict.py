@@ -15,9 +15,9 @@ from tests.ui.person import Person
 from tests.ui.test_start import drop
 from wizard.app import services
 from wizard.cli import main
-from wizard.flow.answers import answered
-from wizard.flow.steps import StepId
-from wizard.flow.templates import TEMPLATES
+from wizard.flow.guided.steps import StepId
+from wizard.flow.project.answers import answered
+from wizard.flow.project.examples import TEMPLATES
 from wizard.model.project import Existing
 from wizard.model.text import ENGLISH, Text
 from wizard.persistence.projects import read_project

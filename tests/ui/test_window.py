@@ -17,7 +17,7 @@ from PySide6.QtWidgets import QApplication, QLabel, QPushButton
 from tests.documents import sample
 from tests.ui import fakes
 from tests.ui.person import Person
-from wizard.flow.steps import STEPS, StepId
+from wizard.flow.guided.steps import STEPS, StepId
 from wizard.model.assessment import Assessment
 from wizard.model.project import Project
 from wizard.model.units import GIB

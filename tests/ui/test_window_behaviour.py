@@ -14,7 +14,7 @@ from PySide6.QtTest import QTest
 from tests.documents import sample
 from tests.ui import fakes
 from tests.ui.person import Person
-from wizard.flow.steps import StepId
+from wizard.flow.guided.steps import StepId
 from wizard.persistence.projects import write_project
 from wizard.ui import window_behaviour
 from wizard.ui.theme import Mode, line_icon

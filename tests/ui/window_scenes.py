@@ -11,8 +11,8 @@ from PySide6.QtCore import QLockFile
 from PySide6.QtWidgets import QApplication, QMessageBox, QWidget
 
 from tests.documents import sample
-from wizard.flow.pasting import PastedTable
-from wizard.flow.steps import StepId
+from wizard.flow.guided.steps import StepId
+from wizard.flow.inventory.pasting import PastedTable
 from wizard.persistence.faults import FileFault
 from wizard.persistence.projects import read_project
 from wizard.persistence.recovery import Recovery
@@ -31,7 +31,7 @@ from wizard.ui.widgets.terms import TermButton, TermCard
 from wizard.ui.window import Window
 
 _LATE = datetime(2026, 11, 22, 9, 41, 7, tzinfo=UTC)
-_DETAILS = 'Traceback (most recent call last):\n  File "wizard/flow/steps.py", line 41, in problems\nKeyError: 4'
+_DETAILS = 'Traceback (most recent call last):\n  File "wizard/flow/guided/steps.py", line 41, in problems\nKeyError: 4'
 _UNREADABLE = b'{"format": "rackwright-project/1", "sites": [{"name": ""}], "workload": {"groups": [{"count": -4}]}}'
 
 

@@ -129,7 +129,7 @@ def _open_window(words: list[str]) -> int:
 
 def _size(options: argparse.Namespace) -> int:
     from wizard.cli.report import assessment_lines
-    from wizard.flow.opening import open_project
+    from wizard.flow.project.opening import open_project
     from wizard.flow.sizing import bundled_sizer
 
     chosen = language(options.language)
@@ -139,14 +139,14 @@ def _size(options: argparse.Namespace) -> int:
     if options.explore:
         assessment = sizer.explore(project, assessment)
     if options.json:
-        from wizard.flow.drilling import drilled
+        from wizard.flow.results.drill import drilled
         from wizard.model.assessment import ASSESSMENT
 
         say_json(ASSESSMENT.dump_python(drilled(project, assessment), mode="json", context={"language": chosen}))
     else:
         say(assessment_lines(project, assessment, chosen))
         if options.explore:
-            from wizard.flow.exploring import exploration_lines
+            from wizard.flow.results.exploring import exploration_lines
 
             say(exploration_lines(assessment, chosen))
     return 0
@@ -185,7 +185,7 @@ def _schema(options: argparse.Namespace) -> int:
 
 
 def _examples(options: argparse.Namespace) -> int:
-    from wizard.flow.templates import TEMPLATES, copy_example, example_files
+    from wizard.flow.project.examples import TEMPLATES, copy_example, example_files
 
     chosen = language(options.language)
     if options.out is None:

@@ -55,8 +55,8 @@ def _add(commands: Any, common: Common) -> None:
 
 
 def _handover(options: argparse.Namespace) -> int:
-    from wizard.flow.handover import remarks, write_handover
-    from wizard.flow.opening import open_project
+    from wizard.flow.handover.plan import remarks, write_handover
+    from wizard.flow.project.opening import open_project
     from wizard.flow.sizing import bundled_sizer
     from wizard.model.faults import InputFault
 
@@ -78,8 +78,8 @@ def _handover(options: argparse.Namespace) -> int:
 
 def _plan(project: Project, sizer: Sizer, options: argparse.Namespace, chosen: Language) -> Plan:
     """Return the plan with what ``--set`` says, which is saved if all of it fits together."""
-    from wizard.flow.handover import plan_of, with_value
-    from wizard.flow.sold import sold
+    from wizard.flow.handover.plan import plan_of, with_value
+    from wizard.flow.handover.sold import sold
     from wizard.model.faults import InputFault, naming
     from wizard.persistence.projects import read_project, write_project
     from wizard.persistence.versions import version_of
@@ -100,7 +100,7 @@ def _plan(project: Project, sizer: Sizer, options: argparse.Namespace, chosen: L
 
 
 def _compare(project: Project, sizer: Sizer, options: argparse.Namespace, chosen: Language) -> int:
-    from wizard.flow.as_built import compare, write_protocol
+    from wizard.flow.handover.as_built import compare, write_protocol
     from wizard.persistence.brands import own_brand
 
     protocol = compare(project, options.built, sizer, options.on, options.site)

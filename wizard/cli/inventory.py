@@ -25,7 +25,7 @@ def _with_answers(question: Question) -> Text:
 
 
 def _import(options: argparse.Namespace) -> int:
-    from wizard.flow.importing import read_inventory
+    from wizard.flow.inventory.importing import read_inventory
     from wizard.importers.understanding import FIELDS
     from wizard.model.faults import FileFault, InputFault
     from wizard.model.understood import OpenQuestions
@@ -50,8 +50,8 @@ def _import(options: argparse.Namespace) -> int:
 
 
 def _write_import(inventory: Inventory, options: argparse.Namespace, chosen: Language) -> tuple[AuditEntry, ...]:
-    from wizard.flow.answers import changed
-    from wizard.flow.importing import Assumed, draft
+    from wizard.flow.inventory.importing import Assumed, draft
+    from wizard.flow.project.answers import changed
     from wizard.persistence.projects import write_project
     from wizard.persistence.versions import replacing
 

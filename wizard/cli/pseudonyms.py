@@ -27,8 +27,8 @@ def _add(commands: Any, _common: Common) -> None:
 
 
 def _names(options: argparse.Namespace) -> int:
-    from wizard.flow.opening import open_project
-    from wizard.flow.pseudonyms import pseudonymous, with_names
+    from wizard.flow.project.opening import open_project
+    from wizard.flow.project.pseudonyms import pseudonymous, with_names
     from wizard.model.faults import InputFault
     from wizard.model.text import Text
     from wizard.persistence.projects import write_project

@@ -111,11 +111,11 @@ def _add_look(quote: argparse.ArgumentParser) -> None:
 
 
 def _quote(options: argparse.Namespace) -> int:
-    from wizard.flow.missing_glyphs import check_glyphs
-    from wizard.flow.opening import open_project
-    from wizard.flow.preparing import whole_offer
+    from wizard.flow.export.preparing import whole_offer
+    from wizard.flow.export.sending import send_order
+    from wizard.flow.offer.missing_glyphs import check_glyphs
+    from wizard.flow.project.opening import open_project
     from wizard.flow.quoting import brand_of, write_order
-    from wizard.flow.sending import send_order
     from wizard.flow.sizing import bundled_sizer
     from wizard.model.commercial import UNSAID
     from wizard.persistence.languages import language
@@ -231,7 +231,7 @@ def _sent(project: Project, offer: Offer, options: argparse.Namespace, chosen: L
     InputFault
         If it may not be sent, or there is no project file to keep it in.
     """
-    from wizard.flow.revisions import send
+    from wizard.flow.export.revisions import send
     from wizard.model.faults import InputFault
     from wizard.model.text import Text
 

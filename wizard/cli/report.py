@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from datetime import date
 from typing import TYPE_CHECKING
 
-from wizard.flow import verdict
+from wizard.flow.results import verdict
 from wizard.model.assessment import Assessment, Design, DesignPrice, Finding, JudgedTopology
 from wizard.model.existing import Standing
 from wizard.model.measured import measured_use
@@ -174,7 +174,7 @@ def _judged_line(judged: JudgedTopology, currency: str, language: Language) -> s
 
 def inventory_lines(inventory: Inventory, language: Language) -> Iterator[str]:
     """Yield the totals of an import, what was left out, and the audit."""
-    from wizard.flow.moving import remarks
+    from wizard.flow.inventory.migration_obstacles import remarks
 
     totals, excluded, hosts = inventory.totals, inventory.excluded, inventory.hosts
     yield ", ".join(file.name for file in inventory.files)

@@ -72,7 +72,7 @@ def _add_prices(commands: Any, common: Common) -> None:
 def _prices(options: argparse.Namespace) -> int:
     from pydantic import ValidationError
 
-    from wizard.flow.price_lists import report_lines, take_price_list
+    from wizard.flow.prices.lists import report_lines, take_price_list
     from wizard.model.faults import InputFault
     from wizard.model.mappings import PriceMapping
     from wizard.persistence.catalogues import catalogue_of, write_catalogue
@@ -110,7 +110,7 @@ def _prices(options: argparse.Namespace) -> int:
 
 def _stated(catalogue: Catalogue, options: argparse.Namespace, chosen: Language) -> Catalogue:
     """Return the catalogue with what ``--set`` says."""
-    from wizard.flow.catalogue_edits import edited
+    from wizard.flow.prices.edits import edited
     from wizard.model.faults import InputFault
     from wizard.model.text import Text
 
@@ -159,10 +159,10 @@ def _add_tender(commands: Any, common: Common) -> None:
 
 
 def _tender(options: argparse.Namespace) -> int:
-    from wizard.flow.opening import open_project
     from wizard.flow.ordering import Order
+    from wizard.flow.project.opening import open_project
     from wizard.flow.sizing import bundled_sizer
-    from wizard.flow.tender_desk import TenderDesk
+    from wizard.flow.tender.service import TenderDesk
     from wizard.persistence.languages import language
 
     project = open_project(options.project)

@@ -12,13 +12,21 @@ from functools import cache
 from wizard import __version__
 from wizard.assets import Assets, folder
 from wizard.engine.demand.remembered import Remembered
-from wizard.flow.hardware_edits import check_hardware_edits
-from wizard.flow.missing_glyphs import check_glyphs
-from wizard.flow.numbering import revision_of, was_sent
-from wizard.flow.offer_choices import Choices
-from wizard.flow.offer_lines import Priced, Setting, priced_lines
-from wizard.flow.offer_numbers import automatic_number
-from wizard.flow.offer_remarks import (
+from wizard.flow.offer.accepted_warnings import accepted
+from wizard.flow.offer.customer_view import (
+    at_offer_prices,
+    customer_assessment,
+    customer_line,
+    customer_project,
+    left_out,
+)
+from wizard.flow.offer.hardware_edits import check_hardware_edits
+from wizard.flow.offer.lines import Priced, Setting, priced_lines
+from wizard.flow.offer.missing_glyphs import check_glyphs
+from wizard.flow.offer.offer_number import automatic_number
+from wizard.flow.offer.options import Choices
+from wizard.flow.offer.position_numbers import revision_of, was_sent
+from wizard.flow.offer.remarks import (
     Validity,
     cost_remarks,
     customer_remarks,
@@ -27,7 +35,8 @@ from wizard.flow.offer_remarks import (
     sizing_remarks,
     validity,
 )
-from wizard.flow.offer_sums import (
+from wizard.flow.offer.remedy_options import option_remarks
+from wizard.flow.offer.sums import (
     costing,
     discounts_on,
     groups_of,
@@ -36,11 +45,8 @@ from wizard.flow.offer_sums import (
     vat_lines,
     vat_together,
 )
-from wizard.flow.offer_views import at_offer_prices, customer_assessment, customer_line, customer_project, left_out
-from wizard.flow.remedy_options import option_remarks
-from wizard.flow.set_aside import accepted
-from wizard.flow.survey_remarks import survey_remarks
-from wizard.flow.yearly_costs import yearly_costs
+from wizard.flow.offer.survey_remarks import survey_remarks
+from wizard.flow.offer.yearly_costs import yearly_costs
 from wizard.model.assessment import Assessment, Design
 from wizard.model.commercial import UNSAID, OfferTerms, Particulars
 from wizard.model.existing import Extension

@@ -17,9 +17,9 @@ from wizard.documents.pdf.document import pdf
 from wizard.documents.progress import Tell
 from wizard.documents.signing import Certificate, signed
 from wizard.documents.workbook.document import workbook
-from wizard.flow.drilling import drilled_offer
 from wizard.flow.ordering import FileKind, Order
 from wizard.flow.readers import chosen, chosen_columns
+from wizard.flow.results.drill import drilled_offer
 from wizard.model.brand import Brand
 from wizard.model.faults import naming
 from wizard.model.offer import Offer

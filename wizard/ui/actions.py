@@ -105,7 +105,7 @@ class Actions(QObject):
             self._all[name].setText(text)
             self._hint(self._all[name], text)
         if self._session is not None:
-            from wizard.flow.steps import STEPS
+            from wizard.flow.guided.steps import STEPS
 
             for action, step in zip(self.steps, STEPS, strict=True):
                 action.setText(shown(step.plain if self.plain else step.title))

@@ -7,9 +7,9 @@ from typing import Final
 
 from PySide6.QtCore import QObject, QTimer, Signal
 
-from wizard.flow.changes import result
-from wizard.flow.outcome import offered
-from wizard.flow.verdict import in_short
+from wizard.flow.results.changes import result
+from wizard.flow.results.outcome import offered
+from wizard.flow.results.verdict import in_short
 from wizard.model.assessment import Assessment
 from wizard.model.money import ZERO
 from wizard.model.names import joined

@@ -18,7 +18,7 @@ from wizard.ui.report import ReportDialog, report_text
 from wizard.ui.theme import dress
 
 if TYPE_CHECKING:
-    from wizard.flow.other_versions import OtherVersion
+    from wizard.flow.export.conflicts import OtherVersion
 
 PROJECT_SUFFIX = ".rackwright"
 """Tied to the program by its installers; projects that end in ``.json`` are older."""
@@ -66,7 +66,7 @@ class Dialogs:
 
     def inventories(self, parent: QWidget) -> list[Path]:
         """Ask for the files of an inventory."""
-        from wizard.flow.importing import inventory_endings
+        from wizard.flow.inventory.importing import inventory_endings
 
         endings = " ".join(f"*.{ending}" for ending in inventory_endings())
         kinds = f"{tr('Inventories')} ({endings});;{tr('All files')} (*)"

@@ -12,9 +12,9 @@ from PySide6.QtCore import QObject, QTemporaryDir, Signal
 from PySide6.QtWidgets import QWidget
 
 from wizard.documents.files import file_name, plain_name
-from wizard.flow.answers import changed
 from wizard.flow.ordering import REPORT, Order
-from wizard.flow.outcome import offered
+from wizard.flow.project.answers import changed
+from wizard.flow.results.outcome import offered
 from wizard.model.text import Text
 from wizard.persistence.projects import project_version
 from wizard.persistence.pseudonyms import write_key
@@ -99,7 +99,7 @@ class Exports(QObject):
 
     def send(self) -> None:
         """Freeze the customer's offer as a revision: ask once, and then write its files and the project."""
-        from wizard.flow.revisions import send
+        from wizard.flow.export.revisions import send
 
         session = self._session
         if not self._can_offer() or session.busy or not self._files.settle():
@@ -137,7 +137,7 @@ class Exports(QObject):
 
     def _question(self, offer: Offer, frozen: Project) -> Sending:
         """Return what is asked before an offer is frozen."""
-        from wizard.flow.offer_remarks import by_reason
+        from wizard.flow.offer.remarks import by_reason
 
         sent, order = frozen.revisions[-1], self._session.order
         title = tr("Freeze revision {label} of offer {number}?", label=sent.label, number=sent.number)
@@ -179,7 +179,7 @@ class Exports(QObject):
 
     def save_answers(self) -> None:
         """Save the answers for the partner; beside an offer they get a file of their own, without its prices."""
-        from wizard.flow.offer_views import answers_alone
+        from wizard.flow.offer.customer_view import answers_alone
 
         session = self._session
         answers = answers_alone(session.project)
@@ -192,7 +192,7 @@ class Exports(QObject):
 
     def save_without_names(self) -> None:
         """Save a copy with pseudonyms instead of names; the key to them lies beside it and stays with the customer."""
-        from wizard.flow.pseudonyms import pseudonymous
+        from wizard.flow.project.pseudonyms import pseudonymous
 
         copy, key = pseudonymous(self._session.project)
 
@@ -330,7 +330,7 @@ class Exports(QObject):
         self.exported.emit(paths)
 
     def _sent(self, path: Path, base: Project, frozen: Project, paths: Written) -> None:
-        from wizard.flow.offer_numbers import with_number
+        from wizard.flow.offer.offer_number import with_number
 
         session, now = self._session, self._session.project
         session.freeze(frozen)

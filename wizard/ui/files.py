@@ -11,9 +11,9 @@ from typing import TYPE_CHECKING, Any
 from PySide6.QtCore import QObject, Signal
 from PySide6.QtWidgets import QWidget
 
-from wizard.flow.answers import changed
-from wizard.flow.dropping import what_happens
-from wizard.flow.steps import StepId, new_project
+from wizard.flow.guided.steps import StepId, new_project
+from wizard.flow.inventory.dropping import what_happens
+from wizard.flow.project.answers import changed
 from wizard.model.faults import FileFault, InputFault
 from wizard.model.text import Text
 from wizard.persistence.versions import version_of
@@ -29,8 +29,8 @@ from wizard.ui.widgets.commit import commit_cell
 from wizard.ui.work import Answer, Worker
 
 if TYPE_CHECKING:
-    from wizard.flow.importing import Reading, UnstatedProblem
-    from wizard.flow.machine_lists import MachineList, Said
+    from wizard.flow.inventory.importing import Reading, UnstatedProblem
+    from wizard.flow.inventory.machine_lists import MachineList, Said
     from wizard.model.inventory import Inventory
     from wizard.model.project import GuestGroup, Project
     from wizard.ui.list_dialog import ListDialog
@@ -94,8 +94,8 @@ class Files(QObject):
 
     def copy(self, *, variant: bool) -> None:
         """Go on with a copy of the project, which no file holds yet."""
-        from wizard.flow.offer_numbers import random_number, with_number
-        from wizard.flow.offer_states import as_new, as_variant
+        from wizard.flow.export.status import as_new, as_variant
+        from wizard.flow.offer.offer_number import random_number, with_number
 
         commit_cell()
         if not self.busy and self.may_leave():
@@ -124,7 +124,7 @@ class Files(QObject):
 
     def read(self, path: Path) -> None:
         """Read a project; only one without a fault takes the place of the current one."""
-        from wizard.flow.offer_views import answers_alone
+        from wizard.flow.offer.customer_view import answers_alone
 
         read_project = self._session.services.read_project
 
@@ -195,8 +195,8 @@ class Files(QObject):
 
     def read_inventory(self, paths: list[Path], *, anew: bool = False) -> None:
         """Read an inventory; where it is not certain, or the project has guests, somebody is asked first."""
-        from wizard.flow.importing import Reading
-        from wizard.flow.machine_lists import read_machines
+        from wizard.flow.inventory.importing import Reading
+        from wizard.flow.inventory.machine_lists import read_machines
 
         def begin() -> None:
             self._begin(new_project(i18n.current().code), None)
@@ -290,7 +290,7 @@ class Files(QObject):
         kept: Callable[[], tuple[GuestGroup, ...]],
     ) -> None:
         """Make guests of an inventory; what none of them states is asked for, and they are counted with the answer."""
-        from wizard.flow.importing import UnstatedProblem
+        from wizard.flow.inventory.importing import UnstatedProblem
 
         services, language, inventory = self._session.services, i18n.current(), found.inventory
         if inventory is None:
@@ -333,8 +333,8 @@ class Files(QObject):
     def _take(
         self, found: MachineList, inventory: Inventory, draft: Any, reading: Reading, joined: tuple[GuestGroup, ...]
     ) -> None:
-        from wizard.flow.importing import with_inventory
-        from wizard.flow.moving import together
+        from wizard.flow.inventory.importing import with_inventory
+        from wizard.flow.inventory.migration_obstacles import together
 
         session, imported = self._session, draft.project
         project = session.project

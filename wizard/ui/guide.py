@@ -10,8 +10,8 @@ from PySide6.QtGui import QFont, QKeySequence, QShortcut, QTextCharFormat, QText
 from PySide6.QtWidgets import QDialog, QHBoxLayout, QListWidget, QListWidgetItem, QTextBrowser, QVBoxLayout, QWidget
 
 from wizard.assets import Assets, folder
-from wizard.flow.glossary import glossary
-from wizard.flow.guide_search import Place, anchor, places, search
+from wizard.flow.guided.glossary import glossary
+from wizard.flow.guided.guide_search import Place, anchor, places, search
 from wizard.model.text import Text
 from wizard.ui import i18n
 from wizard.ui.actions import Actions

@@ -9,7 +9,7 @@ from typing import Final, cast
 from PySide6.QtCore import QSize, Qt, Signal
 from PySide6.QtWidgets import QDialog, QFrame, QHBoxLayout, QPushButton, QVBoxLayout, QWidget
 
-from wizard.flow.machine_lists import MachineList
+from wizard.flow.inventory.machine_lists import MachineList
 from wizard.model.understood import SumCompared, Understood
 from wizard.ui import i18n
 from wizard.ui.aloud import say

@@ -15,11 +15,11 @@ from PySide6.QtWidgets import QFrame, QHBoxLayout, QVBoxLayout, QWidget
 from wizard.documents.drawings.scene import Measure, Scene
 from wizard.documents.drawings.sketch import sketch_scene
 from wizard.documents.words import Voice
-from wizard.flow.changes import changes, compute_nodes
-from wizard.flow.explaining import explain, explain_extension
-from wizard.flow.outcome import offered, offered_name
-from wizard.flow.set_aside import still_open
-from wizard.flow.verdict import RESOURCES, findings, first, in_short, unpriced
+from wizard.flow.offer.accepted_warnings import still_open
+from wizard.flow.results.changes import changes, compute_nodes
+from wizard.flow.results.explaining import explain, explain_extension
+from wizard.flow.results.outcome import offered, offered_name
+from wizard.flow.results.verdict import RESOURCES, findings, first, in_short, unpriced
 from wizard.model.assessment import Assessment, Compute, Design, Finding, Level
 from wizard.model.existing import Extension
 from wizard.model.loads import used_share

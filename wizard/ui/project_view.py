@@ -8,7 +8,7 @@ from typing import Final
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QHBoxLayout, QToolButton, QVBoxLayout, QWidget
 
-from wizard.flow.steps import STEPS, StepId
+from wizard.flow.guided.steps import STEPS, StepId
 from wizard.ui.actions import Actions
 from wizard.ui.aloud import say
 from wizard.ui.changing import Changing

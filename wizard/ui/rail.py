@@ -8,8 +8,8 @@ from PySide6.QtCore import QPointF, QRectF, QSize, Qt, Signal
 from PySide6.QtGui import QColor, QFont, QFontMetrics, QKeyEvent, QPainter, QPaintEvent, QPen
 from PySide6.QtWidgets import QAbstractButton, QSizePolicy, QVBoxLayout, QWidget
 
-from wizard.flow.questions import open_problems
-from wizard.flow.steps import STEPS, Step, StepId
+from wizard.flow.guided.questions import open_problems
+from wizard.flow.guided.steps import STEPS, Step, StepId
 from wizard.model.text import Text
 from wizard.ui import steps_said, theme
 from wizard.ui.guarding import guarded

@@ -20,7 +20,7 @@ from wizard.ui.services import fault_lines
 from wizard.ui.work import answer_to
 
 if TYPE_CHECKING:
-    from wizard.flow.other_versions import OtherVersion
+    from wizard.flow.export.conflicts import OtherVersion
     from wizard.model.project import Project
     from wizard.ui.session import Session
 
@@ -146,7 +146,7 @@ class Saving(QObject):
         return True
 
     def _other(self, path: Path) -> OtherVersion:
-        from wizard.flow.other_versions import OtherVersion, other_version
+        from wizard.flow.export.conflicts import OtherVersion, other_version
 
         services, mine = self._session.services, self._session.project
 

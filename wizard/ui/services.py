@@ -9,18 +9,18 @@ from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING, Protocol
 
-from wizard.flow.places import spoken
+from wizard.flow.project.field_paths import spoken
 from wizard.model.faults import Fault, system_fault
 
 if TYPE_CHECKING:
     from wizard.engine.explore.fitting import PartKind
-    from wizard.flow.brand_desk import BrandDesk
-    from wizard.flow.importing import Draft, Reading
-    from wizard.flow.machine_lists import ReadInventory
+    from wizard.flow.export.branding import BrandDesk
+    from wizard.flow.inventory.importing import Draft, Reading
+    from wizard.flow.inventory.machine_lists import ReadInventory
     from wizard.flow.ordering import Order
-    from wizard.flow.price_desk import PriceDesk
+    from wizard.flow.prices.service import PriceDesk
     from wizard.flow.sizing import Sizer
-    from wizard.flow.tender_desk import TenderDesk
+    from wizard.flow.tender.service import TenderDesk
     from wizard.model.assessment import Assessment
     from wizard.model.catalogue import Part
     from wizard.model.commercial import Particulars

@@ -11,11 +11,11 @@ from typing import TYPE_CHECKING, Any
 
 from PySide6.QtCore import QObject, QTimer, Signal
 
-from wizard.flow.history import History
+from wizard.flow.guided.steps import StepId, new_project
 from wizard.flow.ordering import USUAL
-from wizard.flow.outcome import offered
-from wizard.flow.places import spoken
-from wizard.flow.steps import StepId, new_project
+from wizard.flow.project.field_paths import spoken
+from wizard.flow.project.history import History
+from wizard.flow.results.outcome import offered
 from wizard.model.project import GuestGroup, Project
 from wizard.model.text import Text
 from wizard.ui import i18n
@@ -25,8 +25,8 @@ from wizard.ui.undoing import Draft, Undoable
 from wizard.ui.work import Answer, Worker
 
 if TYPE_CHECKING:
-    from wizard.flow.importing import Reading
-    from wizard.flow.machine_lists import MachineList
+    from wizard.flow.inventory.importing import Reading
+    from wizard.flow.inventory.machine_lists import MachineList
     from wizard.model.assessment import Assessment
     from wizard.model.inventory import AuditEntry, Inventory
     from wizard.model.offer import Offer, View
@@ -135,7 +135,7 @@ class Session(Undoable[Project, str], QObject):
     def keep_offer_number(self, number: str) -> None:
         """Store the number under which the offer was exported; undo does not remove it."""
         if not self.project.offer.number:
-            from wizard.flow.offer_numbers import with_number
+            from wizard.flow.offer.offer_number import with_number
 
             self._history.rewrite(lambda project: with_number(project, number))
             self._after_change()

@@ -6,8 +6,8 @@ from PySide6.QtCore import Qt, QTimer
 from PySide6.QtGui import QResizeEvent
 
 from wizard.documents.words import Voice
-from wizard.flow.outcome import offered
-from wizard.flow.self_assessment import so_far
+from wizard.flow.guided.self_assessment import so_far
+from wizard.flow.results.outcome import offered
 from wizard.model.assessment import Assessment
 from wizard.ui import i18n
 from wizard.ui.aloud import say

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from wizard.flow.places import spoken
-from wizard.flow.questions import is_begun, open_problems
-from wizard.flow.steps import STEPS, Problem, Step, StepId, step_of
+from wizard.flow.guided.questions import is_begun, open_problems
+from wizard.flow.guided.steps import STEPS, Problem, Step, StepId, step_of
+from wizard.flow.project.field_paths import spoken
 from wizard.model.text import Text
 from wizard.ui import i18n
 from wizard.ui.session import Session

@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import Generic, TypeVar
 
-from wizard.flow.history import History
+from wizard.flow.project.history import History
 from wizard.model.text import Text
 
 _Value = TypeVar("_Value")

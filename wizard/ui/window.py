@@ -14,7 +14,7 @@ from PySide6.QtCore import Qt, QTimer
 from PySide6.QtWidgets import QApplication, QMainWindow
 from shiboken6 import isValid
 
-from wizard.flow.templates import Template, from_template
+from wizard.flow.project.examples import Template, from_template
 from wizard.persistence.home import recovery_folder
 from wizard.ui import i18n, theme
 from wizard.ui.actions import Actions
@@ -31,7 +31,7 @@ from wizard.ui.window_behaviour import USUAL, WindowBehaviour
 if TYPE_CHECKING:
     from PySide6.QtGui import QCloseEvent, QDragEnterEvent, QDragLeaveEvent, QDropEvent, QPaintEvent, QShowEvent
 
-    from wizard.flow.steps import StepId
+    from wizard.flow.guided.steps import StepId
     from wizard.ui.autosave import Autosave
     from wizard.ui.dialogs import Dialogs
     from wizard.ui.exports import Exports

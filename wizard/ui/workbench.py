@@ -10,8 +10,8 @@ from typing import TYPE_CHECKING, Final
 from PySide6.QtCore import QObject, QTimer
 from PySide6.QtGui import QDragEnterEvent
 
-from wizard.flow.dropping import what_happens
-from wizard.flow.steps import new_project
+from wizard.flow.guided.steps import new_project
+from wizard.flow.inventory.dropping import what_happens
 from wizard.ui.about import about
 from wizard.ui.autosave import Autosave, Left
 from wizard.ui.dialogs import Dialogs

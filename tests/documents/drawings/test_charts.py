@@ -13,7 +13,7 @@ from tests.documents import sample
 from tests.documents.drawings.test_scene import VOICE, check
 from tests.documents.offer.test_kinds_of_positions import COSTS, TERMS
 from tests.documents.offer.test_known_offer import plain, under_headings
-from tests.flow.test_sendable import offered, project
+from tests.flow.offer.test_sendable import offered, project
 from wizard.documents import fonts
 from wizard.documents.blocks import Paragraph, Table
 from wizard.documents.drawings.charts import Growth, cost_scene, growth_scene

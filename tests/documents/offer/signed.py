@@ -7,7 +7,7 @@ from dataclasses import replace
 from typing import Any
 
 from tests.documents.test_examples import DAY, EXAMPLES
-from wizard.flow.preparing import whole_offer
+from wizard.flow.export.preparing import whole_offer
 from wizard.flow.sizing import bundled_sizer
 from wizard.model.brand import Brand
 from wizard.model.offer import Offer

@@ -12,11 +12,11 @@ from tests.documents.offer.test_reading import PATHS
 from wizard.documents.blocks import Document, Heading, Note, Paragraph
 from wizard.documents.offer.document import offer_document
 from wizard.documents.offer.editions import Edition
-from wizard.flow import positions
-from wizard.flow.drilling import drilled_offer
+from wizard.flow.export.preparing import whole_offer
+from wizard.flow.export.revisions import send
+from wizard.flow.offer import positions
 from wizard.flow.offers import make_offer
-from wizard.flow.preparing import whole_offer
-from wizard.flow.revisions import send
+from wizard.flow.results.drill import drilled_offer
 from wizard.flow.sizing import bundled_sizer
 from wizard.model.brand import WORDS, Brand, BrandFile
 from wizard.model.offer import Offer, View

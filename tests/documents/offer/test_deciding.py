@@ -16,7 +16,7 @@ from wizard.documents.blocks import BOX, Note, Signature
 from wizard.documents.offer.document import offer_document
 from wizard.documents.offer.mishaps import GOES_ON, LOST, STOPS, mishaps
 from wizard.documents.pdf.document import pdf
-from wizard.flow.set_aside import warning_key
+from wizard.flow.offer.accepted_warnings import warning_key
 from wizard.model.brand import Brand, BrandFile
 from wizard.model.offer import Offer
 from wizard.model.text import ENGLISH, Text

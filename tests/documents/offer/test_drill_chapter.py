@@ -14,10 +14,10 @@ from tests.documents.test_examples import DAY, EXAMPLES
 from wizard.documents.offer.mishaps import GOES_ON, mishaps
 from wizard.documents.pdf.document import pdf
 from wizard.documents.workbook.document import workbook
-from wizard.flow.drilling import drilled_offer
 from wizard.flow.offers import make_offer
+from wizard.flow.results.drill import drilled_offer
 from wizard.flow.sizing import bundled_sizer
-from wizard.flow.tender_bundle import make_bundle
+from wizard.flow.tender.bundle import make_bundle
 from wizard.model.offer import Offer
 from wizard.model.text import ENGLISH
 from wizard.persistence.languages import language

@@ -11,7 +11,7 @@ import pytest
 
 from tests.documents.offer.test_known_offer import plain, under_headings
 from tests.documents.once import workbook
-from tests.flow.test_sendable import offered, project
+from tests.flow.offer.test_sendable import offered, project
 from wizard.documents.blocks import Block, KeyFigures, Table
 from wizard.model.text import ENGLISH
 

@@ -14,7 +14,7 @@ from tests.documents.once import pdf
 from tests.documents.test_examples import DAY, EXAMPLES, assessed
 from tests.handover import designs
 from tests.heavy_tools import need_verapdf
-from wizard.flow.handover import write_handover
+from wizard.flow.handover.plan import write_handover
 from wizard.flow.offers import make_offer
 from wizard.flow.quoting import project_attachment
 from wizard.model.offer import Offer

@@ -18,7 +18,7 @@ from tests.documents.office import recalculated
 from tests.documents.once import workbook
 from tests.documents.test_examples import DAY, EXAMPLES, assessed
 from wizard.engine.demand.formula import formula_of
-from wizard.flow import positions
+from wizard.flow.offer import positions
 from wizard.flow.offers import make_offer
 from wizard.model.assessment import Assessment
 from wizard.model.offer import Offer, View

@@ -15,7 +15,7 @@ from tests.documents.helpers import cells
 from tests.documents.office import recalculated
 from tests.documents.once import workbook
 from tests.documents.test_examples import DAY, EXAMPLES, assessed
-from tests.flow.test_sendable import SOLD, project
+from tests.flow.offer.test_sendable import SOLD, project
 from wizard.documents.workbook.document import workbook as written
 from wizard.flow.offers import make_offer
 from wizard.model.offer import Offer

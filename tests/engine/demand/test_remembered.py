@@ -15,7 +15,7 @@ from wizard.engine.assess import assess, fingerprint
 from wizard.engine.choice.stock import stock_of
 from wizard.engine.compute.placement import place
 from wizard.engine.demand.remembered import Remembered
-from wizard.flow.answers import answered
+from wizard.flow.project.answers import answered
 from wizard.model.assessment import ASSESSMENT, Verdict
 from wizard.persistence.catalogues import bundled_catalogue
 from wizard.persistence.rulebook import bundled_rulebook

@@ -11,7 +11,7 @@ from tests.engine.conftest import DAY, group, make_project
 from tests.engine.designs import design
 from wizard.cli import main
 from wizard.engine.demand.formula import formula_of
-from wizard.flow.drilling import drill_of
+from wizard.flow.results.drill import drill_of
 from wizard.flow.sizing import bundled_sizer
 from wizard.model.calculation import behind
 from wizard.model.project import Topology

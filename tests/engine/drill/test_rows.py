@@ -7,7 +7,7 @@ import pytest
 from tests.engine.conftest import group, make_project
 from tests.engine.designs import design
 from tests.engine.drill.test_drill import LOSSY, every_case, guests, judge, played
-from wizard.flow.drilling import drill_of
+from wizard.flow.results.drill import drill_of
 
 
 def row(drill, title):

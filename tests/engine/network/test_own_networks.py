@@ -3,8 +3,8 @@
 from collections import Counter
 from fractions import Fraction
 
-from tests.flow.test_remedies import example, found, offered
-from wizard.flow.answers import changed
+from tests.flow.scenarios.test_remedies import example, found, offered
+from wizard.flow.project.answers import changed
 
 SLOW = {"existing.switch_gbps": 1, "backup.wanted": True}
 OWN = {**SLOW, "backup.own_network": True, "preferences.management_network": True}

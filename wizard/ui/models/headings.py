@@ -7,7 +7,7 @@ from typing import Any, get_args
 from PySide6.QtCore import QObject
 
 from wizard.documents.words import Voice
-from wizard.flow.positions import change_group, group_terms
+from wizard.flow.offer.positions import change_group, group_terms
 from wizard.model.commercial import OfferGroup
 from wizard.model.names import BILL_GROUPS
 from wizard.model.offer import BillGroup, View

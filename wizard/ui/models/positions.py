@@ -8,7 +8,7 @@ from typing import Any, Final
 from PySide6.QtCore import QObject
 
 from wizard.documents.words import Voice
-from wizard.flow.positions import change_position
+from wizard.flow.offer.positions import change_position
 from wizard.model.offer import OfferLine
 from wizard.model.project import Project
 from wizard.model.text import Text

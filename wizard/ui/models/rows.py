@@ -8,8 +8,8 @@ from typing import Any
 from pydantic import BaseModel
 from PySide6.QtCore import QObject, QPersistentModelIndex, Qt
 
-from wizard.flow.answers import answer, answered
-from wizard.flow.glossary import terms_in
+from wizard.flow.guided.glossary import terms_in
+from wizard.flow.project.answers import answer, answered
 from wizard.model.faults import InputFault
 from wizard.model.project import Project
 from wizard.model.text import Text

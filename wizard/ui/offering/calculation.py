@@ -8,7 +8,7 @@ from decimal import Decimal
 from PySide6.QtWidgets import QWidget
 
 from wizard.documents.words import Voice
-from wizard.flow.answers import answered
+from wizard.flow.project.answers import answered
 from wizard.model.offer import Costing, LineCost
 from wizard.model.project import Project
 from wizard.model.text import Text

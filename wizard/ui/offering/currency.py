@@ -6,8 +6,8 @@ from typing import Any, Final
 
 from PySide6.QtWidgets import QHBoxLayout, QWidget
 
+from wizard.flow.offer.positions import change_terms
 from wizard.flow.offers import vat_countries
-from wizard.flow.positions import change_terms
 from wizard.model.commercial import OfferCurrency
 from wizard.model.faults import InputFault
 from wizard.model.text import Text

@@ -7,7 +7,7 @@ from typing import Any
 
 from PySide6.QtWidgets import QVBoxLayout, QWidget
 
-from wizard.flow.positions import change_position, position_terms
+from wizard.flow.offer.positions import change_position, position_terms
 from wizard.model.names import UNITS_OF_SALE
 from wizard.model.offer import Offer, OfferLine
 from wizard.model.project import Project

@@ -6,7 +6,14 @@ from PySide6.QtGui import QAction
 from PySide6.QtWidgets import QHBoxLayout, QMenu, QVBoxLayout, QWidget
 
 from wizard.documents.words import Voice
-from wizard.flow.positions import SERVICES, add_accessory, add_beside, add_service, remove_position, reset_position
+from wizard.flow.offer.positions import (
+    SERVICES,
+    add_accessory,
+    add_beside,
+    add_service,
+    remove_position,
+    reset_position,
+)
 from wizard.model.article import ACCESSORIES
 from wizard.model.commercial import PositionKind
 from wizard.model.names import POSITION_KINDS

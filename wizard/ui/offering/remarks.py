@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from PySide6.QtWidgets import QVBoxLayout, QWidget
 
-from wizard.flow.offer_remarks import by_reason
+from wizard.flow.offer.remarks import by_reason
 from wizard.model.offer import Offer
 from wizard.model.text import Text
 from wizard.ui.i18n import shown, tr

@@ -8,9 +8,9 @@ from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QHBoxLayout, QVBoxLayout, QWidget
 
 from wizard.documents.words import Voice
-from wizard.flow.remedies import mendings
-from wizard.flow.remedy_options import Mending, option_lines, with_option, without_option
-from wizard.flow.set_aside import reason_for, set_aside, warning_key
+from wizard.flow.offer.accepted_warnings import reason_for, set_aside, warning_key
+from wizard.flow.offer.remedy_options import Mending, option_lines, with_option, without_option
+from wizard.flow.scenarios.remedies import mendings
 from wizard.model.findings import Finding
 from wizard.model.judgement import Level
 from wizard.model.names import LEVELS

@@ -9,8 +9,8 @@ from typing import Final
 from PySide6.QtCore import Qt, Signal
 from PySide6.QtWidgets import QWidget
 
-from wizard.flow.offer_views import answers_alone
-from wizard.flow.outcome import offered
+from wizard.flow.offer.customer_view import answers_alone
+from wizard.flow.results.outcome import offered
 from wizard.model.project import Project
 from wizard.model.text import Text
 from wizard.ui.i18n import tr

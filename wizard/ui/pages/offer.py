@@ -9,7 +9,7 @@ from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QHBoxLayout, QPushButton, QWidget
 
 from wizard.documents.words import Voice
-from wizard.flow.offer_states import STATES, offer_state
+from wizard.flow.export.status import STATES, offer_state
 from wizard.model.names import OFFER_MODES
 from wizard.model.offer import Offer, View, usual_solution
 from wizard.model.text import Text

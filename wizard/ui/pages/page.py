@@ -10,7 +10,7 @@ from PySide6.QtCore import Signal
 from PySide6.QtGui import QShowEvent
 from PySide6.QtWidgets import QHBoxLayout, QVBoxLayout, QWidget
 
-from wizard.flow.hints import HINTS, unseen, with_seen
+from wizard.flow.guided.hints import HINTS, unseen, with_seen
 from wizard.model.text import Text
 from wizard.ui.guarding import guarded
 from wizard.ui.i18n import shown

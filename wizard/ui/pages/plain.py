@@ -9,10 +9,10 @@ from typing import Final
 from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QGridLayout, QHBoxLayout, QWidget
 
-from wizard.flow.programs import with_usual_programs
-from wizard.flow.questions import survey
-from wizard.flow.steps import StepId
-from wizard.flow.sums import keep_totals
+from wizard.flow.guided.programs import with_usual_programs
+from wizard.flow.guided.questions import survey
+from wizard.flow.guided.steps import StepId
+from wizard.flow.inventory.from_totals import keep_totals
 from wizard.model.text import Text
 from wizard.ui import i18n
 from wizard.ui.entry import TextEntry

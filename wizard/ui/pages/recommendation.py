@@ -16,10 +16,10 @@ from wizard.documents.drawings.scene import Measure, Scene
 from wizard.documents.drawings.scenes import WIDTH, topology_scene
 from wizard.documents.drawings.words import topology_words
 from wizard.documents.words import Voice
-from wizard.flow.explaining import limiting
-from wizard.flow.exploring import own_figures
-from wizard.flow.set_aside import still_open
-from wizard.flow.whatif import pinned, taken
+from wizard.flow.offer.accepted_warnings import still_open
+from wizard.flow.results.explaining import limiting
+from wizard.flow.results.exploring import own_figures
+from wizard.flow.results.pins import pinned, taken
 from wizard.model.assessment import Assessment, Design, JudgedTopology
 from wizard.model.calculation import Calculation
 from wizard.model.exploration import Variant

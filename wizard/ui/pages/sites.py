@@ -8,7 +8,7 @@ from typing import Any
 from PySide6.QtWidgets import QWidget
 
 from wizard.documents.drawings.site_map import site_scene, site_words
-from wizard.flow.answers import changed, new_link, remove_sites, rename_site
+from wizard.flow.project.answers import changed, new_link, remove_sites, rename_site
 from wizard.model.project import Project, Site, SiteLink
 from wizard.model.text import Text
 from wizard.ui import i18n

@@ -18,7 +18,7 @@ from PySide6.QtWidgets import (
 )
 
 from wizard.documents.drawings.pictogram import pictogram
-from wizard.flow.templates import TEMPLATES
+from wizard.flow.project.examples import TEMPLATES
 from wizard.ui import i18n
 from wizard.ui.i18n import day, shown, tip, tr
 from wizard.ui.theme import SCROLL_BAR

@@ -8,7 +8,7 @@ from pathlib import Path
 from PySide6.QtCore import Qt, Signal
 from PySide6.QtWidgets import QVBoxLayout, QWidget
 
-from wizard.flow.steps import STEPS, workload_totals
+from wizard.flow.guided.steps import STEPS, workload_totals
 from wizard.model.project import Project
 from wizard.ui import i18n
 from wizard.ui.i18n import day, shown, tr

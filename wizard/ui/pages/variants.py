@@ -10,7 +10,7 @@ from PySide6.QtWidgets import QGridLayout, QHBoxLayout, QVBoxLayout, QWidget
 from wizard.documents.drawings.charts import Swing, change_words, swing_scene
 from wizard.documents.drawings.scene import Measure, Scene
 from wizard.documents.words import Voice
-from wizard.flow.changes import nodes, number, size
+from wizard.flow.results.changes import nodes, number, size
 from wizard.model.assessment import Assessment, Verdict
 from wizard.model.exploration import Difference, Exploration, Figures, Relaxation, Variant
 from wizard.model.names import TOPOLOGIES

@@ -6,8 +6,8 @@ from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QHBoxLayout, QVBoxLayout, QWidget
 
 from wizard.documents.words import Voice
-from wizard.flow.set_aside import still_open
-from wizard.flow.verdict import findings, line_price, question
+from wizard.flow.offer.accepted_warnings import still_open
+from wizard.flow.results.verdict import findings, line_price, question
 from wizard.model.assessment import Assessment
 from wizard.model.existing import Extension, Standing
 from wizard.model.names import TOPOLOGIES

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from PySide6.QtWidgets import QHBoxLayout, QVBoxLayout
 
-from wizard.flow.whatif import against, pinned, released
+from wizard.flow.results.pins import against, pinned, released
 from wizard.model.text import Text
 from wizard.ui.i18n import shown, tr
 from wizard.ui.session import Session

@@ -10,8 +10,8 @@ from PySide6.QtCore import Signal
 from PySide6.QtGui import QKeyEvent, QKeySequence
 from PySide6.QtWidgets import QGridLayout, QWidget
 
-from wizard.flow.steps import workload_totals
-from wizard.flow.sums import totals_group
+from wizard.flow.guided.steps import workload_totals
+from wizard.flow.inventory.from_totals import totals_group
 from wizard.importers.headings import GUESTS
 from wizard.model.project import GuestGroup, Project
 from wizard.model.text import Language, Text

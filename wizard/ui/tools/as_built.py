@@ -10,7 +10,7 @@ from typing import Final
 from PySide6.QtCore import Qt, Signal
 from PySide6.QtWidgets import QFrame, QHBoxLayout, QVBoxLayout, QWidget
 
-from wizard.flow.as_built import compare
+from wizard.flow.handover.as_built import compare
 from wizard.model.as_built import HEALTH, OSDS, POOLS, RESOURCES, RESULTS, STATUS, Point, Protocol
 from wizard.model.text import Text
 from wizard.ui.i18n import shown, tr

@@ -8,7 +8,7 @@ from typing import Any
 
 from PySide6.QtCore import QObject, Signal
 
-from wizard.flow.history import History
+from wizard.flow.project.history import History
 from wizard.model.brand import Brand, BrandFile, Words
 from wizard.model.text import Text
 

@@ -8,8 +8,8 @@ from typing import Any
 
 from PySide6.QtCore import QObject, Signal
 
-from wizard.flow.catalogue_edits import copied, edited, removed
-from wizard.flow.history import History
+from wizard.flow.prices.edits import copied, edited, removed
+from wizard.flow.project.history import History
 from wizard.model.catalogue import Catalogue, Part
 from wizard.model.text import Text
 from wizard.ui import i18n

@@ -11,10 +11,10 @@ from PySide6.QtWidgets import QButtonGroup, QHBoxLayout, QStackedWidget, QVBoxLa
 from wizard.documents.blocks import cut
 from wizard.documents.drill_words import MINUTES, TITLE
 from wizard.documents.words import Voice
-from wizard.flow.drill_remedies import remedies_for
-from wizard.flow.drilling import Drill, drill_of, drilled
-from wizard.flow.explaining import Explanation, step
-from wizard.flow.remedies import mendings
+from wizard.flow.results.drill import Drill, drill_of, drilled
+from wizard.flow.results.explaining import Explanation, step
+from wizard.flow.scenarios.drill_remedies import remedies_for
+from wizard.flow.scenarios.remedies import mendings
 from wizard.model.assessment import Assessment
 from wizard.model.calculation import Calculation
 from wizard.model.failures import NO_DRILL, Failure

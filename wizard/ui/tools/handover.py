@@ -10,9 +10,9 @@ from PySide6.QtGui import QKeySequence
 from PySide6.QtWidgets import QHBoxLayout, QStackedWidget, QVBoxLayout, QWidget
 
 from wizard.documents.files import handover_folder_name
-from wizard.flow.as_built import write_protocol
-from wizard.flow.handover import plan_of, write_handover
-from wizard.flow.sold import Sold, sold
+from wizard.flow.handover.as_built import write_protocol
+from wizard.flow.handover.plan import plan_of, write_handover
+from wizard.flow.handover.sold import Sold, sold
 from wizard.model.faults import InputFault
 from wizard.model.handover import Plan
 from wizard.model.names import listed

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from wizard.flow.handover import with_value
+from wizard.flow.handover.plan import with_value
 from wizard.model.handover import Entry, Plan
 from wizard.model.names import joined
 from wizard.model.project import Project

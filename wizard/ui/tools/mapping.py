@@ -8,7 +8,7 @@ from typing import Final
 from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QVBoxLayout, QWidget
 
-from wizard.flow.price_lists import VALID_DAYS
+from wizard.flow.prices.lists import VALID_DAYS
 from wizard.model.mappings import PriceField, PriceMapping
 from wizard.model.price_list import PriceTable
 from wizard.model.text import Text

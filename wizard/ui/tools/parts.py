@@ -13,7 +13,7 @@ from PySide6.QtWidgets import (
     QWidget,
 )
 
-from wizard.flow.catalogue_edits import KINDS
+from wizard.flow.prices.edits import KINDS
 from wizard.model.catalogue import Part
 from wizard.model.text import Text
 from wizard.ui.i18n import shown, tr

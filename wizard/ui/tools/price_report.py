@@ -10,7 +10,7 @@ from typing import Final
 from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QHBoxLayout, QVBoxLayout, QWidget
 
-from wizard.flow.price_lists import ReportRow, RowKind, report_rows
+from wizard.flow.prices.lists import ReportRow, RowKind, report_rows
 from wizard.model.catalogue import Catalogue
 from wizard.model.price_list import PriceReport
 from wizard.model.text import Text

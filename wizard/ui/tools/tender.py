@@ -11,8 +11,8 @@ from PySide6.QtCore import QTimer, Signal
 from PySide6.QtGui import QKeySequence
 from PySide6.QtWidgets import QHBoxLayout, QStackedWidget, QVBoxLayout, QWidget
 
-from wizard.flow.tender_answers import blocking
-from wizard.flow.tender_desk import Draft, OpenedList
+from wizard.flow.tender.answers import blocking
+from wizard.flow.tender.service import Draft, OpenedList
 from wizard.model.tender import Answer, RequirementField
 from wizard.model.text import Text
 from wizard.ui.dialogs import Dialogs
@@ -31,7 +31,7 @@ from wizard.ui.widgets.invitation import Invitation
 from wizard.ui.widgets.read_columns import Meanings
 
 if TYPE_CHECKING:
-    from wizard.flow.tender_bundle import Bundle
+    from wizard.flow.tender.bundle import Bundle
 
 _REQUIREMENT: Final = 2
 _ANSWERS: Final = (5, 6)

@@ -6,7 +6,7 @@ from typing import Any, Final
 
 from PySide6.QtCore import QObject
 
-from wizard.flow.tender_answers import CLASSES, STATUS_WORDS, change_answer, status_words
+from wizard.flow.tender.answers import CLASSES, STATUS_WORDS, change_answer, status_words
 from wizard.model.project import Project
 from wizard.model.tender import Answer
 from wizard.model.text import Text

@@ -15,7 +15,7 @@ from wizard.ui.widgets.base import clear, label, seen_once, there
 from wizard.ui.widgets.scroll import ScrollArea
 
 if TYPE_CHECKING:
-    from wizard.flow.tender_bundle import Bundle
+    from wizard.flow.tender.bundle import Bundle
 
 
 _APART, _AT_ONCE = 12, 8

@@ -23,7 +23,7 @@ _MODULES: Final = (
     "wizard.importers.sniffing",
     "wizard.ui.tools.prices",
     "wizard.ui.tools.branding",
-    "wizard.flow.brand_desk",
+    "wizard.flow.export.branding",
     "wizard.ui.tools.tender",
     "wizard.ui.tools.drill",
     "wizard.ui.tools.handover",
@@ -52,7 +52,7 @@ class Tools(QObject):
         begin = self._session.services.begin
 
         def read() -> None:
-            from wizard.flow.importing import inventory_endings
+            from wizard.flow.inventory.importing import inventory_endings
 
             begin()
             for name in _MODULES:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QVBoxLayout, QWidget
 
-from wizard.flow.self_assessment import Concession, Concessions, concessions_within, is_short
+from wizard.flow.guided.self_assessment import Concession, Concessions, concessions_within, is_short
 from wizard.model.assessment import Assessment
 from wizard.model.project import Project
 from wizard.ui.i18n import tr

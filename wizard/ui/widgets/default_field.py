@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from fractions import Fraction
 
-from wizard.flow.defaults import defaults
+from wizard.flow.project.defaults import defaults
 from wizard.ui import i18n
 from wizard.ui.i18n import tr
 from wizard.ui.widgets.form import LineField

@@ -8,7 +8,7 @@ from PySide6.QtCore import QMimeData, QRectF, Qt, QTimer, Signal
 from PySide6.QtGui import QDragEnterEvent, QDragLeaveEvent, QDropEvent, QPainter, QPaintEvent, QPen
 from PySide6.QtWidgets import QFrame, QVBoxLayout, QWidget
 
-from wizard.flow.dropping import Dropped
+from wizard.flow.inventory.dropping import Dropped
 from wizard.ui import theme
 from wizard.ui.guarding import guarded
 from wizard.ui.i18n import shown

@@ -19,7 +19,7 @@ from PySide6.QtWidgets import (
     QWidget,
 )
 
-from wizard.flow.answers import answer, answered, is_answered
+from wizard.flow.project.answers import answer, answered, is_answered
 from wizard.model.faults import InputFault
 from wizard.model.project import Project
 from wizard.model.text import Text

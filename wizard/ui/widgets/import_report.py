@@ -10,8 +10,8 @@ from typing import Final
 from PySide6.QtCore import Qt, Signal
 from PySide6.QtWidgets import QCheckBox, QHBoxLayout, QVBoxLayout, QWidget
 
-from wizard.flow.importing import BASES
-from wizard.flow.moving import remarks
+from wizard.flow.inventory.importing import BASES
+from wizard.flow.inventory.migration_obstacles import remarks
 from wizard.model.inventory import Inventory
 from wizard.model.text import Text
 from wizard.ui import i18n

@@ -10,8 +10,8 @@ from PySide6.QtWidgets import QGridLayout, QPushButton
 
 from wizard.documents.drawings.running_out import RunningOut, running_out_scene
 from wizard.documents.words import Voice
-from wizard.flow.explaining import explain_lasting
-from wizard.flow.verdict import RESOURCES, case, first, until
+from wizard.flow.results.explaining import explain_lasting
+from wizard.flow.results.verdict import RESOURCES, case, first, until
 from wizard.model.assessment import Assessment
 from wizard.model.existing import Lasting, Standing
 from wizard.model.loads import growth_of

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from PySide6.QtCore import Signal
 
-from wizard.flow.questions import Question, open_questions, passed_over, said
+from wizard.flow.guided.questions import Question, open_questions, passed_over, said
 from wizard.ui.i18n import shown, tr
 from wizard.ui.session import Session
 from wizard.ui.widgets.base import Card

@@ -14,8 +14,8 @@ from PySide6.QtWidgets import (
     QWidget,
 )
 
-from wizard.flow.programs import program_size, with_program
-from wizard.flow.questions import (
+from wizard.flow.guided.programs import program_size, with_program
+from wizard.flow.guided.questions import (
     Option,
     Program,
     Question,
@@ -27,7 +27,7 @@ from wizard.flow.questions import (
     reply,
     with_answer,
 )
-from wizard.flow.sums import keep_totals
+from wizard.flow.inventory.from_totals import keep_totals
 from wizard.model.text import Text
 from wizard.ui import i18n
 from wizard.ui.i18n import shown, tr

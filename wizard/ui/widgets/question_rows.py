@@ -7,7 +7,7 @@ from typing import Final
 from PySide6.QtCore import Qt, QTimer, Signal
 from PySide6.QtWidgets import QGridLayout, QLabel, QWidget
 
-from wizard.flow.questions import Question
+from wizard.flow.guided.questions import Question
 from wizard.ui.i18n import shown
 from wizard.ui.widgets.base import button, clear, label
 

@@ -11,7 +11,7 @@ from PySide6.QtCore import QSize, Qt, Signal
 from PySide6.QtGui import QFont, QFontMetrics
 from PySide6.QtWidgets import QFrame, QGridLayout, QLabel, QVBoxLayout, QWidget
 
-from wizard.flow.machine_lists import is_guessed
+from wizard.flow.inventory.machine_lists import is_guessed
 from wizard.model.text import Text
 from wizard.model.understood import ColumnMeaning, Understood
 from wizard.ui import theme

@@ -8,7 +8,7 @@ from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QComboBox, QGridLayout, QHBoxLayout, QWidget
 
 from wizard.documents.words import Voice
-from wizard.flow.answers import answered
+from wizard.flow.project.answers import answered
 from wizard.model.faults import InputFault
 from wizard.model.rulebook import Rule, Rulebook, RuleKind, rule_value
 from wizard.model.text import Text

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import Final
 
-from wizard.flow.answers import answer, answered
+from wizard.flow.project.answers import answer, answered
 from wizard.model.names import TOPOLOGIES
 from wizard.model.project import Project, Server, Topology
 from wizard.model.text import Text

@@ -11,8 +11,8 @@ from pydantic import BaseModel
 from PySide6.QtCore import QModelIndex, QObject, Qt, Signal
 from PySide6.QtWidgets import QApplication
 
-from wizard.flow.machine_lists import MachineList
-from wizard.flow.pasting import PastedRows, PastedTable
+from wizard.flow.inventory.machine_lists import MachineList
+from wizard.flow.inventory.pasting import PastedRows, PastedTable
 from wizard.importers.columns import squash
 from wizard.model.text import Text
 from wizard.ui import i18n

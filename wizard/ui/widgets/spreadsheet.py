@@ -9,7 +9,7 @@ from typing import Any
 from pydantic import BaseModel, ValidationError
 
 from wizard.checkpoint import with_checkpoints
-from wizard.flow.answers import changed
+from wizard.flow.project.answers import changed
 from wizard.model.faults import InputFault
 from wizard.model.text import Text
 from wizard.ui import i18n

@@ -5,7 +5,7 @@ from __future__ import annotations
 from PySide6.QtCore import QPoint, Qt
 from PySide6.QtWidgets import QFrame, QToolButton, QVBoxLayout, QWidget
 
-from wizard.flow.glossary import Term, terms_of
+from wizard.flow.guided.glossary import Term, terms_of
 from wizard.model.text import Text
 from wizard.ui import i18n
 from wizard.ui.aloud import say

@@ -7,7 +7,7 @@ from typing import Final
 
 from PySide6.QtWidgets import QGridLayout, QWidget
 
-from wizard.flow.sums import guests_assumed, totals_of, with_totals
+from wizard.flow.inventory.from_totals import guests_assumed, totals_of, with_totals
 from wizard.model.faults import InputFault
 from wizard.model.project import GuestGroup
 from wizard.model.text import Text

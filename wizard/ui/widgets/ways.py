@@ -9,7 +9,7 @@ from PySide6.QtWidgets import QHBoxLayout, QVBoxLayout
 
 from wizard.documents.offer.everyday import price_band
 from wizard.documents.words import Voice
-from wizard.flow.verdict import Choice, choices, unpriced, with_way
+from wizard.flow.results.verdict import Choice, choices, unpriced, with_way
 from wizard.model.assessment import Assessment, DesignPrice
 from wizard.ui import i18n
 from wizard.ui.i18n import shown, tr

@@ -19,7 +19,7 @@ from PySide6.QtWidgets import (
 from shiboken6 import isValid
 
 from wizard.documents.words import Voice
-from wizard.flow.explaining import Explanation, Step
+from wizard.flow.results.explaining import Explanation, Step
 from wizard.model.calculation import Calculation
 from wizard.ui.i18n import shown, tr
 from wizard.ui.theme import dress

@@ -1,0 +1,168 @@
+"""A self-assessment in one line, and what one could do without where the limit is not enough."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from datetime import date
+from decimal import Decimal
+
+import pytest
+
+from tests.documents import sample
+from wizard.documents.offer.everyday import Band, consequences, duration, price_band
+from wizard.flow.guided.programs import with_usual_programs
+from wizard.flow.guided.questions import Question, chosen, passed_over, reply, survey
+from wizard.flow.guided.self_assessment import concessions_within, is_short, so_far
+from wizard.flow.guided.steps import new_project
+from wizard.flow.project.answers import answered
+from wizard.flow.sizing import bundled_sizer
+from wizard.model.assessment import Assessment, Verdict
+from wizard.model.project import Project
+from wizard.model.text import ENGLISH
+from wizard.model.units import TB
+from wizard.persistence.languages import language
+
+DAY = date(2026, 11, 22)
+
+
+def priced(total: str, currency: str = "EUR") -> Assessment:
+    """Return an assessment whose recommended design costs so much."""
+    design = sample.design()
+    return sample.assessment(replace(design, price=replace(design.price, total_net=Decimal(total), currency=currency)))
+
+
+@pytest.mark.parametrize(
+    ("amount", "low", "high"),
+    [
+        ("100000.00", 70_000, 130_000),
+        ("127345.67", 89_000, 170_000),
+        ("2860.00", 2000, 3800),
+        ("7.00", 4, 10),
+        ("0.00", 0, 0),
+    ],
+)
+def test_a_range_has_two_digits_and_holds_the_share_to_both_sides(amount: str, low: int, high: int) -> None:
+    assert price_band(Decimal(amount)) == Band(low, high)
+
+
+def test_the_line_says_how_the_price_has_moved() -> None:
+    now = priced("100000.00")
+    said = str(so_far(now))
+    assert said.endswith("roughly 70,000 to 130,000 EUR")
+    assert so_far(None) is None
+    assert str(so_far(now, priced("50000.00"))) == f"{said}, more than before"
+    assert str(so_far(now, priced("200000.00"))) == f"{said}, less than before"
+    # What the range cannot tell is no change, and another currency cannot be compared.
+    assert str(so_far(priced("75010.00"), priced("75000.00"))).endswith("52,000 to 98,000 EUR")
+    assert str(so_far(now, priced("50000.00", "CHF"))) == said
+
+
+def test_what_one_can_do_without_is_tried_with_the_answers_that_one_knows() -> None:
+    sizer = bundled_sizer()
+
+    def size(project: Project) -> Assessment:
+        return sizer.size(project, DAY)
+
+    project = answered(with_usual_programs(new_project(), ENGLISH), "budget.net", Decimal("40000.00"))
+    downtime = next(one for one in survey().questions if one.id == "downtime")
+    project = reply(project, downtime, downtime.option("half-day"))
+    assert is_short(size(project))
+    concessions = concessions_within(project, size).concessions
+    assert "downtime" in [concession.question.id for concession in concessions]
+    for concession in concessions:
+        assert concession.question.wish
+        assert concession.option is not chosen(concession.question, project)
+        eased = size(reply(project, concession.question, concession.option))
+        assert not is_short(eased)
+        assert eased.best is not None
+        assert eased.best.design is not None
+        assert concession.band == price_band(eased.best.design.price.total_net)
+
+
+def judged(project: Project) -> Assessment:
+    """Price a project at 60,000, less 20,000 without a restart in time and less 10,000 with fewer years to last."""
+    price = Decimal(60_000)
+    if chosen(question("downtime"), project) == question("downtime").option("days"):
+        price -= 20_000
+    if chosen(question("years"), project) == question("years").option("3"):
+        price -= 10_000
+    made = priced(str(price))
+    verdict = Verdict.OVER_BUDGET if project.budget.net is not None and price > project.budget.net else Verdict.FITS
+    return replace(made, topologies=tuple(replace(one, verdict=verdict) for one in made.topologies))
+
+
+def question(id: str) -> Question:
+    return next(one for one in survey().questions if one.id == id)
+
+
+@pytest.mark.parametrize(
+    ("limit", "answers", "together", "least"),
+    [
+        (45_000, ["downtime"], False, None),
+        (35_000, ["downtime", "years"], True, None),
+        (25_000, ["downtime", "years"], True, Band(21_000, 39_000)),
+    ],
+)
+def test_a_limit_that_is_too_low_is_never_left_without_a_way(
+    limit: int, answers: list[str], together: bool, least: Band | None
+) -> None:
+    project = answered(with_usual_programs(new_project(), ENGLISH), "budget.net", Decimal(limit))
+    for id, option in (("downtime", "half-day"), ("years", "5")):
+        project = reply(project, question(id), question(id).option(option))
+    found = concessions_within(project, judged)
+    assert ([concession.question.id for concession in found.concessions], found.together, found.least) == (
+        answers,
+        together,
+        least,
+    )
+
+
+@pytest.mark.parametrize(
+    ("minutes", "words"),
+    [
+        (3, "about 3 minutes"),
+        (150, "about 2 hours"),
+        (1380, "about 23 hours"),
+        (1440, "about a day"),
+        (39 * 60 + 41, "about 40 hours"),
+        (59 * 60, "about 59 hours"),
+        (3 * 1440, "about 3 days"),
+    ],
+)
+def test_a_time_is_said_as_long_as_it_is(minutes: int, words: str) -> None:
+    assert str(duration(minutes)) == words
+
+
+@pytest.mark.parametrize(
+    ("safety", "line", "said"),
+    [
+        ("elsewhere", "100", "is kept at another place, safe from a fire"),
+        ("elsewhere", "10", "of upload, and your Internet line has"),
+        ("disks", "10", "Backups that somebody takes along"),
+        ("no", "100", "backups would be lost as well."),
+    ],
+)
+def test_it_says_whether_a_backup_survives_a_fire(safety: str, line: str, said: str) -> None:
+    """A copy that the line does not carry is none, whatever was wished."""
+    project = with_usual_programs(new_project(), ENGLISH)
+    for name, option in (("safety", safety), ("line", line)):
+        question = next(one for one in survey().questions if one.id == name)
+        project = reply(project, question, question.option(option))
+    best = bundled_sizer().size(project, DAY).best
+    assert best is not None
+    assert best.design is not None
+    assert said in " ".join(map(str, consequences(best.design)))
+
+
+def test_a_question_that_was_passed_over_is_neither_answered_nor_unknown() -> None:
+    project = new_project()
+    first, second, *_ = survey().questions
+    assert passed_over(project)[:2] == [first, second]
+    project = reply(reply(project, first, first.assumed, known=False), second, second.answers[1])
+    assert [one.id for one in passed_over(project)][:1] == [survey().questions[2].id]
+
+
+def test_a_size_as_it_is_sold() -> None:
+    assert ENGLISH.sold_size(1_890 * 10**9) == "1.9 TB"
+    assert language("de").sold_size(2 * TB) == "2 TB"
+    assert ENGLISH.sold_size(600 * 10**9) == "600 GB"

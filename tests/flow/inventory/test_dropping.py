@@ -1,0 +1,99 @@
+"""What is said of files before they are dropped: by what they hold, not by their names."""
+
+from __future__ import annotations
+
+import struct
+from pathlib import Path
+
+import pytest
+import xlsxwriter
+
+from wizard.flow.inventory.dropping import what_happens
+
+TEXTS = {
+    "project.txt": '\ufeff {"format": "rackwright-project/1"}',
+    "offer.txt": "%PDF-1.7 …",
+    "guests.csv": "VM,Powerstate,CPUs,Memory\na,poweredOn,1,1024\n",
+    "prices.csv": "Our list\nPart;List price\na;5\n",
+    "asked.csv": "Nr;Anforderung;A/B;Erfüllt\n1;Mindestens drei Server;A;\n",
+    "letter.csv": "Dear all\n",
+    "notes.csv": "a;b\n1;2\n",
+}
+
+
+def old_workbook(words: list[str]) -> bytes:
+    """Return the beginning of a workbook of the old kind: after its first sector the record of its texts."""
+    texts = b"".join(struct.pack("<HB", len(word), 1) + word.encode("utf-16-le") for word in words)
+    body = struct.pack("<II", len(words), len(words)) + texts
+    return bytes.fromhex("d0cf11e0a1b11ae1").ljust(512, b"\0") + struct.pack("<HH", 0xFC, len(body)) + body
+
+
+@pytest.fixture(scope="module")
+def folder(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    home = tmp_path_factory.mktemp("dropped")
+    for name, text in TEXTS.items():
+        (home / name).write_text(text, encoding="utf-8")
+    for name, sheet, heads in (
+        ("guests.xlsx", "vInfo", ["VM"]),
+        ("prices.xlsx", "List", ["Part", "List price"]),
+        ("other.xlsx", "Other", ["a", "b"]),
+    ):
+        with xlsxwriter.Workbook(home / name) as book:
+            book.add_worksheet(sheet).write_row(0, 0, heads)
+    for name, words in (
+        ("prices.xls", ["Dezember", "Artikelnr.", "EK-Preis €"]),
+        ("guests.xls", ["VM", "CPUs", "Prices"]),
+    ):
+        (home / name).write_bytes(old_workbook(words))
+    (home / "export").mkdir()
+    (home / "export" / "RVTools_tabvInfo.CSV").write_text("VM")
+    (home / "empty").mkdir()
+    return home
+
+
+@pytest.mark.parametrize(
+    ("names", "action", "title"),
+    [
+        ("project.txt", "project", "Open this project"),
+        ("offer.txt", "project", "Open the project in this PDF"),
+        ("prices.csv", "prices", "Read this price list"),
+        ("prices.xlsx", "prices", "Read this price list"),
+        ("prices.xls", "prices", "Read this price list"),
+        ("guests.xls", "inventory", "Read this inventory"),
+        ("asked.csv", "tender", "Answer this requirement list"),
+        ("guests.csv", "inventory", "Read this inventory"),
+        ("guests.xlsx", "inventory", "Read this inventory"),
+        ("export", "inventory", "Read this inventory"),
+        ("guests.csv guests.xlsx", "inventory", "Read 2 files as one inventory"),
+        ("guests.csv notes.csv", "inventory", "Read 2 files as one inventory"),
+        ("guests.csv project.txt", "inventory", None),
+        ("guests.csv offer.txt", "inventory", None),
+        ("prices.csv prices.xlsx", "inventory", None),
+        ("letter.csv", "inventory", None),
+        ("notes.csv", "inventory", None),
+        ("other.xlsx", "inventory", None),
+        ("empty", "inventory", None),
+        ("missing.csv", "inventory", None),
+        ("", "inventory", None),
+    ],
+)
+def test_files_are_known_by_what_they_hold(folder: Path, names: str, action: str, title: str | None) -> None:
+    found = what_happens([folder / name for name in names.split()], at_start=False)
+    assert (found.action, str(found.title), found.fits) == (action, title or "This cannot be read", title is not None)
+
+
+@pytest.mark.parametrize(
+    ("at_start", "guests", "words"),
+    [
+        (True, 5, "Starts a new project with the VMs from guests.csv."),
+        (False, 5, "You are asked whether the VMs from guests.csv replace the 5 in this project or are added to them."),
+        (False, 0, "The VMs from guests.csv are added to this project. You can undo this."),
+    ],
+)
+def test_guests_that_are_there_already_are_asked_about(folder: Path, at_start: bool, guests: int, words: str) -> None:
+    assert str(what_happens([folder / "guests.csv"], at_start=at_start, guests=guests).text) == words
+
+
+def test_a_requirement_list_needs_a_project(folder: Path) -> None:
+    found = what_happens([folder / "asked.csv"], at_start=True)
+    assert (str(found.title), found.fits) == ("Open the project first", False)

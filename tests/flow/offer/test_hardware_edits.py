@@ -1,0 +1,79 @@
+"""Edited hardware quantities: spares may be sent, different machines may not."""
+
+from datetime import date
+from itertools import product
+
+import pytest
+
+from wizard.assets import Assets, folder
+from wizard.documents.proofs import proofs
+from wizard.flow.offer.positions import change_terms
+from wizard.flow.offers import make_offer
+from wizard.flow.sizing import bundled_sizer
+from wizard.model.catalogue import Adapter, Cable, Cpu, Drive, MemoryModule, Platform, Subscription
+from wizard.model.commercial import SizedEdit
+from wizard.persistence.projects import read_project
+
+DAY = date(2026, 11, 22)
+SIZER = bundled_sizer()
+
+
+def offer_of(example, *edits):
+    project = read_project(folder(Assets.TEMPLATES) / "examples" / f"{example}.json")
+    project = change_terms(project, vendor="Example Systems", edits=edits)
+    return make_offer(project, SIZER.size(project, DAY), on=DAY)
+
+
+def line_of(offer, kind):
+    return next(line for line in offer.lines if isinstance(SIZER.catalogue.parts.get(line.part), kind))
+
+
+def with_surplus(example, kind, surplus):
+    line = line_of(offer_of(example), kind)
+    return offer_of(example, SizedEdit(key=line.key, quantity=line.quantity + surplus))
+
+
+@pytest.mark.parametrize(
+    ("example", "kind"),
+    [
+        *product(("small-company-ha", "two-sites", "fleet"), (MemoryModule, Drive, Adapter)),
+        ("server-check", MemoryModule),
+    ],
+)
+def test_one_spare_passes_but_a_reduction_or_an_excess_blocks(example, kind):
+    assert [with_surplus(example, kind, surplus).sendable for surplus in (-1, 1, 500)] == [False, True, False]
+
+
+@pytest.mark.parametrize("edit", [{"removed": True}, {"kind": "optional"}, {"quantity": 1}])
+def test_missing_hardware_withdraws_the_figures(edit):
+    original = offer_of("small-company-ha")
+    offer = offer_of("small-company-ha", SizedEdit(key=line_of(original, MemoryModule).key, **edit))
+    assert proofs(original)
+    assert not proofs(offer)
+    assert not offer.sendable
+    assert "do not apply" in str(offer.caveat)
+
+
+def test_memory_is_limited_by_the_slots_of_the_populated_sockets():
+    offer = offer_of("small-company-ha")
+    nodes = offer.design.nodes[0]
+    platform = SIZER.catalogue.parts[nodes.platform]
+    free = nodes.count * nodes.sockets * platform.dimm_slots // platform.sockets - line_of(offer, MemoryModule).quantity
+    full, over = (with_surplus("small-company-ha", MemoryModule, surplus) for surplus in (free, free + 1))
+    assert (full.sendable, over.sendable) == (True, False)
+    assert str(line_of(full, MemoryModule).because).endswith(f"spares: {free}")
+    assert "per node" not in str(line_of(over, MemoryModule).because)
+
+
+@pytest.mark.parametrize(
+    ("kind", "surplus", "sendable"), [(Cpu, 3, True), (Cpu, 4, False), (Platform, 1, False), (Cable, 99, True)]
+)
+def test_sockets_and_the_number_of_nodes_stay(kind, surplus, sendable):
+    assert line_of(offer_of("vmware-replacement"), Platform).quantity == 4
+    assert with_surplus("vmware-replacement", kind, surplus).sendable is sendable
+
+
+def test_fewer_subscriptions_may_be_sent_but_prove_no_subscription():
+    offer = with_surplus("small-company-ha", Subscription, -1)
+    assert offer.sendable
+    assert "subscription" not in {proof.subject for proof in proofs(offer)}

@@ -1,0 +1,35 @@
+"""A place in a project, as people say it."""
+
+from __future__ import annotations
+
+import pytest
+
+from wizard.flow.project.field_paths import spoken
+from wizard.model.text import ENGLISH
+from wizard.persistence.languages import language
+
+
+@pytest.mark.parametrize(
+    ("line", "english", "german"),
+    [
+        (
+            "workload.groups.0.memory: is missing",
+            "Workload, VMs, row 1, Memory / VM: is missing",
+            "Arbeitslast, VMs, Zeile 1, RAM / VM: is missing",
+        ),
+        ("sites.11.name: a: b", "Sites, row 12, Name: a: b", "Standorte, Zeile 12, Name: a: b"),
+        (
+            "workload.groups.0.vcpu: unknown",
+            "Workload, VMs, row 1, “vcpu”: unknown",
+            "Arbeitslast, VMs, Zeile 1, „vcpu“: unknown",
+        ),
+        # Of another file only the rows are counted as people do.
+        ("cpus.0.cores: 0", "“cpus”, row 1, “cores”: 0", "„cpus“, Zeile 1, „cores“: 0"),
+        ("line 3, column 4: is not JSON", *["line 3, column 4: is not JSON"] * 2),
+        ("prices.csv: is empty", *["prices.csv: is empty"] * 2),
+        ("nothing to offer", *["nothing to offer"] * 2),
+    ],
+)
+def test_a_path_becomes_words_and_rows_count_from_one(line: str, english: str, german: str) -> None:
+    assert spoken(line, ENGLISH) == english
+    assert spoken(line, language("de")) == german

@@ -1,0 +1,71 @@
+"""A requirement is its whole row. The design has 4 servers with 1 processor, 32 cores and 512 GiB each."""
+
+import pytest
+
+from tests.documents import sample
+from wizard.flow.tender.answers import answer_requirement, answers
+from wizard.importers.requirements import read_requirements
+
+OFFER = sample.offer()
+
+
+def answered(tmp_path, *rows, project=OFFER.project):
+    path = tmp_path / "list.csv"
+    path.write_text("\n".join(rows), encoding="utf-8")
+    return answers(read_requirements(path), OFFER, project)
+
+
+@pytest.mark.parametrize(
+    ("headings", "met", "left_open"),
+    [
+        ("Merkmal;Mindestanforderung", "Anzahl Server;mind. 4", "Anzahl Server;mind. 6"),
+        ("Merkmal;Mindestanforderung", "Anzahl Prozessoren;1", "Anzahl Prozessoren;2"),
+        ("Merkmal;Vorgabe", "Subskription;36 Monate", "Subskription;Premium, 36 Monate"),
+        ("Merkmal;Vorgabe", "Datensicherung;täglich", "Datensicherung;auf Band LTO-9"),
+        ("Merkmal;Vorgabe", "Datensicherung;ja", "Datensicherung;mind. 20 TB Kapazität"),
+        ("Merkmal;Vorgabe", "SSD;NVMe", "SSD;Kapazität mind. 15 TB"),
+        ("Merkmal;Vorgabe", "Server;mind. 256 GB RAM", "Backup-Server;mind. 256 GB RAM"),
+        ("Merkmal;Wert", "Anzahl Server;4", "Anzahl Server;6"),
+        ("Merkmal;je Standort", "Anzahl Server;", "Anzahl Server;4"),
+        ("Requirement;Remarks", "At least 3 servers;", "At least 3 servers;at each site"),
+        ("Requirement;Note", "At least 32 cores;and 512 GB RAM", "At least 32 cores;and 768 GB RAM"),
+        ("Beschreibung;Menge;Einheit", "Backup-Server;1;Stück", "Backup-Server;2;Stück"),
+        ("Beschreibung;Menge", "Ausfall eines Servers;1", "Ausfall von zwei Servern;1"),
+        ("Component;Specification", "Nodes;At least 256 GB RAM", "Management server;At least 256 GB RAM"),
+        ("Component;Specification", "Memory;At least 256 GB RAM", "Storage;At least 256 GB RAM"),
+        ("Component;Specification", "Servers;At least 256 GB RAM", "6 servers;At least 256 GB RAM"),
+        ("Type;Requirement", "Mandatory;It must have 32 cores", "GPU host;It must have 32 cores"),
+    ],
+)
+def test_every_cell_counts(tmp_path, headings, met, left_open):
+    found = answered(tmp_path, f"Nr;{headings};Answer", f"1;{met};", f"2;{left_open};")
+    assert [answer.status for answer in found] == ["fulfilled", None]
+
+
+def test_a_merged_label_applies_to_the_rows_below(tmp_path):
+    rows = ("1;Jump host;At least 8 cores;", "2;;At least 64 GB RAM;", "3;Nodes;At least 8 cores;")
+    found = answered(tmp_path, "S.No.;Component;Specification;Answer", *rows)
+    assert [(answer.requirement.id, answer.status) for answer in found] == [
+        ("1", None),
+        ("2", None),
+        ("3", "fulfilled"),
+    ]
+
+
+def test_a_value_below_a_merged_feature_is_a_requirement(tmp_path):
+    found = answered(tmp_path, "Nr;Merkmal;Vorgabe;Art;Antwort", "1;RAM;mind. 256 GB;A;", "2;;mind. 4 TB insgesamt;A;")
+    assert [answer.blocks for answer in found] == [False, True]
+
+
+@pytest.mark.parametrize("columns", ["Compliant;Comment", "Yes;No"])
+def test_a_column_headed_no_holds_row_numbers(tmp_path, columns):
+    found = answered(tmp_path, f"No;Requirement;{columns}", "1;At least 3 servers;;", "2;At least 9 servers;;")
+    assert [(answer.requirement.id, answer.status) for answer in found] == [("1", "fulfilled"), ("2", None)]
+
+
+def test_an_own_answer_lapses_when_the_value_changes(tmp_path):
+    head = "Nr;Merkmal;Vorgabe;Antwort"
+    (first,) = answered(tmp_path, head, "1;Garantie;3 Jahre;")
+    project = answer_requirement(OFFER.project, first.requirement, status="fulfilled")
+    assert answered(tmp_path, head, "1;Garantie;3 Jahre;", project=project)[0].status == "fulfilled"
+    assert answered(tmp_path, head, "1;Garantie;7 Jahre;", project=project)[0].status is None

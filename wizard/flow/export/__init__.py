@@ -1,0 +1,1 @@
+"""Preparing, sending and revising an offer."""

@@ -1,0 +1,73 @@
+"""How an offer stands with its customer, and the offers that begin as a copy of it."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from datetime import date
+from typing import Final, Literal
+
+from wizard.flow.offer.position_numbers import was_sent
+from wizard.flow.project.answers import answered, changed
+from wizard.model.commercial import Outcome
+from wizard.model.offer import Offer
+from wizard.model.project import Customer, Project, Revision
+from wizard.model.text import Language, Text
+
+State = Literal["draft", "sent", "expired"] | Outcome
+STATES: Final[Mapping[State, Text]] = {
+    "draft": Text("draft"),
+    "sent": Text("sent"),
+    "accepted": Text("accepted"),
+    "declined": Text("declined"),
+    "expired": Text("expired"),
+}
+_OF_ONE_CUSTOMER: Final = (
+    "tender",
+    "handover",
+    "survey",
+    "budget.net",
+    "offer.binding_until",
+    "offer.validity_reason",
+    "offer.margin_reason",
+    "offer.set_aside",
+    "offer.costs.today",
+    "offer.costs.today_watts",
+    "offer.costs.kept_support_net",
+)
+_LONGEST_TITLE: Final = 10_000
+
+
+def revision_state(revision: Revision, on: date) -> State:
+    """Return how a sent revision stands on a day: the customer's answer outlasts its validity."""
+    return revision.outcome or ("expired" if on > revision.valid_until else "sent")
+
+
+def offer_state(offer: Offer) -> State:
+    """Return how an offer stands on its day."""
+    project = offer.project
+    return revision_state(project.revisions[-1], offer.date) if was_sent(project, offer) else "draft"
+
+
+def decided(project: Project, label: str, outcome: Outcome | None) -> Project:
+    """Return the project with the customer's answer to a revision; None takes it back."""
+    revisions = (changed(one, outcome=outcome) if one.label == label else one for one in project.revisions)
+    return changed(project, revisions=tuple(revisions))
+
+
+def as_variant(project: Project, language: Language) -> Project:
+    """Return a draft for the same customer, which stands beside the offer under a number of its own."""
+    number = project.offer.number
+    return _draft(project, (Text("variant of {number}", number=number) if number else Text("variant")).render(language))
+
+
+def as_new(project: Project, language: Language) -> Project:
+    """Return a draft with the same requirements and prices, without its customer and what was agreed with him."""
+    for path in _OF_ONE_CUSTOMER:
+        project = answered(project, path, None)
+    nobody = Customer(language=project.customer.language, country=project.customer.country)
+    return _draft(changed(project, customer=nobody), Text("copy").render(language))
+
+
+def _draft(project: Project, mark: str) -> Project:
+    title = f"{project.title} ({mark})".strip()[-_LONGEST_TITLE:]
+    return changed(answered(answered(project, "offer.number", None), "revisions", None), title=title)

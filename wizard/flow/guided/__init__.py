@@ -1,0 +1,1 @@
+"""Steps, plain-language questions and help of the wizard."""

@@ -1,0 +1,42 @@
+"""What is said once, when a step is first seen."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import Final
+
+from wizard.flow.guided.steps import StepId
+from wizard.model.text import Text
+
+HINTS: Final[Mapping[str, Text]] = {
+    StepId.CUSTOMER: Text(
+        "You can take the steps on the left in any order. Empty fields take the usual value; the current "
+        "result is always on the right. Everything can be undone."
+    ),
+    StepId.WORKLOAD: Text(
+        "Each row is a group of identical VMs. Copy rows in Excel and press Ctrl+V here, drop a list of VMs "
+        "onto the window, or just enter totals."
+    ),
+    StepId.SITES: Text("A single site needs no row. With two sites, the round-trip time decides what is possible."),
+    StepId.AVAILABILITY: Text(
+        "What may fail and what may be lost decides which topologies are possible. The figures on the right change "
+        "with each answer."
+    ),
+    StepId.STORAGE: Text("What the customer keeps need not be bought. “Unknown” is a valid answer."),
+    StepId.BACKUP: Text(
+        "The size of the backup server depends on how long backups are kept and how much data changes."
+    ),
+    StepId.BUDGET: Text("Without a budget the cheapest design is recommended. Each fixed part narrows the search."),
+    StepId.RECOMMENDATION: Text("Click any figure to see its formula, its inputs and the source of each rule."),
+    StepId.OFFER: Text("Create the PDF and the workbook here, in the customer’s language."),
+}
+
+
+def unseen(seen: str | None, step: str) -> bool:
+    """Whether a step's hint was not read yet; ``seen`` is what was remembered."""
+    return step not in (seen or "").split(",") and seen != "all"
+
+
+def with_seen(seen: str | None, step: str) -> str:
+    """Return what to remember when a hint was read."""
+    return ",".join([*filter(None, (seen or "").split(",")), step])

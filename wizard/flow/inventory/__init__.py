@@ -1,0 +1,1 @@
+"""From imported or pasted inventories to a project’s workload."""

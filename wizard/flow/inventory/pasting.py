@@ -1,0 +1,108 @@
+"""A table from the clipboard as rows of one of ours: it is read as a list in a file is."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+from functools import cached_property
+from typing import TYPE_CHECKING, Final
+
+from wizard.flow.inventory.machine_lists import MachineList, read_machines
+from wizard.model.inventory import Inventory
+from wizard.model.text import Language, Text
+
+if TYPE_CHECKING:
+    from wizard.importers.listing import Machine
+    from wizard.importers.tables import Table
+
+_MACHINES: Final = "vcpus"
+"""A table with this field lists machines."""
+
+
+@dataclass(frozen=True)
+class PastedRows:
+    """What a table holds for ours."""
+
+    fields: tuple[str, ...]
+    """Of ours that it has."""
+    cells: tuple[tuple[str | int, ...], ...]
+    """By row and field: a size or a number that was understood, else the text as it stands there."""
+    left_out: tuple[str, ...]
+    """Headings of columns that were not taken."""
+    remarks: tuple[Text, ...]
+
+
+@dataclass(frozen=True)
+class PastedTable:
+    """Lines from elsewhere. ``words`` say by field of our table what heads it in any language."""
+
+    lines: Sequence[Sequence[str]]
+    words: Mapping[str, Sequence[str]]
+
+    @cached_property
+    def _table(self) -> Table:
+        from wizard.importers.headings import known_fields
+        from wizard.importers.table_rows import headed, is_lettered, lettered
+        from wizard.importers.tables import table  # slow to import, and many windows never see a list
+        from wizard.importers.understanding import names_columns
+
+        lines = table("", enumerate(map(list, self.lines), 1))
+        every = {field: words for known in self._words for field, words in known.items()}
+        found = headed(lines, lambda headings: known_fields(headings, every))
+        has_names = is_lettered(found) or names_columns(found.header, every)
+        return found if has_names else lettered(found)
+
+    @cached_property
+    def _words(self) -> Sequence[Mapping[str, Sequence[str]]]:
+        """Say what heads columns: a list with “Storage” means its disks, and our column only beside them."""
+        from wizard.importers.headings import GUESTS
+
+        return (GUESTS, self.words) if _MACHINES in self.words else (self.words,)
+
+    def found(self, language: Language) -> MachineList | None:
+        """Return how a list of machines reads, with what has to be asked; nothing for other tables."""
+        from wizard.importers import merging
+        from wizard.importers.formats import machines
+        from wizard.importers.tables import Source
+
+        def read(given: Mapping[str, str]) -> Inventory:
+            source = Source("", {"": self._table}, (), "", given=given, own=self.words)
+            return merging.merge([machines.read(source)], language)
+
+        return read_machines("", read) if _MACHINES in self.words else None
+
+    def rows(self, given: Mapping[str, str]) -> PastedRows:
+        """Return the rows, with what was said about the columns."""
+        from wizard.importers.listing import machines, note_left_out
+        from wizard.importers.merging import Audit
+        from wizard.importers.table_rows import is_lettered
+        from wizard.importers.understanding import understand
+
+        if is_lettered(self._table) and (_MACHINES not in self.words or len(self._table.header) == 1):
+            # Cells alone come in the order of ours.
+            given = dict(zip(self.words, self._table.header, strict=False))
+        columns = understand(self._table, given, self._words)
+        audit = Audit("")
+        listed = machines(columns, audit)
+        note_left_out(((one.row, one.excluded) for one in listed.machines), "", audit)
+        fields = tuple(field for field in self.words if columns.of(field))
+        places = {field: columns.of(field)[0] for field in fields}
+        written = dict(self._table.rows)
+        cells = tuple(
+            tuple(_cell(one, field, written[one.row], places[field]) for field in fields)
+            for one in listed.machines
+            if one.excluded is None
+        )
+        header = self._table.header
+        left = tuple(text.strip() for at, text in enumerate(header) if text.strip() and at not in columns.found)
+        return PastedRows(fields, cells, left, tuple(note.text for note in audit.notes))
+
+
+def _cell(machine: Machine, field: str, cells: Sequence[object], at: int) -> str | int:
+    from wizard.importers.amounts import is_unknown
+
+    figure = machine.figures.get(field)
+    if figure is not None:
+        return round(figure)
+    cell = str(cells[at]) if at < len(cells) else ""
+    return "" if is_unknown(cell) else cell

@@ -1,0 +1,1 @@
+"""Lines, sums, numbers and checks of an offer."""

@@ -1,0 +1,48 @@
+"""Warnings that the vendor accepts knowingly, each with its reason."""
+
+from __future__ import annotations
+
+import zlib
+from collections.abc import Iterable
+
+from wizard.flow.project.answers import answered
+from wizard.model.commercial import OfferTerms, SetAside
+from wizard.model.findings import Finding
+from wizard.model.judgement import Level
+from wizard.model.project import Project
+from wizard.model.remedy import Accepted
+from wizard.model.text import Text
+
+
+def warning_key(finding: Finding) -> str:
+    """Return what names a warning whatever its figures are. One rule may warn of several things."""
+    return f"{finding.rule}/{zlib.crc32(_sentence(finding.text).encode()):08x}"
+
+
+def _sentence(text: Text) -> str:
+    return text.template + "".join(_sentence(one) for one in dict(text.values).values() if isinstance(one, Text))
+
+
+def reason_for(terms: OfferTerms, finding: Finding) -> str | None:
+    """Return why a warning was set aside, as it was typed."""
+    return next((one.reason for one in terms.set_aside if one.warning == warning_key(finding)), None)
+
+
+def accepted(terms: OfferTerms, findings: Iterable[Finding]) -> tuple[Accepted, ...]:
+    """Return the warnings that were set aside; nothing graver can be."""
+    warnings = (one for one in findings if one.level is Level.WARNING)
+    return tuple(Accepted(one, reason.strip()) for one in warnings if (reason := reason_for(terms, one)))
+
+
+def still_open(terms: OfferTerms, findings: Iterable[Finding]) -> list[Finding]:
+    """Return findings without the warnings that were set aside."""
+    return [one for one in findings if not accepted(terms, [one])]
+
+
+def set_aside(project: Project, finding: Finding, reason: str) -> Project:
+    """Return the project with a warning set aside; without a reason it is a warning again."""
+    key = warning_key(finding)
+    kept = [one for one in project.offer.set_aside if one.warning != key]
+    if reason.strip():
+        kept.append(SetAside(warning=key, reason=reason))
+    return answered(project, "offer.set_aside", tuple(kept) or None)

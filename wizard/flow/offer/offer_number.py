@@ -1,0 +1,47 @@
+"""Automatic offer numbers."""
+
+from __future__ import annotations
+
+import hashlib
+import secrets
+from datetime import date
+from typing import Final
+
+from wizard.flow.offer.customer_view import VENDOR_FIELDS
+from wizard.model.offer import Offer
+from wizard.model.project import Project
+
+_DIGITS: Final = 8
+
+
+def automatic_number(offer: Offer) -> str:
+    """Return a number derived from the offer's content, so that different offers get different numbers.
+
+    Purchase prices and margins are left out: the number must not let a customer test guesses of them.
+    """
+    terms = offer.project.offer.model_dump_json(
+        exclude={*VENDOR_FIELDS, "groups", "edits", "positions"}, exclude_defaults=True
+    )
+    lines = [
+        (line.key, line.kind, line.text, line.note, line.quantity.normalize(), line.net, line.support_years)
+        for line in offer.lines
+    ]
+    content = (offer.assessment.fingerprint, offer.topology, terms, offer.vendor, *offer.contact.said, offer.vat.gross)
+    text = "\0".join(map(str, (*content, *(value for line in lines for value in line))))
+    return _format(offer.date, hashlib.sha256(text.encode(errors="replace")).hexdigest())
+
+
+def random_number(on: date) -> str:
+    """Return a number for a copy, whose content does not yet differ from that of other copies."""
+    return _format(on, secrets.token_hex(_DIGITS))
+
+
+def with_number(project: Project, number: str) -> Project:
+    """Return the project with this offer number, unless it has one."""
+    if project.offer.number:
+        return project
+    return project.model_copy(update={"offer": project.offer.model_copy(update={"number": number})})
+
+
+def _format(on: date, digits: str) -> str:
+    return f"AN-{on:%Y}-{digits[:_DIGITS].upper()}"

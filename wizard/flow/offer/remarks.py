@@ -1,0 +1,243 @@
+"""What the vendor has to know before an offer goes out, and what stands against sending it."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import dataclass
+from datetime import date
+from functools import cache
+
+from wizard.assets import Assets, folder
+from wizard.flow.offer.articles import article_remarks
+from wizard.flow.offer.lines import Priced
+from wizard.model.assessment import Assessment
+from wizard.model.commercial import OfferTerms
+from wizard.model.offer import Costing, Remark, RemarkLevel
+from wizard.model.text import Text
+
+
+@dataclass(frozen=True, slots=True)
+class Validity:
+    """Until when an offer holds: what was wanted, what it says, and the price that ends first."""
+
+    wanted: date
+    until: date
+    first: Priced | None
+    """The position whose price ends first, if that is before what was wanted."""
+
+
+def validity(terms: OfferTerms, lines: Sequence[Priced], wanted: date) -> Validity:
+    """Return until when the offer holds: no longer than its shortest price that still holds, but for a reason."""
+    ends = [
+        (one.line.price_valid_until, one)
+        for one in lines
+        if one.line.priced and not one.line.price_stale and one.line.price_valid_until is not None
+    ]
+    shortest = min(ends, key=lambda pair: pair[0], default=None)
+    if shortest is None or shortest[0] >= wanted:
+        return Validity(wanted, wanted, None)
+    keeps = bool(terms.validity_reason.strip())
+    return Validity(wanted, wanted if keeps else shortest[0], shortest[1])
+
+
+def paper_remarks(terms: OfferTerms, lines: Sequence[Priced], words: Iterable[str]) -> Iterator[Remark]:
+    """Yield what a paper lacks whatever it costs: who makes the offer, and terms of his own.
+
+    ``words`` are the texts of the branding that the offer prints.
+    """
+    if terms.self_assessment:
+        return
+    if not terms.vendor.strip():
+        yield Remark(
+            "blocker", Text("Your company is missing: enter it with the terms of the offer, or in the branding.")
+        )
+    written = [*words, *(f"{one.line.text} {one.line.note}" for one in lines if one.line.own or one.line.edited)]
+    if any(example in _letters(text) for text in written for example in _examples()):
+        yield Remark(
+            "blocker",
+            Text(
+                "The terms are still the example ones: replace them by your own, in the "
+                "branding or where they stand in the bill."
+            ),
+        )
+
+
+@cache
+def _examples() -> tuple[str, ...]:
+    """Return how the example terms begin: each sentence asks by itself to be replaced."""
+    texts = (folder(Assets.TEMPLATES) / "brand" / "texts").glob("terms.*.txt")
+    first = (path.read_text(encoding="utf-8").splitlines()[0] for path in texts)
+    return tuple(_letters(sentence) for line in first for sentence in line.split(". "))
+
+
+def _letters(text: str) -> str:
+    """Return a text without what a copy may change: lines, spaces, capitals, marks and quotes."""
+    return "".join(sign for sign in text.casefold() if sign.isalnum())
+
+
+def customer_remarks(
+    terms: OfferTerms, assessment: Assessment, lines: Sequence[Priced], holds: Validity
+) -> Iterator[Remark]:
+    """Yield what does not speak of cost."""
+    firm = terms.mode != "indication"
+    level: RemarkLevel = "blocker" if firm else "note"
+    if firm and assessment.catalogue_indicative:
+        yield Remark("blocker", Text("These are indicative prices: a binding offer needs the vendor's own price list."))
+    for one in lines:
+        line = one.line
+        if line.priced and line.on_request:
+            asked = Text("{position}: price on request. Enter the price in the bill.", position=line.position)
+            yield Remark(level, asked, line.key)
+        if not line.quoted:
+            continue
+        if line.price_stale:
+            yield Remark(level, Text("{position}: the price has expired.", position=line.position), line.key)
+        if line.price_estimated and firm:
+            yield Remark(
+                "blocker",
+                Text("{position}: the price is an estimate; nobody has quoted it.", position=line.position),
+                line.key,
+            )
+        elif line.price_indicative and firm:
+            yield Remark("blocker", Text("{position}: the price is indicative.", position=line.position), line.key)
+        if not line.unit_net:
+            missing = Text("{position}: there is no price.", position=line.position)
+            yield Remark(level if terms.mode == "tender" or line.own else "note", missing, line.key)
+    yield from article_remarks(terms.mode, [one.line for one in lines])
+    short = holds.first is not None and holds.until < holds.wanted
+    if short and holds.first is not None and terms.mode == "tender" and terms.binding_until is not None:
+        yield Remark(
+            "blocker",
+            Text(
+                "{position}: the price expires before the end of the binding period, and no reason is given.",
+                position=holds.first.line.position,
+            ),
+            holds.first.line.key,
+        )
+    if terms.mode == "tender" and terms.binding_until is None:
+        yield Remark("note", Text("The end of the binding period is missing."))
+
+
+def sizing_remarks(terms: OfferTerms, keys: Iterable[str], lines: Sequence[Priced]) -> Iterator[Remark]:
+    """Yield which edits do not meet the sizing any more."""
+    known = set(keys)
+    by_key = {one.line.key: one for one in lines}
+    for edit in terms.edits:
+        if edit.key not in known:
+            yield Remark(
+                "note",
+                Text("{key}: no longer part of the sizing; your change is kept.", key=edit.key),
+                edit.key,
+            )
+        elif edit.removed:
+            yield Remark("note", Text("{key}: removed by hand.", key=edit.key), edit.key)
+    for own in terms.positions:
+        if own.base is not None and own.base not in by_key:
+            yield Remark(
+                "note",
+                Text("{position}: its base item no longer exists.", position=by_key[own.id].line.position),
+                own.id,
+            )
+    for one in lines:
+        yield from _quantity_remark(one)
+
+
+def _quantity_remark(one: Priced) -> Iterator[Remark]:
+    now, line = one.sized_quantity, one.line
+    set_by_hand = one.edit.quantity
+    if now is None or set_by_hand is None or set_by_hand == now:
+        return
+    then = getattr(one.edit, "sized_quantity", None)
+    if then is None or then == now:
+        words = Text(
+            "{position}: quantity set to {hand:number} by hand; the sizing needs {now}.",
+            position=line.position,
+            hand=set_by_hand,
+            now=now,
+        )
+    else:
+        words = Text(
+            "{position}: quantity set to {hand:number} by hand. The sizing needed {then} then and needs {now} now.",
+            position=line.position,
+            hand=set_by_hand,
+            then=then,
+            now=now,
+        )
+    yield Remark("note", words, line.key)
+
+
+def cost_remarks(terms: OfferTerms, lines: Sequence[Priced], costs: Costing, holds: Validity) -> Iterator[Remark]:
+    """Yield what the vendor alone may read: prices at or below cost, low margins, validity beyond the prices."""
+    if holds.first is not None and holds.until == holds.wanted:
+        yield Remark(
+            "note",
+            Text(
+                "{position}: the offer is valid longer than this price. Reason: {reason}",
+                position=holds.first.line.position,
+                reason=terms.validity_reason,
+            ),
+        )
+    for one in lines:
+        if one.at_cost and one.line.priced:
+            yield Remark(
+                "blocker",
+                Text(
+                    "{position}: only the purchase price is known. State a markup or a margin.",
+                    position=one.line.position,
+                ),
+                one.line.key,
+            )
+    yield from _margin_remarks(terms, costs)
+    if costs.unknown and (costs.floor_percent is not None or costs.cost_net):
+        yield Remark("note", Text("Items without a known purchase price: {n}", n=costs.unknown))
+
+
+def _margin_remarks(terms: OfferTerms, costs: Costing) -> Iterator[Remark]:
+    excused = bool(terms.margin_reason.strip())
+    level: RemarkLevel = "note" if excused or terms.mode == "indication" else "blocker"
+    for line in costs.lines:
+        if line.counted and line.cost_net and line.paid_net <= line.cost_net:
+            words = Text(
+                "{position}: sold at or below its purchase price. In a tender this can look like cost shifting.",
+                position=line.position,
+            )
+            if level == "blocker":
+                words = Text(
+                    "{position}: sold at or below its purchase price. Change the price, or record the reason.",
+                    position=line.position,
+                )
+            yield Remark(level, words)
+    floor, reached = costs.floor_percent, costs.margin_percent
+    if floor is not None and reached is not None and reached < floor:
+        yield Remark(
+            level,
+            Text(
+                "The margin of {reached:number} % is below the minimum of {floor:number} %.",
+                reached=reached,
+                floor=floor,
+            ),
+        )
+
+
+def in_silence(remarks: Iterable[Remark], *, at_cost: bool) -> Iterator[Remark]:
+    """Yield what of the cost stands against sending it, in words that a customer may see on the screen."""
+    if at_cost:
+        yield Remark(
+            "blocker",
+            Text("Selling prices are missing: enter a markup or a margin in the calculation (internal view)."),
+        )
+    elif any(remark.level == "blocker" for remark in remarks):
+        yield Remark(
+            "blocker",
+            Text("The calculation lacks a reason: the internal view shows which one, and you enter it there."),
+        )
+
+
+def by_reason(remarks: Iterable[Remark]) -> tuple[Text, ...]:
+    """Return each reason once, with the positions that have it: for lists that people read."""
+    places: dict[Text, list[str]] = {}
+    for remark in remarks:
+        values = dict(remark.text.values)
+        position = str(values.pop("position", ""))
+        places.setdefault(Text.of(remark.text.template, **values), []).append(position)
+    return tuple(text if found == [""] else text.filled(position=", ".join(found)) for text, found in places.items())

@@ -1,0 +1,1 @@
+"""Opening, editing and undoing a project."""

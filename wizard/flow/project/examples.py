@@ -1,0 +1,131 @@
+"""Projects to begin with: the examples of ``templates/examples`` without their invented customers."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from pathlib import Path
+from typing import TYPE_CHECKING, Final
+
+from wizard.assets import Assets, folder
+from wizard.documents.drawings.pictogram import Beside
+from wizard.model.text import Language, Text
+
+if TYPE_CHECKING:
+    from wizard.model.project import Project
+
+
+@dataclass(frozen=True, slots=True)
+class Template:
+    """A project to begin with: what it is called, and in one sentence what it contains."""
+
+    id: str
+    title: Text
+    text: Text
+    places: tuple[int, ...]
+    """Machines at each place, as its picture shows them."""
+    beside: Beside = ""
+
+    @property
+    def path(self) -> Path:
+        """The example that it is made of."""
+        return folder(Assets.TEMPLATES) / "examples" / f"{self.id}.json"
+
+
+TEMPLATES: Final = (
+    Template(
+        "branch-shop",
+        Text("Shop"),
+        Text("One server for tills, files and cameras; it is repaired when it breaks."),
+        (1,),
+    ),
+    Template(
+        "branch-office", Text("Branch office"), Text("Two small servers; if one fails, the other takes over."), (2,)
+    ),
+    Template(
+        "small-company-ha",
+        Text("Small company with HA"),
+        Text("Office servers on two nodes, at most 15 minutes of data lost."),
+        (2,),
+        "witness",
+    ),
+    Template(
+        "vmware-replacement",
+        Text("VMware replacement"),
+        Text("100 VMs move to a cluster that loses no data in a failure."),
+        (3,),
+    ),
+    Template(
+        "san-reuse",
+        Text("Existing SAN"),
+        Text("New nodes for existing storage, with a copy on tape."),
+        (3,),
+        "storage",
+    ),
+    Template("data-centre", Text("Data centre"), Text("750 VMs; two nodes may fail at the same time."), (7,)),
+    Template(
+        "two-sites",
+        Text("Two sites"),
+        Text("One cluster across two sites, with a witness at a third."),
+        (2, 2),
+        "witness",
+    ),
+    Template(
+        "fleet",
+        Text("Branch network"),
+        Text("Headquarters and six branches, each with a server of its own."),
+        (2, 1, 1, 1, 1, 1, 1),
+    ),
+    Template("server-check", Text("Server check"), Text("Are three servers enough, and what makes them last?"), (3,)),
+)
+
+
+def example_files() -> dict[str, Path]:
+    """Return the example projects and storage layouts by the names of their copies."""
+    layouts = sorted((folder(Assets.TEMPLATES) / "layouts").glob("*.json"))
+    projects = {f"{template.id}.rackwright": template.path for template in TEMPLATES}
+    return projects | {layout.name: layout for layout in layouts}
+
+
+def copy_example(source: Path, path: Path) -> Path | None:
+    """Copy an example file.
+
+    Returns
+    -------
+    Path or None
+        Where the file that was at ``path`` is kept.
+
+    Raises
+    ------
+    SaveFault
+        If it could not be written.
+    """
+    from wizard.persistence.files import write_file
+    from wizard.persistence.versions import replacing
+
+    path.parent.mkdir(parents=True, exist_ok=True)
+    return replacing(path, lambda: write_file(path, source.read_bytes(), keep_previous=False))
+
+
+def from_template(template: Template, language: Language) -> Project:
+    """Return a new project like a template: its customer is not known yet, its names speak the user's language."""
+    from wizard.flow.project.answers import changed
+    from wizard.model.project import Customer
+    from wizard.persistence.projects import read_project
+
+    example = read_project(template.path)
+    named = {site.name: language.translate(site.name) for site in example.sites}
+    groups = tuple(
+        changed(group, name=language.translate(group.name), **({"site": named[group.site]} if group.site else {}))
+        for group in example.workload.groups
+    )
+    links = tuple(
+        changed(link, between=(named[link.between[0]], named[link.between[1]])) for link in example.site_links
+    )
+    return changed(
+        example,
+        title=language.translate(example.title),
+        customer=Customer.model_validate({"language": language.code} if language.code != "en" else {}),
+        workload=changed(example.workload, groups=groups),
+        sites=tuple(changed(site, name=named[site.name]) for site in example.sites),
+        site_links=links,
+    )

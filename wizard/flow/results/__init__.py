@@ -1,0 +1,1 @@
+"""Assessment results prepared for display."""

@@ -1,0 +1,1 @@
+"""Remedies and expansions, found by sizing a changed project."""

@@ -1,0 +1,175 @@
+"""The warnings that money can mend, and the other answers that may end each. Whether they do, a sizing says."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator, Mapping
+from dataclasses import dataclass
+from datetime import timedelta
+
+from wizard.engine.demand.defaults import resolve
+from wizard.flow.project.answers import changed
+from wizard.model.offer import Offer
+from wizard.model.project import Project, Topology
+from wizard.model.remedy import RemedyKey
+from wizard.model.rulebook import Rulebook
+from wizard.model.text import Text
+from wizard.model.units import count
+from wizard.persistence.rulebook import bundled_rulebook
+
+Asked = Mapping[str, object]
+"""Answers by their paths; None takes one back."""
+
+
+@dataclass(frozen=True, slots=True)
+class Cure:
+    """What is tried against the findings of some rules: the first of these that an offer has must end."""
+
+    key: RemedyKey
+    title: Text
+    effect: Text
+    rules: tuple[str, ...]
+    ways: Callable[[Offer], Iterator[Asked]]
+
+
+def _rules(project: Project) -> Rulebook:
+    return bundled_rulebook().with_changes(project.rules)
+
+
+def _more_nodes(offer: Offer) -> Asked:
+    """Lift a limit on the nodes that the design has reached."""
+    reached = offer.project.preferences.max_nodes_per_site == _nodes(offer)
+    return {"preferences.max_nodes_per_site": None} if reached else {}
+
+
+def _nodes(offer: Offer) -> int:
+    return max((one.count for one in offer.sized.nodes if one.role == "compute"), default=0)
+
+
+def _backup(offer: Offer) -> Iterator[Asked]:
+    if offer.sized.backup is None:
+        yield {"backup.wanted": True}
+
+
+def _drives(offer: Offer) -> Iterator[Asked]:
+    yield {"availability.disk_failures": 1, "preferences.topology": None}
+
+
+def _failover(offer: Offer) -> Iterator[Asked]:
+    if offer.extension is None and offer.design.compute.failures_tolerated:
+        return
+    project = offer.project
+    stated = project.availability and project.availability.rpo_minutes
+    yield {
+        "availability.ha": True,
+        "availability.node_failures": 1,
+        # Unsaid, HA would mean that nothing may be lost: far more than who does without it has asked for.
+        "availability.rpo_minutes": _rules(project)("replication.interval_default") if stated is None else stated,
+        "workload.groups": tuple(changed(one, ha=None) if one.ha is False else one for one in project.workload.groups),
+        "preferences.topology": None,
+        "preferences.nodes_per_site": None,
+        **_more_nodes(offer),
+    }
+
+
+def _offsite(offer: Offer) -> Iterator[Asked]:
+    yield {"backup.offsite": "hosted"}
+    yield {"backup.offsite": "one-way"}
+
+
+def _offline(offer: Offer) -> Iterator[Asked]:
+    yield {"backup.removable": True}
+    yield {"backup.tape": True}
+
+
+def _history(offer: Offer) -> Iterator[Asked]:
+    rules = _rules(offer.project)
+    weeks = count(rules("backup.oldest_days") / timedelta(weeks=1).days) + 1  # the newest of them may be of today
+    yield {"backup.keep": changed(resolve(offer.project, rules).keep, weekly=weeks)}
+
+
+def _restore(offer: Offer) -> Iterator[Asked]:
+    # One more card may make fewer, larger nodes cheaper: a faster restore must not cost the cluster a node.
+    cluster = offer.extension is None and not offer.design.per_site and _nodes(offer) > 2
+    yield {"backup.own_network": True, **({"preferences.nodes_per_site": _nodes(offer)} if cluster else {})}
+
+
+def _healing(offer: Offer) -> Iterator[Asked]:
+    if offer.extension is not None:
+        yield {"existing.way": "nodes"}
+        return
+    more = {"preferences.nodes_per_site": _nodes(offer) + 1, **_more_nodes(offer)}
+    yield {**more, "preferences.topology": offer.topology}
+    if offer.topology is Topology.HCI_CEPH_MESH:
+        yield {**more, "preferences.topology": Topology.HCI_CEPH}
+
+
+def _switches(offer: Offer) -> Iterator[Asked]:
+    yield {"preferences.topology": Topology.HCI_CEPH}
+
+
+CURES = (
+    Cure(
+        "backup",
+        Text("Daily backup"),
+        Text("Deleted or damaged data can be brought back."),
+        ("recovery.backup_interval_minutes", "backup.copies"),
+        _backup,
+    ),
+    Cure(
+        "drives",
+        Text("Redundant drives"),
+        Text("A drive may fail without stopping your work."),
+        ("default.disk_failures",),
+        _drives,
+    ),
+    Cure(
+        "failover",
+        Text("Servers that stand in for each other"),
+        Text("If a server fails, your programs start again on another one by themselves."),
+        ("default.node_failures",),
+        _failover,
+    ),
+    Cure(
+        "offsite",
+        Text("Second backup off site"),
+        Text("After a fire or a theft your data is still there."),
+        ("backup.offsite_copies",),
+        _offsite,
+    ),
+    Cure(
+        "offline",
+        Text("Backup to lock away"),
+        Text("No intruder and no ransomware can reach a copy that lies in the safe."),
+        ("backup.offline_copies", "backup.media_kinds"),
+        _offline,
+    ),
+    Cure(
+        "history",
+        Text("Backups that reach further back"),
+        Text("Damage that goes unnoticed for weeks can still be undone."),
+        ("backup.oldest_days",),
+        _history,
+    ),
+    Cure(
+        "restore",
+        Text("Separate backup network"),
+        Text("Your data is back sooner, and backups no longer slow the network of your programs."),
+        ("backup.link_share",),
+        _restore,
+    ),
+    Cure(
+        "healing",
+        Text("Storage that repairs itself"),
+        Text("With more servers, the copies of a failed one are made again without waiting for its repair."),
+        ("ceph.capacity.spare_hosts", "cluster.stretch_heal_nodes_per_site"),
+        _healing,
+    ),
+    Cure(
+        "switches",
+        Text("Switches between the servers"),
+        Text("Further servers can be added without cabling the others anew."),
+        ("cluster.mesh_nodes_recommended",),
+        _switches,
+    ),
+)
+"""The gravest first."""

@@ -1,0 +1,1 @@
+"""Answering a buyer’s requirements and assembling the bid."""
