@@ -26,7 +26,7 @@ from wizard.engine.assess import assess
 from wizard.engine.compute.placement import Crowd, place
 from wizard.engine.demand.horizon import GuestClass
 from wizard.flow.project.answers import answered
-from wizard.importers import inventories
+from wizard.importers.inventory import read as inventories
 from wizard.model.text import ENGLISH
 from wizard.model.units import GIB, MIB, TIB
 from wizard.persistence.catalogues import BUNDLED, bundled_catalogue, read_catalogue

@@ -14,7 +14,7 @@ from python_calamine import CalamineWorkbook
 
 from tests.importers import books
 from wizard.assets import Assets, folder
-from wizard.importers import inventories
+from wizard.importers.inventory import read
 from wizard.persistence.catalogues import BUNDLED, read_catalogue
 from wizard.persistence.faults import FileFault
 from wizard.persistence.projects import read_project
@@ -99,7 +99,7 @@ def test_guests_of_one_sheet(benchmark: Any, tmp_path: Path, guests: int) -> Non
     def floor() -> None:
         CalamineWorkbook.from_path(str(path)).get_sheet_by_name("vInfo").to_python()
 
-    _told(benchmark, lambda: inventories.import_files([path]), floor)
+    _told(benchmark, lambda: read.import_files([path]), floor)
 
 
 def test_guests_of_a_whole_export(benchmark: Any, tmp_path: Path) -> None:
@@ -115,7 +115,7 @@ def test_guests_of_a_whole_export(benchmark: Any, tmp_path: Path) -> None:
         for name in book.sheet_names:
             book.get_sheet_by_name(name).to_python()
 
-    _told(benchmark, lambda: inventories.import_files([path]), floor)
+    _told(benchmark, lambda: read.import_files([path]), floor)
 
 
 def test_very_many_faults(benchmark: Any, tmp_path: Path) -> None:

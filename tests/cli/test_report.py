@@ -8,7 +8,7 @@ from decimal import Decimal
 from fractions import Fraction
 
 from tests.documents import sample
-from tests.importers.test_audit import GUEST, export, read
+from tests.importers.inventory.test_audit import GUEST, export, read
 from wizard.cli.report import assessment_lines, inventory_lines
 from wizard.flow.results.exploring import exploration_lines
 from wizard.model.exploration import Difference, Exploration, Figures, Relaxation, Sensitivity, Variant

@@ -9,7 +9,7 @@ from typing import Any
 import pytest
 
 from wizard.flow.inventory.importing import draft
-from wizard.importers.inventories import import_files
+from wizard.importers.inventory.read import import_files
 from wizard.model.faults import FileFault
 from wizard.model.inventory import Inventory
 

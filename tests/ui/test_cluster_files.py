@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.importers.test_cluster import existing, whole
+from tests.importers.inventory.test_cluster import existing, whole
 from tests.ui.test_start import drop
 from wizard.app import services
 

@@ -12,7 +12,7 @@ from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QComboBox, QLabel, QPushButton
 
 from tests.importers.books import Rows, workbook
-from tests.importers.test_habits import HABITS, saved
+from tests.importers.inventory.test_habits import HABITS, saved
 from tests.ui.person import Person
 from tests.ui.test_start import drop
 from wizard.app import services

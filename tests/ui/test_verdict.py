@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 from PySide6.QtWidgets import QPushButton
 
-from tests.importers.test_cluster import whole
+from tests.importers.inventory.test_cluster import whole
 from tests.ui.at_offer import DAY
 from tests.ui.person import Person
 from tests.ui.test_start import drop

@@ -44,7 +44,7 @@ def main(arguments: Sequence[str] | None = None) -> int:
         freeze_support()
     words = list(sys.argv[1:] if arguments is None else arguments)
     if words[:1] == [FROZEN_SWITCH]:
-        from wizard.importers.child import main as read_workbook
+        from wizard.importers.files.worker import main as read_workbook
 
         return read_workbook(words[1:])
     _speak_utf8()

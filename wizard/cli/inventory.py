@@ -26,7 +26,7 @@ def _with_answers(question: Question) -> Text:
 
 def _import(options: argparse.Namespace) -> int:
     from wizard.flow.inventory.importing import read_inventory
-    from wizard.importers.understanding import FIELDS
+    from wizard.importers.inventory.column_detection import FIELDS
     from wizard.model.faults import FileFault, InputFault
     from wizard.model.understood import OpenQuestions
 

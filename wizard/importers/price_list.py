@@ -16,11 +16,11 @@ from pathlib import Path
 
 from wizard.assets import Assets, folder
 from wizard.checkpoint import with_checkpoints
-from wizard.importers import tables
-from wizard.importers.columns import Row, Sheet, squash
-from wizard.importers.headings import CELLS, PRICES, known_fields, meanings
-from wizard.importers.table_rows import headed, is_sum, repeats
-from wizard.importers.tables import Cell, Table
+from wizard.importers.columns.cells import Row, Sheet, squash
+from wizard.importers.columns.headings import CELLS, PRICES, known_fields, meanings
+from wizard.importers.columns.rows import headed, is_sum, repeats
+from wizard.importers.files import tables
+from wizard.importers.files.tables import Cell, Table
 from wizard.model.article import EAN, checks_out
 from wizard.model.faults import FileFault
 from wizard.model.mappings import NAMING, PriceField, PriceMapping

@@ -11,14 +11,15 @@ from dataclasses import replace
 from pathlib import Path
 from typing import Literal
 
-from wizard.importers import beginning, csvtext, oldbook, prescan
+from wizard.importers.columns.headings import PRICES, meanings
+from wizard.importers.columns.rows import headed, known_guests
+from wizard.importers.files import csvtext, prescan, xls_prescan
+from wizard.importers.files.tables import Cell, Source
+from wizard.importers.files.xls_prescan import MAGIC
 from wizard.importers.formats import Match, best, csv_sheet, headed_sheets
-from wizard.importers.headings import PRICES, meanings
-from wizard.importers.oldbook import MAGIC
+from wizard.importers.inventory import preview
 from wizard.importers.price_list import known_prices
-from wizard.importers.requirement_columns import from_heading
-from wizard.importers.table_rows import headed, known_guests
-from wizard.importers.tables import Cell, Source
+from wizard.importers.tender.columns import from_heading
 from wizard.model.faults import FileFault
 from wizard.model.mappings import NAMING, PriceField
 
@@ -38,12 +39,12 @@ def kind_of(path: Path) -> Kind:
             head = file.read(_HEAD)
         if head.startswith(b"PK"):
             with zipfile.ZipFile(path) as book:
-                source = beginning.of_workbook(path.name, book)
+                source = preview.of_workbook(path.name, book)
             kind = _table_kind(source)
             return _table_kind(replace(source, tables=headed_sheets(source.tables))) if kind == "unreadable" else kind
         if head.startswith(MAGIC):
             with path.open("rb") as file:
-                return _old_kind(oldbook.first_words(file.read(_OLD_HEAD)))
+                return _old_kind(xls_prescan.first_words(file.read(_OLD_HEAD)))
         if b"%PDF-" in head[:1024]:
             return "offer"
         judge = _document_kind if csvtext.is_document(head) else _csv_kind
@@ -70,7 +71,7 @@ def _document_kind(name: str, head: bytes) -> Kind:
 
 
 def _csv_kind(name: str, head: bytes) -> Kind:
-    table = headed(beginning.of_text(name, head))
+    table = headed(preview.of_text(name, head))
     sheet = csv_sheet(name, table.header)
     # One file of an export of several: whether the others are there is seen when they are read.
     return "inventory" if sheet else _table_kind(Source(name, {name.casefold(): table}, table.header, ""))

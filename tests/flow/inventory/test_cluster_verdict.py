@@ -3,10 +3,10 @@
 import pytest
 
 from tests.engine.existing.owned import DAY
-from tests.importers.test_cluster import NAMES, saved
+from tests.importers.inventory.test_cluster import NAMES, saved
 from wizard.flow.inventory.importing import draft, with_inventory
 from wizard.flow.sizing import bundled_sizer
-from wizard.importers.inventories import import_files
+from wizard.importers.inventory.read import import_files
 from wizard.model.project import Project
 from wizard.model.units import GIB
 

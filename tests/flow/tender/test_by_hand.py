@@ -13,7 +13,7 @@ import xlsxwriter
 from tests.documents import sample
 from wizard.flow.tender.answers import answer_requirement, answers, blocking, status_words
 from wizard.flow.tender.sheet import fill_list
-from wizard.importers.requirements import read_requirements
+from wizard.importers.tender.read import read_requirements
 from wizard.model.project import Project
 from wizard.model.tender import Answer
 from wizard.persistence.languages import language

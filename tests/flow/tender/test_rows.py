@@ -4,7 +4,7 @@ import pytest
 
 from tests.documents import sample
 from wizard.flow.tender.answers import answer_requirement, answers
-from wizard.importers.requirements import read_requirements
+from wizard.importers.tender.read import read_requirements
 
 OFFER = sample.offer()
 

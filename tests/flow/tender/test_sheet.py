@@ -15,7 +15,7 @@ from wizard.documents.proofs import proofs
 from wizard.flow.tender.answers import propose
 from wizard.flow.tender.bundle import other_sheets
 from wizard.flow.tender.sheet import fill_list
-from wizard.importers.requirements import read_requirements
+from wizard.importers.tender.read import read_requirements
 from wizard.model.text import ENGLISH
 from wizard.persistence.languages import language
 

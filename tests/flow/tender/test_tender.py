@@ -19,7 +19,7 @@ from wizard.flow.export.preparing import whole_offer
 from wizard.flow.sizing import bundled_sizer
 from wizard.flow.tender.answers import answer_requirement, answers, propose
 from wizard.flow.tender.bundle import make_bundle, write_bundle
-from wizard.importers.requirements import read_requirements
+from wizard.importers.tender.read import read_requirements
 from wizard.model.faults import FileFault
 from wizard.model.tender import Requirement, TenderAnswer
 from wizard.model.text import ENGLISH

@@ -11,7 +11,7 @@ from pathlib import Path
 from wizard.flow.handover.comparison import points, whose
 from wizard.flow.handover.sold import sold
 from wizard.flow.sizing import Sizer
-from wizard.importers.inventories import import_files
+from wizard.importers.inventory.read import import_files
 from wizard.model.as_built import RESOURCES, Protocol
 from wizard.model.assessment import Design
 from wizard.model.brand import Brand

@@ -7,7 +7,7 @@ from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 
-from wizard.importers.cluster import LEVELS, named_in
+from wizard.importers.inventory.cluster import LEVELS, named_in
 from wizard.model.as_built import HEALTH, OSDS, POOLS, RESOURCES, RESULTS, STATUS, Point
 from wizard.model.assessment import Design, NodeSet, Storage
 from wizard.model.cluster import Cluster, Node, Status

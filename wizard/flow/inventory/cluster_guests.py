@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from fractions import Fraction
 
-from wizard.importers.cluster import storage_use
+from wizard.importers.inventory.cluster import storage_use
 from wizard.model.inventory import Guest, Inventory
 from wizard.model.text import Text
 from wizard.model.units import GIB, count

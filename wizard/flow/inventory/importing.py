@@ -11,7 +11,7 @@ from statistics import median_low
 from typing import Literal, NamedTuple
 
 from wizard.flow.inventory.migration_obstacles import obstacles
-from wizard.importers.systems import is_windows_server
+from wizard.importers.inventory.os_names import is_windows_server
 from wizard.model.faults import FileFault
 from wizard.model.inventory import LARGEST_PLAUSIBLE, AuditEntry, Guest, Inventory
 from wizard.model.project import Customer, Existing, GuestGroup, Measured, Project, Workload
@@ -117,7 +117,9 @@ def read_inventory(
     FileFault
         If one of them cannot be used.
     """
-    from wizard.importers.inventories import import_files  # slow to import, and many windows never import an inventory
+    from wizard.importers.inventory.read import (
+        import_files,  # slow to import, and many windows never import an inventory
+    )
 
     return import_files(paths, language, given)
 
@@ -188,7 +190,7 @@ def with_inventory(existing: Existing, inventory: Inventory, *, added: bool = Tr
     Nodes that the project has by name keep what was entered for them.
     """
     from wizard.flow.inventory.cluster_guests import first_disk_bytes  # as slow
-    from wizard.importers.cluster import BETWEEN, with_cluster
+    from wizard.importers.inventory.cluster import BETWEEN, with_cluster
 
     nodes = with_cluster(Existing(), inventory.cluster)[0].servers
     names = {node.name for node in inventory.cluster.nodes}

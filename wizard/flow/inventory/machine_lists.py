@@ -151,12 +151,14 @@ def _given(said: Said) -> dict[str, str]:
 
 
 def _several() -> str:
-    from wizard.importers.understanding import SEVERAL  # slow to import, and many windows never import an inventory
+    from wizard.importers.inventory.column_detection import (
+        SEVERAL,  # slow to import, and many windows never import an inventory
+    )
 
     return SEVERAL
 
 
 def _key(heading: str) -> str:
-    from wizard.importers.headings import bare  # as slow
+    from wizard.importers.columns.headings import bare  # as slow
 
     return bare(heading)[0]

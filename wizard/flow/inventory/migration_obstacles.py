@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Final, get_args
 
-from wizard.importers.systems import is_old, is_windows_server
+from wizard.importers.inventory.os_names import is_old, is_windows_server
 from wizard.model.inventory import LARGEST_PLAUSIBLE, Guest, Inventory
 from wizard.model.names import joined
 from wizard.model.project import Obstacle, ObstacleKind

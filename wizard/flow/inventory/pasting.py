@@ -12,8 +12,8 @@ from wizard.model.inventory import Inventory
 from wizard.model.text import Language, Text
 
 if TYPE_CHECKING:
-    from wizard.importers.listing import Machine
-    from wizard.importers.tables import Table
+    from wizard.importers.files.tables import Table
+    from wizard.importers.inventory.guests import Machine
 
 _MACHINES: Final = "vcpus"
 """A table with this field lists machines."""
@@ -41,10 +41,10 @@ class PastedTable:
 
     @cached_property
     def _table(self) -> Table:
-        from wizard.importers.headings import known_fields
-        from wizard.importers.table_rows import headed, is_lettered, lettered
-        from wizard.importers.tables import table  # slow to import, and many windows never see a list
-        from wizard.importers.understanding import names_columns
+        from wizard.importers.columns.headings import known_fields
+        from wizard.importers.columns.rows import headed, is_lettered, lettered
+        from wizard.importers.files.tables import table  # slow to import, and many windows never see a list
+        from wizard.importers.inventory.column_detection import names_columns
 
         lines = table("", enumerate(map(list, self.lines), 1))
         every = {field: words for known in self._words for field, words in known.items()}
@@ -55,15 +55,15 @@ class PastedTable:
     @cached_property
     def _words(self) -> Sequence[Mapping[str, Sequence[str]]]:
         """Say what heads columns: a list with “Storage” means its disks, and our column only beside them."""
-        from wizard.importers.headings import GUESTS
+        from wizard.importers.columns.headings import GUESTS
 
         return (GUESTS, self.words) if _MACHINES in self.words else (self.words,)
 
     def found(self, language: Language) -> MachineList | None:
         """Return how a list of machines reads, with what has to be asked; nothing for other tables."""
-        from wizard.importers import merging
+        from wizard.importers.files.tables import Source
         from wizard.importers.formats import machines
-        from wizard.importers.tables import Source
+        from wizard.importers.inventory import merging
 
         def read(given: Mapping[str, str]) -> Inventory:
             source = Source("", {"": self._table}, (), "", given=given, own=self.words)
@@ -73,10 +73,10 @@ class PastedTable:
 
     def rows(self, given: Mapping[str, str]) -> PastedRows:
         """Return the rows, with what was said about the columns."""
-        from wizard.importers.listing import machines, note_left_out
-        from wizard.importers.merging import Audit
-        from wizard.importers.table_rows import is_lettered
-        from wizard.importers.understanding import understand
+        from wizard.importers.columns.rows import is_lettered
+        from wizard.importers.inventory.column_detection import understand
+        from wizard.importers.inventory.guests import machines, note_left_out
+        from wizard.importers.inventory.merging import Audit
 
         if is_lettered(self._table) and (_MACHINES not in self.words or len(self._table.header) == 1):
             # Cells alone come in the order of ours.
@@ -99,7 +99,7 @@ class PastedTable:
 
 
 def _cell(machine: Machine, field: str, cells: Sequence[object], at: int) -> str | int:
-    from wizard.importers.amounts import is_unknown
+    from wizard.importers.columns.amounts import is_unknown
 
     figure = machine.figures.get(field)
     if figure is not None:

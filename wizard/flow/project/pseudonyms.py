@@ -10,7 +10,7 @@ from collections import Counter
 from collections.abc import Callable
 from typing import Final
 
-from wizard.importers.systems import role_of
+from wizard.importers.inventory.os_names import role_of
 from wizard.model.commercial import OfferTerms
 from wizard.model.project import Customer, Project
 from wizard.model.pseudonyms import NameKey

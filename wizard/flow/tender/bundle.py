@@ -32,7 +32,7 @@ from wizard.flow.quoting import regional
 from wizard.flow.results.drill import drilled_offer
 from wizard.flow.tender.answers import CLASSES, answers, blocking, status_words
 from wizard.flow.tender.sheet import fill_list
-from wizard.importers.requirements import read_requirements
+from wizard.importers.tender.read import read_requirements
 from wizard.model.assessment import Assessment
 from wizard.model.brand import Brand
 from wizard.model.commercial import UNSAID

@@ -60,7 +60,7 @@ class TenderDesk:
         FileFault
             If it cannot be read.
         """
-        from wizard.importers.requirements import open_requirements
+        from wizard.importers.tender.read import open_requirements
         from wizard.persistence.settings import read_settings
 
         table, listed = open_requirements(path, _by_name(columns))

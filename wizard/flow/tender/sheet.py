@@ -11,8 +11,8 @@ from wizard.documents.buyers.file import Filled, choices, fill_workbook
 from wizard.documents.buyers.sheet import REFERENCE, column_number
 from wizard.flow.tender.answers import STATUS_WORDS
 from wizard.flow.tender.rows import parse_row
-from wizard.importers import csvtext, tables
-from wizard.importers.requirement_answers import offered
+from wizard.importers.files import csvtext, tables
+from wizard.importers.tender.answers import offered
 from wizard.model.faults import naming
 from wizard.model.tender import ANSWER_FIELDS, BUYERS_WORDS, Answer, AnswerStatus, RequirementField, RequirementList
 from wizard.model.text import Language, Text

@@ -12,9 +12,9 @@ from dataclasses import dataclass
 from enum import IntEnum
 from importlib import import_module
 
-from wizard.importers.merging import Part
-from wizard.importers.table_rows import headed
-from wizard.importers.tables import ANY_SHEET, Source, Table
+from wizard.importers.columns.rows import headed
+from wizard.importers.files.tables import ANY_SHEET, Source, Table
+from wizard.importers.inventory.merging import Part
 from wizard.model.names import joined
 from wizard.model.text import Text
 
@@ -51,7 +51,7 @@ class Format:
     lacks: Text
     """What sizing would use and no file of this format says, in one sentence for the audit."""
     sheets: frozenset[str] = ANY_SHEET
-    """The sheets of a workbook that it reads, as :func:`~wizard.importers.tables.fold_name` writes them."""
+    """The sheets of a workbook that it reads, as :func:`~wizard.importers.files.tables.fold_name` writes them."""
     reads: Callable[[str, str], bool] = _everything
     """Whether it has a use for a column of one of these sheets, by its heading: the others are not even loaded."""
     csv_sheet: Callable[[str, tuple[str, ...]], str | None] = _no_sheet

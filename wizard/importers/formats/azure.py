@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-from wizard.importers.listing import Machine
-from wizard.importers.merging import Audit
-from wizard.importers.tables import Source
-from wizard.importers.tools import Tool, tool_format
+from wizard.importers.files.tables import Source
+from wizard.importers.inventory.guests import Machine
+from wizard.importers.inventory.known_exports import Tool, tool_format
+from wizard.importers.inventory.merging import Audit
 from wizard.model.text import Text
 
 

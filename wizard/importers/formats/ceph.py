@@ -10,12 +10,12 @@ from collections import Counter
 from collections.abc import Iterator
 from typing import Any, Literal
 
-from wizard.importers.amounts import MOST_BYTES
+from wizard.importers.columns.amounts import MOST_BYTES
+from wizard.importers.files.json_text import DAMAGED, json_in
+from wizard.importers.files.tables import Source
 from wizard.importers.formats import Format, Match
-from wizard.importers.listing import plain_name
-from wizard.importers.merging import Note, Part
-from wizard.importers.printed import DAMAGED, json_in
-from wizard.importers.tables import Source
+from wizard.importers.inventory.guests import plain_name
+from wizard.importers.inventory.merging import Note, Part
 from wizard.model.cluster import Cluster, Health, Osd, Pool
 from wizard.model.faults import FileFault
 from wizard.model.inventory import SourceFile

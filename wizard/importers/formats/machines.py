@@ -4,14 +4,14 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
+from wizard.importers.columns.headings import GUESTS
+from wizard.importers.columns.rows import lists_in
+from wizard.importers.files.tables import Source
 from wizard.importers.formats import Format, Match
-from wizard.importers.headings import GUESTS
-from wizard.importers.listing import Listed, guests, machines, note_left_out
-from wizard.importers.merging import Audit, Part
-from wizard.importers.table_rows import lists_in
-from wizard.importers.tables import Source
-from wizard.importers.understanding import FIELDS, Columns, understand, understood
-from wizard.importers.use import days_measured
+from wizard.importers.inventory.column_detection import FIELDS, Columns, understand, understood
+from wizard.importers.inventory.guests import Listed, guests, machines, note_left_out
+from wizard.importers.inventory.merging import Audit, Part
+from wizard.importers.inventory.utilisation import days_measured
 from wizard.model.inventory import SourceFile
 from wizard.model.progress import in_stages, stage
 from wizard.model.text import Text

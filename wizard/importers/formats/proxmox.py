@@ -6,15 +6,15 @@ import re
 from fractions import Fraction
 from typing import Any
 
-from wizard.importers.amounts import MOST_BYTES
-from wizard.importers.columns import Number, number_of
-from wizard.importers.equipment import MOST_SOCKETS, MOST_THREADS, installed
+from wizard.importers.columns.amounts import MOST_BYTES
+from wizard.importers.columns.cells import Number, number_of
+from wizard.importers.files.json_text import json_in
+from wizard.importers.files.tables import Source
 from wizard.importers.formats import Format, Match
-from wizard.importers.listing import Machine, guests, machines, note_left_out, plain_name
-from wizard.importers.merging import Audit, FoundHost, Part, Reason, key
-from wizard.importers.printed import json_in
-from wizard.importers.tables import Source
-from wizard.importers.tools import Tool, columns_of
+from wizard.importers.inventory.equipment import MOST_SOCKETS, MOST_THREADS, installed
+from wizard.importers.inventory.guests import Machine, guests, machines, note_left_out, plain_name
+from wizard.importers.inventory.known_exports import Tool, columns_of
+from wizard.importers.inventory.merging import Audit, FoundHost, Part, Reason, key
 from wizard.model.cluster import Cluster, Node, Status, Store
 from wizard.model.inventory import SourceFile
 from wizard.model.project import Server

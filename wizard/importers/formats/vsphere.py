@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from wizard.importers.tools import Tool, tool_format
+from wizard.importers.inventory.known_exports import Tool, tool_format
 from wizard.model.text import Text
 
 FORMAT = tool_format(

@@ -6,7 +6,7 @@ import re
 from collections.abc import Iterable, Sequence
 from typing import Final
 
-from wizard.importers.csvtext import aligned
+from wizard.importers.files.csvtext import aligned
 
 _CELL: Final = re.compile(r'"((?:[^"]|"")*)"(?=[\t\n]|$)|([^\t\n]*)')
 """A cell between tabs. One with a tab or a line end in it stands in quotation marks; others may hold some."""

@@ -31,7 +31,7 @@ class Column:
     field: str = ""
     """The field of the row, where it is not called like the column."""
     known: tuple[str, ...] = ()
-    """What else heads such a column in tables from elsewhere (:mod:`wizard.importers.headings`)."""
+    """What else heads such a column in tables from elsewhere (:mod:`wizard.importers.columns.headings`)."""
 
     @property
     def fields(self) -> tuple[str, ...]:

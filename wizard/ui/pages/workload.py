@@ -12,7 +12,7 @@ from PySide6.QtWidgets import QGridLayout, QWidget
 
 from wizard.flow.guided.steps import workload_totals
 from wizard.flow.inventory.from_totals import totals_group
-from wizard.importers.headings import GUESTS
+from wizard.importers.columns.headings import GUESTS
 from wizard.model.project import GuestGroup, Project
 from wizard.model.text import Language, Text
 from wizard.model.units import GIB

@@ -13,7 +13,7 @@ from PySide6.QtWidgets import QApplication
 
 from wizard.flow.inventory.machine_lists import MachineList
 from wizard.flow.inventory.pasting import PastedRows, PastedTable
-from wizard.importers.columns import squash
+from wizard.importers.columns.cells import squash
 from wizard.model.text import Text
 from wizard.ui import i18n
 from wizard.ui.models.clip import cells_of, text_of

@@ -11,16 +11,16 @@ from collections.abc import Mapping
 from dataclasses import replace
 from typing import Any
 
-from wizard.importers.amounts import Sizes
-from wizard.importers.columns import Sheet, squash
-from wizard.importers.equipment import PORTS
+from wizard.importers.columns.amounts import Sizes
+from wizard.importers.columns.cells import Sheet, squash
+from wizard.importers.columns.headings import bare, forms
+from wizard.importers.files.tables import Source, Table
 from wizard.importers.formats import Format, Match
 from wizard.importers.formats.rvtools import checks, hosts, rows, storage
 from wizard.importers.formats.rvtools.rows import Record
-from wizard.importers.headings import bare, forms
-from wizard.importers.listing import note_left_out, plain_name, short_name
-from wizard.importers.merging import Audit, FoundGuest, FoundHost, Part, key
-from wizard.importers.tables import Source, Table
+from wizard.importers.inventory.equipment import PORTS
+from wizard.importers.inventory.guests import note_left_out, plain_name, short_name
+from wizard.importers.inventory.merging import Audit, FoundGuest, FoundHost, Part, key
 from wizard.model.faults import FileFault
 from wizard.model.inventory import Guest, SourceFile
 from wizard.model.progress import counted, stage

@@ -6,10 +6,10 @@ import re
 from collections.abc import Callable
 from statistics import median
 
-from wizard.importers.columns import Sheet
+from wizard.importers.columns.cells import Sheet
 from wizard.importers.formats.rvtools.rows import Record
-from wizard.importers.merging import Audit, Level
-from wizard.importers.understanding import unit_question
+from wizard.importers.inventory.column_detection import unit_question
+from wizard.importers.inventory.merging import Audit, Level
 from wizard.model.inventory import LARGEST_PLAUSIBLE
 from wizard.model.text import Text
 from wizard.model.understood import Question

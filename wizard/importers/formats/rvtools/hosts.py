@@ -5,11 +5,11 @@ from __future__ import annotations
 from collections.abc import Iterable
 from dataclasses import replace
 
-from wizard.importers.columns import Number, Row, Sheet, truth
-from wizard.importers.equipment import ports_of
+from wizard.importers.columns.cells import Number, Row, Sheet, truth
 from wizard.importers.formats.rvtools.rows import Record, mib
-from wizard.importers.listing import plain_name, short_name
-from wizard.importers.merging import Audit, FoundHost, key
+from wizard.importers.inventory.equipment import ports_of
+from wizard.importers.inventory.guests import plain_name, short_name
+from wizard.importers.inventory.merging import Audit, FoundHost, key
 from wizard.model.text import Text
 
 VHOST = {

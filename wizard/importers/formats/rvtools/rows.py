@@ -9,11 +9,11 @@ from fractions import Fraction
 from functools import partial
 from typing import Any, Literal
 
-from wizard.importers.amounts import MOST_BYTES
-from wizard.importers.columns import Number, Row, Sheet, each_once, truth
-from wizard.importers.listing import MOST_VCPUS, is_vcls, power_of
-from wizard.importers.merging import Audit, Reason
-from wizard.importers.table_rows import Sums, is_sum
+from wizard.importers.columns.amounts import MOST_BYTES
+from wizard.importers.columns.cells import Number, Row, Sheet, each_once, truth
+from wizard.importers.columns.rows import Sums, is_sum
+from wizard.importers.inventory.guests import MOST_VCPUS, is_vcls, power_of
+from wizard.importers.inventory.merging import Audit, Reason
 from wizard.model.project import ObstacleKind
 from wizard.model.text import Text
 from wizard.model.units import MIB

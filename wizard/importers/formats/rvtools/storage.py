@@ -6,9 +6,9 @@ from collections import defaultdict
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
 
-from wizard.importers.columns import Row, Sheet, truth
+from wizard.importers.columns.cells import Row, Sheet, truth
 from wizard.importers.formats.rvtools.rows import PLACE, Index, Record, mib
-from wizard.importers.merging import Audit, Level
+from wizard.importers.inventory.merging import Audit, Level
 from wizard.model.text import Text
 
 VDISK = PLACE | {

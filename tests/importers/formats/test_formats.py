@@ -1,0 +1,116 @@
+"""A format is found by its module alone: its files are read, dropped, offered and named like those of all others."""
+
+from __future__ import annotations
+
+import json
+import sys
+import zipfile
+from collections.abc import Iterator
+from pathlib import Path
+
+import pytest
+
+from tests.importers import books
+from wizard import cli
+from wizard.flow.inventory.dropping import what_happens
+from wizard.flow.inventory.importing import inventory_endings, read_inventory
+from wizard.importers import formats
+from wizard.importers.inventory import preview
+from wizard.model.faults import FileFault
+
+MODULE = """
+from wizard.importers.formats import Format, Match
+from wizard.importers.inventory.merging import FoundGuest, Part
+from wizard.model.inventory import Guest, SourceFile
+from wizard.model.text import Text
+
+
+def match(source):
+    if "barn/1" in source.text:
+        return Match.YES
+    return Match.PERHAPS if any("Animal" in table.header for table in source.tables.values()) else Match.NO
+
+
+def read(source):
+    names = [str(row[0]) for table in source.tables.values() for _, row in table.rows] or source.text.split()[1:]
+    guests = tuple(
+        FoundGuest(Guest(name=name, key=name, power="on", vcpus=2, memory_bytes=2**30, provisioned_bytes=2**34,
+                         used_bytes=None, disk_bytes=None, os=None, cluster=None, host=None), row)
+        for row, name in enumerate(names, 2)
+    )
+    return Part(SourceFile(name=source.name, format="Barn", version=None), source.digest, None, len(names), 0, guests,
+                None, ())
+
+
+FORMAT = Format(Text("Barn"), ("barn", "xlsx"), match, read, lacks=Text("Barn weighs nobody"))
+"""
+
+
+@pytest.fixture
+def barn(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Path]:
+    """Add the module of a format, as somebody would who writes one; return a folder for its files."""
+    (tmp_path / "code").mkdir()
+    (tmp_path / "code" / "barn.py").write_text(MODULE, encoding="utf-8")
+    monkeypatch.setattr(formats, "__path__", [*formats.__path__, str(tmp_path / "code")])
+    yield tmp_path
+    sys.modules.pop("wizard.importers.formats.barn", None)
+    vars(formats).pop("barn", None)
+
+
+def files(folder: Path) -> dict[str, Path]:
+    """The same two guests in a text, a table of text, and two workbooks."""
+    rows = [["Animal", "Legs"], ["cow", 4], ["hen", 2]]
+    text, table = folder / "a.barn", folder / "b.csv"
+    text.write_text("<barn/1>\ncow\nhen\n", encoding="utf-8")
+    table.write_text(books.csv_text(rows), encoding="utf-8")
+    return {
+        "text": text,
+        "csv": table,
+        "workbook": books.workbook(folder / "c.xlsx", {"Stable": rows}),
+        "second sheet": books.workbook(folder / "d.xlsx", {"Cover": [["Farm"]], "Stable": rows}),
+    }
+
+
+@pytest.mark.parametrize("kind", ["text", "csv", "workbook", "second sheet"])
+def test_its_files_are_read_by_the_command_line_and_announced_over_the_window(
+    barn: Path, kind: str, capsys: pytest.CaptureFixture[str]
+) -> None:
+    path = files(barn)[kind]
+    assert what_happens([path], at_start=True).title.template == "Read this inventory"
+    assert cli.main(["import", str(path), "--json"]) == 0
+    said = json.loads(capsys.readouterr().out)
+    assert said["files"][0]["format"] == "Barn"
+    assert (said["totals"]["guests"], said["totals"]["vcpus"]) == (2, 4)
+    assert "Barn weighs nobody" in [entry["text"] for entry in said["audit"]]
+
+
+def test_it_is_named_where_files_are_chosen_and_refused(barn: Path) -> None:
+    assert {"barn", "xlsx"} < set(inventory_endings())
+    letter = barn / "letter.txt"
+    letter.write_text("Dear customer,\nthank you\n", encoding="utf-8")
+    assert "Barn (barn, xlsx), " in str(what_happens([letter], at_start=True).text)
+    with pytest.raises(FileFault, match=r"expected are .*Barn \(barn, xlsx\), .*RVTools \(xlsx, csv\)"):
+        read_inventory([letter])
+
+
+def test_the_surest_format_has_the_file(barn: Path) -> None:
+    head = [*books.HEAD, "Animal"]
+    both = books.workbook(barn / "both.xlsx", {"vInfo": [head, [*books.guest("web"), "cow"]]})
+    assert [file.format for file in read_inventory([both]).files] == ["RVTools"]
+
+
+def test_a_dragged_workbook_is_looked_at_no_further_than_needed(tmp_path: Path) -> None:
+    rows = [books.HEAD, *(books.guest(f"vm {n}") for n in range(2000))]
+    path = books.workbook(tmp_path / "long.xlsx", {"vInfo": rows, "vDisk": rows})
+    with zipfile.ZipFile(path) as book:
+        tables = preview.of_workbook(path.name, book).tables
+    assert [table.header for table in tables.values()] == [tuple(books.HEAD)] * 2
+    assert [len(table.rows) for table in tables.values()] == [39, 3]
+    assert tables["vinfo"].rows[0][1][:2] == ["vm 0", "poweredOn"]
+
+
+def test_nothing_of_it_is_known_without_its_module(tmp_path: Path) -> None:
+    for path in files(tmp_path).values():
+        assert not what_happens([path], at_start=True).fits
+        with pytest.raises(FileFault, match="has an unknown format"):
+            read_inventory([path])

@@ -1,0 +1,136 @@
+"""The same machines and prices, written as different people and programs are used to."""
+
+from __future__ import annotations
+
+import json
+from decimal import Decimal
+from pathlib import Path
+
+import pytest
+
+from tests.importers.books import workbook
+from wizard.importers.inventory.read import import_files
+from wizard.importers.price_list import read_price_list
+from wizard.model.faults import FileFault
+from wizard.model.text import ENGLISH
+from wizard.model.units import GIB
+
+HABITS = {
+    "subtotals of a spreadsheet": (
+        "Name;CPU;RAM (GB);Disk (GB)\na1;2;8;100\nb1;4;16;200\nBerlin Ergebnis;6;24;300\nGesamtergebnis;6;24;300\n"
+    ),
+    "a sum with a reserve": (
+        "Name;CPU;RAM (GB);Disk (GB)\na1;2;8;100\nb1;4;16;200\nSumme;6;24;300\nSumme inkl. 50 % Reserve;9;36;450\n"
+    ),
+    "none of a kind": ("Name;Anzahl;CPU;RAM (GB);Disk (GB)\na1;1;2;8;100\nb1;1;4;16;200\nc1;0;8;64;900\n"),
+    "counts with words": "Name;Anzahl;CPU;RAM (GB);Disk (GB)\na1;2x;2;8;100\nb1;1 Stk.;2;8;100\n",
+    "a row for each disk": "Name;CPU;RAM (GB);Disk (GB)\na1;2;8;100\nb1;4;16;80\n;;;120\n",
+    "words around sizes": ("Name;CPU;RAM (GB);Disk (GB)\na1;2 Kerne;8;ca. 100\nb1;2x2;16 GB RAM;200 GB SSD\n"),
+    "remarks at sizes": "Name;CPU;RAM (GB);Disk (GB)\na1;2;8 (dynamisch);100*\nb1;4;16;~200\n",
+    "disks in lines of a cell": 'Name;CPU;RAM (GB);Disk (GB)\na1;2;8;100\nb1;4;16;"100\n100"\n',
+    "a second table in another order": (
+        "Name;CPU;RAM (GB);Disk (GB)\na1;2;8;100\n\nName;RAM (GB);CPU;Disk (GB)\nb1;16;4;200\n"
+    ),
+    "a second table in another unit": (
+        "Name;CPU;RAM (GB);Disk (GB)\na1;2;8;100\n\nServer;CPU;RAM (MB);Disk (GB)\nb1;4;16384;200\n"
+    ),
+    "a column for each VM": "Name;a1;b1\nCPU;2;4\nRAM (GB);8;16\nDisk (GB);100;200\n",
+    "flash and hard disks": "Name;CPU;RAM (GB);SSD (GB);HDD (GB)\na1;2;8;100;0\nb1;4;16;50;150\n",
+    "system and data": "Name;CPU;RAM (GB);OS Disk (GB);Data Disk (GB)\na1;2;8;100;0\nb1;4;16;50;150\n",
+    "drive letters": "Name;CPU;RAM (GB);C: (GB);D: (GB)\na1;2;8;100;\nb1;4;16;50;150\n",
+    "a second disk": "Name;CPU;RAM (GB);Disk (GB);Disk 2 (GB)\na1;2;8;100;\nb1;4;16;50;150\n",
+    "bars": "Name|CPU|RAM (GB)|Disk (GB)\na1|2|8|100\nb1|4|16|200\n",
+    "all in one column": '"Name,CPU,RAM (GB),Disk (GB)"\n"a1,2,8,100"\n"b1,4,16,200"\n',
+    "commas in the title": (
+        "Serverliste, Stand 1.12., Frau Muster\nName;CPU;RAM (GB);Disk (GB)\na1;2;8;100\nb1;4;16;200\n"
+    ),
+    "drawn by a terminal": (
+        "┌──┬──┐\n"
+        "│ name │ cpus │ memory │ disk │\n"
+        "╞══╪══╡\n"
+        "│ a1 │ 2 │ 8.00 GiB │ 100.00 GiB │\n"
+        "├──┼──┤\n"
+        "│ b1 │ 4 │ 16.00 GiB │ 200.00 GiB │\n"
+        "└──┴──┘\n"
+    ),
+    "from a chat": "```csv\nName;CPU;RAM (GB);Disk (GB)\na1;2;8;100\nb1;4;16;200\n```\n",
+}
+"""Each has 6 vCPUs, 24 GiB of memory and 300 GiB of disks."""
+DOUBTS = {
+    "as large as all others": "Name;CPU;RAM (GB);Disk (GB)\na1;2;8;100\nb1;4;16;200\nAlle Server;6;24;300\n",
+    "not a number": "Name;CPU;RAM (GB);Disk (GB)\na1;2;8;100\nb1;4;16;150/50\n",
+    "whether GB is meant": "Name;CPU;RAM;Disk\na1;2;8;100\nb1;4;16384;200\n",
+    "may be per socket": "Name;Sockets;Cores;RAM (GB);Disk (GB)\na1;1;2;8;100\nb1;2;2;16;200\n",
+    "may be the sockets": "Name;CPUs;Kerne;RAM (GB);Disk (GB)\na1;1;2;8;100\nb1;1;4;16;200\n",
+}
+OSD = {
+    "id": 0,
+    "type": "osd",
+    "device_class": "ssd",
+    "kb": 4 << 20,
+    "kb_used": 1 << 20,
+    "kb_avail": 3 << 20,
+    "var": "NAN",
+}
+CEPH = {
+    "2 OSDs of the class ssd: raw capacity 8 GiB, of which 2 GiB": {
+        "nodes": [{**OSD, "id": -1, "type": "host"}, OSD, OSD, {**OSD, "id": 1}]
+    },
+    "hold 2 GiB of data": {
+        "stats": {"total_bytes": 9 * GIB, "total_avail_bytes": GIB},
+        "pools": [{"stats": {"stored": GIB}}] * 2,
+    },
+    "9 GiB, of which 1 GiB": {"data": {"pgmap": {"bytes_total": 9 * GIB, "bytes_used": GIB}}},
+    "erasure coding, size 6 and min_size 5: 1": [{"pg_placement_num": 1, "type": 3, "size": 6, "min_size": 5}],
+}
+
+
+def saved(folder: Path, text: str) -> Path:
+    path = folder / "list.txt"
+    path.write_text(text, encoding="utf-8")
+    return path
+
+
+@pytest.mark.parametrize("habit", HABITS)
+def test_the_same_machines(tmp_path: Path, habit: str) -> None:
+    totals = import_files([saved(tmp_path, HABITS[habit])]).totals
+    assert (totals.vcpus, totals.memory_bytes, totals.provisioned_bytes) == (6, 24 * GIB, 300 * GIB)
+
+
+@pytest.mark.parametrize("words", DOUBTS)
+def test_what_may_be_meant_otherwise_is_said(tmp_path: Path, words: str) -> None:
+    audit = import_files([saved(tmp_path, DOUBTS[words])]).audit
+    assert any(words in one.text for one in audit if one.level == "warning")
+
+
+@pytest.mark.parametrize("parts", ["SSD;HDD", "Disk 1;Disk 2"])
+@pytest.mark.parametrize("whole", ["Disk", "Kapazität"])
+def test_disks_beside_their_sum_count_once(tmp_path: Path, parts: str, whole: str) -> None:
+    path = saved(tmp_path, f"Name;CPU;{parts};{whole}\nweb;2;100;200;300\n")
+    assert import_files([path]).totals.provisioned_bytes == 300 * GIB
+
+
+def test_what_powershell_prints(tmp_path: Path) -> None:
+    path = saved(tmp_path, "\nName NumCpu MemoryGB\n---- ------ --------\na1        2        8\n\n")
+    assert [(one.name, one.vcpus, one.memory_bytes) for one in import_files([path]).guests] == [("a1", 2, 8 * GIB)]
+
+
+@pytest.mark.parametrize("words", CEPH)
+def test_what_ceph_holds_is_said(tmp_path: Path, words: str) -> None:
+    text = json.dumps(CEPH[words]).replace('"NAN"', "-nan")
+    assert any(words in one.text for one in import_files([saved(tmp_path, text)]).audit)
+    with pytest.raises(FileFault, match="damaged"):
+        import_files([saved(tmp_path, text[:-1])])
+
+
+def test_a_discount_formatted_as_percent_keeps_its_decimals(tmp_path: Path) -> None:
+    path = workbook(tmp_path / "a.xlsx", {"P": [["SKU", "Listenpreis", "Rabatt"], ["a", 1000, 0.125], ["b", 9, 120]]})
+    assert [row.discount_percent for row in read_price_list(path).rows] == [Decimal("12.5"), None]
+
+
+def test_days_and_discounts_with_two_readings_are_said(tmp_path: Path) -> None:
+    found = read_price_list(saved(tmp_path, "SKU;Listenpreis;Rabatt;Gültig bis\na;100 Euro;0,15;3/4/2027 00:00\n"))
+    said = " ".join(note.render(ENGLISH) for note in found.notes)
+    assert "read with the day first" in said
+    assert "below 1 %" in said
+    assert (found.rows[0].list_net, found.rows[0].currency, found.rows[0].problem) == (100, "EUR", None)

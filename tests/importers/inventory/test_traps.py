@@ -1,0 +1,118 @@
+"""Tables in which a quick reader takes one thing for another, as accountants, schools and distributors write them."""
+
+from __future__ import annotations
+
+from decimal import Decimal
+from pathlib import Path
+
+import pytest
+
+from tests.importers.books import Rows, workbook
+from wizard.importers.inventory.read import import_files
+from wizard.importers.price_list import read_price_list
+from wizard.importers.tender.read import read_requirements
+from wizard.model.units import GIB
+
+
+def written(folder: Path, text: str, encoding: str = "utf-8") -> Path:
+    path = folder / "list.txt"
+    path.write_bytes(text.encode(encoding))
+    return path
+
+
+@pytest.mark.parametrize(
+    ("text", "guests", "vcpus", "memory", "disk"),
+    [
+        # “Nombre” is a number in French, and a name in Spanish.
+        ("Nom;Nombre;Processeurs;Mémoire vive (Go);Disque (Go)\nweb;2;2;4;40\nbase;1;4;16;200\n", 3, 8, 24, 280),
+        ("Nombre,CPU,Memoria RAM,Disco aprovisionado\nDC01,2,8 GB,100 GB\nSQL01,8,64 GB,1.5 TB\n", 2, 10, 72, 1636),
+        # “Speicher” is what its neighbour leaves over.
+        ("Rechner;Kerne;Speicher (GB);Festplatte (GB)\na;2;8;1.200\nb;4;32;2.400\n", 2, 6, 40, 3600),
+        ("VM-Name;vCPU;RAM;Speicher\na;2;8 GB;100 GB\nb;4;16 GB;500 GB\n", 2, 6, 24, 600),
+        # What is used or free, a number of disks, a model of processor, and whether it is a VM stand beside the sizes.
+        ("Name;CPU %;Kerne;RAM belegt (GB);RAM (GB);Platte frei (GB);Platte (GB)\na;12;2;3;8;20;80\n", 1, 2, 8, 80),
+        ("Name;CPU;RAM GB;Disk;Disk GB\na;2;8;1;100\nb;4;16;3;900\n", 2, 6, 24, 1000),
+        ("Hostname;CPU;Kerne;RAM;HDD\na;Xeon Gold;2;8 GB;100 GB\nb;EPYC;4;16 GB;200 GB\n", 2, 6, 24, 300),
+        ("Server;VM;CPU;RAM GB;Disk GB\ndc;ja;2;8;100\nsql;nein;8;64;500\nweb;ja;2;8;100\n", 3, 12, 80, 700),
+        # Several disks of one machine.
+        ("Server;CPUs;RAM (MB);Platte C (GB);Platte D (GB)\nfile;2;8192;60;940\napp;4;16384;100;\n", 2, 6, 24, 1100),
+        ("Server;Kerne;RAM (GB);Laufwerke\na;2;8;C: 60 GB, D: 500 GB\nb;4;16;C: 100 GB\n", 2, 6, 24, 660),
+        ("VM;Sockets;Cores per Socket;Memory (MB);Provisioned (MB)\na;2;4;8192;102400\n", 1, 8, 8, 100),
+        ("name,cpus,memory_bytes,disk_bytes\na,2,8589934592,107374182400\n", 1, 2, 8, 100),
+        # Sums of departments, and an e-mail from a wiki.
+        ("Server;CPU;RAM GB;Disk GB\na;2;8;100\nb;2;8;900\nSumme IT;4;16;1000\nSumme;4;16;1000\n", 2, 4, 16, 1000),
+        ("Hallo,\n\n| Name | vCPU | RAM |Disk|\n|---|---|---|---|\n| a | 2 | 4 GB | 40 GB |\n", 1, 2, 4, 40),
+    ],
+)
+def test_machines(tmp_path: Path, text: str, guests: int, vcpus: int, memory: int, disk: int) -> None:
+    totals = import_files([written(tmp_path, text)]).totals
+    assert (totals.guests, totals.vcpus) == (guests, vcpus)
+    assert (totals.memory_bytes, totals.provisioned_bytes) == (memory * GIB, disk * GIB)
+
+
+@pytest.mark.parametrize(
+    ("text", "part", "listed", "purchase"),
+    [
+        ("ReferenceNo;Price_B2B_Discounted;Price_B2C_exclVAT\ncpu;198,00;253,85\n", "cpu", "253.85", "198.00"),
+        ("Artikelnummer;Artikelnummer 2;Preis (exkl. MWSt)\ncpu;9911;1'198.00\n", "cpu", None, "1198.00"),
+        ("Hersteller-Nr.;Preis brutto;Preis netto\ncpu;235,62;198,00\n", "cpu", None, "198.00"),
+        ("Bestellnummer;Listenpreis;EK netto;PE;ME\ncpu;25.385,00;19.800,00;100;Stk\n", "cpu", "253.85", "198.00"),
+        (
+            "Mfr Part No.,MSRP (USD),Dealer Cost (USD),Stock ETA\ncpu,253.85,198.00,1/20/2027\n",
+            "cpu",
+            "253.85",
+            "198.00",
+        ),
+        (
+            "Pos.;Artikelnummer;Menge;Einzelpreis;Gesamtpreis\n1;cpu;3;198,00;594,00\n;;;Summe;594,00\n",
+            "cpu",
+            None,
+            "198.00",
+        ),
+        # 19 % more in every row is a tax; 25 % more is a discount of 20 %.
+        ("Artikelnr.;UVP;HEK\ncpu;235,62;198,00\nb;119,00;100,00\nc;11,90;10,00\n", "cpu", None, "198.00"),
+        ("Artikelnr.;UVP;HEK\ncpu;247,50;198,00\nb;125,00;100,00\nc;12,50;10,00\n", "cpu", "247.50", "198.00"),
+    ],
+)
+def test_prices(tmp_path: Path, text: str, part: str, listed: str | None, purchase: str) -> None:
+    found = read_price_list(written(tmp_path, text)).rows
+    assert (found[0].part, found[0].purchase_net) == (part, Decimal(purchase))
+    assert found[0].list_net == (None if listed is None else Decimal(listed))
+    assert all(row.part for row in found)
+
+
+@pytest.mark.parametrize(
+    ("text", "classes"),
+    [
+        (
+            "Nr;Eignungskriterium;EK/ZK;Angaben des Bieters\n1;Drei Referenzen.;EK;\n2;Konzept;ZK;\n",
+            "exclusion evaluated",
+        ),
+        (
+            "ID,Requirement,MoSCoW,Compliant (Y/N)\n1,A,Must have,\n2,B,Could have,\n3,C,Won't have,\n",
+            "exclusion evaluated information",
+        ),
+        ("Nr.;Exigence;Obligatoire;Conformité\n1;Trois;oui;\n2;Deux;non;\n", "exclusion evaluated"),
+        ("Ref;Criterion;Mandatory;Supplier response\n1;Three;Yes;\n2;Two;No;\n", "exclusion evaluated"),
+        # Nobody says what a priority means.
+        ("Nr.;Beschreibung;Priorität;Erfüllungsgrad\n1;Drei;hoch;\n2;Zwei;niedrig;\n", "unknown unknown"),
+        (
+            "Anforderungen;;;Bieter;\nNr.;Text;Art;Erfüllt;Nicht erfüllt\n1;Drei;A;;\n2;Zwei;B;;\n",
+            "exclusion evaluated",
+        ),
+    ],
+)
+def test_requirements(tmp_path: Path, text: str, classes: str) -> None:
+    assert [one.klass for one in read_requirements(written(tmp_path, text)).requirements] == classes.split()
+
+
+def test_requirements_on_other_sheets_are_known(tmp_path: Path) -> None:
+    head = ["Nr", "Anforderung", "Art", "Antwort"]
+    sheets: dict[str, Rows] = {
+        "Deckblatt": [["Vergabe 4711"]],
+        "Server": [head, [1, "Drei Server", "A", ""], [2, "Zwei Netzteile", "B", ""]],
+        "Netz": [head, [1, "Zwei Switches", "A", ""]],
+        "Server (Kopie)": [head, [1, "Drei Server", "A", ""]],
+    }
+    listed = read_requirements(workbook(tmp_path / "list.xlsx", sheets))
+    assert (listed.sheet, [other.sheet for other in listed.others]) == ("Server", ["Netz"])

@@ -1,0 +1,126 @@
+"""What guests use, where an export has it; every figure is worked out by hand."""
+
+from __future__ import annotations
+
+import json
+from pathlib import Path
+from typing import Any
+
+from tests.importers import books
+from wizard.flow.inventory.importing import draft
+from wizard.importers.inventory.read import import_files
+from wizard.model.inventory import Guest, Inventory
+from wizard.model.units import GIB, MIB
+
+
+def use(inventory: Inventory) -> dict[str, tuple[Any, Any, Any]]:
+    """Return for each guest how busy it is, its memory in use in MiB, and the days."""
+
+    def of(guest: Guest) -> tuple[Any, Any, Any]:
+        memory, busy = guest.memory_used_bytes, guest.cpu_percent
+        return None if busy is None else float(busy), memory and memory / MIB, guest.measured_days
+
+    return {guest.name: of(guest) for guest in inventory.guests}
+
+
+def test_rvtools_has_the_load_of_one_moment(tmp_path: Path) -> None:
+    off = books.guest("off")
+    off[1] = "poweredOff"
+    sheets: Any = {
+        "vInfo": [books.HEAD, books.guest("busy"), books.guest("idle"), off, books.guest("unseen")],
+        "vCPU": [
+            ["VM", "CPUs", "Max", "Overall"],
+            ["busy", 2, 5000, 1250],
+            ["idle", 2, 5000, 0],
+            ["off", 2, 5000, 0],
+            ["unseen", 2, 0, 0],
+        ],
+        "vMemory": [
+            ["VM", "Size MiB", "Consumed", "Swapped", "Ballooned"],
+            ["busy", 4096, 1000, 20, 4],
+            ["idle", 4096, 5000, 0, 0],
+            ["off", 4096, 0, 0, 0],
+            ["unseen", 4096, 0, 0, 0],
+        ],
+    }
+    inventory = import_files([books.workbook(tmp_path / "export.xlsx", sheets)])
+    nothing = (None, None, None)
+    assert use(inventory) == {"busy": (25, 1024, 0), "idle": (None, 4096, 0), "off": nothing, "unseen": nothing}
+    total = inventory.totals.measured
+    assert total is not None
+    # A quarter of two vCPUs; only what was measured counts beside it.
+    assert (total.vcpus_busy, total.vcpus, total.memory_used_bytes, total.memory_bytes) == (
+        0.5,
+        2,
+        5 * GIB,
+        8 * GIB,
+    )
+    (group,) = draft(inventory).project.workload.groups
+    assert group.measured is not None
+    assert (group.count, group.measured.cpu_percent, group.measured.memory, group.measured.days) == (
+        4,
+        25,
+        5 * GIB / 2,
+        0,
+    )
+
+
+def test_azure_states_percentages_and_the_time_it_measured(tmp_path: Path) -> None:
+    machines: Any = [
+        ["Machine", "Cores", "Memory(MB)", "Storage(GB)", "CPU usage(%)", "Memory usage(%)"],
+        ["web", 4, 8192, 100, 12.5, 50],
+        ["db", 8, 65536, 500, "30,25", 75],
+    ]
+    settings: Any = [["Property", "Value"], ["Performance history", "1 week"], ["Percentile utilization", "95th"]]
+    path = books.workbook(
+        tmp_path / "azure.xlsx", {"Assessment_Properties": settings, "All_Assessed_Machines": machines}
+    )
+    assert use(import_files([path])) == {"web": (12.5, 4096, 7), "db": (30.25, 49152, 7)}
+
+
+def test_live_optics_has_its_load_on_another_sheet(tmp_path: Path) -> None:
+    sheets: Any = {
+        "Details": [["Project", "Sample"], ["Duration", "5 days"]],
+        "VMs": [
+            ["VM Name", "MOB ID", "Power State", "Virtual CPU", "Provisioned Memory (MiB)", "Consumed Memory (MiB)"],
+            ["web", "vm-1", "poweredOn", 4, 8192, 3000],
+            ["web", "vm-2", "poweredOff", 4, 8192, 0],
+        ],
+        "VM Performance": [
+            ["VM Name", "MOB ID", "Peak vCPU %", "Average vCPU %"],
+            ["web", "vm-1", 80, 7.5],
+            ["web", "vm-2", 0, 0],
+        ],
+    }
+    inventory = import_files([books.workbook(tmp_path / "optics.xlsx", sheets)])
+    found = [(guest.cpu_percent, guest.memory_used_bytes, guest.measured_days) for guest in inventory.guests]
+    assert found == [(7.5, 3000 * MIB, 5), (None, None, None)]
+
+
+def test_other_tools_state_percentages_too(tmp_path: Path) -> None:
+    azure: Any = [
+        ["*Server name", "*Cores", "*Memory (In MB)", "CPU utilization percentage", "Memory utilization percentage"],
+        ["web", 4, 8192, 25, 50],
+        ["new", 4, 8192, "", ""],
+    ]
+    path = tmp_path / "azure.csv"
+    path.write_text(books.csv_text(azure), encoding="utf-8")
+    assert use(import_files([path])) == {"web": (25, 4096, None), "new": (None, None, None)}
+    busiest = "95th Percentile % (recommended)"
+    sheets: Any = {
+        "vInfo": [["VM Name", "Power State", "MOID"], ["web", "poweredOn", "vm-1"]],
+        "vCPU": [["VM Name", "vCPUs", busiest, "MOID"], ["web", 4, 12.5, "vm-1"]],
+        "vMemory": [["VM Name", "Size (MiB)", busiest, "MOID"], ["web", 8192, 75, "vm-1"]],
+    }
+    nutanix = import_files([books.workbook(tmp_path / "collector.xlsx", sheets)])
+    assert use(nutanix) == {"web": (12.5, 6144, None)}
+
+
+def test_a_cluster_states_what_runs_now(tmp_path: Path) -> None:
+    guests = [
+        {"id": "qemu/1", "type": "qemu", "vmid": 1, "name": "on", "status": "running", "cpu": 0.125, "maxcpu": 4},
+        {"id": "qemu/2", "type": "qemu", "vmid": 2, "name": "off", "status": "stopped", "cpu": 0, "maxcpu": 4},
+    ]
+    path = tmp_path / "resources.json"
+    path.write_text(json.dumps([{**one, "maxmem": 8 * GIB, "mem": 2 * GIB} for one in guests]), encoding="utf-8")
+    assert use(import_files([path])) == {"on": (12.5, 2048, 0), "off": (None, None, None)}

@@ -1,0 +1,98 @@
+"""The class of a requirement in all the ways in which buyers say it; one that nothing says is not known."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+import pytest
+
+from wizard.importers.tender.read import read_requirements
+from wizard.model.faults import FileFault
+
+E, B, I, U = "exclusion", "evaluated", "information", "unknown"  # noqa: E741
+LISTS = (
+    (
+        "letters under any heading",
+        "Nr;Einstufung lt. Anlage 2;Anforderung;Antwort\n1;[A];a;\n2;[B-J/N];b;\n3;[I];c;\n",
+        (E, B, I),
+    ),
+    ("heading with both letters", "Nr;Art (A/B);Anforderung;Antwort\n1;A;a;\n2;B;b;\n", (E, B)),
+    ("priorities in words", "Nr;Prio;Anforderung;Antwort\n1;Prio: Muss;a;\n2;Prio: Soll;b;\n", (E, B)),
+    ("priorities in numbers", "Nr;Prio;Anforderung;Antwort\n1;1;a;\n2;2;b;\n", (U, U)),
+    (
+        "old spelling and wishes",
+        "Nr;Klasse;Anforderung;Antwort\n1;Mußkriterium;a;\n2;nicht zwingend;b;\n3;unabdingbar!;c;\n",
+        (E, B, E),
+    ),
+    ("high, medium, low", "Nr;Prio;Anforderung;Antwort\n1;H;a;\n2;N;b;\n", (U, U)),
+    ("must, should, could by a letter", "Nr;Art;Anforderung;Antwort\n1;M;a;\n2;S;b;\n3;K;c;\n", (E, B, B)),
+    ("yes and no under the class", "Nr;Anforderung;MUSS-Kriterium;Antwort\n1;a;Ja;\n2;b;Nein;\n3;c;;\n", (E, B, U)),
+    ("English yes and no", "Ref;Requirement;Mandatory;Compliant\n1;a;Yes;\n2;b;No;\n", (E, B)),
+    ("a cross or none", "Nr;KO;Anforderung;Antwort\n1;x;a;\n2;;b;\n", (E, B)),
+    ("the word or none", "Nr;K.O.-Kriterium;Anforderung;Antwort\n1;KO;a;\n2;;b;\n", (E, B)),
+    (
+        "a cross in one of several columns",
+        "Nr;Muss;Soll;Kann;Anforderung;Antwort\n1;x;;;a;\n2;;x;;b;\n3;;;x;c;\n4;;;;d;\n",
+        (E, B, B, U),
+    ),
+    (
+        "headings above the rows",
+        "Nr;Anforderung;Antwort\nA-Kriterien;;\n1;a;\n;Server;\n2;b;\n;Bewertungskriterien;\n3;c;\n",
+        (E, E, B),
+    ),
+    ("a chapter is no class", "Nr;Anforderung;Antwort\nTeil B;;\n1;a;\n;Bewertung des Angebots;\n2;b;\n", (U, U)),
+    (
+        "in the sentence",
+        "Nr;Anforderung;Antwort\n1;[A] Server;\n2;Es muss gehen;\n3;It shall work;\n4;It should work;\n"
+        "5;(b) Server;\n6;Es soll gehen;\n",
+        (E, E, E, B, U, U),
+    ),
+    (
+        "in a mark of the sentence",
+        "Nr;Anforderung;Antwort\n1;Server (Bewertungskriterium);\n2;Sollkriterium: Server;\n"
+        "3;Hinweis: Server;\n4;Server (Ausschlusskriterium);\n5;Server (neu);\n",
+        (B, B, I, E, U),
+    ),
+    ("the sentence against the column", "Nr;Art;Anforderung;Antwort\n1;B;Server (Ausschlusskriterium);\n", (E,)),
+    ("an area is no class", "Nr;Kategorie;Anforderung;Antwort\n1;Server;Es muss gehen;\n2;Speicher;b;\n", (E, U)),
+)
+
+
+@pytest.mark.parametrize(("rows", "classes"), [one[1:] for one in LISTS], ids=[one[0] for one in LISTS])
+def test_classes(rows: str, classes: tuple[str, ...], tmp_path: Path) -> None:
+    path = tmp_path / "list.csv"
+    path.write_text(rows, encoding="utf-8")
+    assert tuple(one.klass for one in read_requirements(path).requirements) == classes
+
+
+def test_a_list_without_classes_has_exclusion_criteria_only_where_the_bidder_says_so(tmp_path: Path) -> None:
+    path = tmp_path / "list.csv"
+    path.write_text("Nr;Anforderung;Antwort\n1;a;\n2;b;\n", encoding="utf-8")
+    assert {one.klass for one in read_requirements(path).requirements} == {U}
+    assert {one.klass for one in read_requirements(path, {"class": ""}).requirements} == {E}
+
+
+def test_a_workbook_of_the_old_kind_is_named(tmp_path: Path) -> None:
+    path = tmp_path / "list.xls"
+    path.write_bytes(bytes.fromhex("d0cf11e0a1b11ae1") + bytes(600))
+    with pytest.raises(FileFault, match="old format"):
+        read_requirements(path)
+
+
+def test_a_requirement_knows_the_chapters_above_it(tmp_path: Path) -> None:
+    path = tmp_path / "list.csv"
+    rows = "1;Server;;\n1.1;a;A;\n2;Backup-Server;;\n2.1;Hardware;;\n2.1.1;b;A;\n3;c;A;\n"
+    path.write_text("Nr;Anforderung;Art;Antwort\n" + rows, encoding="utf-8")
+    assert [(one.text, one.beside) for one in read_requirements(path).requirements] == [
+        ("a", ("Server",)),
+        ("b", ("Backup-Server", "Hardware")),
+        ("c", ()),
+    ]
+
+
+def test_answers_are_columns_and_their_heading_may_have_two_rows(tmp_path: Path) -> None:
+    path = tmp_path / "list.csv"
+    path.write_text("Nr;Anforderung;Art;Vom Bieter auszufüllen;;\n;;;Ja;Nein;Teilweise\n1;a;A;;;\n", encoding="utf-8")
+    listed = read_requirements(path)
+    assert listed.marks == {"fulfilled": 3, "not": 4, "partly": 5}
+    assert [(one.id, one.text, one.klass) for one in listed.requirements] == [("1", "a", E)]

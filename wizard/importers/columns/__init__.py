@@ -1,0 +1,1 @@
+"""Recognising headings and parsing cells."""

@@ -1,0 +1,293 @@
+"""The columns of a table by what they mean, and their cells as numbers, truths and texts.
+
+Headings differ between versions and tools, and numbers may be text with the separators of the country where
+the file was saved again. How a column writes its numbers is decided once per column, from all of its cells.
+"""
+
+from __future__ import annotations
+
+import math
+import re
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from fractions import Fraction
+from functools import partial
+from itertools import zip_longest
+from typing import Any, NamedTuple, TypeVar
+
+from wizard.checkpoint import checkpoint
+from wizard.importers.files.tables import Cell, Table
+from wizard.model.numerals import readings
+from wizard.model.progress import counted
+from wizard.model.text import Text
+
+_TRUE = frozenset(
+    {"true", "1", "1.0", "yes", "y", "x", "wahr", "ja", "vrai", "oui", "verdadero", "sí", "si", "vero", "prawda"}
+)
+_FALSE = frozenset({"false", "0", "0.0", "no", "n", "", "falsch", "nein", "faux", "non", "falso", "fałsz"})
+
+# Spaces of every width and the apostrophes of Swiss thousands.
+_FILLERS = dict.fromkeys(map(ord, " \t\u00a0\u2007\u2009\u202f'’"))
+_THOUSANDS_OR_PLAIN = re.compile(r"-?\d{1,3}(?:[.,]\d{3})*")
+_DECIMAL = re.compile(r"-?\d*[.,]\d+")
+_THOUSANDTHS = re.compile(r"0?[.,]\d{3}")
+
+_ASIDE = re.compile(r"[^\w#%]|_")
+
+ROWS_SHOWN = 12
+T = TypeVar("T")
+R = TypeVar("R")
+
+Number = int | Fraction
+"""Exact; whole numbers, which most are, without the weight of a fraction."""
+
+
+def squash(heading: str) -> str:
+    """Return a heading by which spellings meet: ``Free % `` and ``free %``, ``In Use MiB`` and ``InUse MiB``."""
+    return _ASIDE.sub("", heading.casefold())
+
+
+def rows_text(numbers: Iterable[int]) -> str:
+    """Return row numbers for an audit entry, the first few of them."""
+    listed = sorted(numbers)
+    shown = ", ".join(map(str, listed[:ROWS_SHOWN]))
+    return shown if len(listed) <= ROWS_SHOWN else f"{shown} … (+{len(listed) - ROWS_SHOWN})"
+
+
+def truth(cell: Cell) -> bool | None:
+    """Return a cell as a truth in the languages Excel writes them in, or None where it is neither."""
+    if isinstance(cell, bool):
+        return cell
+    folded = str(cell).strip().casefold()
+    return True if folded in _TRUE else False if folded in _FALSE else None
+
+
+def each_once(read: Callable[[T], R], values: Sequence[T]) -> list[R]:
+    """Return what is read of each value; equal ones are read once, and many guests are alike."""
+    checkpoint()
+    different = set(values)
+    return list(map(dict(zip(different, map(read, different), strict=True)).__getitem__, values))
+
+
+class Row(NamedTuple):
+    """One row of a sheet: its number in the file, its cells, and its place among the rows."""
+
+    number: int
+    cells: list[Cell]
+    at: int
+
+
+class Sheet:
+    """A table whose columns are found by meaning.
+
+    Parameters
+    ----------
+    table
+        The cells.
+    fields
+        Field name to the headings that carry it, the preferred one first, as :func:`squash` writes them.
+        An internal heading (``vInfoCPUs`` on the sheet ``vInfo``) is matched without the name of the sheet.
+    """
+
+    def __init__(self, table: Table, fields: Mapping[str, tuple[str, ...]], prefix: str) -> None:
+        self.table = table
+        self.notes: list[Text] = list(table.notes)
+        self.headings: dict[str, int] = {}
+        twice: list[str] = []
+        for index, heading in enumerate(table.header):
+            key = squash(heading)
+            if key.startswith(prefix) and key != prefix:
+                key = key.removeprefix(prefix)
+            if key and self.headings.setdefault(key, index) != index:
+                twice.append(heading)
+        self.columns = {
+            field: [self.headings[name] for name in names if name in self.headings] for field, names in fields.items()
+        }
+        known = {index for columns in self.columns.values() for index in columns}
+        if doubled := sorted({heading for heading in twice if self.headings.get(squash(heading)) in known}):
+            self.notes.append(
+                Text("the heading {headings} occurs twice: the first column is read", headings=", ".join(doubled)[:200])
+            )
+        self._marks: dict[int, str] = {}
+        self._thousandths: dict[str, bool] = {}
+        self._rows = [Row(number, cells, at) for at, (number, cells) in enumerate(table.rows)]
+        # Each column is read once, whoever asks for its cells.
+        self._laid: list[tuple[Cell, ...]] = list(zip_longest(*(cells for _, cells in table.rows), fillvalue=""))
+        self._nothing: Sequence[None] = [None] * len(self._rows)
+        self._cells: dict[str, Sequence[Cell]] = {}
+        self._texts: dict[str, Sequence[str]] = {}
+        self._numbers: dict[str, Sequence[Number | None]] = {}
+
+    def __iter__(self) -> Iterator[Row]:
+        return counted(self._rows)
+
+    def __len__(self) -> int:
+        return len(self.table.rows)
+
+    def has(self, field: str) -> bool:
+        """Whether the table has a column for this field."""
+        return bool(self.columns.get(field))
+
+    def heading(self, field: str) -> str:
+        """Return the heading that carries a field, as the file writes it."""
+        return self.table.header[self.columns[field][0]].strip() if self.has(field) else ""
+
+    def cells(self, field: str) -> Sequence[Cell]:
+        """Return for each row the first cell of this field that is not empty."""
+        if field not in self._cells:
+            found: Sequence[Cell] = ()
+            for index in reversed(self.columns.get(field, ())):
+                column = self._column(index)
+                if found and "" in column:
+                    column = [old if cell == "" else cell for old, cell in zip(found, column, strict=True)]
+                found = column
+            self._cells[field] = found or [""] * len(self._rows)
+        return self._cells[field]
+
+    def _column(self, index: int) -> Sequence[Cell]:
+        checkpoint()
+        return self._laid[index] if index < len(self._laid) else [""] * len(self._rows)
+
+    def cell(self, row: Row, field: str) -> Cell:
+        """Return the first cell of this field that is not empty."""
+        return self.cells(field)[row.at]
+
+    def text(self, row: Row, field: str) -> str | None:
+        """Return a cell as text; a whole number, as Excel makes of an identifier, without a decimal point."""
+        return (self._texts.get(field) or self.texts(field))[row.at] or None
+
+    def texts(self, field: str) -> Sequence[str]:
+        """Return for each row the text of this field, which may be empty."""
+        if field not in self._texts:
+            self._texts[field] = [cell.strip() if type(cell) is str else _text(cell) for cell in self.cells(field)]
+        return self._texts[field]
+
+    def number(self, row: Row, field: str) -> Number | None:
+        """Return a cell as an exact number, or None where it is empty or none."""
+        return (self._numbers.get(field) or self.numbers(field))[row.at]
+
+    def numbers(self, field: str) -> Sequence[Number | None]:
+        """Return for each row the number of this field, or None where it is empty or none."""
+        if field not in self._numbers:
+            found: Sequence[Number | None] = self._nothing
+            for index in reversed(self.columns.get(field, ())):
+                column = self._column(index)
+                kinds = set(map(type, column))
+                mark = self._mark(index) if str in kinds else "."
+                if bool in kinds:  # A truth is no number, and equal to one.
+                    column = [str(cell) if type(cell) is bool else cell for cell in column]
+                read = each_once(partial(number_of, mark=mark), column)
+                if str in kinds:
+                    read = [old if cell == "" else new for old, cell, new in zip(found, column, read, strict=True)]
+                found = read
+            self._numbers[field] = found
+        return self._numbers[field]
+
+    def amount(self, row: Row, field: str) -> Number | None:
+        """Return a cell as money: ``30.000`` is thousands beside ``12.50`` too, but not beside ``0.125``."""
+        value, cell = self.number(row, field), self.cell(row, field)
+        found = readings(cell) if isinstance(cell, str) else ()
+        if len(found) < 2 or value == found[0] or self._has_thousandths(field):
+            return value
+        heading = self.heading(field)[:60]
+        note = Text(
+            "“{heading}”: {example} may contain a decimal mark or a thousands separator; read as thousands",
+            heading=heading,
+            example=str(cell)[:30],
+        )
+        if not any(known.template == note.template and known.values[0] == note.values[0] for known in self.notes):
+            self.notes.append(note)
+        return found[0]
+
+    def _has_thousandths(self, field: str) -> bool:
+        if field not in self._thousandths:
+            cells = (str(cell).strip() for cell in self.cells(field))
+            self._thousandths[field] = any(map(_THOUSANDTHS.fullmatch, cells))
+        return self._thousandths[field]
+
+    def unreadable(self, field: str) -> list[int]:
+        """Return the rows whose cell holds something that is no number."""
+        read = zip(self._rows, self.cells(field), self.numbers(field), strict=True)
+        return [row.number for row, cell, number in read if number is None and cell != ""]
+
+    def rows_with(self, values: Iterable[object], wrong: Callable[[Any], bool]) -> list[int]:
+        """Return the rows whose value is wrong, of values that were read of this sheet; equal ones are judged once."""
+        values = list(values)
+        found = {value for value in set(values) if wrong(value)}
+        return [row.number for row, value in zip(self._rows, values, strict=True) if value in found] if found else []
+
+    def _mark(self, index: int) -> str:
+        """Return the decimal mark of a column."""
+        if index not in self._marks:
+            column = self._column(index)
+            written = [cell.translate(_FILLERS) for cell in column if isinstance(cell, str) and cell]
+            mark, sure = decimal_mark(written)
+            self._marks[index] = mark
+            heading = self.table.header[index].strip()[:60] if index < len(self.table.header) else ""
+            if not sure:
+                example = next(one for one in written if "." in one or "," in one)[:30]
+                self.notes.append(
+                    Text(
+                        "“{heading}”: {example} may contain a decimal mark or a thousands separator; read as thousands",
+                        heading=heading,
+                        example=example,
+                    )
+                )
+            elif any("." in one or "," in one for one in written):
+                self.notes.append(
+                    Text(
+                        "“{heading}”: numbers are text; “{mark}” is read as the decimal mark",
+                        heading=heading,
+                        mark=mark,
+                    )
+                )
+        return self._marks[index]
+
+
+def _text(cell: Cell) -> str:
+    return str(int(cell) if isinstance(cell, float) and cell.is_integer() else cell)
+
+
+def decimal_mark(written: list[str]) -> tuple[str, bool]:
+    """Return the decimal mark of a column of numbers written as text, and whether it is certain.
+
+    Examples
+    --------
+    >>> decimal_mark(["1.234", "16.384", "512"]), decimal_mark(["1.234,5"]), decimal_mark(["8192.5"])
+    ((',', True), (',', True), ('.', True))
+    >>> decimal_mark(["1.234"])
+    (',', False)
+    """
+    marked = [one for one in written if "." in one or "," in one]
+    for one in marked:
+        point, comma = one.rfind("."), one.rfind(",")
+        if point >= 0 and comma >= 0:
+            return ("." if point > comma else ","), True
+        mark = "." if point >= 0 else ","
+        other = "," if mark == "." else "."
+        if one.count(mark) > 1:
+            return other, True
+        if _DECIMAL.fullmatch(one) and not _THOUSANDS_OR_PLAIN.fullmatch(one):
+            return mark, True
+        if one.lstrip("-").startswith("0"):
+            return mark, True
+    if not marked:
+        return ".", True
+    mark = "." if "." in marked[0] else ","
+    # Every marked number looks like thousands. Where others are as long without a mark, that is no longer certain.
+    unmarked = any(len(one) > 3 and one.lstrip("-").isdigit() for one in written)
+    return ("," if mark == "." else "."), len(marked) > 1 and not unmarked
+
+
+def number_of(cell: Cell, mark: str) -> Number | None:
+    """Return a cell as an exact number, in a column with this decimal mark; None where it is none."""
+    if isinstance(cell, bool):
+        return None
+    if isinstance(cell, int):
+        return cell
+    if isinstance(cell, float):
+        if cell.is_integer():
+            return int(cell)
+        return Fraction(str(cell)) if math.isfinite(cell) else None
+    found = readings(cell)
+    # A cell that can be thousands or a fraction follows its column.
+    return None if not found else found[-1 if mark in cell else 0]

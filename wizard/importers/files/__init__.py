@@ -1,0 +1,1 @@
+"""Reading file formats into tables, within resource limits."""

@@ -1,0 +1,277 @@
+"""Plain tables of cells out of workbooks and CSV files, whatever is in them."""
+
+from __future__ import annotations
+
+import hashlib
+import json
+import os
+import signal
+import subprocess
+import sys
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from contextlib import suppress
+from dataclasses import dataclass, field, replace
+from pathlib import Path
+from queue import Empty, SimpleQueue
+from threading import Thread
+from time import monotonic
+from typing import Any, Final
+
+from wizard.checkpoint import checkpoint, with_checkpoints
+from wizard.importers.files import csvtext, limits, worker
+from wizard.importers.files.refusals import REFUSALS
+from wizard.model.faults import FileFault, naming
+from wizard.model.progress import reached
+from wizard.model.text import Text
+from wizard.process import FROZEN_SWITCH
+
+ANY_SHEET: Final = frozenset({worker.ANY})
+"""Asks for all sheets of a workbook that has none of those asked for by name."""
+Cell = str | int | float | bool
+"""An empty cell is an empty text."""
+
+_TOO_LONG: Final = getattr(signal, "SIGXCPU", 24)
+"""What ends a process that has worked longer than it may. Windows has no signals, and no status below 0."""
+_MOMENT: Final = 0.2
+"""Seconds until somebody who no longer wants the answer is heard."""
+_ROWS_SHOWN: Final = 12
+_SHOWN: Final = 40
+"""Of a text that no format knows, this much is said."""
+
+
+@dataclass(frozen=True)
+class Table:
+    """One sheet or one CSV file: a header and the rows that hold values, each with its number in the file."""
+
+    name: str
+    header: tuple[str, ...]
+    rows: tuple[tuple[int, list[Cell]], ...]
+    notes: tuple[Text, ...] = ()
+
+
+@dataclass(frozen=True)
+class Source:
+    """What one import file, or one folder, holds."""
+
+    name: str
+    tables: dict[str, Table]
+    """The tables that some format wants, by their folded name."""
+    sheets: tuple[str, ...]
+    """The names of all sheets or files, to say what was found."""
+    digest: str
+    """The same content has the same digest, under any name."""
+    text: str = ""
+    """The whole content of a file that is no table, such as JSON."""
+    notes: tuple[Text, ...] = ()
+    """What was left out before anything was read."""
+    given: Mapping[str, str] = field(default_factory=dict)
+    """What a person said about its columns: by field a heading, which may have a unit behind it."""
+    own: Mapping[str, Sequence[str]] = field(default_factory=dict)
+    """What heads the columns of a table of ours, whose rows come back from a spreadsheet; by field."""
+
+
+def fold_name(name: str) -> str:
+    """Return a sheet name as formats know it: RVTools wrote ``tabvInfo`` before it wrote ``vInfo``."""
+    folded = name.strip().casefold()
+    return folded.removeprefix("tab") if folded.startswith(("tabv", "tabdv")) else folded
+
+
+def table(name: str, rows: Iterable[tuple[int, list[Cell]]]) -> Table:
+    """Return rows as a table: blank rows go, the first row that holds a value is the header."""
+    kept = [(number, row) for number, row in rows if any(row) or row.count("") < len(row)]
+    if not kept:
+        return Table(name, (), ())
+    return Table(name, tuple(str(cell) for cell in kept[0][1]), tuple(kept[1:]))
+
+
+def digest(paths: Iterable[Path]) -> str:
+    """Return what identifies the content of these files."""
+    whole = hashlib.sha256()
+    for path in paths:
+        with path.open("rb") as file:
+            whole.update(hashlib.file_digest(file, "sha256").digest())
+    return whole.hexdigest()
+
+
+# --- CSV -------------------------------------------------------------------------------------------------------------
+
+
+def read_csv(path: Path, name: str) -> Table:
+    """Return a CSV file as a table.
+
+    Raises
+    ------
+    FileFault
+        If the file is too large, or no text.
+    """
+    if path.stat().st_size > limits.CSV_BYTES:
+        raise _too_large(path, limits.CSV_BYTES)
+    with naming(path.name):
+        records, broken = csvtext.parse(path.read_bytes())
+    found = table(name, records)
+    return replace(found, notes=(broken,)) if broken else found
+
+
+def read_text(path: Path) -> Source:
+    """Return a file of text that is no table.
+
+    Raises
+    ------
+    FileFault
+        If the file is too large, or no text.
+    """
+    if path.stat().st_size > limits.CSV_BYTES:
+        raise _too_large(path, limits.CSV_BYTES)
+    with naming(path.name):
+        text = csvtext.decode(path.read_bytes())
+    return Source(path.name, {}, (" ".join(text[:_SHOWN].split()),), digest((path,)), text)
+
+
+# --- workbooks -------------------------------------------------------------------------------------------------------
+
+
+def read_workbook(path: Path, wanted: frozenset[str], left_out: Mapping[str, Iterable[int]] | None = None) -> Source:
+    """Return the wanted sheets of a workbook, read in a process of its own.
+
+    Parameters
+    ----------
+    path
+        The workbook.
+    wanted
+        Names of sheets, folded by :func:`fold_name`, and :data:`ANY_SHEET`.
+    left_out
+        The columns of a sheet that nobody reads, from 0 on: then the tables have none of them.
+
+    Raises
+    ------
+    FileFault
+        If the file is damaged, protected, hostile, or too large.
+    """
+    if path.stat().st_size > limits.FILE_BYTES:
+        raise _too_large(path, limits.FILE_BYTES)
+    numbers = {name: ",".join(map(str, columns)) for name, columns in (left_out or {}).items()}
+    spellings = [f"{tab}{name}:{numbers.get(name, '')}" for name in sorted(wanted) for tab in ("", "tab")]
+    with _reader(path, spellings) as reader:
+        try:
+            with naming(path.name):
+                return _source(path, _said(reader))
+        finally:
+            reader.kill()
+
+
+def child_command() -> list[str]:
+    """Return how this program starts itself as the reader; the only place that knows."""
+    if getattr(sys, "frozen", False):
+        return [sys.executable, FROZEN_SWITCH]
+    return [sys.executable, "-P", "-m", worker.__name__]
+
+
+def _reader(path: Path, sheets: list[str]) -> subprocess.Popen[bytes]:
+    # The current folder may be the customer's: -P keeps its modules out, and the package is named instead.
+    home = str(Path(__file__).resolve().parents[3])
+    environment = dict(os.environ) | {"PYTHONPATH": os.pathsep.join(filter(None, (home, os.environ.get("PYTHONPATH"))))}
+    flags = getattr(subprocess, "CREATE_NO_WINDOW", 0)
+    return subprocess.Popen(
+        [*child_command(), str(path.resolve()), *sheets],
+        stdin=subprocess.DEVNULL,
+        stdout=subprocess.PIPE,
+        stderr=subprocess.DEVNULL,
+        env=environment,
+        creationflags=flags,
+    )
+
+
+def _said(reader: subprocess.Popen[bytes]) -> Iterator[dict[str, Any]]:
+    """Yield what the reader says while it reads on; a fault follows where it does not come to a good end."""
+    lines: SimpleQueue[bytes] = SimpleQueue()
+
+    def listen() -> None:  # Windows cannot wait for a pipe with a limit of time.
+        with suppress(OSError, ValueError):  # closed: nobody wants the answer any more
+            for line in reader.stdout or ():
+                lines.put(line)
+        lines.put(b"")
+
+    Thread(target=listen, daemon=True).start()
+    last: dict[str, Any] = {}
+    while (line := _next_line(lines, reader.pid)).endswith(b"\n"):
+        yield (last := json.loads(line))
+    if status := reader.wait():
+        raise FileFault.inside(_refusal(last, status))
+
+
+def _next_line(lines: SimpleQueue[bytes], process: int) -> bytes:
+    """Wait for the reader.
+
+    On a busy machine that may take long: as long as it gets on, its own limit ends it. So does whoever asked for it.
+    """
+    before, since = None, monotonic()
+    while True:
+        checkpoint()
+        with suppress(Empty):
+            return lines.get(timeout=_MOMENT)
+        if monotonic() - since > limits.CHILD_SECONDS:
+            worked = _work_of(process)
+            if worked == before:
+                reason = Text(
+                    "reading the workbook took longer than {seconds:second|seconds} and was stopped: try a smaller "
+                    "export, or CSV",
+                    seconds=limits.CHILD_SECONDS,
+                )
+                raise FileFault.inside(reason)
+            before, since = worked, monotonic()
+
+
+def _work_of(process: int) -> int | None:
+    """Return how long a process has worked, in ticks of the system; None where the system does not tell."""
+    try:
+        fields = Path(f"/proc/{process}/stat").read_text(encoding="ascii", errors="replace").rpartition(")")[2].split()
+    except OSError:
+        return None
+    return int(fields[11]) + int(fields[12])
+
+
+def _refusal(last: Mapping[str, Any], status: int) -> Text:
+    if "refused" in last:
+        return REFUSALS[last["refused"]].filled(**last["values"])
+    if status == -_TOO_LONG:
+        return Text(
+            "reading the workbook takes more than {seconds:second|seconds} of work", seconds=limits.CHILD_SECONDS
+        )
+    return Text(
+        "the workbook cannot be read: it needs more than {limit:size} of memory, or the import crashes on it; "
+        "export it again, or as CSV",
+        limit=limits.CHILD_MEMORY,
+    )
+
+
+def _source(path: Path, said: Iterable[dict[str, Any]]) -> Source:
+    names: tuple[str, ...] = ()
+    sheets: dict[str, tuple[list[list[Cell]], list[int]]] = {}
+    rows: list[list[Cell]] = []
+    hidden: list[int] = []
+    for line in said:
+        names = tuple(line.get("sheets", names))
+        if "sheet" in line:
+            rows, hidden = sheets[line["sheet"]] = [], []
+        rows += line.get("rows", ())
+        hidden += line.get("hidden", ())
+        reached(line.get("done", 0))
+    tables: dict[str, Table] = {}
+    for name, (rows, hidden) in with_checkpoints(sheets.items()):
+        tables.setdefault(fold_name(name), _with_hidden(table(name, enumerate(rows, 1)), hidden))
+    return Source(path.name, tables, names, digest((path,)))
+
+
+def _with_hidden(found: Table, hidden: Iterable[int]) -> Table:
+    """Say which rows somebody does not see in the file that are counted all the same."""
+    concealed = set(hidden)
+    rows = [number for number, _ in found.rows if number in concealed] if concealed else []
+    if not rows:
+        return found
+    listed = ", ".join(map(str, rows[:_ROWS_SHOWN])) + (" …" if len(rows) > _ROWS_SHOWN else "")
+    note = Text("hidden or filtered rows, counted all the same: {count}; rows {rows}", count=len(rows), rows=listed)
+    return replace(found, notes=(*found.notes, note))
+
+
+def _too_large(path: Path, limit: int) -> FileFault:
+    return FileFault(path.name, [Text("is too large: at most {limit:size} are read", limit=limit)])

@@ -1,0 +1,1 @@
+"""From tables to an inventory of VMs and hosts."""

@@ -1,0 +1,355 @@
+"""What the columns of any list of machines mean: by what was said about them, their headings, their cells.
+
+What is not certain becomes a question with its choices. The surest reason wins, not the first column.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from itertools import islice
+from typing import Final
+
+from wizard.importers.columns.amounts import Sizes, bare_numbers, is_unknown, unit_by_size
+from wizard.importers.columns.cells import squash, truth
+from wizard.importers.columns.headings import CORES, DISKS, GUESTS, OTHERS, PARTS, POWER, bare, forms, meanings
+from wizard.importers.columns.rows import is_lettered, is_sum
+from wizard.importers.files.tables import Cell, Table
+from wizard.model.numerals import measures
+from wizard.model.text import Text
+from wizard.model.understood import (
+    AS_SAID,
+    BY_CELLS,
+    BY_HEADING,
+    Choice,
+    ColumnMeaning,
+    Question,
+    SumCompared,
+    Sureness,
+    Understood,
+    as_written,
+)
+
+Words = Mapping[str, Sequence[str]]
+SIZES: Final = frozenset({"memory", "disk", "used", "provisioned", "most_memory", "memory_used"})
+COUNTS: Final = frozenset({"vcpus", "count", "sockets", "cores_per_socket", "cores"})
+FIELDS: Final[Mapping[str, Text]] = {
+    "name": Text("name"),
+    "vcpus": Text("vCPUs"),
+    "memory": Text("memory"),
+    "disk": Text("disk"),
+    "used": Text("space in use"),
+    "power": Text("power state"),
+    "count": Text("number of VMs"),
+}
+"""What may be asked about, as it is said."""
+_SIZED: Final = ("vcpus", "memory", "disk")
+"""What every machine has."""
+SEVERAL: Final = " + "
+"""Between the headings of one field: a machine has the sum of its disks."""
+_SAMPLE: Final = 200
+_SHOWN: Final = 5
+_WORD: Final = re.compile(r"[^\W\d_]+|%")
+_LETTER: Final = re.compile(r"[^\W\d_]")
+_DRIVE: Final = re.compile(
+    r"(?:(?:laufwerk|drive) [c-z]\b|[c-z]:\\?):?\s*(?:in |[\[(])?(?:[mgt]i?b)?[\])]?", re.IGNORECASE
+)
+_TIMES: Final = re.compile(r"\s*(\d{1,4})\s*(?:[x×*]\s*(\d{1,3})?|stk\.?|stück|pcs\.?|vms?)\s*", re.IGNORECASE)
+_NUMBERED: Final = re.compile(r"\d+|(?<=\s)[a-z]:?(?=\s*(?:[\[(].*)?$)", re.IGNORECASE)
+
+
+@dataclass
+class Columns:
+    """The columns of a table while their meanings are found."""
+
+    table: Table
+    found: dict[int, ColumnMeaning] = field(default_factory=dict)
+    samples: dict[int, list[Cell]] = field(default_factory=dict)
+    questions: list[Question] = field(default_factory=list)
+
+    def sample(self, number: int) -> list[Cell]:
+        """Return the first cells of a column that state something."""
+        if number not in self.samples:
+            rows = (cells[number] for _, cells in self.table.rows[:_SAMPLE] if number < len(cells))
+            self.samples[number] = [_whole(cell) for cell in rows if not is_unknown(cell)]
+        return self.samples[number]
+
+    def of(self, name: str) -> list[int]:
+        """Return the columns of a field."""
+        return [number for number, one in self.found.items() if one.field == name]
+
+    def knows(self, name: str) -> bool:
+        """Whether a column is of a field, or may be and has to be asked about."""
+        return bool(self.of(name)) or any(question.field == name for question in self.questions)
+
+    def take(self, number: int, name: str, reason: Text, sure: Sureness, unit: str = "") -> None:
+        """Say what a column means."""
+        self.found[number] = ColumnMeaning(self.table.header[number].strip(), name, reason, sure, unit)
+
+    def fits(self, name: str, number: int) -> bool:
+        """Whether most cells of a column can be of a field; an empty column can be of any but the name."""
+        cells = self.sample(number)
+        if name == "name":
+            sizes = Sizes(cells, "")  # “1.5 TB” has letters, too
+            if None not in map(truth, cells) and not _differ(cells):
+                return False  # “VM: yes” names none
+            return any(isinstance(cell, str) and _LETTER.search(cell) and sizes.bytes(cell) is None for cell in cells)
+        reads: Callable[[Cell], object]
+        if name in SIZES:
+            reads = Sizes(cells, unit_by_size("disk", bare_numbers(cells)) or "GB").bytes
+        elif name in COUNTS:
+            reads = count_of
+        elif name == "power":
+            reads = is_power
+        else:
+            return True
+        return sum(reads(cell) not in (None, False) for cell in cells) * 2 >= len(cells)
+
+
+def count_of(cell: Cell) -> int | None:
+    """Return a whole number of things, which may have “vCPU” behind it."""
+    if isinstance(cell, bool):
+        return None
+    if isinstance(cell, int | float):
+        return int(cell) if 0 <= cell <= 1 << 16 and cell == int(cell) else None  # an infinity is no count
+    if times := _TIMES.fullmatch(cell):
+        return count_of(int(times[1]) * int(times[2] or 1))
+    found = measures(cell, "vCPU")
+    return int(found[-1]) if found and found[-1].denominator == 1 and 0 <= found[-1] <= 1 << 16 else None
+
+
+def is_power(cell: Cell) -> bool:
+    """Whether a cell says if a machine runs."""
+    return isinstance(cell, bool) or squash(str(cell)) in POWER
+
+
+def understand(table: Table, given: Mapping[str, str], words: Sequence[Words] = (GUESTS,)) -> Columns:
+    """Return what the columns of a list mean, of machines unless its words are others.
+
+    Parameters
+    ----------
+    table
+        The list, from its headings on.
+    given
+        What a person said: by field its heading, which may have a unit behind it, or several with :data:`SEVERAL`
+        between them. What is of no field, an empty text, is not read.
+    words
+        By field what heads it, the surest first; later ones say what earlier ones leave over.
+    """
+    columns = Columns(table)
+    _take_given(columns, given)
+    for known in words:
+        _take_headings(columns, known)
+    if GUESTS in words:
+        _take_cells(columns)
+    _take_disks(columns)
+    _doubt_cores(columns)
+    _take_parts(columns)
+    _take_name(columns)
+    _take_units(columns)
+    return columns
+
+
+def names_columns(headings: Sequence[str], words: Words) -> bool:
+    """Whether some headings say anything that is known."""
+    return any(meanings(headings, words)) or any(_has_part(text, name) for text in headings for name in PARTS)
+
+
+def understood(columns: Columns, sums: Sequence[SumCompared] = (), machines: int = 0) -> Understood:
+    """Return what was found as a value that can be shown."""
+    header, rows = columns.table.header, columns.table.rows
+    every = tuple(columns.found.get(number, ColumnMeaning(text.strip())) for number, text in enumerate(header))
+    first = tuple(as_written(cells) for _, cells in islice((row for row in rows if not is_sum(row[1])), _SHOWN))
+    last = next((as_written(cells) for number, cells in rows if sums and number == sums[-1].row), ())
+    return Understood(columns.table.name, every, first, tuple(columns.questions), tuple(sums), last, machines)
+
+
+def _whole(cell: Cell) -> Cell:
+    """Return a number as people write it: a workbook has no other than 512.0."""
+    return int(cell) if isinstance(cell, float) and cell.is_integer() else cell
+
+
+def _take_given(columns: Columns, given: Mapping[str, str]) -> None:
+    for name, said in given.items():
+        if not _take_said(columns, name, said):
+            for one in said.split(SEVERAL):
+                _take_said(columns, name, one)
+
+
+def _take_said(columns: Columns, name: str, said: str) -> bool:
+    for form, unit in forms(said):
+        for at, heading in enumerate(columns.table.header):
+            if at not in columns.found and squash(heading) == form:
+                columns.take(at, name, AS_SAID, Sureness.CERTAIN, unit or bare(said)[1])
+                return True
+    return False
+
+
+def _take_headings(columns: Columns, words: Words) -> None:
+    taken = {one.field for one in columns.found.values()}
+    words = {name: known for name, known in words.items() if name not in taken}
+    headings = ["" if number in columns.found else text for number, text in enumerate(columns.table.header)]
+    for number, one in enumerate(meanings(headings, words, columns.fits)):
+        if one is not None:
+            columns.take(number, one.field, BY_HEADING, Sureness.CERTAIN, one.unit)
+    for number, one in enumerate(meanings(headings, words)):
+        unfit = one is not None and one.field in _SIZED and not columns.of(one.field) and columns.sample(number)
+        if one is not None and unfit and number not in columns.found:
+            columns.take(number, "", Text("its cells state no {what}", what=FIELDS[one.field]), Sureness.LIKELY)
+
+
+def _take_cells(columns: Columns) -> None:
+    """Tell the columns of a table without headings by their cells. One answer, the vCPUs, settles the others."""
+    if not is_lettered(columns.table):
+        return
+    free = [at for at in range(len(columns.table.header)) if at not in columns.found and columns.sample(at)]
+    sized = [at for at in free if any(map(_has_unit, columns.sample(at)))]
+    whole = [at for at in free if at not in sized and columns.fits("vcpus", at)]
+    if whole and not columns.of("vcpus"):
+        if len(whole) > 1 or not (sized or columns.of("memory")):
+            _ask(columns, "vcpus", whole)
+            return
+        columns.take(whole[0], "vcpus", BY_CELLS, Sureness.LIKELY)
+    rest = [at for at in free if at not in columns.found and columns.fits("disk", at)]
+    open_yet = [name for name in ("memory", "disk") if not columns.of(name)]
+    if len(rest) == len(open_yet) == 2 and (smaller := _smaller(columns, *rest)) is not None:
+        rest.sort(key=lambda at: at != smaller)
+        for at, name in zip(rest, open_yet, strict=True):
+            columns.take(at, name, BY_CELLS, Sureness.LIKELY)
+    elif rest:
+        for name in open_yet:
+            _ask(columns, name, rest)
+
+
+def _smaller(columns: Columns, one: int, other: int) -> int | None:
+    """Return which of two columns has the smaller size in every row: nobody has more memory than disk."""
+    one_sizes, other_sizes = (Sizes(columns.sample(at), "GB") for at in (one, other))
+    less = {
+        size < larger
+        for _, cells in columns.table.rows[:_SAMPLE]
+        if max(one, other) < len(cells)
+        and (size := one_sizes.bytes(cells[one])) is not None
+        and (larger := other_sizes.bytes(cells[other])) is not None
+        and size != larger
+    }
+    return None if len(less) != 1 else one if less.pop() else other
+
+
+def _has_unit(cell: Cell) -> bool:
+    return isinstance(cell, str) and not bare_numbers([cell]) and Sizes([], "").bytes(cell) is not None
+
+
+def _take_disks(columns: Columns) -> None:
+    """Take “Disk 1” and “Disk 2”, or “SSD” and “HDD”, together: a machine has the sum of them."""
+    header, taken = columns.table.header, columns.of("disk")
+    more = [
+        at
+        for at, text in enumerate(header)
+        if at not in columns.found and _is_a_disk(text) and columns.fits("disk", at)
+    ]
+    # “Disk” is the first one before “Disk 2”, and their sum beside “Disk 1”.
+    if taken and more and not _is_a_disk(header[taken[0]]) and "2" not in header[more[0]]:
+        return
+    for at in more:
+        columns.take(at, "disk", Text("one of several disks"), Sureness.CERTAIN, bare(_NUMBERED.sub("", header[at]))[1])
+
+
+def _is_a_disk(heading: str) -> bool:
+    plain = bare(_NUMBERED.sub("", heading))[0]
+    return bool(plain in DISKS or _DRIVE.fullmatch(heading) or (plain in GUESTS["disk"] and _NUMBERED.search(heading)))
+
+
+def _doubt_cores(columns: Columns) -> None:
+    """Have somebody look where cores stand beside processors: they may be those of each."""
+    header = [squash(text) for text in columns.table.header]
+    cores = [at for at, text in enumerate(header) if text in CORES and columns.sample(at)]
+    several = any((count_of(cell) or 1) > 1 for at in columns.of("sockets") for cell in columns.sample(at))
+    for at in columns.of("vcpus"):
+        if not cores or columns.found[at].reason == AS_SAID:
+            continue
+        if at in cores and several:
+            columns.take(at, "vcpus", Text("may be per socket"), Sureness.LIKELY)
+        elif header[at].startswith(("cpu", "pro")) and cores[0] not in columns.found:
+            columns.take(at, "vcpus", Text("may be the sockets"), Sureness.LIKELY)
+
+
+def _take_parts(columns: Columns) -> None:
+    """Take a longer heading by a word in it, where nothing else is of that field; two such columns are a question."""
+    for name in _SIZED:
+        if columns.of(name):
+            continue
+        fitting = [
+            number
+            for number, heading in enumerate(columns.table.header)
+            if number not in columns.found and _has_part(heading, name) and columns.fits(name, number)
+        ]
+        if len(fitting) > 1:
+            _ask(columns, name, fitting)
+        elif fitting:
+            unit = bare(columns.table.header[fitting[0]])[1]
+            columns.take(fitting[0], name, Text("a word of its heading"), Sureness.LIKELY, unit)
+
+
+def _has_part(heading: str, name: str) -> bool:
+    words = set(_WORD.findall(heading.casefold()))
+    return squash(heading) not in OTHERS and bool(words & PARTS[name]) and not words & PARTS["not"]
+
+
+def _take_name(columns: Columns) -> None:
+    """Find the names where no heading says which column has them: each row has another one."""
+    if columns.of("name") or not any(columns.knows(name) for name in _SIZED):
+        return
+    free = [
+        at for at in range(len(columns.table.header)) if at not in columns.found or columns.found[at].field == "host"
+    ]
+    differing = [at for at in free if columns.sample(at) and _differ(columns.sample(at))]
+    texts = [at for at in differing if columns.fits("name", at)]
+    # Some people number their machines.
+    named = [at for at in texts or differing if _names(columns.table.header[at])]
+    fitting = named or (texts if is_lettered(columns.table) else [])
+    if len(fitting) == 1:
+        columns.take(fitting[0], "name", Text("each row has another one"), Sureness.LIKELY)
+    elif texts:
+        _ask(columns, "name", texts)
+
+
+def _names(heading: str) -> bool:
+    return _has_part(heading, "name") or any(form in GUESTS["name"] for form, _ in forms(heading))
+
+
+def _differ(cells: Sequence[Cell]) -> bool:
+    return len({str(cell).casefold() for cell in cells}) == len(cells)
+
+
+def _ask(columns: Columns, name: str, numbers: Sequence[int]) -> None:
+    choices = tuple(
+        Choice(heading, Text("{heading} ({cells})", heading=heading, cells=", ".join(map(str, columns.sample(at)[:3]))))
+        for at in numbers
+        if (heading := columns.table.header[at].strip())
+    )
+    question = Text("which column holds the {what} of a VM?", what=FIELDS[name])
+    columns.questions.append(Question(name, question, choices))
+
+
+def _take_units(columns: Columns) -> None:
+    """Find the unit of bare numbers: one that cannot be another, or a question."""
+    for number, one in list(columns.found.items()):
+        if one.field not in SIZES or one.unit:
+            continue
+        unit = unit_by_size("memory" if one.field == "memory" else "disk", bare_numbers(columns.sample(number)))
+        if unit is not None:
+            columns.found[number] = replace(one, unit=unit)
+            continue
+        if one.field == "memory_used":  # nothing is sized on it unless somebody wants that
+            continue
+        columns.questions.append(unit_question(one.field, one.heading, columns.sample(number)))
+
+
+def unit_question(name: str, heading: str, cells: Sequence[Cell]) -> Question:
+    """Return the question in which unit the bare numbers of a column are."""
+    units = ("GB", "MB") if name == "memory" else ("GB", "TB", "MB")
+    question = Text(
+        "“{heading}”: in which unit are numbers such as {cells}?", heading=heading, cells=", ".join(map(str, cells[:3]))
+    )
+    return Question(name, question, tuple(Choice(f"{heading} {unit}", Text("{unit}", unit=unit)) for unit in units))

@@ -1,0 +1,224 @@
+"""Reads the files of an inventory: opened as tables or text, each read by the format that knows it, and joined."""
+
+from __future__ import annotations
+
+import gc
+import zipfile
+from collections import Counter
+from collections.abc import Iterator, Mapping, Sequence
+from contextlib import contextmanager
+from dataclasses import replace
+from pathlib import Path
+
+from wizard.importers.columns.rows import headed
+from wizard.importers.files import csvtext, limits, prescan, tables
+from wizard.importers.files.tables import ANY_SHEET, Source, Table
+from wizard.importers.files.xls_prescan import MAGIC
+from wizard.importers.formats import Format, Match, best, csv_sheet, formats, headed_sheets, understood
+from wizard.importers.inventory import merging, preview
+from wizard.importers.inventory.merging import Note, Part
+from wizard.model.faults import FileFault, system_reason
+from wizard.model.inventory import Inventory
+from wizard.model.progress import in_stages, stage
+from wizard.model.text import ENGLISH, Language, Text
+
+_WORKBOOKS = (b"PK", MAGIC)
+_Loose = tuple[Path, str, Table]
+"""A CSV file, the sheet that it is, and its cells."""
+_HEAD = 1 << 14
+_TABLES = frozenset({".csv", ".xlsx", ".xls", ".xlsm", ".txt", ".json"})
+
+
+def import_files(
+    paths: Sequence[Path], language: Language = ENGLISH, given: Mapping[str, str] | None = None
+) -> Inventory:
+    """Return the inventory of files and folders, several of them joined.
+
+    ``given`` is what a person said about the columns: by field a heading, which may have a unit behind it.
+
+    Raises
+    ------
+    FileFault
+        If one of them cannot be used.
+    """
+    try:
+        with _no_collecting():
+            with stage(0, 0.55):
+                sources = [replace(source, given=given or {}) for source in open_sources(paths)]
+            with stage(0.55, 0.95):
+                parts = in_stages(_part, sources)
+            del sources  # or each of their cells is looked at as soon as garbage is looked for again
+            with stage(0.95, 1):
+                return merging.merge(parts, language)
+    except OSError as error:
+        name = Path(str(error.filename or paths[0])).name
+        raise FileFault(name, [Text("cannot be read ({detail})", detail=system_reason(error))]) from error
+
+
+@contextmanager
+def _no_collecting() -> Iterator[None]:
+    """Look for no garbage meanwhile: of a hundred thousand new cells and guests none refers to itself."""
+    was = gc.isenabled()
+    gc.disable()
+    try:
+        yield
+    finally:
+        if was:
+            gc.enable()
+
+
+def _part(source: Source) -> Part:
+    """Return what a source says, and what its format never does."""
+    known = format_of(source)
+    part = known.read(source)
+    notes = (Note("warning", text, source.name) for text in source.notes)
+    return replace(part, notes=(*notes, *part.notes, Note("info", known.lacks, source.name)))
+
+
+def format_of(source: Source) -> Format:
+    """Return the format that knows a source.
+
+    Raises
+    ------
+    FileFault
+        If none does; it says what was found and what is understood.
+    """
+    known, _ = best(source)
+    if known is None:
+        found = ", ".join(name[:40] for name in source.sheets[:12]) or "–"
+        raise FileFault(
+            source.name,
+            [Text("has an unknown format: found {found}; expected are {formats}", found=found, formats=understood())],
+        )
+    return known
+
+
+def open_sources(paths: Sequence[Path]) -> list[Source]:
+    """Return the content of files and folders; CSV files of one folder that complete each other are one source."""
+    sources: list[Source] = []
+    loose: list[_Loose] = []
+    for at, path in enumerate(paths):
+        with stage(at, at + 1, of=len(paths)):
+            if path.is_dir():
+                sources += _folder(path)
+            elif (kind := file_kind(path)) == "csv":
+                loose.append((path, *_csv(path)))
+            elif kind == "text":
+                sources.append(tables.read_text(path))
+            else:
+                sources.append(_workbook(path))
+    return sources + _grouped(loose)
+
+
+def _workbook(path: Path) -> Source:
+    """Return the sheets that some format knows by name, or all of them where that does not tell what the file is."""
+    unread = _unread(path)
+    source = tables.read_workbook(path, _wanted(), unread)
+    if best(source)[1] is Match.YES:
+        return source
+    if unread or len(source.tables) < len(source.sheets):
+        source = tables.read_workbook(path, ANY_SHEET)
+    return replace(source, tables=headed_sheets(source.tables))
+
+
+def _unread(path: Path) -> dict[str, list[int]]:
+    """Return the columns that the format of a workbook has no use for, by sheet, as far as a glance shows them."""
+    try:
+        with zipfile.ZipFile(path) as book:
+            glance = preview.of_workbook(path.name, book)
+    except prescan.FAULTS:
+        return {}
+    known, match = best(glance)
+    if known is None or match is not Match.YES or known.sheets == ANY_SHEET:
+        return {}
+    return {
+        name: [
+            at for at, heading in enumerate(glance.tables[name].header) if heading and not known.reads(name, heading)
+        ]
+        for name in known.sheets & glance.tables.keys()
+    }
+
+
+def _wanted() -> frozenset[str]:
+    return frozenset(sheet for one in formats() for sheet in one.sheets)
+
+
+def file_kind(path: Path) -> str:
+    """Return whether a file is a ``workbook``, a table of text (``csv``), or other ``text`` such as JSON.
+
+    Raises
+    ------
+    FileFault
+        If it is neither: it is not there, or empty.
+    """
+    if not path.exists():
+        raise FileFault(path.name, [Text("does not exist: check the name and the folder")])
+    if not path.is_file():
+        raise FileFault(path.name, [Text("is not a file")])
+    with path.open("rb") as file:
+        head = file.read(_HEAD)
+        if not head:
+            raise FileFault(path.name, [Text("is empty")])
+    if head.startswith(_WORKBOOKS):
+        return "workbook"
+    return "text" if csvtext.is_document(head) and path.suffix.casefold() != ".csv" else "csv"
+
+
+def _folder(path: Path) -> list[Source]:
+    """Return the exports of a folder: its workbooks, or its CSV files, which may be of several servers."""
+    files = sorted(file for file in path.iterdir() if file.is_file() and file.suffix.casefold() in _TABLES)
+    files = [file for file in files if not file.name.startswith(("~$", "."))]
+    if not files:
+        reason = Text("the folder holds no CSV files and no workbooks: choose the folder with the export")
+        raise FileFault(path.name, [reason])
+    if len(files) > limits.CSV_FILES:
+        reason = Text(
+            "the folder holds {count:file|files}, more than any export has: choose one with a single export",
+            count=len(files),
+        )
+        raise FileFault(path.name, [reason])
+    sources = open_sources(files)
+    known = [source for source in sources if best(source)[0] is not None]
+    if not known or len(known) == len(sources):
+        return sources
+    strange = ", ".join(source.name for source in sources if source not in known)
+    note = Text("files of the folder that are no inventory are left out: {files}", files=strange[:200])
+    return [replace(known[0], notes=(note,)), *known[1:]]
+
+
+def _csv(path: Path) -> tuple[str, Table]:
+    """Return a CSV file as the sheet that it is."""
+    if file_kind(path) == "workbook":
+        raise FileFault(
+            path.name, [Text("has the name of a CSV file but is a workbook: rename it to .xlsx and import that")]
+        )
+    table = headed(tables.read_csv(path, path.name))
+    sheet = csv_sheet(path.name, table.header)
+    return (sheet, replace(table, name=sheet)) if sheet else (path.name.casefold(), table)
+
+
+def _grouped(read: Sequence[_Loose]) -> list[Source]:
+    """Join the CSV files of a folder that are sheets of one export.
+
+    Where a sheet is there twice, there are several exports, and what else is in the names says which file is of which.
+    """
+    groups: list[tuple[tuple[Path, str], dict[str, Table], list[Path]]] = []
+    times = Counter((path.resolve().parent, sheet) for path, sheet, _ in read)
+    several = {folder for (folder, _), count in times.items() if count > 1}
+    for path, sheet, table in read:
+        folder = path.resolve().parent
+        place = (folder, path.stem.casefold().replace(sheet, "") if folder in several else "")
+        group = next((one for one in groups if one[0] == place and sheet not in one[1]), None)
+        if group is None:
+            groups.append((place, {sheet: table}, [path]))
+        else:
+            group[1][sheet] = table
+            group[2].append(path)
+    return [_csv_source(found, files) for _, found, files in groups]
+
+
+def _csv_source(found: dict[str, Table], files: list[Path]) -> Source:
+    """Return CSV files as one source; what a single one is about is seen from its headings."""
+    names = tuple(file.name for file in files)
+    seen = next(iter(found.values())).header if len(files) == 1 else names
+    return Source(", ".join(names)[:120], found, seen, tables.digest(files))

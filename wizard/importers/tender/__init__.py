@@ -1,0 +1,1 @@
+"""Reading a buyer’s list of requirements."""
