@@ -120,7 +120,7 @@ def _branches(node: ast.expr) -> Iterator[ast.expr]:
 def _data() -> Iterator[tuple[str, Iterable[str]]]:
     """Yield what files of data say, and the names of countries, which Qt knows in English."""
     from wizard.persistence.catalogues import bundled_catalogue
-    from wizard.ui.countries import english_names
+    from wizard.ui.text.countries import english_names
 
     resources, examples = ROOT / "resources", sorted((ROOT / "templates" / "examples").glob("*.json"))
     rules = tomllib.loads((resources / "rulebook.toml").read_text(encoding="utf-8"))

@@ -15,9 +15,9 @@ from wizard.model.text import ENGLISH, Language, Text
 from wizard.persistence.faults import FileFault as FileFaultOfOld
 from wizard.persistence.faults import OtherVersionFault, SaveFault
 from wizard.persistence.languages import language
-from wizard.ui import i18n
-from wizard.ui.entry import NumberEntry, refusal
-from wizard.ui.services import fault_lines
+from wizard.ui.state.services import fault_lines
+from wizard.ui.text import i18n
+from wizard.ui.text.parsers import NumberEntry, refusal
 
 GROUP = {"name": "a", "count": 1, "vcpus": 1, "memory": "1 GiB", "disk": "1 GiB"}
 GERMAN = Language("de", {"is too large": "ist zu groß", "cannot be read": "ist nicht lesbar"})

@@ -35,7 +35,7 @@ sys.exit(status)
 _PAGE = """
 import os, sys
 from wizard.cli import main
-from wizard.ui.widgets.drawing import Picture
+from wizard.ui.widgets.graphics.drawing import Picture
 def drawn(picture, event):
     print(*sys.modules, sep="\\n", file=sys.stderr, flush=True)
     os._exit(0)
@@ -43,7 +43,7 @@ Picture.paintEvent = drawn
 main([])
 """
 """The program ends when the picture of the first example is drawn."""
-MODELS = {"pydantic", "pydantic_core", "wizard.engine", "wizard.ui.workbench"}
+MODELS = {"pydantic", "pydantic_core", "wizard.engine", "wizard.ui.shell.workbench"}
 MOST_FOR_THE_PAGE = 50
 """Modules of the program; it has more than 500."""
 

@@ -20,11 +20,11 @@ from wizard.persistence.languages import LANGUAGES, language
 from wizard.persistence.log import watch_crashes, write_log
 from wizard.process import rare_collection
 from wizard.traces import trace_of
-from wizard.ui import i18n
-from wizard.ui.responsiveness import keep_pace, tidy
+from wizard.ui.help.versions import versions
+from wizard.ui.runtime.responsiveness import keep_pace, tidy
+from wizard.ui.shell.window import Window
+from wizard.ui.text import i18n
 from wizard.ui.theme import Mode, Theme, load_fonts
-from wizard.ui.versions import versions
-from wizard.ui.window import Window
 
 if TYPE_CHECKING:
     from wizard.flow.export.branding import BrandDesk
@@ -39,7 +39,7 @@ if TYPE_CHECKING:
     from wizard.model.text import Language
     from wizard.persistence.settings import Settings
     from wizard.process import Run
-    from wizard.ui.services import Services
+    from wizard.ui.state.services import Services
 
 # Importing this module is quick: the start page stands before the rest of the program is read.
 
@@ -203,7 +203,7 @@ def services(memory: _Memory | None = None) -> Services:
     from wizard.persistence.projects import write_project
     from wizard.persistence.sent_files import write_again
     from wizard.process import OwnProcess
-    from wizard.ui.services import Services
+    from wizard.ui.state.services import Services
 
     # One for each window, until the prices in use are others.
     sizer, particulars, words = cache(_own_sizer), cache(own_particulars), cache(own_words)

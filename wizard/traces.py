@@ -50,7 +50,7 @@ def _place(file: str) -> str:
     Examples
     --------
     >>> _place("/home/anna/rackwright/wizard/ui/window.py"), _place("/usr/lib/python3.13/json/decoder.py")
-    ('wizard/ui/window.py', 'json/decoder.py')
+    ('wizard/ui/shell/window.py', 'json/decoder.py')
     """
     parts = PurePath(file.replace("\\", "/")).parts
     if "wizard" in parts:

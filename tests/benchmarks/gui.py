@@ -8,7 +8,7 @@ from time import perf_counter, thread_time
 from PySide6.QtCore import QEventLoop, QObject, Qt, QTimer
 from PySide6.QtWidgets import QApplication
 
-from wizard.ui.window import Window
+from wizard.ui.shell.window import Window
 
 
 @dataclass

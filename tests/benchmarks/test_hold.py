@@ -27,18 +27,18 @@ from wizard.flow.project.examples import TEMPLATES
 from wizard.model.project import Project, Topology
 from wizard.model.text import ENGLISH
 from wizard.persistence.projects import write_project
-from wizard.ui import i18n
 from wizard.ui.offering.bill import BillTab
 from wizard.ui.pages.offer import TABS, OfferPage
 from wizard.ui.pages.page import Page
 from wizard.ui.pages.recommendation import RecommendationPage
-from wizard.ui.responsiveness import keep_pace, take_turn
+from wizard.ui.runtime.responsiveness import keep_pace, take_turn
+from wizard.ui.shell.window import Window
+from wizard.ui.text import i18n
 from wizard.ui.theme import Mode, Theme, load_fonts
 from wizard.ui.tools.prices import PricesTool
 from wizard.ui.tools.tool import Tool
-from wizard.ui.widgets.table import RowsTable
-from wizard.ui.widgets.zoom import STEP
-from wizard.ui.window import Window
+from wizard.ui.widgets.graphics.zoom import STEP
+from wizard.ui.widgets.tables.table import RowsTable
 
 ROWS = int(os.environ.get("RACKWRIGHT_ROWS", "10000"))
 TURNS = int(os.environ.get("RACKWRIGHT_TURNS", "1"))

@@ -41,7 +41,7 @@ main([])
 """
 _REST = """
 from wizard.cli import main
-from wizard.ui.content import Content
+from wizard.ui.shell.content import Content
 Content.attach = drawn
 main([])
 """

@@ -24,11 +24,11 @@ from wizard.app import services
 from wizard.flow.guided.steps import STEPS, StepId
 from wizard.model.project import Project
 from wizard.model.text import ENGLISH
-from wizard.ui import i18n
-from wizard.ui.responsiveness import keep_pace
+from wizard.ui.runtime.responsiveness import keep_pace
+from wizard.ui.shell.window import Window
+from wizard.ui.text import i18n
 from wizard.ui.theme import Mode, Theme, load_fonts
-from wizard.ui.widgets.form import Field
-from wizard.ui.window import Window
+from wizard.ui.widgets.fields.form import Field
 
 GUESTS = 2_000
 KEYS = int(os.environ.get("RACKWRIGHT_KEYS", "40"))

@@ -16,7 +16,7 @@ import pytest
 from installer.bootstrap import SetupError
 from installer.packages import contents, deb, windows, windows_runtime
 from tests.heavy_tools import need_tool
-from wizard.ui.dialogs import PROJECT_SUFFIX
+from wizard.ui.files.dialogs import PROJECT_SUFFIX
 
 ROOT = Path(__file__).resolve().parents[2]
 INVENTORY = "VM,Powerstate,CPUs,Memory,Total disk capacity MiB\nmill,poweredOn,2,4096,40960\n"

@@ -23,11 +23,11 @@ from wizard.flow.guided.steps import StepId
 from wizard.flow.offer.positions import change_terms
 from wizard.model.text import ENGLISH
 from wizard.persistence.projects import read_project
-from wizard.ui import i18n
-from wizard.ui.services import Services
+from wizard.ui.shell.window import Window
+from wizard.ui.state.services import Services
+from wizard.ui.text import i18n
 from wizard.ui.theme import Mode, Theme, load_fonts
 from wizard.ui.widgets import origin
-from wizard.ui.window import Window
 
 
 @pytest.fixture(autouse=True)

@@ -36,10 +36,10 @@ from wizard.persistence.projects import write_project
 from wizard.persistence.rulebook import bundled_rulebook
 from wizard.persistence.sent_files import write_again
 from wizard.process import here
-from wizard.ui.dialogs import Counts, Dialogs, Unsaved
+from wizard.ui.files.dialogs import Counts, Dialogs, Unsaved
 from wizard.ui.offering.send_dialog import Sending
-from wizard.ui.pdfium import pdfium
-from wizard.ui.services import Services
+from wizard.ui.runtime.pdfium import pdfium
+from wizard.ui.state.services import Services
 
 
 class Memory:

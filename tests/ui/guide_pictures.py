@@ -30,13 +30,13 @@ from wizard.flow.project.examples import TEMPLATES, from_template
 from wizard.model.project import Project
 from wizard.persistence.languages import language
 from wizard.persistence.projects import read_project
-from wizard.ui import i18n
+from wizard.ui.shell.window import Window
+from wizard.ui.text import i18n
 from wizard.ui.theme import Mode, Theme
 from wizard.ui.tools.prices import PricesTool
 from wizard.ui.tools.tender import TenderTool
-from wizard.ui.widgets.drawing import Drawing
-from wizard.ui.widgets.zoom import ZoomView
-from wizard.ui.window import Window
+from wizard.ui.widgets.graphics.drawing import Drawing
+from wizard.ui.widgets.graphics.zoom import ZoomView
 
 GUIDE: Final = folder(Assets.RESOURCES) / "guide" / "pictures"
 README: Final = folder(Assets.RESOURCES) / "screenshots" / "recommendation.png"

@@ -26,10 +26,10 @@ from tests.ui.window_scenes import cards, views
 from wizard.flow.guided.steps import STEPS
 from wizard.persistence.languages import language
 from wizard.ui import theme
-from wizard.ui.rail import StepButton
+from wizard.ui.shell.rail import StepButton
+from wizard.ui.shell.window import Window
 from wizard.ui.theme import Mode, Theme, load_fonts
-from wizard.ui.widgets.tile import Tile
-from wizard.ui.window import Window
+from wizard.ui.widgets.graphics.tile import Tile
 
 
 def faults_of_look(window: Window, width: int, height: int) -> list[str]:

@@ -13,14 +13,14 @@ from pytestqt.qtbot import QtBot
 from tests.ui.fakes import Answers
 from tests.ui.waiting import wait_while
 from wizard.flow.guided.steps import STEPS, StepId
-from wizard.ui.rail import StepButton
+from wizard.ui.runtime.scheduler import Turns
+from wizard.ui.shell.rail import StepButton
+from wizard.ui.shell.window import Window
 from wizard.ui.tools.branding import BrandingTool
 from wizard.ui.tools.prices import PricesTool
-from wizard.ui.turns import Turns
-from wizard.ui.widgets.form import Field
-from wizard.ui.widgets.rules import RulesCard
-from wizard.ui.widgets.table import RowsTable
-from wizard.ui.window import Window
+from wizard.ui.widgets.fields.form import Field
+from wizard.ui.widgets.fields.rules import RulesCard
+from wizard.ui.widgets.tables.table import RowsTable
 
 _Widget = TypeVar("_Widget", bound=QWidget)
 

@@ -23,12 +23,12 @@ from wizard.flow.guided.steps import STEPS, StepId, new_project
 from wizard.model.project import Project
 from wizard.persistence.languages import language
 from wizard.persistence.projects import read_project
-from wizard.ui import i18n
 from wizard.ui.pages.offer import OfferPage
 from wizard.ui.pages.page import Page
-from wizard.ui.services import Services
+from wizard.ui.shell.window import Window
+from wizard.ui.state.services import Services
+from wizard.ui.text import i18n
 from wizard.ui.theme import Mode, Theme, load_fonts
-from wizard.ui.window import Window
 
 
 def _busy(window: Window) -> bool:

@@ -15,7 +15,7 @@ from wizard.flow.guided.steps import STEPS
 from wizard.flow.offer.positions import change_terms
 from wizard.model.text import Text
 from wizard.persistence.projects import read_project
-from wizard.ui.work import Worker
+from wizard.ui.runtime.worker import Worker
 
 LONG_LIST = 15
 """Of longer lists, such as countries and rules, only this many entries are selected."""

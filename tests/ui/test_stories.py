@@ -13,9 +13,9 @@ from PySide6.QtWidgets import QCheckBox, QPushButton
 
 from tests.importers.books import HEAD, guest, workbook
 from tests.ui import fakes
+from tests.ui.pages.test_modes import answer, pick
+from tests.ui.pages.test_start import drop
 from tests.ui.person import Person
-from tests.ui.test_modes import answer, pick
-from tests.ui.test_start import drop
 from wizard.app import services
 from wizard.cli import main
 from wizard.flow.guided.steps import STEPS, StepId
@@ -23,8 +23,8 @@ from wizard.model.names import TOPOLOGIES
 from wizard.model.project import Topology
 from wizard.model.units import GIB
 from wizard.persistence.projects import read_project, write_project
-from wizard.ui.dialogs import Unsaved
-from wizard.ui.widgets.question import QuestionCard
+from wizard.ui.files.dialogs import Unsaved
+from wizard.ui.widgets.survey.question import QuestionCard
 
 OpenWindow = Callable[..., Person]
 DAY = date(2026, 11, 22)

@@ -10,11 +10,11 @@ from typing import cast
 from PySide6.QtWidgets import QApplication, QScrollArea
 
 from tests.ui.waiting import wait_while
+from wizard.ui.shell.window import Window
 from wizard.ui.tools.branding import BrandingTool
 from wizard.ui.tools.prices import PricesTool
 from wizard.ui.tools.tender import TenderTool
 from wizard.ui.tools.tool import Tool
-from wizard.ui.window import Window
 
 LIST = """Sample Distribution (invented);;;;;;
 Artikelnummer;Bezeichnung;Listenpreis;Rabatt %;EK netto;Währung;gültig bis

@@ -16,19 +16,19 @@ from wizard.flow.inventory.pasting import PastedTable
 from wizard.persistence.faults import FileFault
 from wizard.persistence.projects import read_project
 from wizard.persistence.recovery import Recovery
-from wizard.ui import i18n
-from wizard.ui.autosave import Left
-from wizard.ui.dialogs import Dialogs
-from wizard.ui.i18n import tr
-from wizard.ui.list_dialog import ListDialog
+from wizard.ui.files.autosave import Left
+from wizard.ui.files.dialogs import Dialogs
+from wizard.ui.files.list_dialog import ListDialog
+from wizard.ui.help.bug_report import ReportDialog
 from wizard.ui.offering.send_dialog import SendDialog, Sending
 from wizard.ui.pages.offer import OfferPage
 from wizard.ui.pages.recommendation import RecommendationPage
-from wizard.ui.report import ReportDialog
-from wizard.ui.services import fault_lines
+from wizard.ui.shell.window import Window
+from wizard.ui.state.services import fault_lines
+from wizard.ui.text import i18n
+from wizard.ui.text.i18n import tr
 from wizard.ui.widgets.fold import Fold
 from wizard.ui.widgets.terms import TermButton, TermCard
-from wizard.ui.window import Window
 
 _LATE = datetime(2026, 11, 22, 9, 41, 7, tzinfo=UTC)
 _DETAILS = 'Traceback (most recent call last):\n  File "wizard/flow/guided/steps.py", line 41, in problems\nKeyError: 4'

@@ -18,7 +18,7 @@ from PySide6.QtWidgets import QApplication, QWidget
 from shiboken6 import isValid
 
 from wizard.assets import Assets, folder
-from wizard.ui.turns import Steps, Turns
+from wizard.ui.runtime.scheduler import Steps, Turns
 
 BASE_PIXELS: Final = 13
 TITLE_PIXELS: Final = 22

@@ -17,7 +17,7 @@ from wizard.model.project import Customer
 from wizard.model.text import Text
 from wizard.persistence import languages
 from wizard.persistence.languages import language
-from wizard.ui.entry import write_number
+from wizard.ui.text.parsers import write_number
 
 
 def offer(country: str) -> Offer:

@@ -14,8 +14,8 @@ from wizard.documents.drawings.lines import Style, styles
 from wizard.model.failures import Device, Failure, NodeGuests
 from wizard.ui import theme
 from wizard.ui.drill.layout import INSET, REACH, Layout, Spot
-from wizard.ui.guarding import guarded
-from wizard.ui.i18n import shown, tip, tr
+from wizard.ui.runtime.guarding import guarded
+from wizard.ui.text.i18n import shown, tip, tr
 from wizard.ui.widgets.base import check
 from wizard.ui.widgets.scroll import ScrollArea
 

@@ -21,7 +21,7 @@ from wizard.model.assessment import Design
 from wizard.model.cabling import CableRun, PortEnd
 from wizard.model.failures import Device
 from wizard.model.text import Text
-from wizard.ui.widgets.drawing import measure
+from wizard.ui.widgets.graphics.drawing import measure
 
 INSET: Final = 10
 REACH: Final = 5

@@ -13,11 +13,11 @@ from wizard.documents.drill_words import QUESTIONS, REMEDY, WHAT
 from wizard.model.failures import STATES, Failure
 from wizard.model.text import Text
 from wizard.ui import theme
-from wizard.ui.guarding import guarded
-from wizard.ui.i18n import shown
 from wizard.ui.models.grid import RECORD_ROLE
 from wizard.ui.models.records import Field, RecordsModel
-from wizard.ui.widgets.table_view import CellPainter, TableView
+from wizard.ui.runtime.guarding import guarded
+from wizard.ui.text.i18n import shown
+from wizard.ui.widgets.tables.table_view import CellPainter, TableView
 
 _STATE: Final = 1
 _ROOM_FOR_SHAPE: Final = "\u2003\u2002"

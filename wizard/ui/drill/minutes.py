@@ -7,11 +7,11 @@ from PySide6.QtWidgets import QGridLayout, QHBoxLayout, QProgressBar, QVBoxLayou
 
 from wizard.documents.drill_words import LEFT_OUT, MINUTES, cause_minutes
 from wizard.model.failures import Downtime
-from wizard.ui import aloud
-from wizard.ui.i18n import shown, tr
-from wizard.ui.session import Session
+from wizard.ui.state.session import Session
+from wizard.ui.text import screen_reader
+from wizard.ui.text.i18n import shown, tr
 from wizard.ui.widgets.base import GAP, Card, button, clear, label
-from wizard.ui.widgets.rules import RulesCard
+from wizard.ui.widgets.fields.rules import RulesCard
 from wizard.ui.widgets.scroll import ScrollPage
 
 
@@ -70,4 +70,4 @@ class MinutesPage(ScrollPage):
         self.model.setEnabled(False)
         clear(self._causes)
         if self.isVisible():
-            aloud.say(headline, "downtime")
+            screen_reader.say(headline, "downtime")

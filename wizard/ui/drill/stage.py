@@ -16,14 +16,14 @@ from wizard.documents.words import Voice
 from wizard.model.assessment import Design
 from wizard.model.failures import Device, Failure
 from wizard.model.names import NETWORKS
-from wizard.ui import aloud
 from wizard.ui.drill.board import Board
 from wizard.ui.drill.layout import Layout, site_of
 from wizard.ui.drill.matrix import Matrix
-from wizard.ui.guarding import guarded
-from wizard.ui.i18n import shown, tr
+from wizard.ui.runtime.guarding import guarded
+from wizard.ui.text import screen_reader
+from wizard.ui.text.i18n import shown, tr
 from wizard.ui.widgets.base import Card, Combo, button, label, set_property, there
-from wizard.ui.widgets.drawing import Drawing
+from wizard.ui.widgets.graphics.drawing import Drawing
 from wizard.ui.widgets.scroll import ScrollPage
 
 _ANSWERS, _ANSWERS_HEIGHT, _AROUND_BOARD, _FEW_ROWS = 380, 466, 76, 170
@@ -69,7 +69,7 @@ class Consequences(ScrollPage):
             set_property(short, "level", "blocker" if bad else "")
             said.append(f"{shown(question)} {short.text()}. {evidence.text()}")
         if self.isVisible():
-            aloud.say(" ".join(said), "drill")
+            screen_reader.say(" ".join(said), "drill")
 
 
 class Stage(QSplitter):

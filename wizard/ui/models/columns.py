@@ -8,7 +8,7 @@ from typing import Any
 
 from wizard.model.project import Project
 from wizard.model.text import Language, Text
-from wizard.ui.entry import Entry
+from wizard.ui.text.parsers import Entry
 
 Option = tuple[Any, str]
 

@@ -10,8 +10,8 @@ from PySide6.QtCore import QAbstractTableModel, QModelIndex, QObject, QPersisten
 
 from wizard.model.text import Text
 from wizard.ui import theme
-from wizard.ui.i18n import shown, tip
-from wizard.ui.undoing import Draft
+from wizard.ui.state.undoing import Draft
+from wizard.ui.text.i18n import shown, tip
 
 Index = QModelIndex | QPersistentModelIndex
 NO_INDEX = QModelIndex()

@@ -13,11 +13,11 @@ from wizard.model.names import BILL_GROUPS
 from wizard.model.offer import BillGroup, View
 from wizard.model.project import Project
 from wizard.model.text import Text
-from wizard.ui import i18n
-from wizard.ui.entry import DecimalEntry, Entry, TextEntry
 from wizard.ui.models.columns import Column
 from wizard.ui.models.edited import EditedModel
-from wizard.ui.session import Session
+from wizard.ui.state.session import Session
+from wizard.ui.text import i18n
+from wizard.ui.text.parsers import DecimalEntry, Entry, TextEntry
 
 _SHOWN = ("heading", "net")
 _GROUPS: tuple[OfferGroup, ...] = get_args(OfferGroup)

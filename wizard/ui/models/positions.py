@@ -12,12 +12,12 @@ from wizard.flow.offer.positions import change_position
 from wizard.model.offer import OfferLine
 from wizard.model.project import Project
 from wizard.model.text import Text
-from wizard.ui import i18n
-from wizard.ui.entry import MoneyEntry, NumberEntry, TextEntry
-from wizard.ui.i18n import shown, tr
 from wizard.ui.models.columns import Column, Option
 from wizard.ui.models.edited import EditedModel
-from wizard.ui.session import Session
+from wizard.ui.state.session import Session
+from wizard.ui.text import i18n
+from wizard.ui.text.i18n import shown, tr
+from wizard.ui.text.parsers import MoneyEntry, NumberEntry, TextEntry
 
 KINDS: Final = {
     "normal": Text("yes"),

@@ -9,8 +9,8 @@ from typing import Any, Generic, TypeVar
 from PySide6.QtCore import Qt
 
 from wizard.model.text import Text
-from wizard.ui.i18n import tip
 from wizard.ui.models.grid import RECORD_ROLE, GridModel, Index
+from wizard.ui.text.i18n import tip
 
 _Record = TypeVar("_Record")
 

@@ -13,14 +13,14 @@ from wizard.flow.project.answers import answer, answered
 from wizard.model.faults import InputFault
 from wizard.model.project import Project
 from wizard.model.text import Text
-from wizard.ui import i18n
-from wizard.ui.entry import REFUSALS, refusal
-from wizard.ui.i18n import tip
 from wizard.ui.models.columns import Column
 from wizard.ui.models.grid import GridModel, Index, of_draft
 from wizard.ui.models.row_texts import RowTexts
-from wizard.ui.session import Session
-from wizard.ui.undoing import Draft
+from wizard.ui.state.session import Session
+from wizard.ui.state.undoing import Draft
+from wizard.ui.text import i18n
+from wizard.ui.text.i18n import tip
+from wizard.ui.text.parsers import REFUSALS, refusal
 
 _EDITABLE = (
     Qt.ItemFlag.ItemIsSelectable

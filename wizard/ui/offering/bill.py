@@ -12,11 +12,11 @@ from wizard.documents.words import Voice
 from wizard.model.names import BILL_GROUPS, SHORT_KINDS
 from wizard.model.offer import BillGroup, Offer
 from wizard.model.text import Text
-from wizard.ui.i18n import tr
 from wizard.ui.offering.positions import Positions
 from wizard.ui.offering.tab import Shown, Tab
+from wizard.ui.text.i18n import tr
 from wizard.ui.widgets.base import Card, label
-from wizard.ui.widgets.sums import Sum, Sums
+from wizard.ui.widgets.tables.sums import Sum, Sums
 
 _APART: Final = 32
 

@@ -4,12 +4,12 @@ from __future__ import annotations
 
 from wizard.model.commercial import KEPT
 from wizard.model.offer import View
-from wizard.ui.i18n import tr
 from wizard.ui.models.headings import HeadingsModel
 from wizard.ui.offering.tab import Shown
-from wizard.ui.session import Session
-from wizard.ui.widgets.edited import EditedView, Refusals
+from wizard.ui.state.session import Session
+from wizard.ui.text.i18n import tr
 from wizard.ui.widgets.fold import Fold
+from wizard.ui.widgets.tables.edited import EditedView, Refusals
 
 
 class ByHeading(Fold):

@@ -12,18 +12,18 @@ from wizard.flow.project.answers import answered
 from wizard.model.offer import Costing, LineCost
 from wizard.model.project import Project
 from wizard.model.text import Text
-from wizard.ui import i18n
-from wizard.ui.entry import DecimalEntry, TextEntry
-from wizard.ui.i18n import shown as said
-from wizard.ui.i18n import tr
 from wizard.ui.models.records import Field as Column
 from wizard.ui.offering.by_heading import ByHeading
 from wizard.ui.offering.tab import Shown, Tab
+from wizard.ui.text import i18n
+from wizard.ui.text.i18n import shown as said
+from wizard.ui.text.i18n import tr
+from wizard.ui.text.parsers import DecimalEntry, TextEntry
 from wizard.ui.widgets.base import Card
-from wizard.ui.widgets.form import Grid, LineField, Place
+from wizard.ui.widgets.fields.form import Grid, LineField, Place
 from wizard.ui.widgets.notice import Notice
-from wizard.ui.widgets.records import RecordsTable
-from wizard.ui.widgets.sums import Sum, Sums
+from wizard.ui.widgets.tables.records import RecordsTable
+from wizard.ui.widgets.tables.sums import Sum, Sums
 
 
 def _instead(name: str, other: str) -> Place:

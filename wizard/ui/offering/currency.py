@@ -11,15 +11,15 @@ from wizard.flow.offers import vat_countries
 from wizard.model.commercial import OfferCurrency
 from wizard.model.faults import InputFault
 from wizard.model.text import Text
-from wizard.ui import i18n
-from wizard.ui.countries import currencies
-from wizard.ui.entry import REFUSALS, CodeEntry, DateEntry, DecimalEntry, Entry, refusal
-from wizard.ui.i18n import shown, tr
-from wizard.ui.session import Session
-from wizard.ui.undoing import Draft
+from wizard.ui.state.session import Session
+from wizard.ui.state.undoing import Draft
+from wizard.ui.text import i18n
+from wizard.ui.text.countries import currencies
+from wizard.ui.text.i18n import shown, tr
+from wizard.ui.text.parsers import REFUSALS, CodeEntry, DateEntry, DecimalEntry, Entry, refusal
 from wizard.ui.widgets.base import set_property
-from wizard.ui.widgets.form import Field, Line
-from wizard.ui.widgets.search import SearchCombo
+from wizard.ui.widgets.fields.form import Field, Line
+from wizard.ui.widgets.fields.search import SearchCombo
 
 _PARTS: Final[tuple[tuple[str, Text, Entry, int], ...]] = (
     ("code", Text("Code"), CodeEntry(), 90),

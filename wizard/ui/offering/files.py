@@ -17,17 +17,17 @@ from wizard.flow.ordering import FILE_KINDS, FileKind
 from wizard.flow.readers import chosen, chosen_columns, remember, remember_columns
 from wizard.model.faults import Fault
 from wizard.model.text import Text
-from wizard.ui.i18n import shown as said
-from wizard.ui.i18n import tr
 from wizard.ui.offering.sending import SendingCard
 from wizard.ui.offering.tab import Shown, Tab
-from wizard.ui.session import Session
+from wizard.ui.state.session import Session
+from wizard.ui.text.i18n import shown as said
+from wizard.ui.text.i18n import tr
 from wizard.ui.widgets.base import Card, Combo, button, check, clear, label
 from wizard.ui.widgets.busy import Progress
+from wizard.ui.widgets.fields.form import Grid
+from wizard.ui.widgets.fields.labelled import Labelled
 from wizard.ui.widgets.fold import Fold
-from wizard.ui.widgets.form import Grid
-from wizard.ui.widgets.labelled import Labelled
-from wizard.ui.widgets.written import Written
+from wizard.ui.widgets.saved_files import Written
 
 _ATTACH: Final[tuple[tuple[bool, Text], ...]] = (
     (True, Text("With embedded project (PDF/A-3)")),

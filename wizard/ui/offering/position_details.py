@@ -12,13 +12,13 @@ from wizard.model.names import UNITS_OF_SALE
 from wizard.model.offer import Offer, OfferLine
 from wizard.model.project import Project
 from wizard.model.text import Text
-from wizard.ui import i18n
-from wizard.ui.entry import DateEntry, DecimalEntry, Entry, MoneyEntry, NumberEntry, TextEntry
-from wizard.ui.i18n import tr
-from wizard.ui.session import Session
+from wizard.ui.state.session import Session
+from wizard.ui.text import i18n
+from wizard.ui.text.i18n import tr
+from wizard.ui.text.parsers import DateEntry, DecimalEntry, Entry, MoneyEntry, NumberEntry, TextEntry
 from wizard.ui.widgets.base import clear
+from wizard.ui.widgets.fields.form import ChoiceField, Field, Grid, LineField, Option, Place
 from wizard.ui.widgets.fold import Fold
-from wizard.ui.widgets.form import ChoiceField, Field, Grid, LineField, Option, Place
 
 _PER: tuple[Option, ...] = (("once", Text("one-off")), ("year", Text("per year")))
 

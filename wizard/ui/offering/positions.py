@@ -19,12 +19,12 @@ from wizard.model.commercial import PositionKind
 from wizard.model.names import POSITION_KINDS
 from wizard.model.offer import Offer, OfferLine
 from wizard.model.text import Text
-from wizard.ui.i18n import shown, tr
 from wizard.ui.models.positions import PositionsModel
 from wizard.ui.offering.position_details import PositionDetails
-from wizard.ui.session import Session
+from wizard.ui.state.session import Session
+from wizard.ui.text.i18n import shown, tr
 from wizard.ui.widgets.base import button
-from wizard.ui.widgets.edited import EditedView, Refusals
+from wizard.ui.widgets.tables.edited import EditedView, Refusals
 
 _TEXT = 1
 

@@ -7,7 +7,7 @@ from PySide6.QtWidgets import QVBoxLayout, QWidget
 from wizard.flow.offer.remarks import by_reason
 from wizard.model.offer import Offer
 from wizard.model.text import Text
-from wizard.ui.i18n import shown, tr
+from wizard.ui.text.i18n import shown, tr
 from wizard.ui.widgets.base import clear, label
 
 

@@ -20,21 +20,22 @@ from wizard.model.money import ZERO
 from wizard.model.offer import Offer
 from wizard.model.running import CostRow, YearlyCosts
 from wizard.model.text import Text
-from wizard.ui import i18n, theme
-from wizard.ui.entry import DecimalEntry, Entry, MoneyEntry, NumberEntry, TextEntry
-from wizard.ui.i18n import shown as said
-from wizard.ui.i18n import tr
+from wizard.ui import theme
 from wizard.ui.models.columns import Column
 from wizard.ui.models.records import Field as Title
 from wizard.ui.offering.tab import Shown, Tab
-from wizard.ui.session import Session
-from wizard.ui.turns import Steps
+from wizard.ui.runtime.scheduler import Steps
+from wizard.ui.runtime.worker import Answer
+from wizard.ui.state.session import Session
+from wizard.ui.text import i18n
+from wizard.ui.text.i18n import shown as said
+from wizard.ui.text.i18n import tr
+from wizard.ui.text.parsers import DecimalEntry, Entry, MoneyEntry, NumberEntry, TextEntry
 from wizard.ui.widgets.base import Card, label
-from wizard.ui.widgets.drawing import Drawing
-from wizard.ui.widgets.form import Grid, LineField
-from wizard.ui.widgets.records import RecordsTable
-from wizard.ui.widgets.table import RowsTable
-from wizard.ui.work import Answer
+from wizard.ui.widgets.fields.form import Grid, LineField
+from wizard.ui.widgets.graphics.drawing import Drawing
+from wizard.ui.widgets.tables.records import RecordsTable
+from wizard.ui.widgets.tables.table import RowsTable
 
 _FIELDS: Final[tuple[tuple[str, Text, Entry, str], ...]] = (
     ("kwh_price", Text("Price per kWh"), DecimalEntry(), "price"),

@@ -9,7 +9,7 @@ from pathlib import Path
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QDialog, QHBoxLayout, QVBoxLayout, QWidget
 
-from wizard.ui.i18n import tr
+from wizard.ui.text.i18n import tr
 from wizard.ui.theme import dress
 from wizard.ui.widgets.base import button, label
 

@@ -18,19 +18,20 @@ from wizard.model.names import OFFER_MODES, POSITION_KINDS
 from wizard.model.offer import Offer, OfferChange
 from wizard.model.project import Project, Revision
 from wizard.model.text import Text
-from wizard.ui import i18n, steps_said
-from wizard.ui.i18n import shown as said
-from wizard.ui.i18n import tr
 from wizard.ui.models.records import Field as Title
 from wizard.ui.offering.remarks import RemarkList
 from wizard.ui.offering.tab import Shown
-from wizard.ui.services import fault_lines
-from wizard.ui.session import Session
+from wizard.ui.runtime.worker import Answer
+from wizard.ui.state import step_status
+from wizard.ui.state.services import fault_lines
+from wizard.ui.state.session import Session
+from wizard.ui.text import i18n
+from wizard.ui.text.i18n import shown as said
+from wizard.ui.text.i18n import tr
 from wizard.ui.widgets.base import Card, button, clear, label, there
+from wizard.ui.widgets.fields.form import ChoiceField, Place
 from wizard.ui.widgets.fold import Fold
-from wizard.ui.widgets.form import ChoiceField, Place
-from wizard.ui.widgets.records import RecordsTable
-from wizard.ui.work import Answer
+from wizard.ui.widgets.tables.records import RecordsTable
 
 
 class SendingCard(Card):
@@ -145,7 +146,7 @@ class SendingCard(Card):
         """Say what stands against sending it: a text that cannot be read, on any page, does too."""
         if self._offer is None:
             return
-        blocking = steps_said.blocking(self._session)
+        blocking = step_status.blocking(self._session)
         self.standing.show_offer(self._offer, blocking)
         self._can_send = self._offer.sendable and not blocking and not was_sent(self._session.project, self._offer)
         self.send_button.setEnabled(self._can_send)

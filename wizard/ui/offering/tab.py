@@ -10,11 +10,11 @@ from PySide6.QtWidgets import QVBoxLayout, QWidget
 from wizard.documents.words import Voice
 from wizard.model.offer import Offer
 from wizard.model.text import Text
-from wizard.ui.session import Session
+from wizard.ui.runtime.scheduler import Steps
+from wizard.ui.state.session import Session
 from wizard.ui.theme import dress
-from wizard.ui.turns import Steps
 from wizard.ui.widgets.base import GAP
-from wizard.ui.widgets.form import Field, Grid
+from wizard.ui.widgets.fields.form import Field, Grid
 
 
 @dataclass(frozen=True)

@@ -10,18 +10,18 @@ from PySide6.QtWidgets import QWidget
 from wizard.flow.offers import offer_defaults
 from wizard.model.names import OFFER_MODES
 from wizard.model.text import Text
-from wizard.ui import i18n
-from wizard.ui.entry import DateEntry, DecimalEntry, NumberEntry, TextEntry
-from wizard.ui.i18n import tr
 from wizard.ui.offering.by_heading import ByHeading
 from wizard.ui.offering.currency import CurrencyField
 from wizard.ui.offering.tab import Shown, Tab
-from wizard.ui.particulars import ADDRESS, CONDITIONS, CONTACT, TAX_NUMBER
-from wizard.ui.turns import Steps
-from wizard.ui.widgets.address import AddressField
+from wizard.ui.runtime.scheduler import Steps
+from wizard.ui.text import i18n
+from wizard.ui.text.i18n import tr
+from wizard.ui.text.parsers import DateEntry, DecimalEntry, NumberEntry, TextEntry
+from wizard.ui.text.particulars import ADDRESS, CONDITIONS, CONTACT, TAX_NUMBER
 from wizard.ui.widgets.base import Card, label
-from wizard.ui.widgets.form import CheckField, ChoiceField, Grid, LineField, language_field
-from wizard.ui.widgets.search import country_field
+from wizard.ui.widgets.fields.address import AddressField
+from wizard.ui.widgets.fields.form import CheckField, ChoiceField, Grid, LineField, language_field
+from wizard.ui.widgets.fields.search import country_field
 
 
 class TermsTab(Tab):

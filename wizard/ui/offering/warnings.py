@@ -16,19 +16,19 @@ from wizard.model.judgement import Level
 from wizard.model.names import LEVELS
 from wizard.model.project import Project
 from wizard.model.text import Text
-from wizard.ui import i18n
-from wizard.ui.entry import TextEntry
-from wizard.ui.i18n import shown as said
-from wizard.ui.i18n import tr
 from wizard.ui.offering.tab import Shown, Tab
-from wizard.ui.services import fault_lines
-from wizard.ui.session import Session
-from wizard.ui.turns import Steps
+from wizard.ui.runtime.scheduler import Steps
+from wizard.ui.runtime.worker import Answer
+from wizard.ui.state.services import fault_lines
+from wizard.ui.state.session import Session
+from wizard.ui.text import i18n
+from wizard.ui.text.i18n import shown as said
+from wizard.ui.text.i18n import tr
+from wizard.ui.text.parsers import TextEntry
 from wizard.ui.widgets.base import Card, button, clear, label, rule
+from wizard.ui.widgets.fields.form import LineField, Place
 from wizard.ui.widgets.fold import Fold
-from wizard.ui.widgets.form import LineField, Place
 from wizard.ui.widgets.notice import Notice
-from wizard.ui.work import Answer
 
 
 class RemedyRow(QWidget):

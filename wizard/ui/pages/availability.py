@@ -7,13 +7,13 @@ from collections.abc import Iterator
 from PySide6.QtWidgets import QWidget
 
 from wizard.model.text import Text
-from wizard.ui.entry import NumberEntry
-from wizard.ui.i18n import tr
 from wizard.ui.pages.page import Page
-from wizard.ui.session import Session
+from wizard.ui.state.session import Session
+from wizard.ui.text.i18n import tr
+from wizard.ui.text.parsers import NumberEntry
 from wizard.ui.widgets.base import Card
-from wizard.ui.widgets.default_field import DefaultField
-from wizard.ui.widgets.form import CheckField, ChoiceField, Grid, LineField, Option
+from wizard.ui.widgets.fields.default_field import DefaultField
+from wizard.ui.widgets.fields.form import CheckField, ChoiceField, Grid, LineField, Option
 
 _HA: tuple[Option, ...] = (
     (None, Text("as usual: yes")),

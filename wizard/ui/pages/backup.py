@@ -8,14 +8,14 @@ from PySide6.QtWidgets import QWidget
 
 from wizard.model.names import OFFSITE
 from wizard.model.text import Text
-from wizard.ui.entry import NumberEntry
-from wizard.ui.i18n import tr
 from wizard.ui.pages.page import Page
-from wizard.ui.session import Session
-from wizard.ui.turns import Steps
+from wizard.ui.runtime.scheduler import Steps
+from wizard.ui.state.session import Session
+from wizard.ui.text.i18n import tr
+from wizard.ui.text.parsers import NumberEntry
 from wizard.ui.widgets.base import Card
-from wizard.ui.widgets.default_field import DefaultField
-from wizard.ui.widgets.form import CheckField, ChoiceField, Field, Grid, LineField, Option
+from wizard.ui.widgets.fields.default_field import DefaultField
+from wizard.ui.widgets.fields.form import CheckField, ChoiceField, Field, Grid, LineField, Option
 
 _WANTED: tuple[Option, ...] = ((None, Text("as usual: with new servers yes")), (True, Text("yes")), (False, Text("no")))
 _OFFSITE: tuple[Option, ...] = ((None, Text("as usual: none")), *OFFSITE.items())

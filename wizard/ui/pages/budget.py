@@ -7,16 +7,16 @@ from collections.abc import Iterator
 from PySide6.QtWidgets import QWidget
 
 from wizard.model.text import Text
-from wizard.ui.entry import MoneyEntry, NumberEntry
-from wizard.ui.i18n import tr
 from wizard.ui.pages.page import Page
-from wizard.ui.session import Session
+from wizard.ui.state.session import Session
+from wizard.ui.text.i18n import tr
+from wizard.ui.text.parsers import MoneyEntry, NumberEntry
 from wizard.ui.widgets.base import Card
-from wizard.ui.widgets.default_field import DefaultField
-from wizard.ui.widgets.form import ChoiceField, Grid, LineField, Option
-from wizard.ui.widgets.pins import TOPOLOGY_OPTIONS, part_fields
-from wizard.ui.widgets.rules import RulesCard
-from wizard.ui.widgets.search import SearchField
+from wizard.ui.widgets.fields.default_field import DefaultField
+from wizard.ui.widgets.fields.form import ChoiceField, Grid, LineField, Option
+from wizard.ui.widgets.fields.pins import TOPOLOGY_OPTIONS, part_fields
+from wizard.ui.widgets.fields.rules import RulesCard
+from wizard.ui.widgets.fields.search import SearchField
 
 _SUBSCRIPTIONS: tuple[Option, ...] = (
     (None, Text("as usual: Basic, without the Internet Standard")),

@@ -9,8 +9,8 @@ from wizard.documents.words import Voice
 from wizard.model.assessment import Assessment, JudgedTopology, Verdict
 from wizard.model.names import TOPOLOGIES, VERDICTS
 from wizard.model.project import Topology
-from wizard.ui.i18n import shown, tr
-from wizard.ui.turns import Steps
+from wizard.ui.runtime.scheduler import Steps
+from wizard.ui.text.i18n import shown, tr
 from wizard.ui.widgets.base import button, clear, label, rule, seen_once
 from wizard.ui.widgets.terms import TermButton
 

@@ -7,15 +7,15 @@ from collections.abc import Iterator
 from PySide6.QtWidgets import QWidget
 
 from wizard.model.text import Text
-from wizard.ui.entry import TextEntry
-from wizard.ui.i18n import tr
 from wizard.ui.pages.page import Page
-from wizard.ui.session import Session
-from wizard.ui.widgets.address import AddressField
+from wizard.ui.state.session import Session
+from wizard.ui.text.i18n import tr
+from wizard.ui.text.parsers import TextEntry
 from wizard.ui.widgets.base import Card
-from wizard.ui.widgets.form import Grid, LineField, language_field
-from wizard.ui.widgets.open_questions import OpenQuestions
-from wizard.ui.widgets.search import country_field
+from wizard.ui.widgets.fields.address import AddressField
+from wizard.ui.widgets.fields.form import Grid, LineField, language_field
+from wizard.ui.widgets.fields.search import country_field
+from wizard.ui.widgets.survey.open_questions import OpenQuestions
 
 
 class CustomerPage(Page):

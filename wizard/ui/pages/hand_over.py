@@ -13,14 +13,14 @@ from wizard.flow.offer.customer_view import answers_alone
 from wizard.flow.results.outcome import offered
 from wizard.model.project import Project
 from wizard.model.text import Text
-from wizard.ui.i18n import tr
 from wizard.ui.pages.page import Page
-from wizard.ui.session import Session
-from wizard.ui.turns import Steps
+from wizard.ui.runtime.scheduler import Steps
+from wizard.ui.state.session import Session
+from wizard.ui.text.i18n import tr
 from wizard.ui.widgets.base import GAP, Card, button, label
 from wizard.ui.widgets.columns import Columns
-from wizard.ui.widgets.open_questions import OpenQuestions
-from wizard.ui.widgets.written import Written
+from wizard.ui.widgets.saved_files import Written
+from wizard.ui.widgets.survey.open_questions import OpenQuestions
 
 _LEAST: Final = 300
 """Width of a way to the offer, below which the two stand one below the other."""

@@ -13,9 +13,7 @@ from wizard.flow.export.status import STATES, offer_state
 from wizard.model.names import OFFER_MODES
 from wizard.model.offer import Offer, View, usual_solution
 from wizard.model.text import Text
-from wizard.ui import i18n
-from wizard.ui.exports import Written
-from wizard.ui.i18n import shown, tr
+from wizard.ui.files.exports import Written
 from wizard.ui.offering.bill import BillTab
 from wizard.ui.offering.calculation import CalculationTab
 from wizard.ui.offering.files import FilesTab
@@ -24,12 +22,14 @@ from wizard.ui.offering.tab import Shown, Tab
 from wizard.ui.offering.terms import TermsTab
 from wizard.ui.offering.warnings import WarningsTab
 from wizard.ui.pages.page import Page
-from wizard.ui.services import fault_lines
-from wizard.ui.session import Session
-from wizard.ui.turns import Steps, made_behind
+from wizard.ui.runtime.scheduler import Steps, made_behind
+from wizard.ui.state.services import fault_lines
+from wizard.ui.state.session import Session
+from wizard.ui.text import i18n
+from wizard.ui.text.i18n import shown, tr
 from wizard.ui.widgets.base import Combo, button, check
-from wizard.ui.widgets.missing import Missing, why_none
-from wizard.ui.widgets.preview import Preview
+from wizard.ui.widgets.graphics.preview import Preview
+from wizard.ui.widgets.results.placeholder import Missing, why_none
 
 _VIEWS: Final[tuple[tuple[View, Text], ...]] = (
     ("customer", Text("for the customer")),

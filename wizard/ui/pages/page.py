@@ -12,13 +12,13 @@ from PySide6.QtWidgets import QHBoxLayout, QVBoxLayout, QWidget
 
 from wizard.flow.guided.hints import HINTS, unseen, with_seen
 from wizard.model.text import Text
-from wizard.ui.guarding import guarded
-from wizard.ui.i18n import shown
-from wizard.ui.session import Session
+from wizard.ui.runtime.guarding import guarded
+from wizard.ui.runtime.scheduler import Steps, Turns
+from wizard.ui.state.session import Session
+from wizard.ui.text.i18n import shown
 from wizard.ui.theme import SCROLL_BAR, dress
-from wizard.ui.turns import Steps, Turns
 from wizard.ui.widgets.base import GAP, FirstUse, label, show_now
-from wizard.ui.widgets.form import Field, Grid
+from wizard.ui.widgets.fields.form import Field, Grid
 from wizard.ui.widgets.scroll import ScrollPage
 
 READABLE: Final = 960

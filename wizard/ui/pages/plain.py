@@ -14,17 +14,17 @@ from wizard.flow.guided.questions import survey
 from wizard.flow.guided.steps import StepId
 from wizard.flow.inventory.from_totals import keep_totals
 from wizard.model.text import Text
-from wizard.ui import i18n
-from wizard.ui.entry import TextEntry
-from wizard.ui.i18n import tr
 from wizard.ui.pages.page import Page
-from wizard.ui.session import Session
-from wizard.ui.turns import Steps
+from wizard.ui.runtime.scheduler import Steps
+from wizard.ui.state.session import Session
+from wizard.ui.text import i18n
+from wizard.ui.text.i18n import tr
+from wizard.ui.text.parsers import TextEntry
 from wizard.ui.widgets.base import Card, button, label
-from wizard.ui.widgets.form import Grid, LineField
-from wizard.ui.widgets.question import ProgramRow, QuestionCard
-from wizard.ui.widgets.servers import ServersCard
-from wizard.ui.widgets.totals import TotalsEntry
+from wizard.ui.widgets.fields.form import Grid, LineField
+from wizard.ui.widgets.inventory.servers import ServersCard
+from wizard.ui.widgets.inventory.totals import TotalsEntry
+from wizard.ui.widgets.survey.question import ProgramRow, QuestionCard
 
 _HEADS: Final = {
     StepId.CUSTOMER: (

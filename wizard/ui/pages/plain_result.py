@@ -12,16 +12,16 @@ from wizard.documents.offer.everyday import consequences, sentence
 from wizard.documents.words import Voice
 from wizard.model.assessment import Design
 from wizard.model.text import Text
-from wizard.ui import i18n
-from wizard.ui.i18n import shown, tr
 from wizard.ui.pages.verdict import ResultPage
-from wizard.ui.session import Session
-from wizard.ui.turns import Steps
+from wizard.ui.runtime.scheduler import Steps
+from wizard.ui.state.session import Session
+from wizard.ui.text import i18n
+from wizard.ui.text.i18n import shown, tr
 from wizard.ui.widgets.base import GAP, Card, button, clear, label
-from wizard.ui.widgets.concessions import ConcessionList
-from wizard.ui.widgets.drawing import Drawing
-from wizard.ui.widgets.missing import Missing, why_none
-from wizard.ui.widgets.ways import roughly
+from wizard.ui.widgets.graphics.drawing import Drawing
+from wizard.ui.widgets.results.extension_cards import roughly
+from wizard.ui.widgets.results.placeholder import Missing, why_none
+from wizard.ui.widgets.survey.concessions import ConcessionList
 
 _PICTURE: Final = 300
 """Width of the sketch beside the words [px]."""

@@ -26,25 +26,25 @@ from wizard.model.exploration import Variant
 from wizard.model.names import TOPOLOGIES
 from wizard.model.project import Topology
 from wizard.model.text import Text
-from wizard.ui import i18n
-from wizard.ui.guarding import guarded
-from wizard.ui.i18n import shown, tr
 from wizard.ui.models.grid import RECORD_ROLE
 from wizard.ui.models.records import Field
 from wizard.ui.pages.comparison import Comparison
 from wizard.ui.pages.variants import Levers, Variants
 from wizard.ui.pages.verdict import ResultPage
 from wizard.ui.pages.whatif import WhatIf
-from wizard.ui.session import Session
-from wizard.ui.turns import Steps
+from wizard.ui.runtime.guarding import guarded
+from wizard.ui.runtime.scheduler import Steps
+from wizard.ui.state.session import Session
+from wizard.ui.text import i18n
+from wizard.ui.text.i18n import shown, tr
 from wizard.ui.widgets.base import Card, button, label
-from wizard.ui.widgets.drawing import Drawing
-from wizard.ui.widgets.findings import Findings
-from wizard.ui.widgets.missing import Missing, why_none
+from wizard.ui.widgets.graphics.drawing import Drawing
+from wizard.ui.widgets.graphics.pictures import Pictures
+from wizard.ui.widgets.graphics.zoom import Make
 from wizard.ui.widgets.origin import Origin
-from wizard.ui.widgets.pictures import Pictures
-from wizard.ui.widgets.records import RecordsTable
-from wizard.ui.widgets.zoom import Make
+from wizard.ui.widgets.results.findings import Findings
+from wizard.ui.widgets.results.placeholder import Missing, why_none
+from wizard.ui.widgets.tables.records import RecordsTable
 
 _RACK_POINTS = 110.0
 """Width of a rack in which the names of its machines can be read."""

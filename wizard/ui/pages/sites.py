@@ -11,16 +11,16 @@ from wizard.documents.drawings.site_map import site_scene, site_words
 from wizard.flow.project.answers import changed, new_link, remove_sites, rename_site
 from wizard.model.project import Project, Site, SiteLink
 from wizard.model.text import Text
-from wizard.ui import i18n
-from wizard.ui.entry import NumberEntry, TextEntry
-from wizard.ui.i18n import tr
 from wizard.ui.models.columns import Column, Option
 from wizard.ui.pages.page import Page
-from wizard.ui.session import Session
-from wizard.ui.turns import Steps
+from wizard.ui.runtime.scheduler import Steps
+from wizard.ui.state.session import Session
+from wizard.ui.text import i18n
+from wizard.ui.text.i18n import tr
+from wizard.ui.text.parsers import NumberEntry, TextEntry
 from wizard.ui.widgets.base import Card
-from wizard.ui.widgets.drawing import Drawing
-from wizard.ui.widgets.table import RowsTable
+from wizard.ui.widgets.graphics.drawing import Drawing
+from wizard.ui.widgets.tables.table import RowsTable
 
 
 def _roles(project: Project) -> list[Option]:

@@ -19,18 +19,18 @@ from PySide6.QtWidgets import (
 
 from wizard.documents.drawings.pictogram import pictogram
 from wizard.flow.project.examples import TEMPLATES
-from wizard.ui import i18n
-from wizard.ui.i18n import day, shown, tip, tr
+from wizard.ui.text import i18n
+from wizard.ui.text.i18n import day, shown, tip, tr
 from wizard.ui.theme import SCROLL_BAR
 from wizard.ui.widgets.base import GAP, Card, button, clear, label
+from wizard.ui.widgets.graphics.tile import Tile
 from wizard.ui.widgets.scroll import ScrollPage
-from wizard.ui.widgets.tile import Tile
 
 if TYPE_CHECKING:
     from wizard.model.faults import FileFault
-    from wizard.ui.autosave import Left
+    from wizard.ui.files.autosave import Left
     from wizard.ui.pages.start_preview import Preview
-    from wizard.ui.services import RecentFiles, Services
+    from wizard.ui.state.services import RecentFiles, Services
 
 _COLUMNS: Final = 3
 _LEAST_SIDE, _SIDE = 240, 320
@@ -233,7 +233,7 @@ class StartPage(ScrollPage):
         return frame
 
     def _unreadable_card(self, fault: FileFault) -> QFrame:
-        from wizard.ui.services import fault_lines
+        from wizard.ui.state.services import fault_lines
         from wizard.ui.widgets.notice import Notice
 
         heading = tr("Work that was not saved cannot be opened: {name}", name=fault.path.name)

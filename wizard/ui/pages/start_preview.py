@@ -10,11 +10,11 @@ from PySide6.QtWidgets import QVBoxLayout, QWidget
 
 from wizard.flow.guided.steps import STEPS, workload_totals
 from wizard.model.project import Project
-from wizard.ui import i18n
-from wizard.ui.i18n import day, shown, tr
-from wizard.ui.services import Services, fault_lines
+from wizard.ui.runtime.worker import Answer, Worker
+from wizard.ui.state.services import Services, fault_lines
+from wizard.ui.text import i18n
+from wizard.ui.text.i18n import day, shown, tr
 from wizard.ui.widgets.base import button, clear, label
-from wizard.ui.work import Answer, Worker
 
 
 class Preview(QWidget):

@@ -10,15 +10,15 @@ from wizard.model.names import STORAGES
 from wizard.model.project import ExternalStorage, Project
 from wizard.model.text import Text
 from wizard.model.units import TIB
-from wizard.ui.entry import NumberEntry, SizeEntry, TextEntry
-from wizard.ui.i18n import shown, tr
 from wizard.ui.models.columns import Column, Option
 from wizard.ui.pages.page import Page
-from wizard.ui.session import Session
+from wizard.ui.state.session import Session
+from wizard.ui.text.i18n import shown, tr
+from wizard.ui.text.parsers import NumberEntry, SizeEntry, TextEntry
 from wizard.ui.widgets.base import Card
-from wizard.ui.widgets.form import YES_NO_UNKNOWN, CheckField, ChoiceField, Grid, LineField, unknown_hint
-from wizard.ui.widgets.servers import ServersCard
-from wizard.ui.widgets.table import RowsTable
+from wizard.ui.widgets.fields.form import YES_NO_UNKNOWN, CheckField, ChoiceField, Grid, LineField, unknown_hint
+from wizard.ui.widgets.inventory.servers import ServersCard
+from wizard.ui.widgets.tables.table import RowsTable
 
 _KINDS = ("nfs", "cifs", "iscsi", "fc", "sas", "ceph", "plugin", "sas-enclosure")
 _ARRAYS = (

@@ -15,13 +15,13 @@ from wizard.model.assessment import Assessment, Verdict
 from wizard.model.exploration import Difference, Exploration, Figures, Relaxation, Variant
 from wizard.model.names import TOPOLOGIES
 from wizard.model.text import Text
-from wizard.ui import i18n
-from wizard.ui.exploring import USUAL, Explorer
-from wizard.ui.i18n import shown, tr
+from wizard.ui.state.exploring import USUAL, Explorer
+from wizard.ui.text import i18n
+from wizard.ui.text.i18n import shown, tr
 from wizard.ui.widgets.base import Card, button, clear, label, rule, set_property
 from wizard.ui.widgets.busy import Progress
 from wizard.ui.widgets.columns import Columns
-from wizard.ui.widgets.drawing import Drawing
+from wizard.ui.widgets.graphics.drawing import Drawing
 from wizard.ui.widgets.notice import Notice
 from wizard.ui.widgets.terms import SIDE, TermButton
 

@@ -11,19 +11,19 @@ from wizard.flow.results.verdict import findings, line_price, question
 from wizard.model.assessment import Assessment
 from wizard.model.existing import Extension, Standing
 from wizard.model.names import TOPOLOGIES
-from wizard.ui import i18n
-from wizard.ui.i18n import shown, tr
 from wizard.ui.pages.page import Page
-from wizard.ui.session import Session
+from wizard.ui.runtime.scheduler import Steps
+from wizard.ui.state.session import Session
+from wizard.ui.text import i18n
+from wizard.ui.text.i18n import shown, tr
 from wizard.ui.theme import dress
-from wizard.ui.turns import Steps
 from wizard.ui.widgets.base import GAP, Card, clear, label
 from wizard.ui.widgets.columns import Columns
-from wizard.ui.widgets.findings import Findings
 from wizard.ui.widgets.fold import Fold
-from wizard.ui.widgets.lasting import Chart, Dates
-from wizard.ui.widgets.order import put_in_order
-from wizard.ui.widgets.ways import Ways
+from wizard.ui.widgets.results.extension_cards import Ways
+from wizard.ui.widgets.results.findings import Findings
+from wizard.ui.widgets.results.runway import Chart, Dates
+from wizard.ui.widgets.tab_order import put_in_order
 
 _LEAST = 340
 """Width of dates and chart, below which they stand one below the other."""

@@ -6,12 +6,12 @@ from PySide6.QtWidgets import QHBoxLayout, QVBoxLayout
 
 from wizard.flow.results.pins import against, pinned, released
 from wizard.model.text import Text
-from wizard.ui.i18n import shown, tr
-from wizard.ui.session import Session
+from wizard.ui.state.session import Session
+from wizard.ui.text.i18n import shown, tr
 from wizard.ui.widgets.base import Card, button, clear
-from wizard.ui.widgets.form import ChoiceField, Field, Grid
+from wizard.ui.widgets.fields.form import ChoiceField, Field, Grid
+from wizard.ui.widgets.fields.pins import TOPOLOGY_OPTIONS, part_fields
 from wizard.ui.widgets.notice import Notice
-from wizard.ui.widgets.pins import TOPOLOGY_OPTIONS, part_fields
 
 _MOST_REASONS = 4
 

@@ -16,20 +16,20 @@ from wizard.importers.columns.headings import GUESTS
 from wizard.model.project import GuestGroup, Project
 from wizard.model.text import Language, Text
 from wizard.model.units import GIB
-from wizard.ui import i18n
-from wizard.ui.entry import GUEST_SIZE, NumberEntry, TextEntry
-from wizard.ui.i18n import tr
 from wizard.ui.models.columns import Column, Option
 from wizard.ui.pages.page import Page
-from wizard.ui.session import Session
-from wizard.ui.turns import Steps
+from wizard.ui.runtime.scheduler import Steps
+from wizard.ui.state.session import Session
+from wizard.ui.text import i18n
+from wizard.ui.text.i18n import tr
+from wizard.ui.text.parsers import GUEST_SIZE, NumberEntry, TextEntry
 from wizard.ui.widgets.base import Card, button, label
-from wizard.ui.widgets.default_field import DefaultField
-from wizard.ui.widgets.form import Grid
-from wizard.ui.widgets.import_report import ImportReport
-from wizard.ui.widgets.table import RowsTable
-from wizard.ui.widgets.totals import TOTALS_PATH, TotalsEntry
-from wizard.ui.widgets.use_card import UseCard
+from wizard.ui.widgets.fields.default_field import DefaultField
+from wizard.ui.widgets.fields.form import Grid
+from wizard.ui.widgets.inventory.import_report import ImportReport
+from wizard.ui.widgets.inventory.totals import TOTALS_PATH, TotalsEntry
+from wizard.ui.widgets.inventory.use_card import UseCard
+from wizard.ui.widgets.tables.table import RowsTable
 
 
 def _kinds(project: Project) -> list[Option]:
@@ -128,7 +128,7 @@ class WorkloadPage(Page):
     reading_chosen = Signal(object, object)
     columns_requested = Signal(object)
     list_asked = Signal(object, object, bool)
-    """How a pasted list reads is to be seen: see :attr:`wizard.ui.widgets.sheet.Sheet.asked`."""
+    """How a pasted list reads is to be seen: see :attr:`wizard.ui.widgets.tables.sheet.Sheet.asked`."""
 
     def __init__(self, session: Session) -> None:
         super().__init__(

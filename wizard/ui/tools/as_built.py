@@ -13,13 +13,13 @@ from PySide6.QtWidgets import QFrame, QHBoxLayout, QVBoxLayout, QWidget
 from wizard.flow.handover.as_built import compare
 from wizard.model.as_built import HEALTH, OSDS, POOLS, RESOURCES, RESULTS, STATUS, Point, Protocol
 from wizard.model.text import Text
-from wizard.ui.i18n import shown, tr
 from wizard.ui.models.records import Field
+from wizard.ui.text.i18n import shown, tr
 from wizard.ui.tools.tool import Tool
 from wizard.ui.widgets.base import Combo, button, label, set_property
-from wizard.ui.widgets.invitation import Invitation
-from wizard.ui.widgets.records import RecordsTable
+from wizard.ui.widgets.inventory.drop_hint import Invitation
 from wizard.ui.widgets.scroll import ScrollArea
+from wizard.ui.widgets.tables.records import RecordsTable
 
 _SIGNS: Final = {"differs": "✕", "unseen": "?", "agrees": "✓"}
 _FIELDS: Final[tuple[Field[Point], ...]] = (

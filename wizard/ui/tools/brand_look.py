@@ -17,13 +17,13 @@ from wizard.documents.drawings.scene import PALETTE
 from wizard.documents.offer.branding import COLOURS, LEAST_CONTRAST, BrandColour, contrast
 from wizard.model.brand import BrandFile
 from wizard.model.text import Text
-from wizard.ui import i18n
-from wizard.ui.i18n import shown, tr
+from wizard.ui.runtime.scheduler import Steps
+from wizard.ui.text import i18n
+from wizard.ui.text.i18n import shown, tr
 from wizard.ui.tools.brand_editor import BrandEditor
-from wizard.ui.turns import Steps
 from wizard.ui.widgets.base import Card, button, label
-from wizard.ui.widgets.form import Editor, Line
-from wizard.ui.widgets.labelled import Labelled
+from wizard.ui.widgets.fields.form import Editor, Line
+from wizard.ui.widgets.fields.labelled import Labelled
 
 _COLOUR: Final = re.compile(r"#[0-9A-Fa-f]{6}", re.ASCII)
 _COLOUR_NAMES: Final[Mapping[BrandColour, Text]] = {

@@ -9,15 +9,15 @@ from operator import attrgetter
 
 from wizard.model.brand import Brand, Condition
 from wizard.model.text import Text
-from wizard.ui import i18n
-from wizard.ui.i18n import shown, tr
-from wizard.ui.particulars import ADDRESS, CONDITIONS, CONTACT, TAX_NUMBER
+from wizard.ui.runtime.scheduler import Steps
+from wizard.ui.text import i18n
+from wizard.ui.text.i18n import shown, tr
+from wizard.ui.text.particulars import ADDRESS, CONDITIONS, CONTACT, TAX_NUMBER
 from wizard.ui.tools.brand_editor import BrandEditor
-from wizard.ui.turns import Steps
-from wizard.ui.widgets.address import address_editor
 from wizard.ui.widgets.base import Card, Combo
-from wizard.ui.widgets.form import Line
-from wizard.ui.widgets.labelled import Labelled
+from wizard.ui.widgets.fields.address import address_editor
+from wizard.ui.widgets.fields.form import Line
+from wizard.ui.widgets.fields.labelled import Labelled
 
 
 class ParticularsCard(Card):

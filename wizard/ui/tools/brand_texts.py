@@ -12,11 +12,12 @@ from PySide6.QtWidgets import QHBoxLayout, QTextEdit
 from wizard.documents.offer.branding import FREE_SOFTWARE, PLACEHOLDERS, BrandProblem
 from wizard.model.brand import Words
 from wizard.model.text import Language, Text
-from wizard.ui import i18n, theme
-from wizard.ui.i18n import shown, tr
+from wizard.ui import theme
+from wizard.ui.text import i18n
+from wizard.ui.text.i18n import shown, tr
 from wizard.ui.tools.brand_editor import BrandEditor
 from wizard.ui.widgets.base import Card, Combo, button, label
-from wizard.ui.widgets.form import Editor
+from wizard.ui.widgets.fields.form import Editor
 
 PLACES: Final[Mapping[Words, Text]] = {
     "letter": Text("Cover letter before the contents"),

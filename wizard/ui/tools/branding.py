@@ -14,19 +14,19 @@ from wizard.documents.offer.branding import BrandProblem
 from wizard.model.brand import Brand, BrandFile
 from wizard.model.offer import Offer
 from wizard.model.text import Text
-from wizard.ui.dialogs import Dialogs
-from wizard.ui.i18n import shown, tr
-from wizard.ui.session import Session
+from wizard.ui.files.dialogs import Dialogs
+from wizard.ui.runtime.scheduler import Steps
+from wizard.ui.runtime.worker import Worker
+from wizard.ui.state.session import Session
+from wizard.ui.text.i18n import shown, tr
 from wizard.ui.tools.brand_editor import BrandEditor
 from wizard.ui.tools.brand_look import ColourField, LookCard
 from wizard.ui.tools.brand_particulars import ParticularsCard
 from wizard.ui.tools.brand_texts import TextsCard
 from wizard.ui.tools.editing import EditingTool
-from wizard.ui.turns import Steps
 from wizard.ui.widgets.base import button, label
-from wizard.ui.widgets.preview import Preview
+from wizard.ui.widgets.graphics.preview import Preview
 from wizard.ui.widgets.scroll import ScrollArea
-from wizard.ui.work import Worker
 
 _PAUSE_MS: Final = 300
 _WIDE, _NARROW, _ROOMY = 400, 300, 1100

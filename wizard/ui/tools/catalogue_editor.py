@@ -12,10 +12,10 @@ from wizard.flow.prices.edits import copied, edited, removed
 from wizard.flow.project.history import History
 from wizard.model.catalogue import Catalogue, Part
 from wizard.model.text import Text
-from wizard.ui import i18n
-from wizard.ui.entry import REFUSALS, refusal
-from wizard.ui.session import Session
-from wizard.ui.undoing import Draft, Undoable
+from wizard.ui.state.session import Session
+from wizard.ui.state.undoing import Draft, Undoable
+from wizard.ui.text import i18n
+from wizard.ui.text.parsers import REFUSALS, refusal
 
 
 class CatalogueEditor(Undoable[Catalogue, tuple[str, str]], QObject):

@@ -11,9 +11,9 @@ from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QSizePolicy, QVBoxLayout, QWidget
 
 from wizard.model.understood import AS_SAID, Sureness, Understood
-from wizard.ui.i18n import tr
+from wizard.ui.text.i18n import tr
 from wizard.ui.widgets.base import label
-from wizard.ui.widgets.read_columns import Meanings, ReadTables
+from wizard.ui.widgets.inventory.read_columns import Meanings, ReadTables
 
 
 class ColumnsForm(QWidget):

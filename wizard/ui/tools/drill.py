@@ -23,16 +23,16 @@ from wizard.model.names import TOPOLOGIES, joined
 from wizard.model.project import Project, Topology
 from wizard.model.remedy import Remedy
 from wizard.model.text import Text
-from wizard.ui import i18n
-from wizard.ui.dialogs import Dialogs
 from wizard.ui.drill.minutes import MinutesPage
 from wizard.ui.drill.stage import Stage
-from wizard.ui.i18n import shown, tr
-from wizard.ui.session import Session
+from wizard.ui.files.dialogs import Dialogs
+from wizard.ui.runtime.scheduler import Steps
+from wizard.ui.state.session import Session
+from wizard.ui.text import i18n
+from wizard.ui.text.i18n import shown, tr
 from wizard.ui.tools.tool import Tool
-from wizard.ui.turns import Steps
 from wizard.ui.widgets.base import button, label
-from wizard.ui.widgets.why import WhyCard
+from wizard.ui.widgets.results.why import WhyCard
 
 _NAMES = 3_000
 """Letters of a list of VMs that are shown."""

@@ -9,9 +9,9 @@ from PySide6.QtCore import Signal, SignalInstance
 from PySide6.QtWidgets import QHBoxLayout, QPushButton, QWidget
 
 from wizard.model.text import Text
-from wizard.ui.dialogs import Dialogs, Unsaved
-from wizard.ui.i18n import shown, tip, tr
-from wizard.ui.session import Session
+from wizard.ui.files.dialogs import Dialogs, Unsaved
+from wizard.ui.state.session import Session
+from wizard.ui.text.i18n import shown, tip, tr
 from wizard.ui.tools.tool import Tool
 from wizard.ui.widgets.base import button, label
 from wizard.ui.widgets.commit import commit_cell

@@ -17,18 +17,18 @@ from wizard.model.faults import InputFault
 from wizard.model.handover import Plan
 from wizard.model.names import listed
 from wizard.model.project import Project
-from wizard.ui import i18n
-from wizard.ui.dialogs import Dialogs
-from wizard.ui.i18n import shown, tr
-from wizard.ui.services import fault_lines
-from wizard.ui.session import Session
+from wizard.ui.files.dialogs import Dialogs
+from wizard.ui.runtime.scheduler import Steps
+from wizard.ui.state.services import fault_lines
+from wizard.ui.state.session import Session
+from wizard.ui.text import i18n
+from wizard.ui.text.i18n import shown, tr
 from wizard.ui.tools.as_built import AsBuilt
 from wizard.ui.tools.handover_entries import REMARK, VALUE, EntriesModel
 from wizard.ui.tools.tool import Tool
-from wizard.ui.turns import Steps
 from wizard.ui.widgets.base import button, check, label
-from wizard.ui.widgets.edited import EditedView, Refusals
 from wizard.ui.widgets.notice import Notice
+from wizard.ui.widgets.tables.edited import EditedView, Refusals
 
 _MOST_FAULTS = 3
 

@@ -9,11 +9,11 @@ from wizard.model.handover import Entry, Plan
 from wizard.model.names import joined
 from wizard.model.project import Project
 from wizard.model.text import Text
-from wizard.ui.entry import TextEntry
-from wizard.ui.i18n import shown, tr
 from wizard.ui.models.columns import Column
 from wizard.ui.models.edited import EditedModel
-from wizard.ui.session import Session
+from wizard.ui.state.session import Session
+from wizard.ui.text.i18n import shown, tr
+from wizard.ui.text.parsers import TextEntry
 
 VALUE, REMARK = 2, 3
 

@@ -12,14 +12,14 @@ from wizard.flow.prices.lists import VALID_DAYS
 from wizard.model.mappings import PriceField, PriceMapping
 from wizard.model.price_list import PriceTable
 from wizard.model.text import Text
-from wizard.ui import i18n
-from wizard.ui.entry import REFUSALS, CodeEntry, Entry, MoneyEntry, NumberEntry, refusal
-from wizard.ui.i18n import shown
+from wizard.ui.runtime.scheduler import Steps
+from wizard.ui.text import i18n
+from wizard.ui.text.i18n import shown
+from wizard.ui.text.parsers import REFUSALS, CodeEntry, Entry, MoneyEntry, NumberEntry, refusal
 from wizard.ui.tools.columns import ColumnsForm
-from wizard.ui.turns import Steps
-from wizard.ui.widgets.form import Grid, Line
-from wizard.ui.widgets.labelled import Labelled
-from wizard.ui.widgets.read_columns import Meanings
+from wizard.ui.widgets.fields.form import Grid, Line
+from wizard.ui.widgets.fields.labelled import Labelled
+from wizard.ui.widgets.inventory.read_columns import Meanings
 
 FIELDS: Final[dict[PriceField, Text]] = {
     "part": Text("Part number"),

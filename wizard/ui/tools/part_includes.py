@@ -7,7 +7,7 @@ from PySide6.QtWidgets import QCheckBox, QHBoxLayout, QWidget
 from wizard.model.article import ACCESSORIES
 from wizard.model.catalogue import Part
 from wizard.model.text import Text
-from wizard.ui.i18n import shown
+from wizard.ui.text.i18n import shown
 from wizard.ui.tools.catalogue_editor import CatalogueEditor
 from wizard.ui.widgets.base import check, label
 

@@ -16,17 +16,17 @@ from PySide6.QtWidgets import (
 from wizard.flow.prices.edits import KINDS
 from wizard.model.catalogue import Part
 from wizard.model.text import Text
-from wizard.ui.i18n import shown, tr
 from wizard.ui.models.grid import RECORD_ROLE
-from wizard.ui.session import Session
+from wizard.ui.runtime.scheduler import Steps
+from wizard.ui.state.session import Session
+from wizard.ui.text.i18n import shown, tr
 from wizard.ui.tools.catalogue_editor import CatalogueEditor
 from wizard.ui.tools.part_includes import Includes
 from wizard.ui.tools.parts_model import PartsModel
-from wizard.ui.turns import Steps
 from wizard.ui.widgets.base import Combo, button, label
-from wizard.ui.widgets.cells import CellDelegate
-from wizard.ui.widgets.form import Line
-from wizard.ui.widgets.table_view import TableView
+from wizard.ui.widgets.fields.form import Line
+from wizard.ui.widgets.tables.cells import CellDelegate
+from wizard.ui.widgets.tables.table_view import TableView
 
 _MOST_MESSAGES: Final = 3
 _BESIDE_NAME: Final = 24

@@ -11,11 +11,12 @@ from PySide6.QtCore import QObject, Qt
 from wizard.model.catalogue import HostedBackup, Part, Price, Subscription
 from wizard.model.project import Project
 from wizard.model.text import Text
-from wizard.ui import i18n, theme
-from wizard.ui.entry import DateEntry, MoneyEntry, TextEntry
-from wizard.ui.i18n import shown, tip, tr
+from wizard.ui import theme
 from wizard.ui.models.columns import Column, Option
 from wizard.ui.models.grid import RECORD_ROLE, GridModel, Index, of_draft
+from wizard.ui.text import i18n
+from wizard.ui.text.i18n import shown, tip, tr
+from wizard.ui.text.parsers import DateEntry, MoneyEntry, TextEntry
 from wizard.ui.tools.catalogue_editor import CatalogueEditor
 
 _STATE: Final = "state"

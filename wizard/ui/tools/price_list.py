@@ -12,16 +12,16 @@ from PySide6.QtWidgets import QFrame, QHBoxLayout, QVBoxLayout, QWidget
 from wizard.model.catalogue import Catalogue
 from wizard.model.mappings import NAMING, PriceMapping
 from wizard.model.price_list import PriceReport, PriceTable
-from wizard.ui.i18n import tr
-from wizard.ui.session import Session
+from wizard.ui.runtime.scheduler import Steps
+from wizard.ui.state.session import Session
+from wizard.ui.text.i18n import tr
 from wizard.ui.tools.catalogue_editor import CatalogueEditor
 from wizard.ui.tools.mapping import MappingForm
 from wizard.ui.tools.price_report import ReportTable, Searched, searched
 from wizard.ui.tools.tool import Job
-from wizard.ui.turns import Steps
 from wizard.ui.widgets.base import button, label
 from wizard.ui.widgets.busy import with_progress
-from wizard.ui.widgets.invitation import Invitation
+from wizard.ui.widgets.inventory.drop_hint import Invitation
 from wizard.ui.widgets.notice import Notice
 from wizard.ui.widgets.scroll import ScrollArea
 

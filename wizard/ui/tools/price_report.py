@@ -14,13 +14,13 @@ from wizard.flow.prices.lists import ReportRow, RowKind, report_rows
 from wizard.model.catalogue import Catalogue
 from wizard.model.price_list import PriceReport
 from wizard.model.text import Text
-from wizard.ui import i18n
-from wizard.ui.i18n import shown, tr
 from wizard.ui.models.grid import RECORD_ROLE
 from wizard.ui.models.records import Field
+from wizard.ui.text import i18n
+from wizard.ui.text.i18n import shown, tr
 from wizard.ui.widgets.base import Combo, button, label
-from wizard.ui.widgets.form import Line
-from wizard.ui.widgets.records import RecordsTable
+from wizard.ui.widgets.fields.form import Line
+from wizard.ui.widgets.tables.records import RecordsTable
 
 _KINDS: Final[dict[RowKind, Text]] = {
     "taken": Text("Taken"),

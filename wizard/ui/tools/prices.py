@@ -12,15 +12,15 @@ from PySide6.QtWidgets import QHBoxLayout, QVBoxLayout, QWidget
 from wizard.model.catalogue import Catalogue
 from wizard.model.mappings import PriceMapping
 from wizard.model.text import Text
-from wizard.ui import i18n
-from wizard.ui.dialogs import Dialogs
-from wizard.ui.i18n import shown, tr
-from wizard.ui.session import Session
+from wizard.ui.files.dialogs import Dialogs
+from wizard.ui.runtime.scheduler import Steps
+from wizard.ui.state.session import Session
+from wizard.ui.text import i18n
+from wizard.ui.text.i18n import shown, tr
 from wizard.ui.tools.catalogue_editor import CatalogueEditor
 from wizard.ui.tools.editing import EditingTool
 from wizard.ui.tools.parts import PartsPage
 from wizard.ui.tools.price_list import PriceListPage
-from wizard.ui.turns import Steps
 from wizard.ui.widgets.base import button, check, label
 from wizard.ui.widgets.stack import PageStack
 

@@ -15,20 +15,20 @@ from wizard.flow.tender.answers import blocking
 from wizard.flow.tender.service import Draft, OpenedList
 from wizard.model.tender import Answer, RequirementField
 from wizard.model.text import Text
-from wizard.ui.dialogs import Dialogs
-from wizard.ui.i18n import tr
-from wizard.ui.session import Session
+from wizard.ui.files.dialogs import Dialogs
+from wizard.ui.runtime.scheduler import Steps
+from wizard.ui.state.session import Session
+from wizard.ui.text.i18n import tr
 from wizard.ui.tools.columns import ColumnsForm
 from wizard.ui.tools.tender_answers import AnswersModel
 from wizard.ui.tools.tender_checklist import Checklist
 from wizard.ui.tools.tool import Tool
-from wizard.ui.turns import Steps
 from wizard.ui.widgets.base import button, check, label
 from wizard.ui.widgets.busy import Progress
-from wizard.ui.widgets.edited import EditedView, Refusals
 from wizard.ui.widgets.fold import Fold
-from wizard.ui.widgets.invitation import Invitation
-from wizard.ui.widgets.read_columns import Meanings
+from wizard.ui.widgets.inventory.drop_hint import Invitation
+from wizard.ui.widgets.inventory.read_columns import Meanings
+from wizard.ui.widgets.tables.edited import EditedView, Refusals
 
 if TYPE_CHECKING:
     from wizard.flow.tender.bundle import Bundle

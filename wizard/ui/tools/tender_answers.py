@@ -10,12 +10,12 @@ from wizard.flow.tender.answers import CLASSES, STATUS_WORDS, change_answer, sta
 from wizard.model.project import Project
 from wizard.model.tender import Answer
 from wizard.model.text import Text
-from wizard.ui import i18n
-from wizard.ui.entry import TextEntry
-from wizard.ui.i18n import shown, tr
 from wizard.ui.models.columns import Column, Option
 from wizard.ui.models.edited import EditedModel
-from wizard.ui.session import Session
+from wizard.ui.state.session import Session
+from wizard.ui.text import i18n
+from wizard.ui.text.i18n import shown, tr
+from wizard.ui.text.parsers import TextEntry
 
 _BREAK: Final = "\u200b"
 """A place without width where the name of a file may go on in the next line."""

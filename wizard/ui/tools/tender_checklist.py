@@ -9,8 +9,8 @@ from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QFrame, QVBoxLayout, QWidget
 
 from wizard.model.text import Text
-from wizard.ui.i18n import shown, tr
-from wizard.ui.turns import Steps
+from wizard.ui.runtime.scheduler import Steps
+from wizard.ui.text.i18n import shown, tr
 from wizard.ui.widgets.base import clear, label, seen_once, there
 from wizard.ui.widgets.scroll import ScrollArea
 

@@ -10,17 +10,17 @@ from PySide6.QtCore import QObject, Qt, Signal
 from PySide6.QtGui import QDragEnterEvent, QDropEvent, QKeySequence, QShortcut
 from PySide6.QtWidgets import QDialog, QLayout, QVBoxLayout, QWidget
 
-from wizard.ui import i18n
-from wizard.ui.dialogs import Dialogs
-from wizard.ui.services import fault_lines
-from wizard.ui.session import Session
+from wizard.ui.files.dialogs import Dialogs
+from wizard.ui.runtime.scheduler import Steps, Turns
+from wizard.ui.runtime.worker import Answer, Worker
+from wizard.ui.state.services import fault_lines
+from wizard.ui.state.session import Session
+from wizard.ui.text import i18n
 from wizard.ui.theme import dress
-from wizard.ui.turns import Steps, Turns
 from wizard.ui.widgets.base import show_now
 from wizard.ui.widgets.busy import BusyBar
-from wizard.ui.widgets.drop import files_of
+from wizard.ui.widgets.inventory.drop import files_of
 from wizard.ui.widgets.stack import PageStack
-from wizard.ui.work import Answer, Worker
 
 
 class Job(QObject):

@@ -9,14 +9,14 @@ from typing import TYPE_CHECKING, Final, cast
 from PySide6.QtCore import QObject, Signal
 from PySide6.QtWidgets import QWidget
 
-from wizard.ui.guide import Guide
-from wizard.ui.work import Worker
+from wizard.ui.help.guide import Guide
+from wizard.ui.runtime.worker import Worker
 
 if TYPE_CHECKING:
     from wizard.model.project import Topology
-    from wizard.ui.actions import Actions
-    from wizard.ui.dialogs import Dialogs
-    from wizard.ui.session import Session
+    from wizard.ui.files.dialogs import Dialogs
+    from wizard.ui.shell.actions import Actions
+    from wizard.ui.state.session import Session
     from wizard.ui.tools.tool import Tool
 
 _MODULES: Final = (

@@ -25,8 +25,8 @@ from shiboken6 import isValid
 
 from wizard.model.text import Text
 from wizard.ui import theme
-from wizard.ui.aloud import read_as
-from wizard.ui.i18n import shown, tr
+from wizard.ui.text.i18n import shown, tr
+from wizard.ui.text.screen_reader import read_as
 
 _HEADINGS = ("title", "heading")
 _FIGURES = ("figure", "price", "amount", "change", "small")

@@ -10,7 +10,7 @@ from PySide6.QtCore import Qt, Signal
 from PySide6.QtWidgets import QHBoxLayout, QProgressBar, QWidget
 
 from wizard.model.progress import in_percent
-from wizard.ui.i18n import tr
+from wizard.ui.text.i18n import tr
 from wizard.ui.widgets.base import button, label
 
 T = TypeVar("T")

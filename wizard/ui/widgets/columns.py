@@ -8,7 +8,7 @@ from PySide6.QtCore import QSize, Qt
 from PySide6.QtGui import QResizeEvent
 from PySide6.QtWidgets import QGridLayout, QLayout, QWidget
 
-from wizard.ui.guarding import guarded
+from wizard.ui.runtime.guarding import guarded
 
 _ANYWHERE: Final = Qt.AlignmentFlag(0)
 

@@ -9,8 +9,8 @@ from PySide6.QtGui import QDesktopServices
 
 from wizard.documents.offer.addresses import address_of
 from wizard.documents.words import Voice
-from wizard.ui import i18n
-from wizard.ui.i18n import tr
+from wizard.ui.text import i18n
+from wizard.ui.text.i18n import tr
 from wizard.ui.widgets.base import Wrapped, label
 
 _LINKS = Qt.TextInteractionFlag.LinksAccessibleByMouse | Qt.TextInteractionFlag.LinksAccessibleByKeyboard

@@ -9,7 +9,7 @@ from PySide6.QtCore import Qt
 from PySide6.QtGui import QAccessible, QWheelEvent
 from PySide6.QtWidgets import QFrame, QScrollArea, QWidget
 
-from wizard.ui.aloud import read_as
+from wizard.ui.text.screen_reader import read_as
 from wizard.ui.widgets.base import there
 
 _PAUSE: Final = 0.4

@@ -6,7 +6,7 @@ from PySide6.QtCore import Qt
 from PySide6.QtGui import QKeyEvent
 from PySide6.QtWidgets import QApplication, QStackedWidget, QWidget
 
-from wizard.ui.turns import Steps, made_behind, set_stage
+from wizard.ui.runtime.scheduler import Steps, made_behind, set_stage
 
 
 class PageStack(QStackedWidget):

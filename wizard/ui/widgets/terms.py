@@ -7,9 +7,9 @@ from PySide6.QtWidgets import QFrame, QToolButton, QVBoxLayout, QWidget
 
 from wizard.flow.guided.glossary import Term, terms_of
 from wizard.model.text import Text
-from wizard.ui import i18n
-from wizard.ui.aloud import say
-from wizard.ui.i18n import tr
+from wizard.ui.text import i18n
+from wizard.ui.text.i18n import tr
+from wizard.ui.text.screen_reader import say
 from wizard.ui.widgets.base import label
 
 _WIDTH = 340

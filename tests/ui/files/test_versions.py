@@ -1,0 +1,134 @@
+"""Two windows on one file: the second one sees what the first has saved, and nobody's version is lost."""
+
+from __future__ import annotations
+
+import json
+import shutil
+from collections.abc import Callable
+from pathlib import Path
+
+import pytest
+
+from tests.documents import sample
+from tests.ui import fakes
+from tests.ui.person import Person
+from wizard.model.text import ENGLISH
+from wizard.persistence.projects import read_project, write_project
+from wizard.persistence.recovery import recovery_folder
+from wizard.persistence.settings import Settings, write_settings
+from wizard.ui.files.dialogs import Counts, Unsaved
+
+OpenWindow = Callable[..., Person]
+
+
+@pytest.fixture
+def path(tmp_path: Path) -> Path:
+    (tmp_path / "work").mkdir()
+    path = tmp_path / "work" / "mill.rackwright"
+    write_project(sample.project(), path)
+    return path
+
+
+@pytest.fixture
+def both(open_window: OpenWindow, path: Path) -> tuple[Person, Person]:
+    """Two people with the same project; the first has saved another title."""
+    first, second = open_window(), open_window()
+    for person in (first, second):
+        person.window.files.read(path)
+        person.wait()
+    first.session.change(first.session.project.model_copy(update={"title": "Hers"}), fakes.Text("t"))
+    assert first.window.files.save()
+    second.session.change(second.session.project.model_copy(update={"title": "Mine"}), fakes.Text("t"))
+    return first, second
+
+
+def titles(path: Path) -> dict[str, str]:
+    """Return the titles of all projects in the folder, with whether each is the file itself."""
+    return {read_project(file).title: "file" if file == path else "beside" for file in path.parent.glob("*.rackwright")}
+
+
+@pytest.mark.parametrize(
+    ("choice", "expected", "shown"),
+    [
+        (Counts.BOTH, {"Hers": "file", "Mine": "beside"}, "Mine"),
+        (Counts.THEIRS, {"Hers": "file", "Mine": "beside"}, "Hers"),
+        (Counts.MINE, {"Mine": "file", "Hers": "beside"}, "Mine"),
+        (Counts.NEITHER, {"Hers": "file"}, "Mine"),
+    ],
+)
+def test_the_second_one_chooses(
+    both: tuple[Person, Person], path: Path, choice: Counts, expected: dict[str, str], shown: str
+) -> None:
+    _, second = both
+    second.answers.counting = choice
+    assert second.window.files.save() is (choice is not Counts.NEITHER)
+    second.wait()
+    (other,) = second.answers.others
+    facts = "\n".join(fact.render(ENGLISH) for fact in other.facts)
+    assert "Title there: Hers" in facts
+    assert "VMs" in facts
+    assert titles(path) == expected
+    assert second.session.project.title == shown
+    assert second.session.dirty is (choice is Counts.NEITHER)
+
+
+def test_saving_again_asks_no_more(both: tuple[Person, Person], path: Path) -> None:
+    first, second = both
+    second.answers.counting = Counts.MINE
+    for title in ("Mine", "Mine too", "Mine as well"):
+        second.session.change(second.session.project.model_copy(update={"title": title}), fakes.Text("t"))
+        assert second.window.files.save()
+    assert len(second.answers.others) == 1
+    assert titles(path) == {"Mine as well": "file", "Hers": "beside"}
+    assert first.window.files.save() is False, "now she is asked"
+
+
+def test_save_as_never_takes_the_place_of_another_project(open_window: OpenWindow, path: Path) -> None:
+    # The name without its ending: the platform's own question would not have seen the file.
+    person = open_window(answers=fakes.Answers(saving=path.with_name("mill"), counting=Counts.MINE))
+    person.fill("title", "New")
+    assert person.window.files.save()
+    assert len(person.answers.others) == 1
+    assert titles(path) == {"New": "file", sample.project().title: "beside"}
+
+
+def test_a_file_that_is_gone_counts_as_unsaved(open_window: OpenWindow, path: Path) -> None:
+    person = open_window(answers=fakes.Answers(leaving=Unsaved.CANCEL))
+    person.window.files.read(path)
+    person.wait()
+    assert not person.session.dirty
+    path.unlink()
+    person.qtbot.waitUntil(lambda: person.session.dirty)
+    assert "mill.rackwright no longer exists" in person.window.view.status.text()
+    assert not person.window.close(), "it asks"
+    assert person.window.files.save()
+    assert read_project(path) == sample.project()
+
+
+def test_a_folder_that_is_gone_asks_for_another(open_window: OpenWindow, path: Path, tmp_path: Path) -> None:
+    person = open_window(answers=fakes.Answers(saving=tmp_path / "rescued.json"))
+    person.window.files.read(path)
+    person.wait()
+    shutil.rmtree(path.parent)
+    assert person.window.files.save()
+    ((_, lines),) = person.answers.shown_faults
+    assert "there is no file of this name now" in lines[0]
+    assert read_project(tmp_path / "rescued.json") == sample.project()
+
+
+def test_a_copy_of_another_version_is_named(open_window: OpenWindow) -> None:
+    recovery_folder().mkdir(parents=True)
+    copy = recovery_folder() / "later.json"
+    copy.write_text(json.dumps({"format": "rackwright-recovery/2"}), encoding="utf-8")
+    person = open_window()
+    person.window.show_start()
+    words = person.words(person.window.start)
+    assert "later.json" in words
+    assert "written by a newer version" in words
+    assert copy.exists()
+
+
+def test_a_lost_catalogue_is_named(open_window: OpenWindow) -> None:
+    write_settings(Settings(catalogue="/gone/own.json"))
+    person = open_window()
+    assert "own.json" in person.words(person.window.content)

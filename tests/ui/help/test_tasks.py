@@ -1,0 +1,131 @@
+"""The guide, followed word by word by somebody who has never seen the program."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from dataclasses import replace
+from pathlib import Path
+
+import pytest
+from PySide6.QtCore import Qt
+from PySide6.QtWidgets import QApplication, QComboBox, QPushButton
+
+from tests.ui import fakes
+from tests.ui.at_offer import DAY, tab
+from tests.ui.person import Person
+from wizard.app import services
+from wizard.flow.guided.steps import StepId
+from wizard.model.project import Topology
+from wizard.ui.files.dialogs import Unsaved
+from wizard.ui.tools.prices import PricesTool
+
+LIST = "Name\tvCPU\tRAM GB\tDisk GB\nfiles\t4\t16\t500\nmail\t8\t32\t1000\n"
+
+
+@pytest.fixture
+def newcomer(open_window: Callable[..., Person], tmp_path: Path) -> Person:
+    """Start the program as it is installed, and choose an empty project."""
+    answers = fakes.Answers(leaving=Unsaved.DISCARD, directory=tmp_path)
+    person = open_window(replace(services(), today=lambda: DAY), answers)
+    person.window.show_start()
+    person.click(person.found(QPushButton, "template-empty"))
+    return person
+
+
+def test_your_first_offer(newcomer: Person, tmp_path: Path) -> None:
+    newcomer.fill("title", "New servers")
+    newcomer.fill("customer.name", "Musterwerk GmbH")
+    QApplication.clipboard().setText(LIST)
+    newcomer.go(StepId.WORKLOAD)
+    newcomer.press("Ctrl+V")
+    newcomer.wait()
+    assert [group.name for group in newcomer.session.project.workload.groups] == ["files", "mail"]
+    newcomer.go(StepId.RECOMMENDATION)
+    newcomer.wait()
+    assert "Cheapest design" in newcomer.words() or "cheapest topology" in newcomer.words()
+    newcomer.go(StepId.OFFER)
+    tab(newcomer, "terms")
+    newcomer.fill("offer.vendor", "Example Systems")
+    newcomer.press("Ctrl+E")
+    newcomer.wait()
+    assert {path.suffix for path in tmp_path.iterdir() if path.is_file()} == {".pdf", ".xlsx"}
+
+
+def test_plan_two_sites(newcomer: Person) -> None:
+    QApplication.clipboard().setText(LIST)
+    newcomer.go(StepId.WORKLOAD)
+    newcomer.press("Ctrl+V")
+    newcomer.go(StepId.SITES)
+    for _ in range(2):
+        newcomer.click(newcomer.table("sites").add_button)
+        newcomer.press("Return")
+    assert len(newcomer.session.project.sites) == 3
+    columns = [column.key for column in newcomer.table("sites").model.columns]
+    view = newcomer.table("sites").view
+    view.setCurrentIndex(view.model().index(2, columns.index("role")))
+    newcomer.press("F2")
+    combo = newcomer.focus()
+    assert isinstance(combo, QComboBox)
+    while "witness" not in combo.currentText():
+        newcomer.press("Down")
+    newcomer.press("Return")
+    newcomer.click(newcomer.table("site_links").add_button)
+    newcomer.press("Return")
+    newcomer.cell("site_links", 0, 2, "2")
+    newcomer.go(StepId.AVAILABILITY)
+    newcomer.choose("availability.survive_site_loss", "yes")
+    newcomer.wait()
+    assert newcomer.session.assessment is not None
+    assert newcomer.session.assessment.recommended is Topology.STRETCH_CEPH, newcomer.words()
+
+
+def test_offer_a_server_that_is_not_in_the_list(newcomer: Person) -> None:
+    QApplication.clipboard().setText(LIST)
+    newcomer.go(StepId.WORKLOAD)
+    newcomer.press("Ctrl+V")
+    newcomer.wait()
+    made = newcomer.open_tool(PricesTool, "Ctrl+Shift+P")
+    kinds = made.parts.kinds
+    (servers,) = kinds.findItems("Servers", Qt.MatchFlag.MatchStartsWith)
+    kinds.setCurrentItem(servers)
+    view = made.parts.view
+    view.setFocus()
+    view.setCurrentIndex(view.model().index(0, 1))
+    newcomer.click(made.parts.copy_button)
+    newcomer.press("F2")
+    newcomer.press("Ctrl+A")
+    newcomer.write("Our own server")
+    newcomer.press("Return")
+    newcomer.click(newcomer.found(QPushButton, "save-catalogue"))
+    newcomer.settle(made)
+    newcomer.press("Esc")
+    newcomer.wait()
+    servers_to_choose = newcomer.session.services.offered(newcomer.session.project, "platform")
+    assert "Our own server" in [part.name for part in servers_to_choose]
+
+
+def test_keep_a_backup_at_another_place(newcomer: Person) -> None:
+    QApplication.clipboard().setText(LIST)
+    newcomer.go(StepId.WORKLOAD)
+    newcomer.press("Ctrl+V")
+    newcomer.wait()
+    assert _backup_servers(newcomer) == 1
+    newcomer.go(StepId.BACKUP)
+    newcomer.choose("backup.offsite", "one way to a second server")
+    newcomer.fill("backup.offsite_mbps", "1")
+    newcomer.wait()
+    assert _backup_servers(newcomer) == 2
+    newcomer.go(StepId.RECOMMENDATION)
+    newcomer.wait()
+    assert "Warnings and advice" in newcomer.words()
+    assert "The daily copy needs" in newcomer.words()
+
+
+def _backup_servers(person: Person) -> int:
+    """Count the backup servers of the design that is recommended."""
+    found = person.session.assessment
+    assert found is not None
+    assert found.recommended is not None
+    design = found.judged(found.recommended).design
+    assert design is not None
+    return sum(one.count for one in design.nodes if one.role == "backup")

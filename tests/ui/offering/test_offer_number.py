@@ -1,0 +1,32 @@
+"""An offer keeps the number under which it was first exported."""
+
+from wizard.flow.guided.steps import StepId
+from wizard.ui.files.dialogs import Unsaved
+
+
+def export(person):
+    person.press("Ctrl+E")
+    person.wait()
+    return person.window.exports.written[0].name.partition("_")[0]
+
+
+def test_the_number_survives_undo_and_later_edits(person):
+    person.go(StepId.BUDGET)
+    person.fill("budget.net", "90000")
+    person.wait()
+    number = export(person)
+    person.press("Ctrl+Z")
+    person.wait()
+    assert person.session.project.budget.net != 90000
+    assert export(person) == number == person.session.project.offer.number
+
+
+def test_two_copies_of_one_offer_get_two_numbers(person):
+    person.answers.leaving = Unsaved.DISCARD
+    original, numbers = person.session.project, {person.session.make_offer().number}
+    for _ in range(2):
+        person.session.open(original, None)
+        person.window.files.copy(variant=True)
+        person.wait()
+        numbers.add(person.session.make_offer().number)
+    assert len(numbers) == 3

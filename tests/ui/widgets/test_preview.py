@@ -1,0 +1,129 @@
+"""The pages beside an offer: never those of another one, and drawn by one thread at a time."""
+
+from __future__ import annotations
+
+import sys
+from pathlib import Path
+from threading import Barrier, Event, Thread
+from time import sleep
+from types import SimpleNamespace
+from typing import Any
+
+import pytest
+from PySide6.QtWidgets import QLabel
+from pytestqt.qtbot import QtBot
+
+from tests.ui import fakes
+from tests.ui.at_offer import page
+from tests.ui.person import Person
+from wizard.flow.guided.steps import new_project
+from wizard.ui.state.session import Session
+from wizard.ui.widgets.graphics.preview import Preview, page_images
+
+
+class _Pdfium:
+    """Stands in for the library, and counts how many threads are in it."""
+
+    def __init__(self) -> None:
+        self.inside = self.most = self.closed = 0
+
+    def _work(self) -> None:
+        self.inside += 1
+        self.most = max(self.most, self.inside)
+        sleep(0.002)
+        self.inside -= 1
+
+    def close(self) -> None:
+        self._work()
+        self.closed += 1
+
+    def PdfDocument(self, content: bytes) -> Any:
+        self._work()
+        return self
+
+    def __len__(self) -> int:
+        return 2
+
+    def __getitem__(self, number: int) -> Any:
+        if number > 1:
+            raise IndexError
+        return SimpleNamespace(get_width=lambda: 100.0, render=self._render, close=self.close)
+
+    def _render(self, **_: object) -> Any:
+        self._work()
+        return SimpleNamespace(buffer=bytearray(4), width=1, height=1, stride=4, close=self.close)
+
+
+def test_two_threads_never_draw_at_once(monkeypatch: pytest.MonkeyPatch) -> None:
+    library, together = _Pdfium(), Barrier(4)
+    monkeypatch.setitem(sys.modules, "pypdfium2", library)
+
+    def draw() -> None:
+        together.wait()
+        page_images(b"", 10)
+
+    threads = [Thread(target=draw) for _ in range(4)]
+    for thread in threads:
+        thread.start()
+    for thread in threads:
+        thread.join()
+    assert library.most == 1
+    assert library.closed == 4 * (1 + 2 * 2), "what is left open would be closed by whichever thread collects it"
+
+
+def test_the_library_is_used_in_one_place() -> None:
+    users = [path for path in Path("wizard").rglob("*.py") if "import pypdfium2" in path.read_text(encoding="utf-8")]
+    assert users == [Path("wizard/documents/pdfium.py")]
+
+
+def _pages(preview: Preview) -> list[QLabel]:
+    return [page for page in preview.findChildren(QLabel, "preview-page") if page.isVisible()]
+
+
+def test_old_pages_go_before_the_new_ones_are_drawn(qtbot: QtBot) -> None:
+    preview = Preview(Session(fakes.services()))
+    qtbot.addWidget(preview)
+    preview.show()
+    content = fakes.write_pdf(None, None, None)  # type: ignore[arg-type]
+    preview.show_document(lambda: content)
+    qtbot.waitUntil(lambda: len(_pages(preview)) == 2 and not preview.busy, timeout=10_000)
+    preview.show_document(lambda: content)
+    assert not _pages(preview)
+    assert preview.busy
+    qtbot.waitUntil(lambda: len(_pages(preview)) == 2 and not preview.busy, timeout=10_000)
+
+
+def test_pages_that_come_late_are_not_shown_for_another_offer(qtbot: QtBot) -> None:
+    preview = Preview(Session(fakes.services()))
+    qtbot.addWidget(preview)
+    preview.show()
+    content = fakes.write_pdf(None, None, None)  # type: ignore[arg-type]
+    begun, go_on = Event(), Event()
+
+    def slowly() -> bytes:
+        begun.set()
+        go_on.wait(5)
+        return content
+
+    preview.show_document(slowly)
+    qtbot.waitUntil(begun.is_set, timeout=5_000)
+    preview.show_document(lambda: content)
+    go_on.set()
+    qtbot.wait(200)
+    assert not _pages(preview), "they are those of the offer before"
+
+
+def test_nothing_of_the_project_before_stays_in_sight(person: Person, tmp_path: Path) -> None:
+    """Its pages, its chosen topology, a filter, the folder of its files, and its tender are no longer there at once."""
+    shown = page(person)
+    person.qtbot.waitUntil(lambda: bool(_pages(shown.preview)), timeout=60_000)
+    person.session.requirements = tmp_path / "tender.csv"
+    person.window.exports._folder = tmp_path
+    person.session.open(new_project("en"), None)
+    assert not _pages(shown.preview)
+    assert person.session.requirements is None
+    assert person.window.exports._folder is None
+    person.rest()
+    words = person.words()
+    assert "Gemischtwaren" not in words
+    assert "16,3" not in words

@@ -1,0 +1,80 @@
+"""Servers of today are typed, and nothing that was typed is lost or lands in another row."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+
+import pytest
+
+from tests.documents import sample
+from tests.ui.person import Person
+from wizard.flow.guided.steps import StepId
+from wizard.flow.project.answers import answered, remove_sites, rename_site
+from wizard.model.project import Server
+from wizard.model.text import ENGLISH
+from wizard.model.units import GIB
+from wizard.persistence.languages import language
+from wizard.ui.text.equipment import DrivesEntry, PortsEntry
+from wizard.ui.text.parsers import REFUSALS, Entry
+
+PATH = "existing.servers"
+
+
+@pytest.mark.parametrize(
+    ("entry", "typed", "written"),
+    [
+        (DrivesEntry(), "8x3,84TB NVMe SSDs, 2 * 12 TB SATA hdd", "8 × 3.84 TB SSD + 2 × 12 TB HDD"),
+        (DrivesEntry(), "960 GB +", "1 × 960 GB"),
+        (DrivesEntry(), "?", ""),
+        (PortsEntry(), "2x25GbE,4 x 2,5 Gbit/s", "2 × 25 + 4 × 2.5"),
+    ],
+)
+def test_equipment_is_read_as_people_write_it(entry: Entry, typed: str, written: str) -> None:
+    value, german = entry.parse(typed, ENGLISH), language("de")
+    assert entry.write(value, ENGLISH) == written
+    assert entry.parse(entry.write(value, german), german) == value
+
+
+@pytest.mark.parametrize("entry", [DrivesEntry(), PortsEntry()])
+@pytest.mark.parametrize("typed", ["8 x", "8 x SSD", "0 x 1 GB", "2 x 0 GB", "2 x ?", "2 x 1 TB SSD HDD"])
+def test_half_an_answer_is_refused(entry: Entry, typed: str) -> None:
+    with pytest.raises(REFUSALS):
+        entry.parse(typed, ENGLISH)
+
+
+def add(person: Person, name: str) -> None:
+    person.click(person.table(PATH).add_button)
+    person.write(name)
+    person.press("Return")
+
+
+@pytest.mark.parametrize("plain", [False, True])
+def test_details_stay_with_their_row(open_window: Callable[..., Person], plain: bool) -> None:
+    person = open_window()
+    person.session.set_plain(plain=plain)
+    person.rest()
+    person.go(StepId.STORAGE)
+    add(person, "old")
+    person.fill(f"{PATH}.year", "2019")
+    add(person, "new")
+    person.cell(PATH, 1, 3, "512")
+    person.fill(f"{PATH}.ports", "2x25")
+    person.fill(f"{PATH}.drives", "some")
+    old, new = person.session.project.existing.servers
+    assert (old.year, old.ports, new.year, new.ports[0].gbps, new.memory) == (2019, (), None, 25, 512 * GIB)
+    person.select_row(PATH, 0)
+    assert (person.line(f"{PATH}.year").text(), person.line(f"{PATH}.drives").text()) == ("2019", "")
+    person.click(person.table(PATH).delete_button)
+    assert (person.line(f"{PATH}.year").text(), person.line(f"{PATH}.drives").text()) == ("", "some")
+    person.fill(f"{PATH}.drives", "1 TB")
+    while person.session.project.existing.servers:
+        person.session.undo()
+        person.rest()
+    assert "More about" not in person.words()
+
+
+def test_servers_follow_their_site() -> None:
+    project = sample.project()
+    project = answered(project, PATH, (Server(count=1, cores=8, memory=GIB, site=project.sites[0].name),))
+    assert rename_site(project, 0, "Cellar").existing.servers[0].site == "Cellar"
+    assert remove_sites(project, {0}).existing.servers[0].site is None

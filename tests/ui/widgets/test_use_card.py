@@ -1,0 +1,35 @@
+"""Sizing by measured use: shown where somebody has measured it, and switched there."""
+
+from __future__ import annotations
+
+from PySide6.QtWidgets import QLabel
+
+from tests.ui.person import Person
+from wizard.flow.guided.steps import StepId
+from wizard.flow.project.answers import answered
+from wizard.model.project import GuestGroup, Measured
+from wizard.model.text import Text
+from wizard.model.units import GIB, TIB
+from wizard.ui.widgets.inventory.use_card import UseCard
+
+
+def test_the_switch_is_there_where_something_was_measured(person: Person) -> None:
+    person.go(StepId.WORKLOAD)
+    (card,) = person.window.findChildren(UseCard)
+    assert not card.isVisible()
+    used = Measured(cpu_percent=10, memory=4 * GIB, days=7)
+    group = GuestGroup(name="all", count=100, vcpus=4, memory=16 * GIB, disk=TIB // 10, measured=used)
+    person.session.change(answered(person.session.project, "workload.groups", (group,)), Text("VMs"))
+    person.wait()
+    said = " ".join(one.text() for one in card.findChildren(QLabel)).replace("\xa0", " ")
+    assert "In use: 10 % of 400 vCPUs, 400 GiB of 1.56 TiB of memory; measured for 7 days" in said
+    assert not card.reserve.isVisible()
+    assert person.session.assessment is not None
+    given = person.session.assessment.demand.memory_bytes
+    person.choose("workload.size_by", "what the VMs use, with a reserve")
+    assert card.reserve.edit.placeholderText() == "as usual: 30"
+    person.fill("workload.reserve_percent", "50")
+    person.wait()
+    demand = person.session.assessment.demand
+    # 4 GiB and half of it instead of 16, but for what growth rounds.
+    assert (demand.reserve_percent, abs(demand.memory_bytes * 16 - given * 6) < 100) == (50, True)

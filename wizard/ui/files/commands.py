@@ -1,0 +1,379 @@
+"""Files in and out: open, save, import, export. Reading and writing happen beside the GUI thread."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from contextlib import suppress
+from dataclasses import replace
+from pathlib import Path
+from typing import TYPE_CHECKING, Any
+
+from PySide6.QtCore import QObject, Signal
+from PySide6.QtWidgets import QWidget
+
+from wizard.flow.guided.steps import StepId, new_project
+from wizard.flow.inventory.dropping import what_happens
+from wizard.flow.project.answers import changed
+from wizard.model.faults import FileFault, InputFault
+from wizard.model.text import Text
+from wizard.persistence.versions import version_of
+from wizard.ui.files.dialogs import PDF_SUFFIX, Dialogs, Unsaved
+from wizard.ui.files.saving import Saving
+from wizard.ui.runtime.worker import Answer, Worker
+from wizard.ui.state.services import fault_lines
+from wizard.ui.state.session import Imported, Session
+from wizard.ui.text import i18n
+from wizard.ui.text.i18n import shown, tr
+from wizard.ui.text.parsers import GUEST_SIZE, Entry, NumberEntry, refusal
+from wizard.ui.widgets.busy import with_progress
+from wizard.ui.widgets.commit import commit_cell
+
+if TYPE_CHECKING:
+    from wizard.flow.inventory.importing import Reading, UnstatedProblem
+    from wizard.flow.inventory.machine_lists import MachineList, Said
+    from wizard.model.inventory import Inventory
+    from wizard.model.project import GuestGroup, Project
+    from wizard.ui.files.list_dialog import ListDialog
+
+
+class Files(QObject):
+    """What the file menu does. A fault is shown with its lines, and what was open stays as it is."""
+
+    busy_changed = Signal(str)
+    cancelled = Signal()
+    """What was begun with ``ask`` was stopped."""
+    began = Signal()
+    """Another project takes the place of the one that was open."""
+    opened = Signal(object)
+    """Another project is open; with the step to begin at, or None."""
+
+    def __init__(self, session: Session, dialogs: Dialogs, window: QWidget) -> None:
+        super().__init__(window)
+        self._session, self._dialogs, self._window = session, dialogs, window
+        self.saving = Saving(session, dialogs, window)
+        self._then: Callable[[Any], None] | None = None
+        self._title = ""
+        self._reading = False
+        self._worker = Worker(session.services.faults, self)
+        self._worker.answered.connect(self._on_answered)
+
+    @property
+    def busy(self) -> bool:
+        """Whether a file is being read or written."""
+        return self._then is not None
+
+    @property
+    def can_cancel(self) -> bool:
+        """Whether what is done now can be ended: reading can, a file that is being written cannot."""
+        return self._reading
+
+    def cancel(self) -> None:
+        """End reading; what comes of it is not shown, and what was open stays."""
+        if self._reading:
+            self._worker.cancel()
+            self._then, self._reading = None, False
+            self.busy_changed.emit("")
+
+    def stop_writing(self) -> None:
+        """End writing at its next checkpoint; ``cancelled`` says that it came to that."""
+        self._worker.stop()
+
+    def finish(self) -> None:
+        """Wait for what is being written, before the window goes."""
+        if self._reading:
+            self._worker.cancel()
+        self._worker.wait()
+
+    # --- projects ----------------------------------------------------------------------------------------------------
+
+    def new(self, project: Project | None = None, step: StepId = StepId.CUSTOMER) -> None:
+        """Begin another project, from nothing or like a template."""
+        if self.may_leave():
+            self._begin(project or new_project(i18n.current().code), None)
+            self.opened.emit(step)
+
+    def copy(self, *, variant: bool) -> None:
+        """Go on with a copy of the project, which no file holds yet."""
+        from wizard.flow.export.status import as_new, as_variant
+        from wizard.flow.offer.offer_number import random_number, with_number
+
+        commit_cell()
+        if not self.busy and self.may_leave():
+            session, project = self._session, self._session.project
+            made = (as_variant if variant else as_new)(project, session.services.language(project.customer.language))
+            self.began.emit()
+            session.open(with_number(made, random_number(session.services.today())), None, saved=False)
+            self.opened.emit(StepId.CUSTOMER)
+
+    def take(self, paths: list[Path], *, anew: bool) -> None:
+        """Take files that were dropped: open a project, or read an inventory, ``anew`` into a project of its own."""
+        if what_happens(paths, at_start=anew).action == "project":
+            self.open_path(paths[0])
+        elif paths and (not anew or self.may_leave()):
+            self.read_inventory(paths, anew=anew)
+
+    def open(self) -> None:
+        """Ask for a project and open it."""
+        if self.may_leave() and (path := self._dialogs.open_project(self._window)) is not None:
+            self.read(path)
+
+    def open_path(self, path: Path) -> None:
+        """Open a known project, such as a recent one."""
+        if self.may_leave():
+            self.read(path)
+
+    def read(self, path: Path) -> None:
+        """Read a project; only one without a fault takes the place of the current one."""
+        from wizard.flow.offer.customer_view import answers_alone
+
+        read_project = self._session.services.read_project
+
+        def read() -> tuple[str, Project]:
+            # Looked at first: what somebody saves between the two is asked about later.
+            return version_of(path), read_project(path)
+
+        def opened(found: tuple[str, Project]) -> None:
+            version, project = found
+            # What comes out of the PDF of an offer has no file of its own yet: saving must not replace the PDF.
+            self._begin(project, None if path.suffix.casefold() == PDF_SUFFIX else path, version)
+            self._session.services.recent.remember(path)
+            if answers_alone(project) != project:
+                # Somebody makes an offer of it: the questions for customers do not show that.
+                self._session.set_plain(plain=False)
+            self.opened.emit(None)
+
+        self.ask(tr("{name} cannot be opened.", name=path.name), tr("Reading …"), read, opened)
+
+    def save(self) -> bool:
+        """Save the project; whether a file holds it now. Where the version of somebody else was chosen, open that."""
+        saved = self.saving.save()
+        self._open_taken()
+        return saved
+
+    def save_as(self) -> bool:
+        """Ask for a file and save there; whether it was saved."""
+        saved = self.saving.save_as()
+        self._open_taken()
+        return saved
+
+    def settle(self) -> bool:
+        """Ask which version counts where somebody else has changed the file; whether the project may go on into it."""
+        settled = self.saving.settle()
+        taken = self.saving.taken is not None
+        self._open_taken()
+        return settled and not taken
+
+    def _open_taken(self) -> None:
+        taken, self.saving.taken = self.saving.taken, None
+        if taken is not None:
+            self.read(taken)
+
+    def may_leave(self) -> bool:
+        """Ask about changes that no file holds; whether the project may be left."""
+        self.saving.look()
+        if not self._session.dirty:
+            return True
+        drafts = self._session.drafts.values()
+        match self._dialogs.unsaved(self._window, [f"{shown(draft.name)}: {draft.text[:80]}" for draft in drafts]):
+            case Unsaved.SAVE:
+                return self.saving.save()
+            case Unsaved.DISCARD:
+                return True
+        return False
+
+    def _begin(self, project: Project, path: Path | None, version: str | None = None) -> None:
+        self.began.emit()
+        self._session.open(project, path, version=version)
+
+    # --- inventories -------------------------------------------------------------------------------------------------
+
+    def import_inventory(self, *, anew: bool = False) -> None:
+        """Ask for the files of an inventory and take their guests as the workload."""
+        paths = self._dialogs.inventories(self._window)
+        if paths:
+            self.take(paths, anew=anew)
+
+    def read_inventory(self, paths: list[Path], *, anew: bool = False) -> None:
+        """Read an inventory; where it is not certain, or the project has guests, somebody is asked first."""
+        from wizard.flow.inventory.importing import Reading
+        from wizard.flow.inventory.machine_lists import read_machines
+
+        def begin() -> None:
+            self._begin(new_project(i18n.current().code), None)
+            # Who has an inventory of a virtualisation goes on in its terms, as the start page says.
+            self._session.set_plain(plain=False)
+
+        def take(found: MachineList, kept: tuple[GuestGroup, ...]) -> None:
+            title = tr("The inventory cannot be read.")
+            self._count(found, Reading(), title, begin if anew else None, lambda: kept)
+
+        def read(found: MachineList) -> None:
+            groups = () if anew else self._session.project.workload.groups
+            # A file that only tells of servers takes the place of no VM.
+            if found.is_certain and not (groups and found.inventory and found.inventory.totals.guests):
+                take(found, groups)
+                return
+            dialog = self.show_list(found, sum(group.count for group in groups))
+            dialog.accepted.connect(lambda: take(dialog.found, () if dialog.replaces else groups))
+
+        read_inventory, language = self._session.services.read_inventory, i18n.current()
+        names = ", ".join(path.name for path in paths)
+
+        def work() -> MachineList:
+            return read_machines(names, lambda given: read_inventory(paths, language, given))
+
+        self.ask(tr("The inventory cannot be read."), tr("Reading …"), with_progress(self._window, work), read)
+
+    def show_columns(self, imported: Imported) -> None:
+        """Show what the columns of an import were taken for; what is changed there is read anew."""
+
+        def take() -> None:
+            if dialog.found is not imported.found:
+                self._count_again(imported, dialog.found, imported.reading)
+
+        dialog = self.show_list(imported.found, again=True)
+        dialog.accepted.connect(take)
+
+    def show_pasted(self, found: MachineList, take: Callable[[MachineList], None], again: bool) -> None:
+        """Show how a list from the clipboard reads, and hand it back as somebody says."""
+        dialog = self.show_list(found, again=again)
+        dialog.accepted.connect(lambda: take(dialog.found))
+
+    def read_again(self, imported: Imported, reading: Reading) -> None:
+        """Take the guests of an inventory again, counted in another way; it can be undone."""
+        self._count_again(imported, imported.found, reading)
+
+    def show_list(self, found: MachineList, there: int = 0, *, again: bool = False) -> ListDialog:
+        """Ask how a list reads; what is said is remembered for the next one of this sender."""
+        from wizard.ui.files.list_dialog import ListDialog
+
+        dialog = ListDialog(found, there, self._window, again=again)
+
+        def read(said: Said) -> MachineList | FileFault:
+            try:
+                return found.again(said)
+            except FileFault as fault:
+                return fault
+
+        def show(answer: MachineList | FileFault) -> None:
+            if isinstance(answer, FileFault):
+                dialog.refuse(tr("The list cannot be read like that: it needs a name and a size of each VM."))
+            else:
+                dialog.show_found(answer)
+
+        def on_said(said: Said) -> None:
+            self.cancel()
+            self.ask(tr("The inventory cannot be read."), tr("Reading …"), lambda: read(said), show)
+
+        dialog.said.connect(on_said)
+        dialog.accepted.connect(lambda: self._remember(dialog.found))
+        dialog.rejected.connect(self.cancel)
+        dialog.finished.connect(dialog.deleteLater)
+        dialog.open()
+        return dialog
+
+    def _remember(self, found: MachineList) -> None:
+        # A list that has to be looked at once more is no reason to keep its machines out.
+        with suppress(*self._session.services.faults):
+            found.remember()
+
+    def _count_again(self, imported: Imported, found: MachineList, reading: Reading) -> None:
+        title = tr("The inventory cannot be evaluated this way.")
+        self._count(found, reading, title, None, lambda: imported.others(self._session.project.workload.groups))
+
+    def _count(
+        self,
+        found: MachineList,
+        reading: Reading,
+        title: str,
+        begin: Callable[[], None] | None,
+        kept: Callable[[], tuple[GuestGroup, ...]],
+    ) -> None:
+        """Make guests of an inventory; what none of them states is asked for, and they are counted with the answer."""
+        from wizard.flow.inventory.importing import UnstatedProblem
+
+        services, language, inventory = self._session.services, i18n.current(), found.inventory
+        if inventory is None:
+            return
+
+        def count() -> Any:
+            try:
+                return services.draft(inventory, language, reading)
+            except UnstatedProblem as problem:
+                return problem
+
+        def counted(draft: Any) -> None:
+            if isinstance(draft, UnstatedProblem):
+                answer = self._ask_unstated(draft)
+                if answer is not None:
+                    assumed = replace(reading.assumed, **{draft.field: answer})
+                    self._count(found, replace(reading, assumed=assumed), title, begin, kept)
+                return
+            if begin is not None:
+                begin()
+            self._take(found, inventory, draft, reading, kept())
+            if begin is not None:
+                self.opened.emit(StepId.WORKLOAD)
+
+        self.ask(title, tr("Reading …"), count, counted)
+
+    def _ask_unstated(self, problem: UnstatedProblem) -> int | None:
+        """Ask what each guest has of something that the files do not state; None where nobody knows."""
+        entry: Entry = NumberEntry(whole=True) if problem.field == "vcpus" else GUEST_SIZE
+        question = tr("Roughly how much does each VM have? You can change it later, row by row.")
+        lines = [*problem.lines_in(i18n.current()), question]
+        while (text := self._dialogs.figure(self._window, lines)) is not None:
+            try:
+                if answer := entry.parse(text, i18n.current()):
+                    return int(answer)
+            except InputFault as error:
+                lines = [lines[0], question, refusal(error)]
+        return None
+
+    def _take(
+        self, found: MachineList, inventory: Inventory, draft: Any, reading: Reading, joined: tuple[GuestGroup, ...]
+    ) -> None:
+        from wizard.flow.inventory.importing import with_inventory
+        from wizard.flow.inventory.migration_obstacles import together
+
+        session, imported = self._session, draft.project
+        project = session.project
+        found_before = project.workload.obstacles if joined else ()
+        workload = changed(
+            project.workload,
+            groups=(*joined, *imported.workload.groups),
+            obstacles=together(found_before, imported.workload.obstacles),
+        )
+        title = {} if project.title else {"title": imported.title}
+        # The very rows of the project: by them it is known again where they came from.
+        existing = with_inventory(project.existing, inventory, added=bool(joined))
+        made = changed(project, workload=workload, existing=existing, **title)
+        audit = (*inventory.audit, *draft.audit)
+        session.imports.append(Imported(found, inventory, reading, audit, made.workload.groups, joined))
+        names = ", ".join(file.name for file in inventory.files)
+        session.change(made, Text("Import of {names}", names=names))
+
+    # --- beside the GUI thread ---------------------------------------------------------------------------------------
+
+    def ask(
+        self, title: str, words: str, function: Callable[[], Any], then: Callable[[Any], None], *, reading: bool = True
+    ) -> None:
+        """Run a function and hand on what it returns, or show under ``title`` why it could not."""
+        if self.busy:
+            return
+        self._title, self._then, self._reading = title, then, reading
+        self.busy_changed.emit(words)
+        self._worker.ask(function)
+
+    def _on_answered(self, answer: Answer) -> None:
+        then, self._then = self._then, None
+        self._reading = False
+        self.busy_changed.emit("")
+        if answer.report is not None:
+            self._dialogs.report(self._window, answer.report)
+        elif answer.stopped:
+            self.cancelled.emit()
+        elif answer.fault is not None:
+            self._dialogs.faults(self._window, self._title, fault_lines(answer.fault, i18n.current(), self._title))
+        elif then is not None:
+            then(answer.value)

@@ -1,0 +1,1 @@
+"""User guide, About and bug reports."""

@@ -1,0 +1,46 @@
+"""What runs here: the versions of the program and of what it stands on, and how old its prices are."""
+
+from __future__ import annotations
+
+import platform
+from collections.abc import Iterator
+from hashlib import sha256
+
+from PySide6.QtCore import qVersion
+
+from wizard import __version__
+from wizard.assets import Assets, folder
+from wizard.ui.state.services import Services, fault_lines
+from wizard.ui.text import i18n
+from wizard.ui.text.i18n import tr
+
+_SHOWN = 8
+"""So many signs of a digest tell two rulebooks apart."""
+
+
+def about(services: Services) -> Iterator[str]:
+    """Yield one line for each; a catalogue that cannot be read is named with its fault."""
+    yield tr("Version {version}", version=__version__)
+    yield f"Python {platform.python_version()} · Qt {qVersion()}"
+    written = (folder(Assets.RESOURCES) / "rulebook.toml").read_bytes().replace(b"\r\n", b"\n")
+    rules, digest = len(services.rulebook()), sha256(written).hexdigest()[:_SHOWN]
+    yield tr("Rulebook {version}: {n:rule|rules}", version=digest, n=rules)
+    yield ""
+    yield from _prices(services)
+    yield ""
+    yield tr("A newer version is where you got this one. Install it over this one: settings and projects stay.")
+    yield tr("The program never connects to the Internet, not even to look for a newer version.")
+
+
+def _prices(services: Services) -> Iterator[str]:
+    try:
+        catalogue = services.prices.catalogue()
+    except services.faults as fault:
+        yield from fault_lines(fault, i18n.current())
+        return
+    yield i18n.current().translate(catalogue.title)
+    days = [part.price.date for part in catalogue.parts.values()]
+    if days:
+        age = max((services.today() - max(days)).days, 0)
+        yield tr("Newest price: {day}, {n:day|days} old", day=max(days), n=age)
+    yield tr("A newer price list is read in “Prices and parts”.")

@@ -1,0 +1,1 @@
+"""Background work, scheduling and exception guards."""

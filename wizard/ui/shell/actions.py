@@ -1,0 +1,139 @@
+"""Everything that a key or a button of the window does, with its words and its shortcut in one place."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from PySide6.QtCore import QObject
+from PySide6.QtGui import QAction, QKeySequence
+from PySide6.QtWidgets import QMainWindow
+
+from wizard.ui.text import i18n
+from wizard.ui.text.i18n import shown, tip, tr
+from wizard.ui.theme import line_icon
+
+if TYPE_CHECKING:
+    from wizard.ui.state.session import Session
+
+_KEYS: dict[str, tuple[str, ...]] = {
+    "new": ("Ctrl+N",),
+    "open": ("Ctrl+O",),
+    "save": ("Ctrl+S",),
+    "save_as": ("Ctrl+Shift+S",),
+    "nameless": (),
+    "copy_new": (),
+    "copy_variant": (),
+    "import": ("Ctrl+I",),
+    "export": ("Ctrl+E",),
+    "print": ("Ctrl+P",),
+    "find": ("Ctrl+F",),
+    "fullscreen": ("F11",),
+    "menu": ("F10",),
+    "undo": ("Ctrl+Z",),
+    "redo": ("Ctrl+Y", "Ctrl+Shift+Z"),
+    "back": ("Alt+Left",),
+    "next": ("Alt+Right",),
+    "plain": ("Ctrl+M",),
+    "drill": ("Ctrl+Shift+D",),
+    "prices": ("Ctrl+Shift+P",),
+    "branding": ("Ctrl+Shift+B",),
+    "tender": ("Ctrl+Shift+T",),
+    "handover": ("Ctrl+Shift+H",),
+    "help": ("F1",),
+    "keys": ("Ctrl+F1",),
+    "about": (),
+    "quit": ("Ctrl+Q",),
+}
+
+
+class Actions(QObject):
+    """The actions of the window by name, and one for each step."""
+
+    def __init__(self, window: QMainWindow, *, plain: bool) -> None:
+        super().__init__(window)
+        self._session: Session | None = None
+        self._plain_at_first = plain
+        self._all = {name: self._action(window, keys) for name, keys in _KEYS.items()}
+        self.steps = [self._action(window, (f"Ctrl+{digit}",)) for digit in "123456789"]
+        self.draw()
+        self.retranslate()
+
+    def attach(self, session: Session) -> None:
+        """Follow a project from now on."""
+        self._session = session
+        session.state_changed.connect(self.refresh)
+        self.retranslate()
+
+    @property
+    def plain(self) -> bool:
+        """Whether the window asks in everyday words."""
+        return self._plain_at_first if self._session is None else self._session.plain
+
+    def __getitem__(self, name: str) -> QAction:
+        return self._all[name]
+
+    def draw(self) -> None:
+        """Draw the icons in the colours of the theme."""
+        for name in ("undo", "redo"):
+            self._all[name].setIcon(line_icon(name))
+
+    def retranslate(self) -> None:
+        """Say every action in the current language."""
+        words = {
+            "new": tr("New …"),
+            "open": tr("Open …"),
+            "save": tr("Save"),
+            "save_as": tr("Save as …"),
+            "nameless": tr("Save without names …"),
+            "copy_new": tr("Copy as a new offer"),
+            "copy_variant": tr("Copy as a variant"),
+            "import": tr("Import inventory …"),
+            "export": tr("Export"),
+            "undo": tr("Undo"),
+            "redo": tr("Redo"),
+            "back": tr("Back"),
+            "next": tr("Next"),
+            "drill": tr("Failure drill …"),
+            "quit": tr("Quit"),
+        }
+        words |= {"prices": tr("Prices and parts …"), "branding": tr("Branding …"), "tender": tr("Tender …")}
+        words["handover"] = tr("Hand-over …")
+        words |= {"print": tr("Print …"), "find": tr("Find …"), "fullscreen": tr("Full screen"), "menu": tr("Menu")}
+        words |= {"help": tr("User guide"), "keys": tr("Keyboard"), "about": tr("About Rackwright")}
+        words["plain"] = tr("Expert mode") if self.plain else tr("Plain questions")
+        for name, text in words.items():
+            self._all[name].setText(text)
+            self._hint(self._all[name], text)
+        if self._session is not None:
+            from wizard.flow.guided.steps import STEPS
+
+            for action, step in zip(self.steps, STEPS, strict=True):
+                action.setText(shown(step.plain if self.plain else step.title))
+        self.refresh()
+
+    def shortcuts(self) -> list[tuple[str, str]]:
+        """Return what each action does and its keys, for the list of them."""
+        return [
+            (action.text().replace("&&", "&"), i18n.keys(*action.shortcuts()))
+            for action in (*self._all.values(), *self.steps)
+            if action.shortcuts()
+        ]
+
+    def refresh(self) -> None:
+        """Enable what can be done now, and name what undo and redo would do."""
+        for name, text, change in (
+            ("undo", tr("Undo"), self._session.undo_name if self._session else None),
+            ("redo", tr("Redo"), self._session.redo_name if self._session else None),
+        ):
+            self._all[name].setEnabled(change is not None)
+            self._hint(self._all[name], f"{text}: {shown(change)}" if change else text)
+
+    def _hint(self, action: QAction, text: str) -> None:
+        keys = i18n.keys(action.shortcut())
+        action.setToolTip(tip(f"{text} ({keys})" if keys else text))
+
+    def _action(self, window: QMainWindow, keys: tuple[str, ...]) -> QAction:
+        action = QAction(self)
+        action.setShortcuts([QKeySequence(key) for key in keys])
+        window.addAction(action)
+        return action

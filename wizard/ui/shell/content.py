@@ -1,0 +1,199 @@
+"""All of the window that shows words. For another language or mode a new one takes the place of the old."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from pathlib import Path
+from typing import TYPE_CHECKING
+
+from PySide6.QtCore import Qt, Signal
+from PySide6.QtGui import QResizeEvent
+from PySide6.QtWidgets import QStackedWidget, QToolButton, QVBoxLayout, QWidget
+
+from wizard.persistence.home import lost_catalogue
+from wizard.ui.pages.start import StartPage
+from wizard.ui.runtime.guarding import guarded
+from wizard.ui.runtime.scheduler import Steps, discard
+from wizard.ui.shell.actions import Actions
+from wizard.ui.shell.topbar import TopBar
+from wizard.ui.text.i18n import tr
+from wizard.ui.theme import Mode, dress
+from wizard.ui.widgets.base import there
+from wizard.ui.widgets.busy import BusyBar
+
+if TYPE_CHECKING:
+    from wizard.ui.shell.find import FindBar
+    from wizard.ui.shell.project_view import ProjectView
+    from wizard.ui.shell.workbench import Workbench
+    from wizard.ui.state.services import Outset
+    from wizard.ui.state.session import Session
+
+
+class Content(QWidget):
+    """The bar at the top, the start page or the project, and what is being read or written."""
+
+    start_made = Signal(object)
+
+    def __init__(
+        self,
+        outset: Outset,
+        bench: Callable[[], Workbench],
+        actions: Actions,
+        mode: Mode,
+        index: int,
+        parent: QWidget,
+    ) -> None:
+        super().__init__(parent)
+        self._outset, self._bench, self._actions = outset, bench, actions
+        self._session: Session | None = None
+        self._index = index
+        self._view: ProjectView | None = None
+        self._start: StartPage | None = None
+        self._find: FindBar | None = None
+        self.top, self.front, self.busy = TopBar(outset, actions, mode), QStackedWidget(), BusyBar()
+        self.front.setFocusPolicy(Qt.FocusPolicy.NoFocus)
+        # A stacked widget shows its first page at once: this empty one, and not a page that is still being made.
+        self.front.addWidget(QWidget())
+        self._column = column = QVBoxLayout(self)
+        column.setContentsMargins(0, 0, 0, 0)
+        column.setSpacing(0)
+        for widget, stretch in ((self.top, 0), (self.front, 1), (self.busy, 0)):
+            column.addWidget(widget, stretch)
+        for part in (self.top, self.busy):
+            dress(part)
+        if (lost := lost_catalogue()) is not None:
+            column.insertWidget(1, self._lost_notice(lost))
+
+    def attach(self, session: Session) -> None:
+        """Show from now on what needs more of the program than the start page does."""
+        self._session = session
+        self.top.attach(session)
+        if self._start is not None:
+            self._start.attach(session.services)
+
+    def _lost_notice(self, path: Path) -> QWidget:
+        """Say as long as it is so that the prices are not those which were chosen."""
+        from wizard.ui.widgets.notice import Notice
+
+        heading = tr("Your catalogue is not there: {path}", path=str(path))
+        notice = Notice("warning", heading, tr("Until it is back, parts and prices are those of the bundled example."))
+        choose = QToolButton()
+        choose.setDefaultAction(self._actions["prices"])
+        notice.body.addWidget(choose, 0, Qt.AlignmentFlag.AlignLeft)
+        dress(notice)
+        return notice
+
+    # --- start page and project --------------------------------------------------------------------------------------
+
+    @property
+    def view(self) -> ProjectView:
+        """The project; it is made when it is first looked at."""
+        view = self.made_view()
+        if not view.begun:
+            view.show_step(view.index)
+        return view
+
+    def made_view(self) -> ProjectView:
+        """Return the project, without any of its pages if it was just made."""
+        if self._view is None:
+            self._bare_view().fit(self.width())
+        return self._bare_view()
+
+    def _bare_view(self) -> ProjectView:
+        """Return the project; if it was just made, without what stands beside its pages."""
+        if self._view is None:
+            # Its pages are more than half of the program: the start page stands before they are read.
+            from wizard.ui.shell.project_view import ProjectView
+
+            bench = self._bench()
+            self._view = ProjectView(bench.session, bench.files, bench.exports, self._actions, self._index)
+            self.front.addWidget(self._view)
+        return self._view
+
+    @property
+    def start(self) -> StartPage:
+        """The start page; it is made when it is first looked at."""
+        if self._start is None:
+            self._start = StartPage(self._outset.recent)
+            if self._session is not None:
+                self._start.attach(self._session.services)
+            self.start_made.emit(self._start)
+            self.front.addWidget(self._start)
+            dress(self._start)
+        return self._start
+
+    @property
+    def at_start(self) -> bool:
+        """Whether the start page is shown."""
+        return self._start is not None and self.front.currentWidget() is self._start
+
+    @property
+    def index(self) -> int:
+        """The number of the step that is shown or was shown last."""
+        return self._index if self._view is None else self._view.index
+
+    def search(self) -> None:
+        """Search in what is shown."""
+        if self._find is None:
+            # Few search: it is made when it is first wanted.
+            from wizard.ui.shell.find import FindBar
+
+            self._find = FindBar()
+            self._column.addWidget(self._find)
+            dress(self._find)
+        page = self.front.currentWidget() if self.at_start else self.view.stack.currentWidget()
+        self._find.search_in(there(page))
+
+    def say(self, words: str) -> None:
+        """Say below the pages what was done."""
+        if self._view is not None:
+            self._view.say(words)
+
+    def show_saved(self, words: str) -> None:
+        """Say when what is open was last kept."""
+        if self._view is not None:
+            self._view.rail.show_saved(words)
+
+    def finish(self) -> None:
+        """Wait for what the start page reads, before it goes."""
+        if self._start is not None:
+            self._start.finish()
+
+    @guarded
+    def resizeEvent(self, event: QResizeEvent) -> None:
+        """Leave the panel away where there is no room for it."""
+        super().resizeEvent(event)
+        if self._view is not None:
+            self._view.fit(self.width())
+
+    # --- one after the other -----------------------------------------------------------------------------------------
+
+    def stands_for(self, other: Content) -> bool:
+        """Whether what another one shows is ready here."""
+        if other.at_start:
+            return self._start is not None
+        return self._view is not None and self._view.index == other.index and self._view.prepared(other.index)
+
+    def let_go(self) -> Steps:
+        """Delete what was made, page by page: everything at once takes as long as it took to make the largest page."""
+        if self._view is not None:
+            for page in self._view.pages.values():
+                discard(page)
+                yield
+
+    def follow(self, other: Content) -> Steps:
+        """Make what another one shows."""
+        if other.at_start:
+            start = self.start
+            yield
+            self.front.setCurrentWidget(start)
+        else:
+            view = self._bare_view()
+            yield
+            yield from view.beside(self.width())
+            yield
+            self.front.setCurrentWidget(view)
+            yield
+            yield from view.prepare(other.index)
+            view.show_step(other.index)
+        yield

@@ -1,0 +1,99 @@
+"""One line that says what the answers lead to, while they are given: roughly, or as the offer has it."""
+
+from __future__ import annotations
+
+from PySide6.QtCore import Qt, QTimer
+from PySide6.QtGui import QResizeEvent
+
+from wizard.documents.words import Voice
+from wizard.flow.guided.self_assessment import so_far
+from wizard.flow.results.outcome import offered
+from wizard.model.assessment import Assessment
+from wizard.ui.runtime.guarding import guarded
+from wizard.ui.shell.change_summary import CHANGE_MS
+from wizard.ui.shell.panel import against_budget, price_over
+from wizard.ui.state.session import Session
+from wizard.ui.text import i18n
+from wizard.ui.text.i18n import shown, tip
+from wizard.ui.text.screen_reader import say
+from wizard.ui.widgets.base import label, set_property
+from wizard.ui.widgets.results.figure import Cut
+
+
+class SoFar(Cut):
+    """Follows the newest assessment. Whether an answer made it cost more or less is said for a while."""
+
+    def __init__(self, session: Session) -> None:
+        super().__init__()
+        label("", "quiet", made=self)
+        self.setObjectName("so-far")
+        self.setAlignment(Qt.AlignmentFlag.AlignCenter)
+        self._session = session
+        self._last = session.assessment
+        self._quiet = QTimer(self, singleShot=True, interval=CHANGE_MS)
+        self._quiet.timeout.connect(self._tell)
+        session.assessed.connect(self._on_assessed)
+        session.project_changed.connect(self._on_project)
+        self._tell()
+
+    def _tell(self, before: Assessment | None = None) -> None:
+        usual, words = shown(so_far(self._last)), shown(so_far(self._last, before))
+        self.setText(words)
+        set_property(self, "level", "good" if words != usual else "")
+
+    def _on_assessed(self) -> None:
+        before, self._last = self._last, self._session.assessment
+        previous = self.text()
+        self._tell(before)
+        self._quiet.start()
+        if self.isVisible() and self.text() not in ("", previous):
+            # The focus stays on the answer: who does not see the line is told of it.
+            say(self.text(), about="sizing")
+
+    def _on_project(self) -> None:
+        if self._session.assessment is None:
+            # Another project, which is not compared with the one before.
+            self._last = None
+            self._tell()
+
+
+class Total(Cut):
+    """What the offer comes to, in a line that stays in sight where there is no panel."""
+
+    def __init__(self, session: Session) -> None:
+        super().__init__()
+        self._price = self._remark = ""
+        label("", "amount", made=self)
+        self.setObjectName("offer-total")
+        self.setAlignment(Qt.AlignmentFlag.AlignCenter)
+        self._session = session
+        for changed in (session.assessed, session.order_changed, session.replaced):
+            changed.connect(self._tell)
+        self._tell()
+
+    def _tell(self) -> None:
+        session = self._session
+        assessment, total = session.assessment, session.total()
+        if assessment is None or (bought := offered(assessment)) is None or total is None:
+            self._price = self._remark = ""
+            self._fit()
+            return
+        voice = Voice(i18n.current(), assessment.currency)
+        budget = assessment.budget_net
+        self._price = f"{price_over(bought.price.years)}: {voice.money(total)}"
+        self._remark = "" if budget is None else f", {against_budget(total, budget, voice)}"
+        self._fit()
+        set_property(self, "level", "blocker" if budget is not None and total > budget else "")
+
+    def _fit(self) -> None:
+        """Leave the budget to the colour and the tip where there is no room for it: half a sum is a wrong one."""
+        whole = self._price + self._remark
+        fits = self.fontMetrics().horizontalAdvance(whole) <= self.width()
+        self.setText(whole if fits else self._price)
+        self.setToolTip("" if fits else tip(whole))
+
+    @guarded
+    def resizeEvent(self, event: QResizeEvent) -> None:
+        """Say as much as there is room for."""
+        super().resizeEvent(event)
+        self._fit()

@@ -1,0 +1,69 @@
+"""What the steps say of the project on the screen: what each lacks, and what stands against the sizing."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from wizard.flow.guided.questions import is_begun, open_problems
+from wizard.flow.guided.steps import STEPS, Problem, Step, StepId, step_of
+from wizard.flow.project.field_paths import spoken
+from wizard.model.text import Text
+from wizard.ui.state.session import Session
+from wizard.ui.text import i18n
+
+
+def problems(session: Session, step: Step) -> list[Problem]:
+    """Return what a step lacks: texts that cannot be read, faults of the sizing, open questions."""
+    found = [
+        Problem(path, Text("{name}: {message}", name=draft.name, message=draft.message), blocking=True)
+        for path, draft in session.drafts.items()
+        if step_of(path) is step.id
+    ]
+    own = step.problems(session.project, session.assessment)
+    if session.services.particulars(session.project.customer.language).vendor:
+        own = [problem for problem in own if problem.field != "offer.vendor"]
+    if session.plain:
+        own = [replace(problem, text=problem.plain or problem.text) for problem in own]
+    if session.plain and step.id is StepId.OFFER:
+        # Handing the answers on needs no seller.
+        own = []
+    if session.plain and step.id is StepId.RECOMMENDATION and own:
+        # A range is named there, and no amount to the cent.
+        own = [Problem(own[0].field, Text("Not all wishes can be met"))]
+    found += own if session.plain else own + open_problems(session.project, step.id)
+    if not any(problem.blocking for problem in own):
+        found += [
+            Problem(line.split(":")[0], Text("{line}", line=spoken(line, i18n.current())), blocking=True)
+            for line in session.faults
+            if step_of(line) is step.id and not _explained(session)
+        ]
+    return found
+
+
+def first_blocked(session: Session) -> Step | None:
+    """Return the first step that stands against the sizing."""
+    return next((step for step in STEPS if any(problem.blocking for problem in problems(session, step))), None)
+
+
+def blocking(session: Session) -> tuple[Text, ...]:
+    """Return what has to be put right before anything goes out, each with the step where it stands."""
+    return tuple(
+        Text("{step}: {problem}", step=step.plain if session.plain else step.title, problem=problem.text)
+        for step in STEPS
+        for problem in problems(session, step)
+        if problem.blocking
+    )
+
+
+def touched(session: Session, step: Step) -> bool:
+    """Whether a step was answered or at least seen; a result counts as soon as there is one."""
+    if session.plain:
+        return step.id in session.visited or is_begun(session.project, step.id)
+    if not step.parts:
+        return session.assessment is not None
+    return step.id in session.visited or not session.project.model_fields_set.isdisjoint(step.parts)
+
+
+def _explained(session: Session) -> bool:
+    """Whether a step already says in its own words why the project cannot be sized."""
+    return any(problem.blocking for step in STEPS for problem in step.problems(session.project, None))

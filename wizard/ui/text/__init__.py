@@ -1,0 +1,1 @@
+"""Translation, input parsing and screen reader announcements."""

@@ -1,0 +1,143 @@
+"""An answer out of many: found by typing some of its name, or in the list."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+
+from PySide6.QtCore import Qt
+from PySide6.QtWidgets import QCompleter, QWidget
+
+from wizard.flow.offers import usual_country, vat_countries
+from wizard.model.text import Text
+from wizard.ui.state.session import Session
+from wizard.ui.text import i18n
+from wizard.ui.text.countries import countries
+from wizard.ui.text.i18n import shown, tr
+from wizard.ui.text.parsers import NamedEntry
+from wizard.ui.theme import dress
+from wizard.ui.widgets.base import Combo, set_property, there
+from wizard.ui.widgets.fields.form import Line, LineField
+
+
+class SearchCombo(Combo):
+    """A list of names in which one types; the names that hold what was typed are shown below."""
+
+    def __init__(self, edit: Line, groups: Sequence[Mapping[str, str]]) -> None:
+        super().__init__()
+        self.setEditable(True)
+        self.setInsertPolicy(Combo.InsertPolicy.NoInsert)
+        self.setLineEdit(edit)
+        for group in groups:
+            if self.count() and group:
+                self.insertSeparator(self.count())
+            for code, name in group.items():
+                self.addItem(name, code)
+        # The completer of Qt would open with every key. Ours is opened by search().
+        self.setCompleter(None)  # type: ignore[arg-type]  # the published types leave no way to have none
+        self.found = QCompleter(self.model(), self)
+        self.found.setWidget(self)
+        self.found.setCaseSensitivity(Qt.CaseSensitivity.CaseInsensitive)
+        self.found.setFilterMode(Qt.MatchFlag.MatchContains)
+        popup = there(self.found.popup())
+        popup.setObjectName("found")
+        # A popup is a window of its own: the style sheet of the field's parents does not reach it.
+        dress(popup)
+        self.found.activated.connect(self._on_found)
+        self.setCurrentIndex(-1)
+
+    def search(self, text: str) -> bool:
+        """Show the names that hold a text; whether there are any."""
+        self.found.setCompletionPrefix(text)
+        self.found.complete()
+        return self.found.completionCount() > 0
+
+    def _on_found(self, name: str) -> None:
+        index = self.findText(name, Qt.MatchFlag.MatchExactly)
+        self.setCurrentIndex(index)
+        self.activated.emit(index)
+
+    def show_text(self, text: str) -> None:
+        """Show an answer; the list opens at it."""
+        self.setCurrentIndex(self.findText(text, Qt.MatchFlag.MatchExactly) if text else -1)
+        if self.currentText() != text:
+            self.setEditText(text)
+
+
+class SearchField(LineField):
+    """An answer with a name and a code: the project keeps the code."""
+
+    entry: NamedEntry
+
+    def __init__(
+        self,
+        session: Session,
+        path: str,
+        name: Text,
+        groups: Sequence[Mapping[str, str]],
+        *,
+        letters: int,
+        hint: Text | None = None,
+        empty: str = "",
+    ) -> None:
+        self._groups, self._length, self._searching = groups, 0, False
+        names = {code: words for group in groups for code, words in group.items()}
+        super().__init__(session, path, name, NamedEntry(names, letters), hint=hint, empty=empty)
+
+    def control(self) -> QWidget:
+        """Return the list with the line in it."""
+        self.combo = SearchCombo(self.edit, self._groups)
+        self.edit.setAccessibleName(shown(self.name))
+        self.combo.activated.connect(self._on_activated)
+        return self.combo
+
+    def _set_text(self, text: str) -> None:
+        if self.edit.text() != text:
+            self.combo.show_text(text)
+
+    def _on_edited(self, text: str) -> None:
+        longer, self._length = len(text) > self._length, len(text)
+        self._searching = False
+        super()._on_edited(text)
+        if self.path not in self.session.drafts:
+            there(self.combo.found.popup()).hide()
+            if longer:
+                self._complete(text)
+
+    def _keep(self, text: str, message: str) -> None:
+        # Who is still typing has not chosen wrongly yet.
+        self._searching = self.combo.search(text)
+        super()._keep(text, message)
+
+    def _complete(self, text: str) -> None:
+        """Show the rest of the name that is meant, selected: the next letter takes its place."""
+        name = self.entry.write(self.value(), i18n.current())
+        if name.casefold().startswith(text.casefold()):
+            self.edit.setText(name)
+            self.edit.setSelection(len(name), len(text) - len(name))
+
+    def _mark(self, message: str) -> None:
+        said = "" if self._searching else message
+        set_property(self.combo, "invalid", bool(said))
+        self.say(said)
+
+    def _on_left(self) -> None:
+        self._searching = False
+        code = self.entry.code(self.edit.text())
+        if self.path in self.session.drafts and code in self.entry.names:
+            self._accept(code)
+        super()._on_left()
+        draft = self.session.drafts.get(self.path)
+        self._mark(draft.message if draft else "")
+
+    def _on_activated(self, index: int) -> None:
+        value = self.combo.itemData(index)
+        self.session.drop_draft(self.path)
+        self.choose(value)
+        self._mark("")
+
+
+def country_field(session: Session, hint: Text) -> SearchField:
+    """Return the field of the customer's country: those come first whose rate of VAT is known."""
+    known, others = countries(vat_countries())
+    usual = tr("as usual: {answer}", answer=known[usual_country()])
+    return SearchField(session, "customer.country", Text("Country"), (known, others), letters=2, hint=hint, empty=usual)

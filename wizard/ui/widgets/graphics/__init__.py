@@ -1,0 +1,1 @@
+"""Diagrams, previews and zooming."""

@@ -1,0 +1,1 @@
+"""Widgets for importing and entering VMs and servers."""

@@ -1,0 +1,1 @@
+"""Widgets that show figures, findings and explanations."""

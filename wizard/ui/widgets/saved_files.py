@@ -1,0 +1,38 @@
+"""What was written and where it is, with the way to its folder."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+from PySide6.QtCore import Qt, Signal
+from PySide6.QtWidgets import QHBoxLayout, QWidget
+
+from wizard.ui.text.i18n import tr
+from wizard.ui.widgets.base import button
+from wizard.ui.widgets.notice import Notice
+
+
+class Written(QWidget):
+    """A notice about files; without any it is left away."""
+
+    folder_requested = Signal(object)
+
+    def __init__(self, name: str = "") -> None:
+        super().__init__()
+        self._folder: Path | None = None
+        self.notice = Notice()
+        self.notice.setObjectName("-".join(filter(None, ("written", name))))
+        self.open_button = button(tr("Open folder"), name="-".join(filter(None, ("open-folder", name))))
+        self.open_button.clicked.connect(lambda: self.folder_requested.emit(self._folder))
+        row = QHBoxLayout(self)
+        row.setContentsMargins(0, 0, 0, 0)
+        row.addWidget(self.notice, 1)
+        row.addWidget(self.open_button, 0, Qt.AlignmentFlag.AlignVCenter)
+        self.hide()
+
+    def tell(self, heading: str, *paths: Path, then: str = "", level: str = "advice") -> None:
+        """Say what became of files, and what to do ``then``."""
+        self.setVisible(bool(paths))
+        if paths:
+            self._folder = paths[0].parent
+            self.notice.tell(level, heading, "\n".join([*map(str, paths), *filter(None, [then])]))

@@ -1,0 +1,1 @@
+"""Widgets of the plain-language questions."""

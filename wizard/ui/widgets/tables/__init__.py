@@ -1,0 +1,1 @@
+"""Table views and spreadsheet editing."""
