@@ -17,8 +17,8 @@ import wizard.engine
 from tests.engine.backup.backup_pairs import BACKUP_PAIRS, TAPE, much
 from tests.engine.conftest import group, make_project
 from tests.engine.designs import design, made_of
+from tests.engine.existing.test_compatibility import MEETING_PAIRS
 from tests.engine.storage.storage_pairs import STORAGE_PAIRS
-from tests.engine.test_meeting import MEETING_PAIRS
 from tests.sentences import unsaid, whole_sentences
 from wizard.engine.backup import copies
 from wizard.model.assessment import Design, Level

@@ -17,11 +17,11 @@ from tests.engine.conftest import group, make_context, make_project
 from tests.engine.designs import made_of
 from tests.engine.handful import handful
 from wizard.engine.backup.extras import backup_plan
-from wizard.engine.backup.machine import tie_breaker
 from wizard.engine.choice.cheapest import cheapest
 from wizard.engine.choice.workshop import Workshop
 from wizard.engine.explore.trials import spare
 from wizard.engine.sizing import possible_shapes
+from wizard.engine.tie_breaker import tie_breaker
 from wizard.model.assessment import Design
 from wizard.model.catalogue import Catalogue
 from wizard.model.project import Topology

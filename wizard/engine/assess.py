@@ -17,6 +17,7 @@ from wizard.engine.choice.pins import refuse_unknown
 from wizard.engine.choice.ranking import Total, explained, paid_from, parts_alone, rank, recommend
 from wizard.engine.choice.stock import Stock, stock_of
 from wizard.engine.choice.workshop import Workshop
+from wizard.engine.default_savings import Milder, decisive, milder
 from wizard.engine.demand.answers import Answers
 from wizard.engine.demand.context import Context
 from wizard.engine.demand.defaults import resolve
@@ -27,8 +28,7 @@ from wizard.engine.fleet.sites import size_fleet
 from wizard.engine.pricing import OfferPrices, compared
 from wizard.engine.sizing import size
 from wizard.engine.topologies import ALL
-from wizard.engine.unsaid import Milder, decisive, milder
-from wizard.engine.witness import third_place, with_witness
+from wizard.engine.witness_hint import third_place, with_witness
 from wizard.model.assessment import Assessment, Assumption, DemandSummary, JudgedTopology
 from wizard.model.calculation import Calculation
 from wizard.model.catalogue import Catalogue

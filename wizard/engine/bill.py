@@ -8,13 +8,13 @@ from dataclasses import dataclass
 from typing import Literal
 
 from wizard.engine.backup.extras import BackupPlan, hosted_units
-from wizard.engine.backup.machine import Machine
 from wizard.engine.candidate import Candidate
 from wizard.engine.demand.context import Context
 from wizard.engine.network.cabling import Cabling, quorum_cable
 from wizard.engine.storage.arrays import Filled
 from wizard.engine.storage.pools import Pool
 from wizard.engine.surplus import surplus_limits
+from wizard.engine.tie_breaker import Machine
 from wizard.engine.topologies.kind import StorageKind
 from wizard.model.assessment import BillLine
 from wizard.model.catalogue import Part, QuorumHost

@@ -10,13 +10,12 @@ from wizard.engine import bill as billing
 from wizard.engine.backup.design import backup_design, meeting_gbps
 from wizard.engine.backup.extras import BackupPlan, Extras
 from wizard.engine.backup.findings import backup_findings
-from wizard.engine.backup.machine import Machine
-from wizard.engine.beside_products import companion_findings, companion_items
 from wizard.engine.candidate import Candidate
 from wizard.engine.checks import by_gravity, check
 from wizard.engine.choice.cheapest import unplaced
 from wizard.engine.choice.supplies import drawn
 from wizard.engine.choice.workshop import Workshop
+from wizard.engine.companion_products import companion_findings, companion_items
 from wizard.engine.compute.apart import apart_figures
 from wizard.engine.compute.figures import compute_figures
 from wizard.engine.compute.licences import licence_figures
@@ -34,6 +33,7 @@ from wizard.engine.pricing import price
 from wizard.engine.recovery import recovery
 from wizard.engine.storage.figures import drive_groups, storage, storage_system
 from wizard.engine.storage.options import write_rate
+from wizard.engine.tie_breaker import Machine
 from wizard.engine.topologies.kind import NetworkNeed, StorageKind
 from wizard.engine.topologies.pairs import tie_breaker_site
 from wizard.engine.topologies.quorum import quorum

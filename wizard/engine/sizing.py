@@ -6,7 +6,6 @@ from collections.abc import Sequence
 from typing import NamedTuple
 
 from wizard.engine.backup.extras import BackupPlan, Extras, quorum_host, with_own_networks
-from wizard.engine.backup.machine import Machine, tie_breaker
 from wizard.engine.candidate import Candidate
 from wizard.engine.choice.adding import added
 from wizard.engine.choice.cheapest import cheapest
@@ -22,6 +21,7 @@ from wizard.engine.recovery import in_time, too_late
 from wizard.engine.stages import Stage, becomes, in_stages, stages
 from wizard.engine.storage.adding import array_added
 from wizard.engine.storage.arrays import attached, none_serves
+from wizard.engine.tie_breaker import Machine, tie_breaker
 from wizard.engine.topologies import ALL
 from wizard.engine.topologies.kind import Kind, Shape, StorageKind
 from wizard.engine.topologies.racks import in_one_rack, over_racks

@@ -6,9 +6,9 @@ solver knows, is the optimum; that guests are placed one by one is proved by the
 
 from tests.engine.conftest import group, make_context, make_project
 from wizard.engine.backup.extras import backup_plan, with_own_networks
-from wizard.engine.backup.machine import tie_breaker
 from wizard.engine.choice.cheapest import cheapest
 from wizard.engine.choice.workshop import Workshop
+from wizard.engine.tie_breaker import tie_breaker
 from wizard.engine.topologies import ALL
 from wizard.model.project import Topology
 

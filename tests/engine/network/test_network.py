@@ -9,9 +9,9 @@ from tests.engine.conftest import DAY, group, make_context, make_project
 from tests.engine.designs import made_of
 from tests.engine.handful import handful
 from wizard.engine.assess import assess
-from wizard.engine.backup.machine import tie_breaker
 from wizard.engine.choice.workshop import Workshop
 from wizard.engine.storage.arrays import attached
+from wizard.engine.tie_breaker import tie_breaker
 from wizard.engine.topologies import ALL
 from wizard.engine.topologies.kind import StorageKind
 from wizard.model.assessment import Level, Verdict

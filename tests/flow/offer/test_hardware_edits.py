@@ -6,7 +6,7 @@ from itertools import product
 import pytest
 
 from wizard.assets import Assets, folder
-from wizard.documents.proofs import proofs
+from wizard.documents.tender_proofs import proofs
 from wizard.flow.offer.positions import change_terms
 from wizard.flow.offers import make_offer
 from wizard.flow.sizing import bundled_sizer

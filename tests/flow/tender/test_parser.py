@@ -14,7 +14,7 @@ from unicodedata import normalize
 import pytest
 
 from tests.documents import sample
-from wizard.documents.proofs import proofs
+from wizard.documents.tender_proofs import proofs
 from wizard.flow.tender.answers import propose
 from wizard.model.assessment import Design, PortSet, Traffic
 from wizard.model.tender import Answer, Requirement

@@ -11,7 +11,7 @@ import pytest
 import xlsxwriter
 
 from tests.documents import sample
-from wizard.documents.proofs import proofs
+from wizard.documents.tender_proofs import proofs
 from wizard.flow.tender.answers import propose
 from wizard.flow.tender.bundle import other_sheets
 from wizard.flow.tender.sheet import fill_list

@@ -14,7 +14,7 @@ import xlsxwriter
 from tests.purchases import real
 from wizard.documents.buyers.csv_file import fill_csv
 from wizard.documents.buyers.file import fill_workbook
-from wizard.documents.proofs import proofs
+from wizard.documents.tender_proofs import proofs
 from wizard.flow.export.preparing import whole_offer
 from wizard.flow.sizing import bundled_sizer
 from wizard.flow.tender.answers import answer_requirement, answers, propose

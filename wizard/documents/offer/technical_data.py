@@ -7,7 +7,7 @@ from itertools import groupby
 
 from wizard.documents.blocks import Block, Column, Heading, Row, Table
 from wizard.documents.offer.source import Source
-from wizard.documents.proofs import proofs
+from wizard.documents.tender_proofs import proofs
 from wizard.model.text import Text
 
 _TITLES: Mapping[str, Text] = {

@@ -6,7 +6,6 @@ from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
 from fractions import Fraction
 
-from wizard.engine.backup.machine import Machine
 from wizard.engine.backup.media import Media, media
 from wizard.engine.backup.server import BackupServer, cheapest_server
 from wizard.engine.backup.stored import stored
@@ -15,6 +14,7 @@ from wizard.engine.demand.context import Context
 from wizard.engine.demand.formula import Amount, Formula
 from wizard.engine.demand.ledger import Ledger
 from wizard.engine.recovery import RestoreSource
+from wizard.engine.tie_breaker import Machine
 from wizard.engine.topologies import networks
 from wizard.engine.topologies.kind import NetworkNeed, Shape
 from wizard.model.backup import BackupRange

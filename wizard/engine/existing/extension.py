@@ -11,19 +11,19 @@ from wizard.engine import bill as billing
 from wizard.engine.backup.design import backup_design, meeting_gbps
 from wizard.engine.backup.extras import BackupPlan
 from wizard.engine.backup.findings import backup_findings
-from wizard.engine.beside_products import companion_items
 from wizard.engine.bill import Item
 from wizard.engine.checks import by_gravity
 from wizard.engine.choice.workshop import cheapest_subscription
+from wizard.engine.companion_products import companion_items
 from wizard.engine.demand.context import Context
 from wizard.engine.demand.ledger import Ledger
 from wizard.engine.design import backup_nodes
+from wizard.engine.existing.compatibility import meeting
 from wizard.engine.existing.findings import depends_on, left_out, to_check
 from wizard.engine.existing.lasting import day_after, lasting, months_enough
 from wizard.engine.existing.own_networks import Networked, networked, not_included
 from wizard.engine.existing.parts import UNPRICED
 from wizard.engine.existing.plan import Plan
-from wizard.engine.meeting import meeting
 from wizard.engine.power import power
 from wizard.engine.pricing import price
 from wizard.model.assessment import BillLine

@@ -10,7 +10,6 @@ from itertools import islice
 from wizard.checkpoint import checkpoint
 from wizard.engine import bill as billing
 from wizard.engine.backup.extras import quorum_host
-from wizard.engine.backup.machine import tie_breaker
 from wizard.engine.choice.pins import pinned_shapes
 from wizard.engine.choice.platforms import NEVER
 from wizard.engine.choice.workshop import Workshop
@@ -24,6 +23,7 @@ from wizard.engine.existing.rebuild import is_rebuild
 from wizard.engine.existing.wiring import wired
 from wizard.engine.recovery import in_time
 from wizard.engine.storage.arrays import attached
+from wizard.engine.tie_breaker import tie_breaker
 from wizard.engine.topologies import ALL
 from wizard.engine.topologies.kind import Kind, Shape, StorageKind
 from wizard.engine.topologies.pairs import tie_breaker_site

@@ -16,6 +16,7 @@ from wizard.engine.choice.workshop import Workshop
 from wizard.engine.demand.context import Context
 from wizard.engine.demand.ledger import Ledger
 from wizard.engine.existing.cluster import Cluster, lacking
+from wizard.engine.existing.compatibility import meeting
 from wizard.engine.existing.conditions import qualified
 from wizard.engine.existing.extension import Setting, extension
 from wizard.engine.existing.findings import depends_on
@@ -24,7 +25,6 @@ from wizard.engine.existing.plan import Plan
 from wizard.engine.existing.rebuild import rebuild_reason
 from wizard.engine.existing.search import Place
 from wizard.engine.fleet.sites import guests_by_site, site_context
-from wizard.engine.meeting import meeting
 from wizard.engine.topologies.kind import StorageKind
 from wizard.model.assessment import Finding, Level
 from wizard.model.catalogue import Catalogue

@@ -13,7 +13,7 @@ from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass
 from fractions import Fraction
 
-from wizard.engine.beside_products import OFFLINE_LEVELS
+from wizard.engine.companion_products import OFFLINE_LEVELS
 from wizard.engine.explore.trials import Trials, changed, figures
 from wizard.model.assessment import Design, JudgedTopology, Verdict
 from wizard.model.exploration import Relaxation

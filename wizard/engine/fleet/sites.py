@@ -12,10 +12,10 @@ from wizard.engine.backup.design import backup_design, meeting_gbps
 from wizard.engine.backup.extras import BackupPlan, quorum_host
 from wizard.engine.backup.findings import backup_findings
 from wizard.engine.backup.offsite import line_mbps
-from wizard.engine.beside_products import companion_findings, companion_items
 from wizard.engine.checks import by_gravity
 from wizard.engine.choice.ranking import judge, rank
 from wizard.engine.choice.workshop import Workshop
+from wizard.engine.companion_products import companion_findings, companion_items
 from wizard.engine.compute.figures import ALL_PLACED, HA_PLACED
 from wizard.engine.compute.moving import moving
 from wizard.engine.demand.answers import Answers

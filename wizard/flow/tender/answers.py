@@ -14,7 +14,7 @@ from textwrap import shorten
 from pydantic import ValidationError
 
 from wizard.checkpoint import with_checkpoints
-from wizard.documents.proofs import proofs as proofs_of
+from wizard.documents.tender_proofs import proofs as proofs_of
 from wizard.flow.tender.matching import proves
 from wizard.flow.tender.parser import Condition
 from wizard.flow.tender.rows import ParsedRow, parse_row

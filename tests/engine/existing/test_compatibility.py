@@ -3,7 +3,7 @@
 import pytest
 
 from tests.engine.conftest import group, make_context, make_project
-from wizard.engine.meeting import meeting
+from wizard.engine.existing.compatibility import meeting
 from wizard.model.judgement import Level
 from wizard.model.project import Existing, Server
 from wizard.persistence.hardware import bundled_hardware
