@@ -227,7 +227,7 @@ def debian(package: Path, suite: str, display: str) -> None:
     plain = {"PATH": os.environ["PATH"], "LC_ALL": "C.UTF-8", "DEBIAN_FRONTEND": "noninteractive"}
     apt = ["env", "DEBIAN_FRONTEND=noninteractive", "apt-get", "install", "--yes", "--no-install-recommends"]
     logged(f"Installing in Debian {suite}", [*inside, *apt, f"/srv/{package.name}", *_DESKTOP])
-    compiled = (root / "usr/lib/rackwright/lib/python3/site-packages/wizard/__pycache__").glob("cli.*.pyc")
+    compiled = (root / "usr/lib/rackwright/lib/python3/site-packages/wizard/__pycache__").glob("app.*.pyc")
     demand(list(compiled), "nothing was compiled, so each start is slow")
     sized = fingerprint([*inside, "rackwright"], f"/srv/{_EXAMPLE.name}", plain)
     demand(sized == expected(), f"Debian {suite} sizes another way than this checkout")

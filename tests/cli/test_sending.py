@@ -10,7 +10,7 @@ import pytest
 
 from wizard import cli
 from wizard.flow.export.branding import BrandDesk
-from wizard.flow.offer.position_numbers import is_sent
+from wizard.flow.offer.revision_labels import is_sent
 from wizard.flow.project.answers import changed
 from wizard.flow.project.opening import open_project
 from wizard.model.brand import Brand

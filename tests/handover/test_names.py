@@ -12,7 +12,7 @@ from wizard.flow.export.revisions import send
 from wizard.flow.export.status import as_new
 from wizard.flow.handover.plan import plan_of, with_value, write_handover
 from wizard.flow.offer.customer_view import answers_alone
-from wizard.flow.offer.position_numbers import is_sent
+from wizard.flow.offer.revision_labels import is_sent
 from wizard.flow.project.pseudonyms import pseudonymous
 from wizard.flow.sizing import bundled_sizer
 from wizard.model.faults import InputFault

@@ -96,7 +96,7 @@ def test_the_deb_ties_projects_to_the_program(tmp_path: Path) -> None:
     assert [one.attrib["pattern"] for one in kind.iter(f"{spoken}glob")] == [f"*{PROJECT_SUFFIX}"]
     for minor in (11, 12, 13):
         library = tmp_path / "usr/lib/rackwright/lib" / f"python3.{minor}" / "site-packages"
-        assert (library / "wizard" / "cli.py").is_file()
+        assert (library / "wizard" / "cli" / "__init__.py").is_file()
 
 
 @pytest.mark.usefixtures("_little")

@@ -25,7 +25,6 @@ from wizard.flow.offer.lines import Priced, Setting, priced_lines
 from wizard.flow.offer.missing_glyphs import check_glyphs
 from wizard.flow.offer.offer_number import automatic_number
 from wizard.flow.offer.options import Choices
-from wizard.flow.offer.position_numbers import revision_of, was_sent
 from wizard.flow.offer.remarks import (
     Validity,
     cost_remarks,
@@ -36,6 +35,7 @@ from wizard.flow.offer.remarks import (
     validity,
 )
 from wizard.flow.offer.remedy_options import option_remarks
+from wizard.flow.offer.revision_labels import revision_of, was_sent
 from wizard.flow.offer.sums import (
     costing,
     discounts_on,

@@ -16,7 +16,8 @@ from tests.flow.offer.test_sendable import SOLD, project
 from wizard.flow.export.preparing import whole_offer
 from wizard.flow.export.revisions import _FIELD_BY_FIELD, _QUIET, changes_since, send
 from wizard.flow.offer import positions
-from wizard.flow.offer.position_numbers import place_numbers, revision_of
+from wizard.flow.offer.position_numbers import place_numbers
+from wizard.flow.offer.revision_labels import revision_of
 from wizard.flow.offers import make_offer
 from wizard.flow.project.answer_names import NAMES
 from wizard.flow.sizing import bundled_sizer

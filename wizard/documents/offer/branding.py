@@ -18,9 +18,10 @@ from wizard.documents import fonts
 from wizard.documents.blocks import Block, Heading, Paragraph, cut
 from wizard.documents.drawings.scene import PALETTE, Role
 from wizard.documents.look import PLAIN, Font, Look
+from wizard.documents.offer.brand_error import BrandError as BrandError
 from wizard.documents.offer.source import Source
 from wizard.model.brand import WORDS, Brand, BrandFile, Words
-from wizard.model.faults import FileFault, naming
+from wizard.model.faults import naming
 from wizard.model.text import Text
 
 _LARGEST_LOGO = 4_000
@@ -38,14 +39,6 @@ FREE_SOFTWARE = Text(
     "to choose your hardware and your service provider."
 )
 """What an offer says where the partner has no text of that place."""
-
-
-class BrandError(FileFault, ValueError):
-    """A branding that cannot be used; ``line`` is that of the template at fault."""
-
-    def __init__(self, fault: Text, line: int | None = None) -> None:
-        self.line = line
-        super().__init__("", [fault])
 
 
 @dataclass(frozen=True)

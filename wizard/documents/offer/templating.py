@@ -10,7 +10,7 @@ from jinja2 import StrictUndefined, TemplateError
 from jinja2.exceptions import SecurityError
 from jinja2.sandbox import SandboxedEnvironment
 
-from wizard.documents.offer.branding import BrandError
+from wizard.documents.offer.brand_error import BrandError
 from wizard.model.brand import BrandFile
 from wizard.model.text import Text
 

@@ -15,8 +15,8 @@ from typing import Any
 from pydantic import BaseModel
 
 from wizard.flow.offer.customer_view import VENDOR_FIELDS
-from wizard.flow.offer.position_numbers import was_sent, without_revisions
 from wizard.flow.offer.remarks import by_reason
+from wizard.flow.offer.revision_labels import was_sent, without_revisions
 from wizard.flow.offers import make_offer
 from wizard.flow.project.answer_names import NAMES
 from wizard.flow.project.answers import changed

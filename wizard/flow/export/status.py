@@ -6,7 +6,7 @@ from collections.abc import Mapping
 from datetime import date
 from typing import Final, Literal
 
-from wizard.flow.offer.position_numbers import was_sent
+from wizard.flow.offer.revision_labels import was_sent
 from wizard.flow.project.answers import answered, changed
 from wizard.model.commercial import Outcome
 from wizard.model.offer import Offer

@@ -1,7 +1,7 @@
 """What the headings of a table mean, in whichever words, language and units somebody wrote them.
 
-Known headings stand as :func:`wizard.importers.columns.cells.squash` writes them, the surest ones first: where two columns
-could have one meaning, the surer one has it.
+Known headings stand as :func:`wizard.importers.columns.cells.squash` writes them, the surest ones first: where two
+columns could have one meaning, the surer one has it.
 """
 
 from __future__ import annotations

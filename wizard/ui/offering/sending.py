@@ -11,7 +11,7 @@ from PySide6.QtWidgets import QGridLayout, QHBoxLayout, QWidget
 
 from wizard.documents.words import Voice
 from wizard.flow.export.status import STATES, decided, revision_state
-from wizard.flow.offer.position_numbers import was_sent
+from wizard.flow.offer.revision_labels import was_sent
 from wizard.model.commercial import Outcome, SentPosition
 from wizard.model.money import ZERO
 from wizard.model.names import OFFER_MODES, POSITION_KINDS

@@ -169,7 +169,9 @@ class Window(QMainWindow):
         if self._bench is None:
             from wizard.ui.shell.workbench import Workbench
 
-            self._bench = Workbench(self._outset.whole(), self._dialogs, self)
+            self._bench = Workbench(
+                self._outset.whole(), self._dialogs, window=self, navigation=self, actions=self.actions_
+            )
             self._attach(self._bench)
         return self._bench
 

@@ -5,10 +5,11 @@ from __future__ import annotations
 from datetime import datetime
 from importlib import import_module
 from pathlib import Path
-from typing import TYPE_CHECKING, Final
+from typing import Final, Protocol
 
 from PySide6.QtCore import QObject, QTimer
 from PySide6.QtGui import QDragEnterEvent
+from PySide6.QtWidgets import QWidget
 
 from wizard.flow.guided.steps import new_project
 from wizard.flow.inventory.dropping import what_happens
@@ -19,31 +20,52 @@ from wizard.ui.files.exports import Exports, Written
 from wizard.ui.help.about import about
 from wizard.ui.help.guide import Guide
 from wizard.ui.runtime.worker import Worker
+from wizard.ui.shell.actions import Actions
 from wizard.ui.state.services import Services
 from wizard.ui.state.session import Session
 from wizard.ui.text.i18n import shown, tr
 from wizard.ui.tools.toolbox import Tools
 from wizard.ui.widgets.inventory.drop import DropOverlay, files_of
 
-if TYPE_CHECKING:
-    from wizard.ui.shell.window import Window
-
 _TOOLS_MS: Final = 2_000
 """The tools are prepared when the window has come to rest."""
+
+
+class StatusDisplay(Protocol):
+    """The window content, as far as the workbench uses it."""
+
+    def made_view(self) -> object: ...
+    def say(self, words: str) -> None: ...
+    def show_saved(self, words: str) -> None: ...
+
+
+class Navigation(Protocol):
+    """The main window, as far as the workbench uses it."""
+
+    @property
+    def content(self) -> StatusDisplay: ...
+    @property
+    def view(self) -> object: ...
+    @property
+    def at_start(self) -> bool: ...
+    def show_steps(self) -> None: ...
+    def show_start(self) -> None: ...
 
 
 class Workbench(QObject):
     """Session, files, documents and tools of one window; what they have done is said there."""
 
-    def __init__(self, services: Services, dialogs: Dialogs | None, window: Window) -> None:
+    def __init__(
+        self, services: Services, dialogs: Dialogs | None, window: QWidget, navigation: Navigation, actions: Actions
+    ) -> None:
         super().__init__(window)
-        self._window = window
+        self._window, self._navigation, self._actions = window, navigation, actions
         self.dialogs = dialogs or Dialogs()
         self.session = Session(services, window)
         self.files = Files(self.session, self.dialogs, window)
         self.exports = Exports(self.session, self.dialogs, self.files, window)
         self.autosave = Autosave(self.session, window)
-        self.tools = Tools(self.session, self.dialogs, window.actions_, window)
+        self.tools = Tools(self.session, self.dialogs, actions, window)
         self.drop = DropOverlay(window)
         self._reader = Worker((), self)
         self._reader.answered.connect(self._make_pages)
@@ -68,8 +90,8 @@ class Workbench(QObject):
         self._reader.ask(lambda: import_module("wizard.ui.shell.project_view"))
 
     def _make_pages(self) -> None:
-        self._window.content.made_view()
-        QTimer.singleShot(0, self, lambda: self._window.view)
+        self._navigation.content.made_view()
+        QTimer.singleShot(0, self, lambda: self._navigation.view)
 
     def finish(self) -> None:
         """Wait for all work, before the window goes."""
@@ -78,7 +100,7 @@ class Workbench(QObject):
 
     def new_guide(self) -> Guide:
         """Return a window with the user guide."""
-        return Guide(self._window.actions_, self._window)
+        return Guide(self._actions, self._window)
 
     def about(self) -> None:
         """Show what runs here."""
@@ -88,19 +110,19 @@ class Workbench(QObject):
         """Carry on with what a crash left."""
         if self.files.may_leave():
             self.autosave.restore(left)
-            self._window.show_steps()
+            self._navigation.show_steps()
 
     def discard(self, left: Left) -> None:
         """Remove what a crash left."""
         self.autosave.discard(left)
-        self._window.show_start()
+        self._navigation.show_start()
 
     def announce(self, event: QDragEnterEvent) -> None:
         """Say over the whole window what will happen to the files."""
         if paths := files_of(event.mimeData()):
             event.acceptProposedAction()
             guests = sum(group.count for group in self.session.project.workload.groups)
-            self.drop.announce(what_happens(paths, at_start=self._window.at_start, guests=guests))
+            self.drop.announce(what_happens(paths, at_start=self._navigation.at_start, guests=guests))
 
     def cancel(self) -> None:
         """End what is being read."""
@@ -120,15 +142,15 @@ class Workbench(QObject):
         self._say(tr("Redone: {name}", name=shown(name)) if name else "")
 
     def _on_autosaved(self, at: datetime | None) -> None:
-        self._window.content.show_saved(
+        self._navigation.content.show_saved(
             "" if at is None else tr("Autosaved at {time}", time=f"{at.astimezone():%H:%M:%S}")
         )
 
     def _on_autosave_failed(self, reason: str) -> None:
-        self._window.content.show_saved(tr("Autosave failed: {reason}", reason=reason[:120]))
+        self._navigation.content.show_saved(tr("Autosave failed: {reason}", reason=reason[:120]))
 
     def _say(self, words: str) -> None:
-        self._window.content.say(words)
+        self._navigation.content.say(words)
 
     def _on_cancelled(self) -> None:
         self._say(tr("Cancelled. The files in the folder are unchanged."))
@@ -143,7 +165,7 @@ class Workbench(QObject):
     def _on_dropped(self, paths: list[Path]) -> None:
         if not paths:
             return
-        what = what_happens(paths, at_start=self._window.at_start)
+        what = what_happens(paths, at_start=self._navigation.at_start)
         if what.action == "prices":
             self.tools.read_prices(paths[0])
         elif what.action == "tender" and not what.fits:
@@ -151,4 +173,4 @@ class Workbench(QObject):
         elif what.action == "tender":
             self.tools.read_requirements(paths[0])
         else:
-            self.files.take(paths, anew=self._window.at_start)
+            self.files.take(paths, anew=self._navigation.at_start)

@@ -11,7 +11,7 @@ from wizard.ui.widgets.base import label, set_property
 
 
 class Labelled(QWidget):
-    """What forms are made of; the answers of the project have their own fields (:mod:`wizard.ui.widgets.fields.form`)."""
+    """A labelled control; project answers use :mod:`wizard.ui.widgets.fields.form` instead."""
 
     def __init__(self, name: str, control: QWidget, hint: str = "", beside: Sequence[QWidget] = ()) -> None:
         super().__init__()

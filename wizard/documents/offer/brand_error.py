@@ -1,0 +1,14 @@
+"""The error raised for an unusable branding."""
+
+from __future__ import annotations
+
+from wizard.model.faults import FileFault
+from wizard.model.text import Text
+
+
+class BrandError(FileFault, ValueError):
+    """A branding that cannot be used; ``line`` is that of the template at fault."""
+
+    def __init__(self, fault: Text, line: int | None = None) -> None:
+        self.line = line
+        super().__init__("", [fault])

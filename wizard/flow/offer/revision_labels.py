@@ -1,0 +1,50 @@
+"""The revision letter of an offer, and whether the offer is the one last sent."""
+
+from __future__ import annotations
+
+from wizard.model.offer import Offer
+from wizard.model.project import Project
+
+
+def label_of(number: int) -> str:
+    """Return the letter of a revision, counted from 0: A, B … Z, AA.
+
+    Examples
+    --------
+    >>> label_of(0), label_of(25), label_of(26)
+    ('A', 'Z', 'AA')
+    """
+    name = ""
+    number += 1
+    while number:
+        number, rest = divmod(number - 1, 26)
+        name = chr(ord("A") + rest) + name
+    return name
+
+
+def is_sent(project: Project) -> bool:
+    """Whether the project is as it was last sent."""
+    return bool(project.revisions) and without_revisions(project) == project.revisions[-1].asked
+
+
+def revision_of(project: Project, offer: Offer) -> str:
+    """Return the letter of an offer of the project: that of the sent one where it says the same, or the next.
+
+    Other prices in the catalogue, or another topology that is offered, make another offer of the same answers.
+    """
+    if is_sent(project):
+        last = project.revisions[-1]
+        sent = (last.topology, last.currency, last.once_net, last.per_year_net, last.total_net)
+        if sent == (offer.topology, offer.currency, offer.once_net, offer.per_year_net, offer.total_net):
+            return last.label
+    return label_of(len(project.revisions))
+
+
+def was_sent(project: Project, offer: Offer) -> bool:
+    """Whether an offer of the project is the one that was sent last."""
+    return bool(project.revisions) and offer.revision == project.revisions[-1].label
+
+
+def without_revisions(project: Project) -> Project:
+    """Return the project without what was sent, and without names and addresses: what an offer is made of."""
+    return project.model_copy(update={"revisions": (), "handover": {}})
