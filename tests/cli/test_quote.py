@@ -32,7 +32,7 @@ def quote(out: Path, *options: str) -> int:
 def test_one_document_alone(document: str, has: str, has_not: str, tmp_path: Path) -> None:
     assert quote(tmp_path, "--document", document, "--formats", "pdf") == 0
     (path,) = tmp_path.iterdir()
-    assert path.stem.endswith(document)
+    assert path.stem.endswith("offer-technical" if document == "offer" else document)
     text = pdf_text(path.read_bytes())
     assert has in text
     assert has_not not in text

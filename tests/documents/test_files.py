@@ -23,12 +23,13 @@ def test_number_and_customer_are_in_the_name() -> None:
 @pytest.mark.parametrize(
     ("edition", "view", "own", "name"),
     [
-        ("complete", "customer", False, "AN-2026-001_Muster_Angebot.pdf"),
-        ("offer", "customer", False, "AN-2026-001_Muster_Angebot.pdf"),
+        ("short", "customer", False, "AN-2026-001_Muster_Angebot.pdf"),
+        ("complete", "customer", False, "AN-2026-001_Muster_Angebot-komplett.pdf"),
+        ("offer", "customer", False, "AN-2026-001_Muster_Angebot-Technik.pdf"),
         ("annex", "customer", False, "AN-2026-001_Muster_Anhang.pdf"),
         ("annex", "internal", False, "AN-2026-001_Muster_Anhang-intern.pdf"),
-        ("complete", "internal", False, "AN-2026-001_Muster_intern.pdf"),
-        ("complete", "customer", True, "AN-2026-001_Muster_Angebot-eigene-Mappe.pdf"),
+        ("short", "internal", False, "AN-2026-001_Muster_intern.pdf"),
+        ("short", "customer", True, "AN-2026-001_Muster_Angebot-eigene-Mappe.pdf"),
         ("self-assessment", "customer", False, "Muster_Selbsteinschaetzung.pdf"),
     ],
 )

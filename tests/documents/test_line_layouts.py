@@ -23,7 +23,7 @@ def test_odoo_gets_the_head_once_and_no_option():
     first, *others = rows("odoo")
     assert (first["Order Reference"], first["Customer"]) == (rich().number, rich().project.customer.name)
     assert not any(row["Order Reference"] or row["Customer"] for row in others)
-    products = [row["Order Lines/Product Template"] for row in others]
+    products = [row["order_line/product_id"] for row in others]
     assert [one for one in products if one.startswith("Position")] == ["Position 0", "Position 4"]
 
 

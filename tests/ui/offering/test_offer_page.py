@@ -196,7 +196,9 @@ def test_the_pages_beside_the_offer_are_those_of_the_pdf(person: Person) -> None
     count = len(document)
     document.close()
     assert len(pages) == count
-    assert page(person).preview.status.text() == f"{count} pages"
+    # The export stored the offer number, so the pages are drawn again.
+    person.qtbot.waitUntil(lambda: page(person).preview.status.text() == f"{count} pages", timeout=30_000)
+    pages = shown_pages(person)
     before = pages[0].pixmap().toImage()
     width = pages[0].width()
     # What is edited is drawn anew.

@@ -261,7 +261,7 @@ def test_a_sent_revision_is_frozen_and_the_next_lists_its_changes(person: Person
     person.wait()
     assert read(person, "revision-state") == "Revision B is in progress."
     assert "The files have been created." not in person.words(), "they are those of revision A"
-    expected = services().changes(person.session.project, DAY, None)
+    expected = services().changes(person.session.project, DAY)
     for row, change in enumerate(expected):
         shown = read(person, f"change-{row}")
         sign = 1 if shown.startswith("+") else -1

@@ -64,7 +64,8 @@ def test_the_folder_has_what_was_typed(person, answers):
     edit(person, "node-1.name", "till")
     person.click(tool.write_button)
     rest(tool)
-    assert (answers.directory / "machines" / "till" / "answer.toml").is_file()
+    (folder,) = answers.directory.glob(f"{person.session.project.offer.number}_*")
+    assert (folder / "machines" / "till" / "answer.toml").is_file()
 
 
 def test_files_add_up_and_a_bad_one_changes_nothing(person, answers, tmp_path):
