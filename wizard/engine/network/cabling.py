@@ -242,7 +242,8 @@ class CardSets:
     def sets(self, ports: tuple[tuple[NetworkNeed, PortClass], ...]) -> tuple[Cards, ...]:
         """Return the sets of cards that give all the ports: the cheapest, then what fits where no earlier does."""
         wanted = _wanted(ports)
-        key = tuple(sorted((kind.gbps, kind.connector, owner, links) for (kind, owner), links in wanted.items()))
+        # Not sorted: the cards follow the order of the ports, which must not depend on an earlier project.
+        key = tuple((kind.gbps, kind.connector, owner, links) for (kind, owner), links in wanted.items())
         if key not in self._known:
             self._known[key] = tuple(self._search(wanted))
         return self._known[key]
