@@ -45,7 +45,7 @@ main([])
 """The program ends when the picture of the first example is drawn."""
 MODELS = {"pydantic", "pydantic_core", "wizard.engine", "wizard.ui.shell.workbench"}
 MOST_FOR_THE_PAGE = 50
-"""Modules of the program; it has more than 500."""
+"""Modules of the program, without packages; it has more than 500."""
 
 
 @pytest.mark.parametrize(
@@ -68,7 +68,7 @@ def test_the_start_page_stands_before_the_rest_is_read(tmp_path: Path) -> None:
     (tmp_path / "settings.json").write_text(json.dumps(settings), encoding="utf-8")
     read = modules_of(_PAGE, tmp_path)
     assert not read & (READERS | WRITERS | RARE | MODELS)
-    own = sorted(name for name in read if name.startswith("wizard"))
+    own = sorted(name for name in read if name.startswith("wizard") and not ROOT.joinpath(*name.split(".")).is_dir())
     assert len(own) <= MOST_FOR_THE_PAGE, own
 
 

@@ -121,8 +121,8 @@ def test_quote_writes_both_files(tmp_path):
 
 def test_the_layout_that_the_readme_names_is_answered():
     readme = Path("README.md").read_text(encoding="utf-8")
-    (command,) = re.findall(r"rackwright capacity (templates/layouts/[\w-]+\.json)", readme)
-    result = run("capacity", command, "--json")
+    (command,) = re.findall(r"rackwright capacity examples/([\w-]+\.json)", readme)
+    result = run("capacity", f"templates/layouts/{command}", "--json")
     assert result.returncode == 0, result.stderr
     held = json.loads(result.stdout)
     # 3 hosts with 4 drives of 3.84 TB each, and every piece of data three times.

@@ -149,8 +149,8 @@ def test_that_the_child_dies_alone_when_the_scan_is_fooled(tmp_path: Path, monke
     # The reader without its scan: what remains is the limit of the process.
     blind = tmp_path / "blind.py"
     blind.write_text(
-        "import sys\nfrom wizard.importers import child, prescan\n"
-        "prescan.check = lambda book: {}\nraise SystemExit(child.main(sys.argv[1:]))\n"
+        "import sys\nfrom wizard.importers.files import worker, prescan\n"
+        "prescan.check = lambda book: {}\nraise SystemExit(worker.main(sys.argv[1:]))\n"
     )
     command = tables.child_command()
     monkeypatch.setattr(tables, "child_command", lambda: [command[0], str(blind)])
@@ -172,9 +172,9 @@ def test_a_workbook_is_read_where_limits_cannot_be_set(tmp_path, monkeypatch):
     path, script = books.workbook(tmp_path / "book.xlsx", GOOD), tmp_path / "macos.py"
     expected = read.import_files([path])
     script.write_text(
-        "import resource, sys\nfrom wizard.importers import child\n"
+        "import resource, sys\nfrom wizard.importers.files import worker\n"
         "def refuse(*_): raise ValueError('current limit exceeds maximum limit')\n"
-        "resource.setrlimit = refuse\nsys.exit(child.main(sys.argv[1:]))\n"
+        "resource.setrlimit = refuse\nsys.exit(worker.main(sys.argv[1:]))\n"
     )
     monkeypatch.setattr(tables, "child_command", lambda: [sys.executable, str(script)])
     assert read.import_files([path]) == expected
@@ -197,10 +197,10 @@ def test_that_a_child_that_works_is_waited_for(tmp_path: Path, monkeypatch: pyte
     # Two seconds pass, and not all of them are work: as on a busy machine.
     slow = tmp_path / "slow.py"
     slow.write_text(
-        "import sys, time\nfrom wizard.importers import child\n"
+        "import sys, time\nfrom wizard.importers.files import worker\n"
         "end = time.monotonic() + 2\nwhile time.monotonic() < end:\n"
         "    sum(range(9999))\n    time.sleep(0.01)\n"
-        "raise SystemExit(child.main(sys.argv[1:]))\n"
+        "raise SystemExit(worker.main(sys.argv[1:]))\n"
     )
     command = tables.child_command()
     monkeypatch.setattr(tables, "child_command", lambda: [command[0], str(slow)])
@@ -213,7 +213,7 @@ def test_that_a_child_that_works_too_long_is_ended(tmp_path: Path, monkeypatch: 
     path = books.workbook(tmp_path / "book.xlsx", GOOD)
     endless = tmp_path / "endless.py"
     endless.write_text(
-        "from wizard.importers import child, limits\nlimits.CHILD_SECONDS = 1\nchild._limit_work()\n"
+        "from wizard.importers.files import worker, limits\nlimits.CHILD_SECONDS = 1\nworker._limit_work()\n"
         "while True:\n    pass\n"
     )
     command = tables.child_command()
