@@ -283,7 +283,7 @@ def test_explore_adds_what_other_answers_would_change(tmp_path):
     assert "Eine Anforderung weniger:" in lines
     assert "Was den Preis beeinflusst, wenn ein Wert um 10 % sinkt oder steigt:" in lines
     plain = run("size", project).stdout
-    assert "One requirement less" not in plain
+    assert "Relaxing one requirement" not in plain
 
 
 def test_quote_writes_the_bill_for_other_systems(tmp_path):

@@ -26,7 +26,7 @@ def quote(out: Path, *options: str) -> int:
     [
         ("offer", "Bill of materials", "Every figure of this"),
         ("annex", "Every figure of this", "Bill of materials"),
-        ("self-assessment", "Self-assessment, not binding", "Bill of materials"),
+        ("self-assessment", "Self-assessment, non-binding", "Bill of materials"),
     ],
 )
 def test_one_document_alone(document: str, has: str, has_not: str, tmp_path: Path) -> None:
@@ -54,7 +54,7 @@ def test_a_self_assessment_names_no_price_to_the_cent(tmp_path: Path) -> None:
 
 def test_explored_answers_have_a_chapter(tmp_path: Path) -> None:
     assert quote(tmp_path, "--explore", "--formats", "pdf") == 0
-    assert "What other answers would change" in pdf_text(next(tmp_path.iterdir()).read_bytes())
+    assert "Impact of different answers" in pdf_text(next(tmp_path.iterdir()).read_bytes())
 
 
 def test_branding_and_own_workbook(tmp_path: Path) -> None:

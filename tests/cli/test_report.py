@@ -24,8 +24,8 @@ def test_an_assessment() -> None:
     found = list(assessment_lines(sample.project(), sample.assessment(sample.design()), ENGLISH))
     assert found[:14] == [
         "VMware replacement 2027",
-        "VMs today: 803. Needed at the end of the planning period: 3,212 vCPUs, 1.18 TiB memory, 25.4 TiB of "
-        "disk space",
+        "VMs today: 803. Required at the end of the planning period: 3,212 vCPUs, 1.18 TiB memory, 25.4 TiB of disk "
+        "space",
         "",
         "Recommended: hci-ceph",
         "  Hyper-converged Ceph",
@@ -37,7 +37,7 @@ def test_an_assessment() -> None:
         "rebuilt on the others",
         "  Price: 155,837.04 EUR net over 3 years (149,957.04 one-off, 1,960.00 per year)",
         "  Prices: 10 lines, 2 estimated, 1 no longer valid on 22 November 2026",
-        "  Warning: The speed of the switches is unknown: two new 25 Gbit/s switches are in the bill",
+        "  Warning: The switch speed is unknown: two new 25 Gbit/s switches are in the bill",
         "  Advice: 4 nodes rebuild a lost node; three would not",
     ]
     assert found[14:17] == ["", "All topologies:", f"  single-disk          excluded       {AGAINST}"]
@@ -143,7 +143,7 @@ def test_other_answers() -> None:
     assessment = replace(sample.assessment(sample.design()), exploration=FOUND)
     assert list(exploration_lines(assessment, ENGLISH)) == [
         "",
-        "Other answers:",
+        "Alternatives:",
         "  Economy: hci-ceph, 900.00 EUR",
         "    compared with the recommendation: −1 node, −32 cores, −512 GiB memory, 0 B usable, −100.00 EUR",
         "    given up: one node less",
@@ -152,12 +152,12 @@ def test_other_answers() -> None:
         "    lasts until 22 November 2032",
         "  Smallest relaxation that fits: no spare node, hci-ceph, 800.00 EUR",
         "",
-        "One requirement less:",
+        "With one requirement relaxed:",
         "  no spare node: −200.00 EUR",
         "  slower restart: unchanged",
         "  no backup: no design",
         "",
-        "What affects the price, with each value 20 % lower and higher:",
+        "Price drivers, with each value 20 % lower and higher:",
         "  Memory: −50.00 EUR, no design",
     ]
     assert list(exploration_lines(sample.assessment(sample.design()), ENGLISH)) == []

@@ -230,7 +230,7 @@ def design(count: int = 4, site: str | None = "Vienna") -> Design:
             Finding(
                 Level.WARNING,
                 "network.switch.speed",
-                Text("The speed of the switches is unknown: two new {gbps} Gbit/s switches are in the bill", gbps=25),
+                Text("The switch speed is unknown: two new {gbps} Gbit/s switches are in the bill", gbps=25),
                 "pve-docs, chapter 5",
             ),
             Finding(

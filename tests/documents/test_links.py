@@ -37,24 +37,24 @@ GIVEN = {
     ("cover", "Valid until"): "",
     ("glance", "Items"): "counts the lines of the bill",
     ("storage", "Layout"): "names the layout",
-    ("storage", "Minimum copies for writes (min_size)"): "a setting of the pool",
+    ("storage", "Minimum replicas for writes (min_size)"): "a setting of the pool",
     ("network", "Ports"): "what one network has; together they are calculated below",
     ("network", "Gbit/s"): "speed of the part",
     ("backup", "Layout"): "names the layout",
-    ("backup", "Namespaces, one for each site"): "counts the sites",
+    ("backup", "Namespaces, one per site"): "counts the sites",
     ("backup", "Tape device"): "names the part",
     ("bill", "Quantity"): "the column “because” says why",
     ("bill", "Net"): "quantity times unit price, in the same row",
-    ("bill", "Changes the total by"): "the difference of two sums of the bill",
+    ("bill", "Change in total"): "the difference of two sums of the bill",
     ("expansion", "Quantity"): "the difference of two bills",
     ("expansion", "Unit price"): "a price of the bill, or of the catalogue on the same day",
     ("expansion", "Net (EUR)"): "quantity times unit price, in the same row",
     ("exploration", "Topology"): "names the topology",
     ("exploration", "Nodes"): "another design, whose price leads to its calculation",
     ("exploration", "Cores, memory, usable storage"): "another design, as above",
-    ("exploration", "Lasts until"): "follows from the growth, as above",
-    ("exploration", "Given up"): "a sentence",
-    ("exploration", "Gained"): "a sentence",
+    ("exploration", "Sufficient until"): "follows from the growth, as above",
+    ("exploration", "Trade-off"): "a sentence",
+    ("exploration", "Benefit"): "a sentence",
     ("cabling", "No."): "numbers the cables",
     ("cabling", "Gbit/s"): "speed of the part",
 }
@@ -106,7 +106,7 @@ def _of_table(chapter: str, table: Table) -> Iterator[tuple[str, str, str, str |
         if row.role not in ("body", "total"):
             continue
         for number, (column, cell) in enumerate(zip(table.columns, row.cells, strict=True)):
-            if (column.kind != "text" or column.title == "Lasts for") and not _sum(table, row):
+            if (column.kind != "text" or column.title == "Sufficient for") and not _sum(table, row):
                 yield chapter, column.title, str(cell), row.links[number] if number < len(row.links) else None
 
 
@@ -156,7 +156,7 @@ def test_figures_of_the_workbook_lead_to_their_calculations(name: str, code: str
     book = openpyxl.load_workbook(io.BytesIO(workbook(offer, language(code))))
     speech = language(code)
     target = speech.translate("Calculations")
-    for title, fewest in (("Capacity", 12), ("Backup", 18), ("Network", 1), ("Cost over the years", 1)):
+    for title, fewest in (("Capacity", 12), ("Backup", 18), ("Network", 1), ("Multi-year costs", 1)):
         sheet = book[speech.translate(title)]
         links = [cell for row in sheet.iter_rows() for cell in row if cell.hyperlink]
         assert len(links) >= fewest, title

@@ -136,7 +136,7 @@ PAIRS = [
     ),
     (
         WARNING,
-        "Give each pool a CRUSH rule for its own device class: without one, Ceph spreads every pool over flash and "
+        "Give each pool a CRUSH rule for its own device class; otherwise Ceph spreads every pool across flash and "
         "hard disks.",
         ("hci-ceph", guests(group(), ARCHIVE)),
         ("hci-ceph", guests(ARCHIVE)),
@@ -180,19 +180,19 @@ PAIRS = [
     ),
     (
         WARNING,
-        "There is one drive and no backup: its failure loses all data.",
+        "There is only one drive and no backup: if it fails, all data is lost.",
         ("single-disk", {"availability": {"ha": False, "disk_failures": 0}, **WITHOUT}),
         ("single-disk", {"availability": {"ha": False, "disk_failures": 0}, **WITH}),
     ),
     (
         WARNING,
-        "There is one drive: after its failure everything is restored from backup.",
+        "There is only one drive: if it fails, everything must be restored from backup.",
         ("single-disk", {"availability": {"ha": False, "disk_failures": 0}, **WITH}),
         ("single-zfs", {"availability": {"ha": False, "disk_failures": 0}}),
     ),
     (
         WARNING,
-        "No node failure is planned for: there is no spare memory in which HA could restart VMs.",
+        "The design does not allow for a node failure: there is no spare memory for HA to restart VMs.",
         ("hci-ceph", {"availability": {"node_failures": 0}}),
         ("hci-ceph", {"availability": {"node_failures": 1}}),
         ("hci-ceph", {"availability": {"ha": False}}),
@@ -339,7 +339,7 @@ PAIRS = [
     ),
     (
         WARNING,
-        "Growth is planned: without switches, each further node needs a port in every other one.",
+        "Growth is planned: without switches, each additional node needs a port on every other node.",
         (
             "hci-ceph-mesh",
             guests(group(), growth_percent_per_year=1)
@@ -360,8 +360,8 @@ PAIRS = [
     *(
         (
             WARNING,
-            "LVM on a shared LUN: snapshots are a technology preview, take the full size of the disk, and do not "
-            "cover containers; there are no linked clones.",
+            "LVM on a shared LUN: snapshots are a technology preview, take up the full disk size and do not cover "
+            "containers; linked clones are not available.",
             ("cluster-shared", san(kind)),
             ("cluster-shared", san("nfs")),
             ("cluster-shared", san("ceph")),
@@ -431,13 +431,12 @@ PAIRS = [
             ),
             (
                 WARNING,
-                "Corosync needs two links between the sites that share no equipment: one of its own, "
-                "one over the VMs' network.",
+                "Corosync needs two inter-site links that share no equipment: one dedicated, one over the VM network.",
             ),
             (
                 ADVICE,
-                "There must be a route between the tie-breaker's monitor and Ceph's network at both sites, in both "
-                "directions.",
+                "There must be a route in both directions between the tie-breaker’s monitor and the Ceph network at "
+                "both sites.",
             ),
             (
                 ADVICE,
@@ -508,8 +507,8 @@ PAIRS = [
     ),
     (
         WARNING,
-        "Devices that are passed through are not planned: check their slot, lanes, space and power in the node "
-        "that they go into.",
+        "Passthrough devices are not included in the sizing: check slots, lanes, space and power in the node that "
+        "will host them.",
         ("hci-ceph", guests(group(), DONGLE)),
         ("hci-ceph", guests(group())),
     ),
@@ -522,7 +521,7 @@ PAIRS = [
     ),
     (
         WARNING,
-        "All VMs are bound to their node: they are shut down while it is being maintained.",
+        "All VMs are tied to their node: they are shut down during node maintenance.",
         ("hci-ceph", guests(DONGLE)),
         ("hci-ceph", guests(group(), DONGLE)),
     ),
@@ -542,14 +541,14 @@ PAIRS = [
     # --- backup
     (
         WARNING,
-        "No backup is planned: neither copies of the data nor HA replace one.",
+        "No backup is planned: neither replicas nor HA can replace one.",
         ("hci-ceph", WITHOUT),
         ("hci-ceph", WITH),
     ),
     *(
         (
             WARNING,
-            "The project asks for copies of backups, but not for backups: neither is planned.",
+            "The project specifies backup copies but no backups, so neither is planned.",
             ("hci-ceph", {"backup": {"wanted": False, **copy}}),
             ("hci-ceph", WITHOUT),
             ("hci-ceph", {"backup": copy}),
@@ -679,20 +678,20 @@ PAIRS = [
     ),
     (
         None,
-        "The copies on a failed node are not rebuilt elsewhere: every other node at its site already holds "
-        "one. They are rebuilt once the node is repaired.",
+        "A failed node’s replicas are not rebuilt elsewhere, because every other node at its site already has one. "
+        "They are rebuilt once the node is repaired.",
         ("hci-ceph", cluster(3)),
         ("hci-ceph", cluster(4)),
     ),
     (
         None,
-        "When the lost node is repaired, its replicas are sent anew.",
+        "Once the failed node is repaired, its replicas are sent again.",
         ("two-node-replicated", REPLICATED),
         ("two-node-shared", san()),
     ),
     (
         None,
-        "The data is on the shared storage: after a node failure nothing has to be copied.",
+        "The data is on shared storage: nothing has to be copied after a node failure.",
         ("two-node-shared", san()),
         ("two-node-replicated", REPLICATED),
     ),
@@ -722,9 +721,8 @@ PAIRS = [
         for level, sentence in (
             (
                 ADVICE,
-                "Air gap: Proxmox Offline Mirror brings packages and keys to the machines. Its key is not in "
-                "the bill: ask sales@proxmox.com for the price; it may be free if most hosts have Standard or "
-                "Premium.",
+                "Air gap: Proxmox Offline Mirror delivers packages and keys to the machines. Its own key is not "
+                "included: ask sales@proxmox.com for the price; it may be free if most hosts have Standard or Premium.",
             ),
             (
                 ADVICE,
@@ -738,8 +736,8 @@ PAIRS = [
     *(
         (
             WARNING,
-            "Keys for machines without Internet access come with Standard and Premium: choose one of the two, "
-            "or ask Proxmox.",
+            "Keys for machines without Internet access come with Standard and Premium: choose one of these levels, or "
+            "ask Proxmox.",
             ("hci-ceph", {"air_gapped": True, "preferences": {"subscription": "basic"}}),
             ("hci-ceph", {"air_gapped": True, "preferences": {"subscription": enough}}),
         )
@@ -754,7 +752,8 @@ PAIRS = [
     ),
     (
         ADVICE,
-        "Only one mail gateway: if it fails, mail waits until it is back. A second one in a cluster would take over.",
+        "Only one mail gateway: if it fails, mail is delayed until it is back. A second one in a cluster would "
+        "provide failover.",
         ("hci-ceph", {"mail_gateways": 1}),
         ("hci-ceph", {"mail_gateways": 2}),
         ("hci-ceph", {}),
@@ -777,13 +776,13 @@ PAIRS = [
     (ADVICE, "Wien: The second Corosync link *", ("fleet", {"sites": SITES[:2]}), ("fleet", fleet())),
     (
         ADVICE,
-        "There is no automatic failover between the sites: after the loss of one its VMs are restored elsewhere.",
+        "There is no automatic failover between sites: if one is lost, its VMs are restored elsewhere.",
         ("fleet", fleet()),
         ("fleet", fleet(availability={"survive_site_loss": True}, **WITH)),
     ),
     (
         WARNING,
-        "There is no automatic failover between the sites: after the loss of one its VMs are restored elsewhere.",
+        "There is no automatic failover between sites: if one is lost, its VMs are restored elsewhere.",
         ("fleet", fleet(availability={"survive_site_loss": True}, **WITH)),
         ("fleet", fleet()),
     ),
@@ -880,8 +879,8 @@ OTHER_PARTS = [
     ),
     (
         WARNING,
-        "Tape is wanted, but this catalogue has no tape drive with cartridges and a card for it: the bill "
-        "contains none.",
+        "Tape was requested, but this catalogue has no tape drive with matching cartridges and card, so none is "
+        "included.",
         only("tape_drives"),
         TAPE,
     ),

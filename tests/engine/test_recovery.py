@@ -119,36 +119,39 @@ LINE = {"site_links": [{"between": ["Wien", "Graz"], "gbps": 0.1}]}
 
 OUTCOMES = [
     # A release after 120 s, 60 s more for a lost HA master, rounds of 30 s, a start of 20 s: 230 s
-    ("hci-ceph", {}, 0, 4, "HA restarts the VMs; nothing that was written is lost."),
+    ("hci-ceph", {}, 0, 4, "HA restarts the VMs; no written data is lost."),
     (
         "hci-ceph",
         ALONE,
         0,
         1440,
-        "Without HA the VMs of a failed node wait for its repair, or are started by hand where there is room.",
+        "Without HA, a failed node’s VMs stay down until it is repaired, or are started manually where there is "
+        "capacity.",
     ),
     (
         "hci-ceph",
         {"workload": {"groups": [group(migratable=False)], "years": 0}},
         0,
         1440,
-        "No VM may be restarted elsewhere: they wait for the repair of their node.",
+        "No VM is allowed to restart elsewhere: VMs stay down until their node is repaired.",
     ),
     (
         "hci-ceph",
         {"availability": {"node_failures": 0}},
         0,
         1440,
-        "No node has spare capacity for another's VMs: they wait for its repair, or are started by hand.",
+        "No node has spare capacity for another node’s VMs: they stay down until it is repaired, or are started "
+        "manually.",
     ),
     (
         "single-external",
         {**ALONE, **SAN},
         0,
         1440,
-        "The data stays on the storage system; the VMs wait for the repair, or are started on another server by hand.",
+        "The data remains on the storage system; the VMs stay down until the repair is complete, or are started "
+        "manually on another server.",
     ),
-    ("single-zfs", ALONE, None, None, "Without a backup nothing can be restored after the loss of the node."),
+    ("single-zfs", ALONE, None, None, "Without a backup, nothing can be restored if the node is lost."),
     # Ten guests of 100 GiB, written onto one mirror of 520 MB/s: 34.4 min after the repair
     (
         "single-zfs",
@@ -162,7 +165,7 @@ OUTCOMES = [
         BRANCH,
         1440,
         None,
-        "The server is repaired, then restored over the line between the sites, whose speed is not known.",
+        "The server is repaired, then restored over the inter-site link, whose speed is unknown.",
     ),
     # 300 GiB compressed 1.7 : 1 over 80 % of 100 Mbit/s: 315.8 min after the repair
     ("branch", {**BRANCH, **LINE}, 1440, 1756, "The server is repaired, then the VMs are restored from backup."),

@@ -114,12 +114,12 @@ def test_with_room_left_more_is_never_cheaper(guests, growth, faster, more):
 
 def test_full_slots_are_said_and_the_next_step_is_a_fourth_node():
     offer = offered(asked(Topology.HCI_CEPH, [group(count=100, iops=120, write_percent=30)]))
-    assert "The memory slots are full: more memory means more nodes." in [
+    assert "The memory slots are full: adding memory means adding nodes." in [
         str(one.text) for one in offer.design.findings
     ]
     assert list(map(str, offer.expansion.remarks)) == [
         "The expansion takes it from 3 to 4 nodes.",
-        "Everything that is bought now stays in use.",
+        "Everything purchased now remains in use.",
     ]
     assert [one.quantity for one in offer.expansion.parts if "96 GB" in str(one.text)] == [12]
 

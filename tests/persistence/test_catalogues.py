@@ -61,7 +61,7 @@ def test_an_id_that_stands_twice_is_named(tmp_path: Path, raw: dict[str, Any]) -
 
 def test_a_price_that_ends_before_it_begins_is_refused(tmp_path: Path, raw: dict[str, Any]) -> None:
     raw["switches"][0]["price"]["valid_until"] = "2026-01-01"
-    assert lines(tmp_path, raw) == ["switches.0.price.valid_until: is before the date of the price"]
+    assert lines(tmp_path, raw) == ["switches.0.price.valid_until: is earlier than the price date"]
 
 
 def test_another_version_is_one_sentence(tmp_path: Path) -> None:

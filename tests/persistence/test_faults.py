@@ -98,7 +98,7 @@ SIZE = 'is not a size: write a number and a unit, such as "16 GiB" or "3.84 TB"'
         ('{"format": "x",\n  "title" "y"}', ["line 2, column 11: is not JSON: Expecting ':' delimiter"]),
         ('{"a": {"b": [{"c": 1, "c": 2}]}}', ['a.b.0: occurs twice: "c"']),
         ("[" * 100_000, ["is nested too deeply"]),
-        ("1" * 5_000, ["holds a number with too many digits"]),
+        ("1" * 5_000, ["contains a number with too many digits"]),
         (b"{\n\xff}", ["line 2: is not UTF-8 text; choose another file, or save this one as UTF-8"]),
     ],
 )
@@ -176,7 +176,7 @@ def test_files_that_are_none(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) ->
         (tmp_path / "absent.json", "cannot be read: No such file or directory"),
         (tmp_path, "cannot be read: Is a directory"),
         (Path("/dev/null"), "is not a file"),
-        (tmp_path / "a\0b", "is not the name of a file"),
+        (tmp_path / "a\0b", "is not a valid file name"),
     ]:
         with pytest.raises(FileFault) as caught:
             read_project(path)

@@ -112,7 +112,7 @@ def test_a_price_may_end_on_its_own_day_and_a_part_stands_once(tmp_path: Path) -
 
     assert faults(until(date(2026, 11, 1))) == []
     assert faults(until(date(2026, 11, 1) - timedelta(days=1))) == [
-        "cpus.0.price.valid_until: is before the date of the price"
+        "cpus.0.price.valid_until: is earlier than the price date"
     ]
     assert faults(part, part) == [f'cpus.{n}.id: "{part.id}" occurs 2 times' for n in (0, 1)]
 

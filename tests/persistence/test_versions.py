@@ -34,7 +34,7 @@ def test_another_version_is_not_replaced(tmp_path: Path) -> None:
     write_file(path, b"one", instead_of="")
     known = version_of(path)
     write_file(path, b"hers")
-    with pytest.raises(OtherVersionFault, match="it was saved elsewhere meanwhile"):
+    with pytest.raises(OtherVersionFault, match="it has since been saved elsewhere"):
         write_file(path, b"mine", instead_of=known)
     with pytest.raises(OtherVersionFault):
         write_file(path, b"mine", instead_of="")
@@ -66,7 +66,7 @@ def test_a_write_protected_file_is_not_replaced(tmp_path: Path) -> None:
     path.write_bytes(b"kept")
     path.chmod(0o444)
     with pytest.raises(
-        SaveFault, match="\\(it is write-protected\\); an existing file is unchanged\\. Try another name or folder"
+        SaveFault, match="\\(it is read-only\\); an existing file is unchanged\\. Try another name or folder"
     ):
         write_file(path, b"new")
     assert path.read_bytes() == b"kept"

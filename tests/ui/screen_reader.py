@@ -163,7 +163,7 @@ def tell_story(reader: Reader) -> dict[str, Any]:
         ["xdotool", "search", "--onlyvisible", "--name", "^Rackwright$", "windowfocus", "--sync"], check=True
     )
     find("Step 2", _BUTTON).do_action(0)
-    title = find("What has to run?", Atspi.Role.HEADING).get_name()
+    title = find("What needs to run?", Atspi.Role.HEADING).get_name()
     cells = walk_table(reader)
     menus = [reader.reach(_ENTRIES, *keys).get_name() for keys in (("F10", "Down"), ("Right", "Down"))]
     press("Escape")

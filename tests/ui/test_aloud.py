@@ -46,7 +46,7 @@ def test_a_screen_reader_hears_what_another_answer_changes(tmp_path: Path) -> No
     # A reader that does not know the event of today hears it too.
     assert heard["undone"].startswith(f"Undone: Node failures. {before[1]} EUR")
     assert heard["saved"] == "Saved: heard.json."
-    assert heard["title"] == "What has to run?"
+    assert heard["title"] == "What needs to run?"
     # The first cell, its neighbour, the one below, and the same when the keyboard comes back.
     assert heard["cells"] == [["Name", "application servers"], ["Count", "40"], ["Count", "12"], ["Count", "12"]]
     assert heard["menus"] == ["New …", "Same as system"]
@@ -126,7 +126,7 @@ def test_the_title_of_a_page_is_said_on_the_way_to_its_first_control(open_window
         if told.role() is QAccessible.Role.LayeredPane:
             names.append(told.text(QAccessible.Text.Name))
         part = part.parentWidget()
-    assert [name for name in names if name] == ["What may fail?"]
+    assert [name for name in names if name] == ["Which failures must be tolerated?"]
 
 
 def test_nothing_scrolls_in_an_area_of_qt_itself() -> None:

@@ -160,7 +160,7 @@ def test_an_inventory_that_says_nothing_of_storage(sit_down: Callable[..., Perso
     assert "“much” is not a size" in second[-1]
     assert {group.disk for group in person.session.project.workload.groups} == {100 * GIB}
     off = person.found(QCheckBox, "include-off")
-    assert off.text() == "Include the VM that is off"
+    assert off.text() == "Include the powered-off VM"
     person.click(off)
     person.wait()
     assert person.step(StepId.WORKLOAD).note == "3 VMs"
@@ -198,7 +198,7 @@ def test_the_hospital_with_two_sites(sit_down: Callable[..., Person]) -> None:
     assert person.window.view.panel.topology.text() == str(TOPOLOGIES[Topology.STRETCH_CEPH])
     person.cell("site_links", 0, 2, "")
     assert person.step(StepId.SITES).note == "Round-trip time Haus Nord – Haus Süd: unknown"
-    assert "round trip unknown" in page.map.accessibleDescription()
+    assert "latency unknown" in page.map.accessibleDescription()
 
 
 def test_the_corrupted_file(sit_down: Callable[..., Person], tmp_path: Path) -> None:

@@ -104,7 +104,7 @@ def _select_catalogue(options: argparse.Namespace) -> None:
     if selected is None:
         return
     if lost_catalogue():
-        note = Text("this catalogue of the settings is not there; the bundled one is used")
+        note = Text("the catalogue named in the settings was not found; using the bundled one")
     else:
         options.catalogue = Path(selected)
         note = Text("using this catalogue from the settings; --bundled-catalogue selects the example prices")

@@ -21,7 +21,7 @@ _MOST_RESERVE = 1000
 def _with_answers(question: Question) -> Text:
     """Return a question with what would answer it."""
     answers = ", ".join(f'--map "{question.field}={choice.answer}"' for choice in question.choices)
-    return Text("{question} Say it with {answers}", question=question.text, answers=answers)
+    return Text("{question} Specify it with {answers}", question=question.text, answers=answers)
 
 
 def _import(options: argparse.Namespace) -> int:
@@ -34,7 +34,9 @@ def _import(options: argparse.Namespace) -> int:
     given = dict(options.map)
     if unknown := sorted(given.keys() - FIELDS.keys()):
         known = ", ".join(FIELDS)
-        raise InputFault(Text("--map: {unknown} is no field; there are {known}", unknown=unknown[0][:40], known=known))
+        raise InputFault(
+            Text("--map: {unknown} is not a valid field; choose from {known}", unknown=unknown[0][:40], known=known)
+        )
     try:
         inventory = read_inventory(options.files, chosen, given)
     except OpenQuestions as left:

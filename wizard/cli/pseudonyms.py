@@ -37,7 +37,7 @@ def _names(options: argparse.Namespace) -> int:
 
     paths = [path.absolute() for path in (options.project, options.out, options.key)]
     if len(set(paths)) < len(paths):
-        raise InputFault(Text("project, --out and --key have to be three files"))
+        raise InputFault(Text("project, --out and --key must be three different files"))
     project, chosen = open_project(options.project), language(options.language)
     if options.back:
         made, written = with_names(project, read_key(options.key)), [options.out]

@@ -175,7 +175,7 @@ def _again(project: Project, options: argparse.Namespace) -> int:
     if revision is None:
         known = ", ".join(sent) or "–"
         raise InputFault(
-            Text("--revision {label}: was not sent; sent were: {known}", label=options.revision, known=known)
+            Text("--revision {label}: not sent; sent revisions: {known}", label=options.revision, known=known)
         )
     for path in write_again(options.project, revision, options.out):
         print(path)
@@ -207,7 +207,7 @@ def _for_reader(order: Order, project: Project, options: argparse.Namespace) -> 
 
     edition, chapters = chosen(order, project.offer.mode)
     if (options.more or options.fewer) and edition not in READERS:
-        raise InputFault(Text("chapters can be chosen with --document {names}", names=", ".join(READERS)))
+        raise InputFault(Text("chapters can be selected with --document {names}", names=", ".join(READERS)))
     chapters = chapters.union(options.more).difference(options.fewer)
     return replace(order, edition=edition, chapters=chapters)
 
@@ -239,7 +239,7 @@ def _sent(project: Project, offer: Offer, options: argparse.Namespace, chosen: L
         raise InputFault(Text("--send freezes a customer's offer, not the internal view"))
     if options.project.suffix.casefold() == ".pdf":
         raise InputFault(
-            Text("--send writes into the project file: open the PDF in the wizard and save its project first")
+            Text("--send writes to the project file: open the PDF in the wizard and save its project first")
         )
     return send(project, offer, chosen)
 

@@ -29,7 +29,7 @@ def assessment_lines(project: Project, assessment: Assessment, language: Languag
     yield project.title
     yield say(
         Text(
-            "VMs today: {guests}. Needed at the end of the planning period: {vcpus:vCPU|vCPUs}, {memory:size} "
+            "Current VMs: {guests}. Required at the end of the planning period: {vcpus:vCPU|vCPUs}, {memory:size} "
             "memory, {disk:size} of disk space",
             guests=demand.guests,
             vcpus=demand.vcpus,
@@ -38,7 +38,7 @@ def assessment_lines(project: Project, assessment: Assessment, language: Languag
         )
     )
     if demand.reserve_percent is not None:
-        yield say(Text("Sized by measured use, with a reserve of {reserve} %", reserve=demand.reserve_percent))
+        yield say(Text("Sized on measured usage, with {reserve} % headroom", reserve=demand.reserve_percent))
     if use := measured_use(project.workload.groups):
         yield say(use.text)
     yield ""
@@ -62,7 +62,7 @@ def assessment_lines(project: Project, assessment: Assessment, language: Languag
 def _standing_lines(assessment: Assessment, standing: Standing, language: Language) -> Iterator[str]:
     yield standing.because.render(language)
     if standing.lasting:
-        yield f"{Text('Enough until').render(language)}:"
+        yield f"{Text('Sufficient until').render(language)}:"
     for one in standing.lasting:
         cells = verdict.RESOURCES[one.resource], verdict.case(one.failures), verdict.until(one)
         yield "  {:<20} {:<20} {}".format(*(cell.render(language) for cell in cells))
@@ -70,14 +70,14 @@ def _standing_lines(assessment: Assessment, standing: Standing, language: Langua
     if standing.tried:
         yield f"{Text('Each topology on these servers').render(language)}:"
     for tried in standing.tried:
-        reasons = [reason.text for reason in tried.reasons] or [Text("The servers are enough.")]
+        reasons = [reason.text for reason in tried.reasons] or [Text("The servers are sufficient.")]
         yield f"  {tried.id:<20} {' '.join(reason.render(language) for reason in reasons)}"
 
 
 def _way_lines(assessment: Assessment, language: Language) -> Iterator[str]:
     for one in verdict.choices(assessment):
         title = one.title.render(language)
-        yield f"{Text('Chosen').render(language)}: {title}" if one.chosen else title
+        yield f"{Text('Selected').render(language)}: {title}" if one.chosen else title
         yield f"  {_price_line(one.price, language)}"
         yield from (f"  {name.render(language)}: {words.render(language)}" for name, words in one.lines)
         for line in one.bill if one.way else ():
@@ -120,7 +120,7 @@ def _design_lines(design: Design, on: date, language: Language) -> Iterator[str]
     for nodes in design.nodes:
         place = f" ({nodes.site})" if nodes.site else ""
         if not place and any(nodes is one for one in elsewhere):
-            place = f" ({Text('another place').render(language)})"
+            place = f" ({Text('off site').render(language)})"
         if not nodes.sockets:  # a small machine that is bought as a whole
             yield Text(
                 "{count} × {role}{place}: {platform}",
@@ -142,7 +142,7 @@ def _design_lines(design: Design, on: date, language: Language) -> Iterator[str]
         ).render(language)
     storage = design.storage
     yield Text(
-        "Storage: {raw:size} raw, {usable:size} usable, {needed:size} needed; {limit}",
+        "Storage: {raw:size} raw, {usable:size} usable, {needed:size} required; {limit}",
         raw=storage.raw_bytes,
         usable=storage.usable_bytes,
         needed=storage.needed_bytes,
@@ -194,7 +194,7 @@ def inventory_lines(inventory: Inventory, language: Language) -> Iterator[str]:
         used=totals.used_bytes,
     ).render(language)
     yield Text(
-        "Left out: {template:template|templates}, {placeholder:placeholder|placeholders}, {vcls} vCLS, {ft:FT "
+        "Excluded: {template:template|templates}, {placeholder:placeholder|placeholders}, {vcls} vCLS, {ft:FT "
         "secondary|FT secondaries}, {unnamed} unnamed",
         template=excluded.template,
         placeholder=excluded.placeholder,

@@ -56,11 +56,11 @@ def naming_kept(folder: Path, language: Language, places: Sequence[str] = ("",))
 
     before = found()
     yield
-    said = Text("somebody had changed this file before it was written anew; it is kept").render(language)
+    said = Text("this file had been edited before it was regenerated; it has been kept").render(language)
     warn(f"{kept}: {said}" for kept in sorted(found() - before))
 
 
 def say_kept(path: Path, kept: Path | None, language: Language) -> None:
     """Say where the file is that lay in the place of a new one."""
     if kept is not None:
-        warn([f"{path}: {Text('the file that was there is kept as {name}', name=str(kept)).render(language)}"])
+        warn([f"{path}: {Text('the existing file was kept as {name}', name=str(kept)).render(language)}"])

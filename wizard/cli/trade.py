@@ -119,7 +119,7 @@ def _stated(catalogue: Catalogue, options: argparse.Namespace, chosen: Language)
         if id not in catalogue.parts:
             raise InputFault(Text("the catalogue has no part “{part}”", part=id or place))
         needs, value = catalogue.parts[id].needs, said
-        wrong = Text("--set {place}: possible are {known}", place=place)
+        wrong = Text("--set {place}: choose from {known}", place=place)
         if field not in _OF_ARTICLES:
             raise InputFault(wrong.filled(known=", ".join(_OF_ARTICLES)))
         if field == "includes":

@@ -23,7 +23,7 @@ from wizard.model.as_built import RESULTS, Protocol
 from wizard.model.text import Language, Text
 
 _Say = Callable[[Text], str]
-_TITLE = Text("Acceptance protocol")
+_TITLE = Text("Acceptance report")
 _NAME, _CELL = 120, 900
 
 
@@ -61,7 +61,7 @@ def protocol_document(protocol: Protocol, language: Language) -> Document:
 
 
 def _compared(protocol: Protocol, say: _Say) -> Iterator[Block]:
-    yield Heading(2, say(Text("As built against as sold")), "compared", front=True)
+    yield Heading(2, say(Text("As-built versus as-sold")), "compared", front=True)
     yield Paragraph(say(protocol.summary), "strong")
     yield from (Note("warning", say(Text("Note")), say(one)) for one in protocol.notes)
     rows: list[Row] = []
@@ -70,7 +70,7 @@ def _compared(protocol: Protocol, say: _Say) -> Iterator[Block]:
             title = say(words)
             rows.append(Row((title[:1].upper() + title[1:], "", ""), "group"))
             rows += (Row((say(one.title), say(one.sold), say(one.found))) for one in found)
-    titles = (Text("Point"), 1.2), (Text("As sold"), 1), (Text("As built"), 1.4)
+    titles = (Text("Check item"), 1.2), (Text("As sold"), 1), (Text("As built"), 1.4)
     yield Table(tuple(Column(say(title), weight=weight) for title, weight in titles), tuple(rows))
     yield Paragraph(say(protocol.tolerances), "small")
 
@@ -78,10 +78,10 @@ def _compared(protocol: Protocol, say: _Say) -> Iterator[Block]:
 def _on_site(protocol: Protocol, say: _Say) -> Iterator[Block]:
     if not protocol.goods:
         return
-    yield Heading(2, say(Text("To check on site")), "on-site", front=True)
+    yield Heading(2, say(Text("On-site checks")), "on-site", front=True)
     words = Text(
-        "The files do not show drives outside Ceph, network cards, switches, cables, a QDevice or backup servers. "
-        "This is the hardware of the whole offer."
+        "The files do not show non-Ceph drives, network cards, switches, cables, a QDevice or backup servers. This "
+        "list covers all hardware in the offer."
     )
     yield Paragraph(say(words))
     columns = (
@@ -98,10 +98,10 @@ def _signed(protocol: Protocol, say: _Say) -> Iterator[Block]:
     columns = Column(say(Text("File"))), Column("SHA-256", weight=3.5, quiet=True)
     yield Table(columns, tuple(Row((cut(name, _NAME), digest)) for name, digest in protocol.files), heading_column=0)
     yield Heading(2, say(Text("Declaration")), "declaration", front=True)
-    choices = Text("accepted as built"), Text("accepted with the reservations below"), Text("not accepted")
+    choices = Text("accepted as built"), Text("accepted with the following reservations"), Text("not accepted")
     yield Signature(
         " · ".join(f"{BOX} {say(one)}" for one in choices),
-        (say(Text("Reservations, and by when they are mended")),),
+        (say(Text("Reservations and deadline for fixing them")),),
         "",
     )
     labels = Text("Place, date"), Text("For the customer"), Text("For the contractor")

@@ -7,14 +7,14 @@ from fractions import Fraction
 from wizard.model.failures import Answer, Cause, Failure
 from wizard.model.text import Text
 
-TITLE, WHAT, REMEDY = Text("What happens when something fails?"), Text("What fails"), Text("What to do")
+TITLE, WHAT, REMEDY = Text("What happens when something fails?"), Text("Failure scenario"), Text("Action required")
 QUESTIONS = (
-    Text("Do we still work?"),
-    Text("For how long not?"),
+    Text("Can we keep working?"),
+    Text("How long is the outage?"),
     Text("Is our data safe?"),
-    Text("May something else fail?"),
+    Text("Further failures tolerated?"),
 )
-MINUTES, CAUSE, LEFT_OUT = Text("Downtime per year"), Text("Cause"), Text("Not in this estimate")
+MINUTES, CAUSE, LEFT_OUT = Text("Downtime per year"), Text("Cause"), Text("Excluded from this estimate")
 _FINEST = Fraction(1, 10)
 
 

@@ -89,11 +89,11 @@ def _read(text: str) -> tuple[str, list[list[str]]]:
         rows = []
     named = [found[1] for row in rows[1:] for cell in row for found in _FIELD.finditer(cell)]
     if not named or len(rows) > 3 or len(set(map(len, rows))) > 1:
-        words = Text("needs a row of headings and, below each heading, a field such as {field}", field="{quantity}")
+        words = Text("needs a header row with a field such as {field} below each heading", field="{quantity}")
         raise FileFault.inside(words)
     for name in named:
         if name not in FIELDS:
-            words = Text("there is no field “{name}”; the fields are {known}", name=name[:40], known=", ".join(FIELDS))
+            words = Text("unknown field “{name}”; valid fields are {known}", name=name[:40], known=", ".join(FIELDS))
             raise FileFault.inside(words)
     return delimiter, rows
 

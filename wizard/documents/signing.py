@@ -42,7 +42,7 @@ def signed(pdf: bytes, certificate: Certificate) -> bytes:
         from pyhanko.sign import fields, signers
     except ImportError as error:
         raise FileFault(
-            certificate.path, [Text("signing needs pyHanko: install the program with its extra [sign]")]
+            certificate.path, [Text("signing requires pyHanko: install the application with the [sign] extra")]
         ) from error
     signer = _signer(certificate)
     writer = IncrementalPdfFileWriter(io.BytesIO(pdf))
@@ -61,8 +61,8 @@ def _signer(certificate: Certificate):  # type: ignore[no-untyped-def]  # its ty
         key, own, _ = pkcs12.load_key_and_certificates(certificate.content, phrase or None)
     except (ValueError, TypeError) as error:
         raise FileFault(
-            certificate.path, [Text("cannot be opened: no PKCS#12 file, or the passphrase is wrong")]
+            certificate.path, [Text("cannot be opened: not a PKCS#12 file, or wrong passphrase")]
         ) from error
     if key is None or own is None:
-        raise FileFault(certificate.path, [Text("holds no key with its certificate")])
+        raise FileFault(certificate.path, [Text("contains no key with a matching certificate")])
     return signers.SimpleSigner.load_pkcs12_data(certificate.content, other_certs=[], passphrase=phrase or None)

@@ -61,9 +61,9 @@ def _machines(offer: Offer, nodes: list[NodeSet]) -> Iterator[Proof]:
     alike = frozenset(("identical",)) if len({_build(one) for one in nodes}) == 1 else frozenset[str]()
     yield _counted("servers", "compute", Text("Servers for VMs"), count, "at least", kinds=alike)
     guests = offer.assessment.demand.guests
-    yield _counted("guests", "compute", Text("VMs today, for which the design is sized"), guests)
+    yield _counted("guests", "compute", Text("Current VMs covered by the sizing"), guests)
     every = sum(one.count for one in design.nodes)
-    yield _counted("servers", "compute", Text("All servers, including those for backup and quorum"), every, "at most")
+    yield _counted("servers", "compute", Text("All servers, including backup and quorum servers"), every, "at most")
 
 
 def _build(nodes: NodeSet) -> tuple[object, ...]:
@@ -78,39 +78,35 @@ def _compute(design: Design, nodes: list[NodeSet]) -> Iterator[Proof]:
 def _cores(design: Design, nodes: list[NodeSet]) -> Iterator[Proof]:
     each, total = min(one.cores for one in nodes), sum(one.count * one.cores for one in nodes)
     free, threads = design.compute.cores_available, _threads(design)
-    yield _counted("cores", "compute", Text("Physical cores of each server"), each, scopes=("each",))
-    yield _counted("cores", "compute", Text("Physical cores of all servers"), total)
-    label = Text("Cores for VMs, without what the servers need themselves")
+    yield _counted("cores", "compute", Text("Physical cores per server"), each, scopes=("each",))
+    yield _counted("cores", "compute", Text("Total physical cores"), total)
+    label = Text("Cores for VMs, excluding host overhead")
     yield _counted("cores", "compute", label, free, scopes=("guests",))
     if threads:
         every = sum(one.count for one in nodes) * threads
-        yield _counted("threads", "compute", Text("Threads of each server"), threads, scopes=("each",))
-        yield _counted("threads", "compute", Text("Threads of all servers"), every)
+        yield _counted("threads", "compute", Text("Threads per server"), threads, scopes=("each",))
+        yield _counted("threads", "compute", Text("Total threads"), every)
     sockets = min(one.sockets for one in nodes)
     own = min(one.cores // max(one.sockets, 1) for one in nodes)
-    yield _counted("processor cores", "compute", Text("Physical cores of each processor"), own, scopes=("each",))
-    yield _counted("processors", "compute", Text("Processors of each server"), sockets, scopes=("each",))
+    yield _counted("processor cores", "compute", Text("Physical cores per processor"), own, scopes=("each",))
+    yield _counted("processors", "compute", Text("Processors per server"), sockets, scopes=("each",))
 
 
 def _memory(design: Design, nodes: list[NodeSet]) -> Iterator[Proof]:
     """Yield the memory, and after it what is left after a failure: cores with it."""
     compute = design.compute
     checked = frozenset(word.casefold() for word in ("ECC", "DDR5") if all(word in one.memory_modules for one in nodes))
-    kind = (
-        Text("Memory of each server, with error correction (ECC)")
-        if "ecc" in checked
-        else Text("Memory of each server")
-    )
+    kind = Text("Error-correcting (ECC) memory per server") if "ecc" in checked else Text("Memory per server")
     sizes: tuple[tuple[Text, int, Scope], ...] = (
         (kind, min(one.memory_bytes for one in nodes), "each"),
-        (Text("Memory of all servers"), sum(one.count * one.memory_bytes for one in nodes), "total"),
-        (Text("Memory for VMs, without what the servers need themselves"), compute.memory_available_bytes, "guests"),
+        (Text("Total memory of all servers"), sum(one.count * one.memory_bytes for one in nodes), "total"),
+        (Text("Memory for VMs, excluding host overhead"), compute.memory_available_bytes, "guests"),
     )
     for label, size, scope in sizes:
         yield _sized("memory", "compute", label, size, scopes=(scope,), kinds=checked)
     if lost := _planned(design):
         cores, memory = (
-            (Text("Cores for VMs after the failure of a server"), Text("Memory for VMs after the failure of a server"))
+            (Text("Cores for VMs after a server failure"), Text("Memory for VMs after a server failure"))
             if lost == 1
             else (
                 Text("Cores for VMs after the failure of {n:server|servers}", n=lost),
@@ -151,14 +147,12 @@ def _storage(design: Design, nodes: list[NodeSet]) -> Iterator[Proof]:
         kinds=kinds,
     )
     if not storage.existing:
-        yield _sized("raw", "storage", Text("Raw storage: all drives for VMs"), raw, kinds=kinds)
+        yield _sized("raw", "storage", Text("Raw storage: all VM drives"), raw, kinds=kinds)
     if medium is not None:
-        yield Proof("drives", "storage", Text("Kind of the drives for VMs"), medium, kinds=kinds)
+        yield Proof("drives", "storage", Text("Drive type for VMs"), medium, kinds=kinds)
     if storage.existing and not design.per_site:
         name = STORAGES.get(storage.layout, Text("{name}", name=storage.layout))
-        yield Proof(
-            "reuse", "storage", Text("Existing storage that stays in use"), name, kinds=frozenset((storage.layout,))
-        )
+        yield Proof("reuse", "storage", Text("Existing storage retained"), name, kinds=frozenset((storage.layout,)))
     if storage.kind == "external" and not design.per_site:
         yield from (_paths(network, storage.layout) for network in design.networks if network.name == "storage")
 
@@ -201,7 +195,7 @@ def _network(nodes: list[NodeSet]) -> Iterator[Proof]:
     for port in kinds.values():
         count = min(of(one, port) for one in nodes)
         fibre = port.connector == "FC"
-        label = Text("Fibre Channel ports of each server") if fibre else Text("Ethernet ports of each server")
+        label = Text("Fibre Channel ports per server") if fibre else Text("Ethernet ports per server")
         value = Text("{n} × {gbps} Gbit/s {connector}", n=count, gbps=port.gbps, connector=port.connector)
         if count:
             yield Proof(
@@ -219,7 +213,7 @@ def _network(nodes: list[NodeSet]) -> Iterator[Proof]:
         yield _counted(
             "ports",
             "network",
-            Text("Ethernet ports in use on each server, of all speeds"),
+            Text("Ethernet ports in use per server, all speeds"),
             ethernet,
             scopes=("each",),
             kinds=frozenset(("ethernet",)),
@@ -232,35 +226,35 @@ def _failures(offer: Offer) -> Iterator[Proof]:
     if lost := _planned(design):
         # Guests without HA stay down: then a failure is planned for, and not survived.
         subject, label = (
-            ("failures", Text("Server failures after which every VM still has room"))
+            ("failures", Text("Server failures tolerated with capacity for all VMs"))
             if everyone
-            else ("planned", Text("Server failures after which the VMs with HA still have room"))
+            else ("planned", Text("Server failures tolerated with capacity for all HA VMs"))
         )
         yield _counted(subject, "failure", label, lost, scopes=_ALWAYS)
     yield from _restart(design, everyone=everyone)
     if (lost_minutes := design.recovery.rpo_minutes) is not None:
-        yield _lasting("loss", "failure", Text("Data lost when a server fails, at most"), lost_minutes)
+        yield _lasting("loss", "failure", Text("Maximum data loss on server failure"), lost_minutes)
     if design.traffic is not None and design.traffic.evacuation_bytes and everyone:
-        label = Text("Live migration of all VMs of a server, duration at least")
+        label = Text("Minimum time to live-migrate all VMs off a server")
         time, amount = _minutes(design.traffic.evacuation_minutes)
         yield Proof("move", "failure", label, time, amount, scopes=_ALWAYS, kinds=frozenset(("live",)))
     if design.recovery.site_loss_survived:
-        yield Proof("site", "failure", Text("The loss of a site is survived"), Text("yes"))
+        yield Proof("site", "failure", Text("Tolerates the loss of a site"), Text("yes"))
     drives = [one.state for one in design.failures if one.what == "drive"]
     if set(drives) == {"runs"} and not any(one.design.storage.existing for one in design.per_site):
-        yield Proof("drive failure", "failure", Text("All VMs run on when a drive fails"), Text("yes"))
+        yield Proof("drive failure", "failure", Text("All VMs keep running when a drive fails"), Text("yes"))
 
 
 def _restart(design: Design, *, everyone: bool) -> Iterator[Proof]:
     minutes = design.recovery.rto_minutes
     if design.quorum.votes >= _HA_VOTES and not design.per_site:
-        label, lost = Text("Servers that may fail without loss of quorum"), design.quorum.node_failures_tolerated
+        label, lost = Text("Server failures tolerated without loss of quorum"), design.quorum.node_failures_tolerated
         yield _counted("quorum", "failure", label, lost, scopes=_ALWAYS)
         if minutes is not None and design.compute.plans_failure and everyone:
-            label = Text("Time until VMs restart by themselves on other servers after a failure")
+            label = Text("Time until VMs restart automatically on other servers after a failure")
             yield _lasting("restart", "failure", label, minutes, kinds=frozenset(("automatic",)))
     elif minutes is not None:
-        yield _lasting("restart", "failure", Text("Time until VMs run again after the failure of a server"), minutes)
+        yield _lasting("restart", "failure", Text("VM recovery time after a server failure"), minutes)
 
 
 def _lasting(subject: str, chapter: str, label: Text, minutes: int | Fraction, **more: Any) -> Proof:
@@ -286,10 +280,10 @@ def _backup(offer: Offer) -> Iterator[Proof]:
     if backup.encrypted:
         yield Proof("backup", "backup", Text("Backups are encrypted"), Text("yes"), kinds=kinds)
     yield _counted("backup servers", "backup", Text("Backup servers"), backup.servers)
-    yield _sized("backup space", "backup", Text("Usable space for backups"), backup.usable_bytes)
+    yield _sized("backup space", "backup", Text("Usable backup capacity"), backup.usable_bytes)
     yield from _kept(keep, backup)
     for subject, label, minutes in (
-        ("window", Text("Duration of a nightly backup"), backup.backup_window_minutes),
+        ("window", Text("Nightly backup duration"), backup.backup_window_minutes),
         ("restore one", Text("Restore of the largest VM"), backup.restore_largest_minutes),
         ("restore all", Text("Restore of all VMs"), backup.restore_all_minutes),
     ):
@@ -313,7 +307,7 @@ def _kept(keep: Keep, backup: BackupDesign) -> Iterator[Proof]:
         yield Proof(
             "kept",
             "backup",
-            Text("Days for which each daily backup is kept"),
+            Text("Retention of daily backups, in days"),
             _count(keep.daily),
             Amount("seconds", keep.daily * _DAY),
             kinds=frozenset(("daily",)),
@@ -322,7 +316,7 @@ def _kept(keep: Keep, backup: BackupDesign) -> Iterator[Proof]:
         yield Proof(
             "kept",
             "backup",
-            Text("Months for which a monthly backup is kept"),
+            Text("Retention of monthly backups, in months"),
             _count(keep.monthly),
             Amount("months", keep.monthly),
             kinds=frozenset(("monthly",)),
@@ -342,15 +336,15 @@ def _copies(backup: BackupDesign) -> Iterator[Proof]:
         yield Proof(
             "tape",
             "backup",
-            Text("Backups on tape"),
+            Text("Tape backups"),
             Text("LTO-{n}", n=int(found[1])),
             Amount("generation", int(found[1])),
             "exactly",
         )
     if (rule := backup.copy_rule) is not None:
         for subject, label, number in (
-            ("elsewhere", Text("Copies of the backups at another place"), rule.offsite),
-            ("out of reach", Text("Copies that an intruder cannot delete"), rule.offline),
+            ("elsewhere", Text("Off-site backup copies"), rule.offsite),
+            ("out of reach", Text("Copies an attacker cannot delete"), rule.offline),
         ):
             if number:
                 yield _counted(subject, "backup", label, number)
@@ -365,18 +359,18 @@ def _running(offer: Offer) -> Iterator[Proof]:
         return Proof(subject, "running", label, value, amount, "at most", kinds=frozenset(kinds))
 
     usual = Text("{n:number} W", n=power.typical_watts)
-    yield drawn(Text("Power drawn by the whole system, at most"), watts, peak, "peak")
-    yield drawn(Text("Power drawn by the whole system, typically"), usual, typical, "typical")
+    yield drawn(Text("Total power draw, maximum"), watts, peak, "peak")
+    yield drawn(Text("Total power draw, typical"), usual, typical, "typical")
     btu = Text("{n:number} BTU/h", n=heat)
-    yield drawn(Text("Heat, at most"), btu, Amount("btu", heat), subject="heat")
-    yield drawn(Text("The same heat in watts"), watts, peak, subject="heat")
+    yield drawn(Text("Maximum heat output"), btu, Amount("btu", heat), subject="heat")
+    yield drawn(Text("Same heat output in watts"), watts, peak, subject="heat")
     units = Text("{n} U", n=power.rack_units)
-    yield drawn(Text("Height in the rack"), units, Amount("units", power.rack_units), subject="height")
+    yield drawn(Text("Rack space"), units, Amount("units", power.rack_units), subject="height")
     keys = [line for line in offer.sized.bill if line.group == "subscriptions" and line.per == "year"]
     if keys and all(
         sold_quantity(line, edit) >= line.quantity for line, edit in edited_lines(keys, offer.project.offer)
     ):
-        yield _years("subscription", Text("Years of Proxmox subscription in the price"), offer.years)
+        yield _years("subscription", Text("Years of Proxmox subscription included"), offer.years)
     if years := _support_years(offer):
         yield _years("support", Text("Years of support for every device"), years)
 

@@ -34,7 +34,7 @@ COUNTED: Mapping[str, Text] = {
     "disks": Text("disk|disks"),
     "drives": Text("drive|drives"),
     "guests": Text("VM|VMs"),
-    "kinds": Text("kind|kinds"),
+    "kinds": Text("type|types"),
     "monitors": Text("monitor|monitors"),
     "months": Text("month|months"),
     "nodes": Text("node|nodes"),

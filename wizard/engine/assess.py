@@ -127,7 +127,7 @@ def _refuse(project: Project, currencies: tuple[str, str]) -> None:
     if project.budget.currency not in currencies:
         raise InputFault(
             Text(
-                "budget.currency: the budget is in {budget}, the catalogue's prices are in {prices}",
+                "budget.currency: the budget is in {budget}, but catalogue prices are in {prices}",
                 budget=project.budget.currency,
                 prices=currencies[0],
             )
@@ -137,7 +137,8 @@ def _refuse(project: Project, currencies: tuple[str, str]) -> None:
         if group.site in witnesses:
             raise InputFault(
                 Text(
-                    "{place}: a witness site only has a vote; no VMs run there", place=f"workload.groups.{number}.site"
+                    "{place}: a witness site only provides a vote; no VMs run there",
+                    place=f"workload.groups.{number}.site",
                 )
             )
 
@@ -225,26 +226,24 @@ def _standing(answers: Answers) -> Iterable[Assumption]:
         "existing.switch_gbps",
         str(answers.switch_gbps),
         Text(
-            "The existing switches have enough free ports of {gbps} Gbit/s, and act as a pair.",
+            "The existing switches have enough free {gbps} Gbit/s ports and operate as a pair.",
             gbps=answers.switch_gbps,
         ),
     )
     if answers.storage:
-        yield Assumption(
-            "existing.storage", "", Text("The fabric of the existing storage has free ports for the new nodes.")
-        )
+        yield Assumption("existing.storage", "", Text("The existing storage fabric has free ports for the new nodes."))
     if len(answers.sites) > 1 or answers.witnesses:
         yield Assumption(
-            "site_links", "", Text("The links between the sites already exist and are not in the bill of materials.")
+            "site_links", "", Text("The inter-site links already exist and are not in the bill of materials.")
         )
     if answers.growth and answers.years and any(group.apart for group in answers.groups):
         yield Assumption(
             "workload.groups.apart",
             "",
-            Text("Growth adds no VMs to those that are kept apart; added VMs may run on any node."),
+            Text("Growth adds no VMs that must be kept apart; new VMs can run on any node."),
         )
     yield Assumption(
-        "workload.memory", "1:1", Text("Memory is not overcommitted; ballooning and KSM are not capacity.")
+        "workload.memory", "1:1", Text("Memory is not overcommitted; ballooning and KSM do not count as capacity.")
     )
 
 

@@ -62,7 +62,7 @@ def node_items(candidate: Candidate, context: Context, site: Text) -> list[Item]
             candidate.memory.module,
             nodes * candidate.memory.count,
             Text(
-                "{total:size} per node, {host:size} of it for the host",
+                "{total:size} per node, including {host:size} for the host",
                 total=candidate.memory.bytes,
                 host=candidate.memory.bytes - candidate.guest_memory,
             ),
@@ -102,7 +102,7 @@ def _storage_items(candidate: Candidate) -> list[Item]:
         )
         items.append(Item("nodes", option.controller, nodes, because))
     if option.boot is not None:
-        because = Text("Mirrored system drives, apart from the VMs' data")
+        because = Text("Mirrored boot drives, separate from VM data")
         items.append(Item("nodes", option.boot, nodes * option.boots, because))
     return items
 
@@ -114,7 +114,7 @@ def array_items(array: Filled | None) -> Iterable[Item]:
     yield Item("nodes", array.part, 1, Text("Storage system for the VMs of all nodes"))
     for pool in array.pools:
         because = Text(
-            "In the storage system: {drives} as {layout} hold {usable:size} of VM data; hot spares: {spares}",
+            "In the storage system: {drives} as {layout}, {usable:size} usable for VM data; hot spares: {spares}",
             drives=pool.drives,
             layout=pool.layout.upper(),
             usable=pool.usable,
@@ -125,14 +125,14 @@ def array_items(array: Filled | None) -> Iterable[Item]:
 
 def _pool_items(pool: Pool, candidate: Candidate) -> Iterable[Item]:
     nodes = candidate.shape.nodes
-    text = Text("{drives} per node hold {usable:size} of VM data in all nodes")
+    text = Text("{drives} per node; {usable:size} usable in total for VM data")
     if candidate.shape.storage is StorageKind.ZFS and nodes > 1:
-        text = Text("{drives} per node hold {usable:size} of VM data and replicas in all nodes")
+        text = Text("{drives} per node; {usable:size} usable in total for VM data and replicas")
     yield Item("nodes", pool.drive, nodes * pool.drives, text.filled(drives=pool.drives, usable=pool.usable))
     if pool.special is not None:
-        because = Text("Mirror for the metadata and the log of the hard disks")
+        because = Text("Metadata and log mirror for the hard disks")
         if candidate.shape.storage is StorageKind.CEPH:
-            because = Text("Databases of the hard disks (DB/WAL)")
+            because = Text("DB/WAL for the hard disks")
         yield Item("nodes", pool.special, nodes * pool.specials, because)
 
 
@@ -151,7 +151,7 @@ def network_items(network: Cabling, context: Context) -> list[Item]:
 
 def quorum_host_items(host: QuorumHost, context: Context) -> list[Item]:
     """Return the machine that carries the QDevice, and its cable."""
-    because = Text("Extra vote (QDevice) outside the cluster; no machine for it was named")
+    because = Text("Extra vote (QDevice) outside the cluster; no existing machine was specified")
     cable = quorum_cable(context)
     return [Item("quorum", one, 1, because) for one in (host, cable) if one is not None]
 
@@ -182,7 +182,7 @@ def backup_items(plan: BackupPlan, context: Context) -> list[Item]:
     server, count = plan.server, plan.servers
     if server is None:
         return []
-    because = Text("Backup server with room for {usable:size} of backups", usable=server.usable)
+    because = Text("Backup server with {usable:size} of backup capacity", usable=server.usable)
     machine = Machine(
         server.variant, server.cpu, server.memory, server.boot, server.boots, server.network, context.catalogue.parts
     )
@@ -190,14 +190,14 @@ def backup_items(plan: BackupPlan, context: Context) -> list[Item]:
     data = Text("Datastore, {layout} of {width}", layout=server.store.layout, width=server.store.width)
     items.append(Item("backup", server.store.drive, count * server.store.drives, data))
     if server.store.special is not None:
-        special = Text("Mirror for the metadata of the hard disks")
+        special = Text("Metadata mirror for the hard disks")
         items.append(Item("backup", server.store.special, count * server.store.specials, special))
     if server.controller is not None:
         through = Text("Connects the drives directly, without hardware RAID")
         items.append(Item("backup", server.controller, count, through))
     if plan.hosted is not None:
         units = hosted_units(plan.stored.typical_bytes, plan.hosted).value(context.rules)
-        because = Text("Copy of the backups at a provider: {size:sold} for 12 months", size=units * plan.hosted.bytes)
+        because = Text("Backup copy at a provider: {size:sold} for 12 months", size=units * plan.hosted.bytes)
         items.append(Item("backup", plan.hosted, units * MONTHS_PER_YEAR, because, "year"))
     return [*items, *_media_items(plan)]
 
@@ -206,10 +206,10 @@ def _media_items(plan: BackupPlan) -> Iterable[Item]:
     """Tape and removable disks are at the servers of the first place, as many of them as share its guests."""
     tape, removable, each = plan.media.tape, plan.media.removable, plan.each
     if tape is not None:
-        yield Item("backup", tape.device, each, Text("Copies on tape"))
+        yield Item("backup", tape.device, each, Text("Tape copies"))
         yield Item("backup", tape.adapter, each * tape.adapters, Text("Connects the tape drives"))
         because = Text(
-            "Tape sets: {sets}, each of {n:cartridge|cartridges}, without compression",
+            "Tape sets: {sets}, with {n:cartridge|cartridges} each, uncompressed",
             sets=each * tape.sets,
             n=tape.per_set,
         )
@@ -217,7 +217,9 @@ def _media_items(plan: BackupPlan) -> Iterable[Item]:
         if tape.cleaning is not None:
             yield Item("backup", tape.cleaning, each, Text("Cleans the tape drives"))
     if removable is not None:
-        because = Text("Removable sets: {sets}, disks of each: {n}", sets=each * removable.sets, n=removable.per_set)
+        because = Text(
+            "Removable disk sets: {sets}, disks per set: {n}", sets=each * removable.sets, n=removable.per_set
+        )
         yield Item("backup", removable.drive, each * removable.sets * removable.per_set, because, installed=False)
 
 

@@ -33,22 +33,22 @@ def _offline_mirror(context: Context) -> Iterator[Finding]:
     if not answers.air_gapped:
         return
     text = Text(
-        "Air gap: Proxmox Offline Mirror brings packages and keys to the machines. Its key is not in the bill: "
-        "ask sales@proxmox.com for the price; it may be free if most hosts have Standard or Premium."
+        "Air gap: Proxmox Offline Mirror delivers packages and keys to the machines. Its own key is not included: ask "
+        "sales@proxmox.com for the price; it may be free if most hosts have Standard or Premium."
     )
     yield context.finding(Level.ADVICE, "mirror.levels", text)
     text = Text(
-        "Offline Mirror needs a Debian machine with Internet access and {storage:size} for Debian and Proxmox "
-        "VE. Its file system has to support hard links, and so does that of the medium that is carried over.",
+        "Offline Mirror needs a Debian machine with Internet access and {storage:size} for Debian and Proxmox VE. The "
+        "file systems of both the machine and the transfer medium must support hard links.",
         storage=rules.whole("mirror.storage"),
     )
     yield context.finding(Level.ADVICE, "mirror.storage", text)
-    text = Text("Offline keys have to be refreshed at least every {days:day|days}.", days=rules("mirror.refresh_days"))
+    text = Text("Offline keys must be refreshed at least every {days:day|days}.", days=rules("mirror.refresh_days"))
     yield context.finding(Level.ADVICE, "mirror.refresh_days", text)
     if answers.subscription not in OFFLINE_LEVELS:
         text = Text(
-            "Keys for machines without Internet access come with Standard and Premium: choose one of the two, "
-            "or ask Proxmox."
+            "Keys for machines without Internet access come with Standard and Premium: choose one of these levels, or "
+            "ask Proxmox."
         )
         yield context.finding(Level.WARNING, "mirror.levels", text)
 
@@ -59,8 +59,8 @@ def _mail_gateway(context: Context) -> Iterator[Finding]:
         return
     if cheapest_subscription(context, "pmg") is None:
         text = Text(
-            "Mail gateways: {n}. This catalogue has no price for subscriptions of this level. Ask for the "
-            "price; it is not in the bill.",
+            "Mail gateways: {n}. This catalogue has no price for this subscription level. Request a price; it is not "
+            "in the bill of materials.",
             n=hosts,
         )
         yield context.finding(Level.WARNING, "mail.keys_per_host", text)
@@ -72,7 +72,7 @@ def _mail_gateway(context: Context) -> Iterator[Finding]:
     yield context.finding(Level.ADVICE, "mail.memory", text)
     if hosts == 1:
         text = Text(
-            "Only one mail gateway: if it fails, mail waits until it is back. A second one in a cluster would take "
-            "over."
+            "Only one mail gateway: if it fails, mail is delayed until it is back. A second one in a cluster would "
+            "provide failover."
         )
         yield context.finding(Level.ADVICE, "mail.keys_per_host", text)

@@ -49,8 +49,8 @@ def _milder(context: Context, backup: BackupPlan | None) -> Iterator[Milder]:
         )
         if found is not None:
             text = Text(
-                "Nobody said how much data may be lost after a failure: with {minutes:minute|minutes} allowed it costs "
-                "{less:money} {currency} less.",
+                "Acceptable data loss was not specified: allowing {minutes:minute|minutes} saves {less:money} "
+                "{currency}.",
                 minutes=minutes,
             )
             yield Milder("availability.rpo_minutes", text, found)
@@ -58,7 +58,9 @@ def _milder(context: Context, backup: BackupPlan | None) -> Iterator[Milder]:
         alone = replace(answers, ha=False, ha_unset=False, node_failures=0, rpo_minutes=answers.rpo_stated)
         found = _first((single.RAID, single.ZFS), alone, context, backup)
         if found is not None:
-            text = Text("Nobody said whether HA is needed: without it, one server costs {less:money} {currency} less.")
+            text = Text(
+                "The need for HA was not specified: a single server without HA costs {less:money} {currency} less."
+            )
             yield Milder("availability.ha", text, found)
 
 

@@ -73,7 +73,7 @@ def build(candidate: Candidate, extras: Extras, workshop: Workshop) -> Design:
     figures = compute_figures(candidate, unplaced(candidate, workshop), context, ledger)
     apart_figures(shape, context, ledger)
     licence_figures(candidate, context, ledger)
-    ledger.amount("power.node_watts", Text("Power that the parts of a node draw at most"), drawn(candidate), "watts")
+    ledger.amount("power.node_watts", Text("Maximum power draw of a node’s components"), drawn(candidate), "watts")
     moved = traffic(candidate, context, ledger)
     shared = contention(candidate, moved, extras.restore_source(gbps, takes), backup, ledger)
     machines = _nodes(candidate, extras, context)
@@ -118,7 +118,7 @@ def build(candidate: Candidate, extras: Extras, workshop: Workshop) -> Design:
 def _ports(candidate: Candidate, ledger: Ledger) -> int:
     return ledger.figure(
         "ports_per_node",
-        Text("Ethernet ports per node, without the BMC"),
+        Text("Ethernet ports per node, excluding the BMC"),
         "sum(links)",
         "ports",
         {"links": ([_links(need) for need in candidate.shape.networks if need.medium == "ethernet"], "ports")},
@@ -133,7 +133,7 @@ def _links(need: NetworkNeed) -> int:
 
 def _bill(candidate: Candidate, extras: Extras, context: Context) -> tuple[BillLine, ...]:
     sites = context.answers.sites
-    place = Text(" in {site}", site=sites[0].name) if len(sites) == 1 and sites[0].name else Text("")
+    place = Text(" at {site}", site=sites[0].name) if len(sites) == 1 and sites[0].name else Text("")
     items = billing.node_items(candidate, context, place)
     if candidate.shape.qdevice and extras.quorum_host is not None:
         items += billing.quorum_host_items(extras.quorum_host, context)

@@ -54,7 +54,7 @@ def power(lines: Iterable[BillLine], catalogue: Catalogue, ledger: Ledger) -> Po
     given = {"tdp": (total.tdp, "watts"), "board": (total.board, "watts")}
     typical = ledger.figure(
         "power.typical_watts",
-        Text("Power drawn typically"),
+        Text("Power draw, typical"),
         WALL,
         "watts",
         {**given, "parts": (total.typical, "watts")},
@@ -64,7 +64,7 @@ def power(lines: Iterable[BillLine], catalogue: Catalogue, ledger: Ledger) -> Po
     )
     maximum = ledger.figure(
         "power.maximum_watts",
-        Text("Power drawn at most"),
+        Text("Power draw, maximum"),
         WALL,
         "watts",
         {**given, "parts": (total.maximum, "watts")},
@@ -74,13 +74,11 @@ def power(lines: Iterable[BillLine], catalogue: Catalogue, ledger: Ledger) -> Po
     )
     heat = ledger.figure(
         "power.heat_btu_per_hour",
-        Text("Heat at most"),
+        Text("Heat output, maximum"),
         "ceil(maximum * btu)",
         "BTU/h",
         {"maximum": maximum},
         btu="power.btu_per_watt_hour",
     )
-    height = ledger.figure(
-        "power.rack_units", Text("Height in the rack"), "units", "U", {"units": (total.rack_units, "U")}
-    )
+    height = ledger.figure("power.rack_units", Text("Rack space"), "units", "U", {"units": (total.rack_units, "U")})
     return Power(typical, maximum, heat, height)

@@ -63,11 +63,11 @@ def _added(lines: tuple[BillLine, ...], currency: str, years: int) -> tuple[Desi
     def paid(per: str) -> Given:
         return {"lines": ([line.net for line in lines if line.per == per], currency)}
 
-    once = calculated("price.once_net", Text("Paid once"), "sum(lines)", currency, paid("once"))
-    yearly = calculated("price.per_year_net", Text("Paid every year"), "sum(lines)", currency, paid("year"))
+    once = calculated("price.once_net", Text("One-off cost"), "sum(lines)", currency, paid("once"))
+    yearly = calculated("price.per_year_net", Text("Annual cost"), "sum(lines)", currency, paid("year"))
     total = calculated(
         "price.total_net",
-        Text("Total over the years"),
+        Text("Full-term total"),
         "once + years * per_year",
         currency,
         {"once": once.figure, "years": (years, "years"), "per_year": yearly.figure},

@@ -56,7 +56,7 @@ def too_late(found: Recovery, context: Context) -> Reason | None:
     return context.reason(
         "recovery.repair_minutes",
         Text(
-            "VMs have to run again within {asked:minutes}; after the loss of a node it takes {minutes:minutes}. {how}",
+            "VMs must recover within {asked:minutes}; after a node failure, recovery takes {minutes:minutes}. {how}",
             asked=asked,
             minutes=found.rto_minutes,
             how=found.text,
@@ -80,7 +80,7 @@ def recovery(shape: Shape, source: RestoreSource | None, context: Context, ledge
         return _by_hand(shape, context, ledger)
     minutes = ledger.amount(
         "recovery.rto_minutes",
-        Text("Time until the VMs of a failed node run again"),
+        Text("Time until a failed node’s VMs are running again"),
         restart_minutes(shape, context),
         "minutes",
     )
@@ -90,8 +90,8 @@ def recovery(shape: Shape, source: RestoreSource | None, context: Context, ledge
         parts = (*_loss_parts(loss, context), *parts)
         text = Text("HA restarts the VMs; changes since the last replication are lost.")
     else:
-        loss = ledger.exact("recovery.rpo_minutes", Text("Data lost"), "0", "minutes")
-        text = Text("HA restarts the VMs; nothing that was written is lost.")
+        loss = ledger.exact("recovery.rpo_minutes", Text("Data loss"), "0", "minutes")
+        text = Text("HA restarts the VMs; no written data is lost.")
     return Recovery(loss, minutes, shape.sites > 1, text, parts)
 
 
@@ -99,7 +99,7 @@ def _restart_parts(shape: Shape, context: Context, ledger: Ledger) -> tuple[Reco
     """Return what an HA restart consists of, in the order in which it happens."""
     release = ledger.exact(
         "recovery.release_seconds",
-        Text("Until the failed node's VMs are released"),
+        Text("Until the failed node’s VMs are released"),
         "release",
         "s",
         release="recovery.release_s",
@@ -112,7 +112,7 @@ def _restart_parts(shape: Shape, context: Context, ledger: Ledger) -> tuple[Reco
         master="recovery.master_s",
     )
     rounds = ledger.exact(
-        "recovery.rounds_seconds", Text("Rounds of the HA manager"), "rounds", "s", rounds="recovery.rounds_s"
+        "recovery.rounds_seconds", Text("HA manager cycles"), "rounds", "s", rounds="recovery.rounds_s"
     )
     starts = ledger.exact(
         "recovery.start_seconds",
@@ -124,9 +124,9 @@ def _restart_parts(shape: Shape, context: Context, ledger: Ledger) -> tuple[Reco
         workers="recovery.workers",
     )
     return (
-        RecoveryPart("rto", Text("Until the failed node's VMs are released"), release),
+        RecoveryPart("rto", Text("Until the failed node’s VMs are released"), release),
         RecoveryPart("rto", Text("Extra wait if the failed node was the HA master"), master),
-        RecoveryPart("rto", Text("Rounds of the HA manager"), rounds),
+        RecoveryPart("rto", Text("HA manager cycles"), rounds),
         RecoveryPart("rto", Text("Starting the VMs, a limited number at a time per node"), starts),
     )
 
@@ -134,8 +134,8 @@ def _restart_parts(shape: Shape, context: Context, ledger: Ledger) -> tuple[Reco
 def _loss_parts(loss: Fraction, context: Context) -> tuple[RecoveryPart, ...]:
     interval = interval_minutes(context) or Fraction(0)
     return (
-        RecoveryPart("rpo", Text("Interval of the replication"), interval * SECONDS_PER_MINUTE),
-        RecoveryPart("rpo", Text("Transfer of one replication run"), (loss - interval) * SECONDS_PER_MINUTE),
+        RecoveryPart("rpo", Text("Replication interval"), interval * SECONDS_PER_MINUTE),
+        RecoveryPart("rpo", Text("Transfer time of one replication run"), (loss - interval) * SECONDS_PER_MINUTE),
     )
 
 
@@ -147,23 +147,29 @@ def _by_hand(shape: Shape, context: Context, ledger: Ledger) -> Recovery:
         loss = _replication_loss(context, ledger)
         parts = (*_loss_parts(loss, context), *parts)
     else:
-        loss = ledger.exact("recovery.rpo_minutes", Text("Data lost"), "0", "minutes")
-    text = Text("Without HA the VMs of a failed node wait for its repair, or are started by hand where there is room.")
+        loss = ledger.exact("recovery.rpo_minutes", Text("Data loss"), "0", "minutes")
+    text = Text(
+        "Without HA, a failed node’s VMs stay down until it is repaired, or are started manually where there is "
+        "capacity."
+    )
     if context.answers.ha and shape.failures:
-        text = Text("No VM may be restarted elsewhere: they wait for the repair of their node.")
+        text = Text("No VM is allowed to restart elsewhere: VMs stay down until their node is repaired.")
     elif context.answers.ha:
-        text = Text("No node has spare capacity for another's VMs: they wait for its repair, or are started by hand.")
+        text = Text(
+            "No node has spare capacity for another node’s VMs: they stay down until it is repaired, or are started "
+            "manually."
+        )
     return Recovery(loss, minutes, False, text, parts)
 
 
 def _repair_part(minutes: int) -> RecoveryPart:
-    return RecoveryPart("rto", Text("Repair of the server"), Fraction(minutes * SECONDS_PER_MINUTE))
+    return RecoveryPart("rto", Text("Server repair"), Fraction(minutes * SECONDS_PER_MINUTE))
 
 
 def _repair(ledger: Ledger) -> int:
     return ledger.figure(
         "recovery.rto_minutes",
-        Text("Repair of the server"),
+        Text("Server repair"),
         "ceil(repair)",
         "minutes",
         repair="recovery.repair_minutes",
@@ -176,13 +182,13 @@ def _replication_loss(context: Context, ledger: Ledger) -> Fraction:
         raise ValueError("replication cannot keep the data loss that was asked for")
     minutes = ledger.amount(
         "recovery.transfer_minutes",
-        Text("Transfer of one replication run"),
+        Text("Transfer time of one replication run"),
         transfer(context, interval),
         "minutes",
     )
     return ledger.exact(
         "recovery.rpo_minutes",
-        Text("Data lost: the interval and its transfer"),
+        Text("Data loss: interval plus transfer time"),
         "interval + transfer",
         "minutes",
         {"interval": (interval, "minutes"), "transfer": minutes},
@@ -191,24 +197,24 @@ def _replication_loss(context: Context, ledger: Ledger) -> Fraction:
 
 def _single(shape: Shape, source: RestoreSource | None, context: Context, ledger: Ledger) -> Recovery:
     if shape.storage is StorageKind.EXTERNAL:
-        loss = ledger.exact("recovery.rpo_minutes", Text("Data lost"), "0", "minutes")
+        loss = ledger.exact("recovery.rpo_minutes", Text("Data loss"), "0", "minutes")
         text = Text(
-            "The data stays on the storage system; the VMs wait for the repair, or are started on another "
-            "server by hand."
+            "The data remains on the storage system; the VMs stay down until the repair is complete, or are started "
+            "manually on another server."
         )
         minutes = _repair(ledger)
         return Recovery(loss, minutes, False, text, (_repair_part(minutes),))
     if source is None:
-        return Recovery(None, None, False, Text("Without a backup nothing can be restored after the loss of the node."))
+        return Recovery(None, None, False, Text("Without a backup, nothing can be restored if the node is lost."))
     loss = ledger.exact(
         "recovery.rpo_minutes",
-        Text("Data lost: since the last backup"),
+        Text("Data loss: since the last backup"),
         "interval",
         "minutes",
         interval="recovery.backup_interval_minutes",
     )
     if source.remote and source.mbps is None:
-        text = Text("The server is repaired, then restored over the line between the sites, whose speed is not known.")
+        text = Text("The server is repaired, then restored over the inter-site link, whose speed is unknown.")
         return Recovery(loss, None, False, text)
     minutes = _restore_minutes(source, context, ledger)
     text = Text("The server is repaired, then the VMs are restored from backup.")
@@ -218,8 +224,8 @@ def _single(shape: Shape, source: RestoreSource | None, context: Context, ledger
 def _restore_parts(loss: Fraction, minutes: int, context: Context) -> tuple[RecoveryPart, ...]:
     repair = context.rules("recovery.repair_minutes")
     return (
-        RecoveryPart("rpo", Text("Since the last backup, at most"), loss * SECONDS_PER_MINUTE),
-        RecoveryPart("rto", Text("Repair of the server"), repair * SECONDS_PER_MINUTE),
+        RecoveryPart("rpo", Text("Maximum time since the last backup"), loss * SECONDS_PER_MINUTE),
+        RecoveryPart("rto", Text("Server repair"), repair * SECONDS_PER_MINUTE),
         RecoveryPart("rto", Text("Restore of all VMs"), (minutes - repair) * SECONDS_PER_MINUTE),
     )
 
@@ -230,7 +236,7 @@ def _restore_minutes(source: RestoreSource, context: Context, ledger: Ledger) ->
         "bits": (BITS_PER_BYTE, ""),
         "minute": (SECONDS_PER_MINUTE, "s"),
     }
-    title = Text("Repair of the server and restore of all VMs")
+    title = Text("Server repair and restore of all VMs")
     if source.remote:
         return ledger.figure(
             "recovery.rto_minutes",

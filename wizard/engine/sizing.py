@@ -107,7 +107,7 @@ def _expanded(sold: Candidate, kind: Kind, stage: Stage) -> Sized:
     if sold.array is not None:
         array = array_added(sold.array, context)
         if array is None:
-            return cannot(Text("The storage system is too small or too slow, even with more of the same drives."))
+            return cannot(Text("The storage system is too small or too slow, even with more drives of the same type."))
         workshop.arrays = (array,)
     every, reasons = possible_shapes(kind, workshop)
     if reasons:

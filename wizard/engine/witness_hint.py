@@ -32,13 +32,13 @@ def third_place(why: Text, found: JudgedTopology | None, prices: OfferPrices) ->
     design = prices.design(found.design)
     if any(line.at_cost for line in design.bill):  # what parts cost the vendor is nobody else's business
         return Text(
-            "{why} A third place with one small machine, the witness, makes it a stretch cluster: the VMs of a lost "
-            "site then restart at the other one by themselves.",
+            "{why} Adding a third location with one small machine as the witness creates a stretch cluster: if a site "
+            "is lost, its VMs then restart automatically at the other site.",
             why=why,
         )
     return Text(
-        "{why} A third place with one small machine, the witness, makes it a stretch cluster for {price:money} "
-        "{currency}: the VMs of a lost site then restart at the other one by themselves.",
+        "{why} Adding a third location with one small machine as the witness creates a stretch cluster for "
+        "{price:money} {currency}: if a site is lost, its VMs then restart automatically at the other site.",
         why=why,
         price=design.price.total_net,
         currency=prices.code,

@@ -204,8 +204,8 @@ def _solution(
     if solution == EXTENSION and terms.mode == "tender":
         raise InputFault(
             Text(
-                "A tender bid guarantees the figures of a whole design, which cannot be done for the customer's own "
-                "servers. Offer everything new, or make the extension a binding offer."
+                "A tender bid guarantees the figures for a complete design, which is not possible for the customer’s "
+                "own servers. Offer all-new hardware, or issue the extension as a binding offer."
             )
         )
     return solution, sized

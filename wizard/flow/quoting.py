@@ -290,5 +290,5 @@ def _filled(offer: Offer, template: Path, language: Language) -> bytes:
 
 def project_attachment(offer: Offer, language: Language) -> Attachment:
     """Return the project of an offer as a file to embed. The customer's offer holds the project as he may see it."""
-    words = Text("The project behind this document; open it with Rackwright").render(language)
+    words = Text("The source project for this document; open it with Rackwright").render(language)
     return Attachment(PROJECT, words, project_text(packaged(offer).project).encode("utf-8"))

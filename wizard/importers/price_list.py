@@ -70,7 +70,7 @@ def open_price_list(path: Path, known: Sequence[PriceMapping] = (), given: Price
     """
     table = _table(path)
     if not table.header:
-        raise FileFault(path.name, [Text("holds no rows")])
+        raise FileFault(path.name, [Text("contains no rows")])
     headings = tuple(squash(heading) for heading in table.header)
     remembered = next((one for one in known if one.headings == headings), None)
     mapping = _mapping(table, headings, remembered, given or PriceMapping())
@@ -96,9 +96,7 @@ def _is_taxed(opened: PriceTable) -> bool:
 
 def _without_list(opened: PriceTable) -> PriceTable:
     columns = dict(opened.proposed.columns)
-    note = Text(
-        "“{heading}” is not read: it is the other price with value added tax", heading=columns.pop("list").strip()[:60]
-    )
+    note = Text("“{heading}” is ignored: it is the other price including VAT", heading=columns.pop("list").strip()[:60])
     proposed = opened.proposed.model_copy(update={"columns": columns})
     return replace(opened, proposed=proposed, notes=(*opened.notes, note))
 
@@ -116,12 +114,12 @@ def read_prices(opened: PriceTable, mapping: PriceMapping) -> PriceList:
     if NAMING.isdisjoint(mapping.columns):
         raise FileFault(
             opened.file,
-            [Text("no column with part numbers was found: assign one; the headings are {listed}", listed=listed)],
+            [Text("no part number column was found: assign one; the headings are {listed}", listed=listed)],
         )
     if not any(field in mapping.columns for field in _MONEY):
         raise FileFault(
             opened.file,
-            [Text("no column with a price was found: assign one; the headings are {listed}", listed=listed)],
+            [Text("no price column was found: assign one; the headings are {listed}", listed=listed)],
         )
     table, currencies = _without_currency_signs(_without_others(table), mapping)
     fields: dict[str, tuple[str, ...]] = {field: (squash(heading),) for field, heading in mapping.columns.items()}
@@ -154,11 +152,15 @@ def _ean_doubts(sheet: Sheet) -> Iterator[Text]:
     read = [(written, _ean(written)) for written in sheet.texts("ean") if _known(written)]
     if none := [written for written, ean in read if not ean]:
         yield Text(
-            "cells that hold no EAN and are left out: {n}, such as “{example}”", n=len(none), example=none[0][:20]
+            "cells skipped because they contain no valid EAN: {n}, such as “{example}”",
+            n=len(none),
+            example=none[0][:20],
         )
     if wrong := [ean for _, ean in read if ean and not checks_out(ean)]:
         yield Text(
-            "EANs with a wrong check digit, kept as written: {n}, such as {example}", n=len(wrong), example=wrong[0]
+            "EANs with an incorrect check digit, kept as written: {n}, such as {example}",
+            n=len(wrong),
+            example=wrong[0],
         )
 
 
@@ -167,9 +169,9 @@ def _doubts(rows: Sequence[PriceRow], days: Sequence[str]) -> Iterator[Text]:
     slashed = [(day, int(found[1]), int(found[2])) for day in days if (found := _SLASHED.match(day))]
     both = [day for day, first, second in slashed if first != second]
     if both and all(max(first, second) <= 12 for _, first, second in slashed):
-        yield Text("{example} may begin with the day or with the month; read with the day first", example=both[0][:20])
+        yield Text("{example} could be day-first or month-first; read as day-first", example=both[0][:20])
     if 0 < max((row.discount_percent or 0 for row in rows), default=0) < 1:
-        yield Text("all discounts are below 1 %: where they are shares, write them as percent")
+        yield Text("all discounts are below 1 %: if they are fractions, enter them as percentages")
 
 
 def _table(path: Path) -> Table:
@@ -181,11 +183,11 @@ def _table(path: Path) -> Table:
     sheets = [headed(one, known_prices) for one in tables.read_workbook(path, tables.ANY_SHEET).tables.values()]
     filled = [one for one in sheets if one.rows]
     if not filled:
-        raise FileFault(path.name, [Text("holds no rows")])
+        raise FileFault(path.name, [Text("contains no rows")])
     first = max(filled, key=lambda one: known_prices(one.header))
     ordered = {one.name: _in_order_of(first.header, one) for one in filled}
     left = [one.name for one in filled if ordered[one.name] is None and known_prices(one.header) > 1]
-    note = Text("sheets with other headings are not read: {sheets}", sheets=", ".join(left)[:200])
+    note = Text("sheets with different headings are skipped: {sheets}", sheets=", ".join(left)[:200])
     rows = tuple(row for found in ordered.values() for row in found or ())
     return Table(first.name, first.header, rows, (*first.notes, *([note] if left else [])))
 
@@ -287,9 +289,9 @@ def _row(sheet: Sheet, row: Row, currency: str | None, *, month_first: bool) -> 
         value = sheet.number(row, field) if field == "discount" else sheet.amount(row, field)
         written = sheet.text(row, field)
         if value is None and written is not None:
-            problems.append(Text("“{written}” is not an amount", written=written[:40]))
+            problems.append(Text("“{written}” is not a valid amount", written=written[:40]))
         if value is not None and (value < 0 or value > (100 if field == "discount" else 10**9)):
-            problems.append(Text("“{written}” is not a price", written=(written or "")[:40]))
+            problems.append(Text("“{written}” is not a valid price", written=(written or "")[:40]))
             return None
         if value and field == "discount" and value < 1 and isinstance(sheet.cell(row, field), float):
             value *= 100  # a cell formatted as percent holds the share
@@ -329,7 +331,7 @@ def _day(sheet: Sheet, row: Row, problems: list[Text], field: PriceField, *, mon
     written = sheet.text(row, field)
     found = None if written is None else read_date(written, month_first=month_first)
     if written is not None and found is None:
-        problems.append(Text("“{written}” is not a date", written=written[:40]))
+        problems.append(Text("“{written}” is not a valid date", written=written[:40]))
     return found
 
 

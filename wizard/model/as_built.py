@@ -14,8 +14,8 @@ from wizard.model.text import Text
 Result = Literal["differs", "unseen", "agrees"]
 RESULTS: Final[Mapping[Result, Text]] = {
     "differs": Text("differs"),
-    "unseen": Text("not shown by these files"),
-    "agrees": Text("agrees"),
+    "unseen": Text("not shown in these files"),
+    "agrees": Text("matches"),
 }
 """In the order in which they are listed."""
 RESOURCES: Final = "pvesh get /cluster/resources --output-format json"
@@ -84,7 +84,7 @@ class Protocol:
         """How many points have which result."""
         counted = Counter(one.result for one in self.points)
         return Text(
-            "{differs:point differs|points differ}, {agrees:agrees|agree}, {unseen:is|are} not shown by these files.",
+            "{differs:item differs|items differ}, {agrees:matches|match}, {unseen:is|are} not shown in these files.",
             differs=counted["differs"],
             agrees=counted["agrees"],
             unseen=counted["unseen"],

@@ -18,10 +18,10 @@ from wizard.model.units import Exact
 What = Literal["node", "drive", "switch", "link", "site-link", "site", "witness", "power-feed", "backup-server"]
 State = Literal["runs", "returns", "manual", "stops"]
 STATES: dict[State, Text] = {
-    "runs": Text("Runs on"),
-    "returns": Text("Comes back by itself"),
+    "runs": Text("Keeps running"),
+    "returns": Text("Recovers automatically"),
     "manual": Text("Needs an administrator"),
-    "stops": Text("Stops until repaired"),
+    "stops": Text("Down until repaired"),
 }
 """From harmless to grave."""
 
@@ -159,4 +159,4 @@ class Downtime:
     calculations: tuple[Calculation, ...]
 
 
-NO_DRILL = Text("Failures are not played through for existing servers: how they are cabled is not known.")
+NO_DRILL = Text("Failures are not simulated for existing servers because their cabling is unknown.")

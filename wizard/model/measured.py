@@ -36,15 +36,17 @@ class MeasuredUse:
             parts.append(Text("{percent} % of {vcpus:vCPU|vCPUs}", percent=percent, vcpus=self.vcpus))
         if self.memory_bytes:
             used, given = self.memory_used_bytes, self.memory_bytes
-            parts.append(Text("{used:size} of {given:size} of memory", used=used, given=given))
+            parts.append(Text("{used:size} of {given:size} memory", used=used, given=given))
         return Text("In use: {what}; {period}", what=joined(parts), period=self.period)
 
     @property
     def period(self) -> Text:
         """For how long it was measured."""
         if self.days is None:
-            return Text("how long it was measured is not known")
-        return Text("measured for {n:day|days}", n=self.days) if self.days else Text("measured at a single moment")
+            return Text("measurement period unknown")
+        return (
+            Text("measured over {n:day|days}", n=self.days) if self.days else Text("measured at a single point in time")
+        )
 
 
 def measured_use(groups: Iterable[GuestGroup]) -> MeasuredUse | None:

@@ -23,12 +23,12 @@ TOPOLOGIES: Mapping[str, Text] = {
     Topology.CLUSTER_REPLICATED: Text("Cluster with ZFS replication"),
     Topology.HCI_CEPH: Text("Hyper-converged Ceph"),
     Topology.HCI_CEPH_MESH: Text("Hyper-converged Ceph, full mesh"),
-    Topology.STRETCH_CEPH: Text("Ceph stretched over two sites"),
+    Topology.STRETCH_CEPH: Text("Ceph stretched across two sites"),
     Topology.FLEET: Text("Fleet of independent sites"),
 }
 SOLUTIONS: Mapping[str, Text] = {**TOPOLOGIES, "extension": Text("Extension of the existing servers")}
 VERDICTS: Mapping[str, Text] = {
-    Verdict.FITS: Text("fits"),
+    Verdict.FITS: Text("suitable"),
     Verdict.OVER_BUDGET: Text("over budget"),
     Verdict.EXCLUDED: Text("excluded"),
 }
@@ -71,10 +71,10 @@ BILL_GROUPS: Mapping[str, Text] = {
     "training": Text("Training and documentation"),
     "support": Text("Support and maintenance"),
     "other": Text("Other"),
-    "kept": Text("What stays"),
+    "kept": Text("Retained hardware"),
 }
 POSITION_KINDS: Mapping[str, Text] = {
-    "normal": Text("Normal item"),
+    "normal": Text("Standard item"),
     "optional": Text("Option"),
     "alternative": Text("Alternative"),
     "on-demand": Text("On demand"),
@@ -88,7 +88,7 @@ SHORT_KINDS: Mapping[str, Text] = {
     "on-demand": Text("on demand"),
 }
 UNITS_OF_SALE: Mapping[str, Text] = {
-    "piece": Text("piece"),
+    "piece": Text("each"),
     "day": Text("day"),
     "hour": Text("hour"),
     "month": Text("month"),
@@ -97,7 +97,7 @@ UNITS_OF_SALE: Mapping[str, Text] = {
     "lump": Text("lump sum"),
 }
 OFFER_MODES: Mapping[str, Text] = {
-    "indication": Text("Budget indication, not binding"),
+    "indication": Text("Budgetary quote, non-binding"),
     "binding": Text("Binding offer"),
     "tender": Text("Tender bid"),
 }
@@ -123,11 +123,11 @@ TRAFFIC: Mapping[str, Text] = {
     "backup": Text("Daily backup"),
     "restore": Text("Restore of all VMs"),
     "migration": Text("Live migration"),
-    "rebuild": Text("Rebuild of a lost node"),
+    "rebuild": Text("Rebuild of a failed node"),
     "guests": Text("VMs"),
     "management": Text("Management"),
     "corosync": Text("Second Corosync link"),
-    "disks": Text("Disk access of the VMs"),
+    "disks": Text("VM disk I/O"),
     "replication": Text("Replication"),
 }
 """What shares the ports of a network."""
@@ -149,21 +149,21 @@ STORAGES: Mapping[str, Text] = {
     "fc": Text("Fibre Channel"),
     "sas": Text("SAS"),
     "ceph": Text("Ceph"),
-    "plugin": Text("plugin of its maker"),
+    "plugin": Text("manufacturer’s plugin"),
     "sas-enclosure": Text("SAS enclosure without controllers"),
 }
 MEDIA: Mapping[str, Text] = {
     "disk": Text("disk"),
     "tape": Text("tape"),
     "removable": Text("removable disk"),
-    "object": Text("object store"),
+    "object": Text("object storage"),
 }
 OFFSITE: Mapping[str, Text] = {
     "none": Text("none"),
-    "one-way": Text("one way to a second server"),
-    "two-way": Text("two sites copy to each other"),
-    "many-to-one": Text("all sites copy to one"),
-    "hosted": Text("to a provider, paid by the month"),
+    "one-way": Text("one-way to a second server"),
+    "two-way": Text("two-way between two sites"),
+    "many-to-one": Text("from all sites to one"),
+    "hosted": Text("to a provider, billed monthly"),
 }
 
 

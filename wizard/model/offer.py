@@ -324,7 +324,7 @@ class Offer:
     def lacking(self) -> Text | None:
         """What has to stand beside a sum that lacks prices."""
         count = sum(line.on_request and line.counted for line in self.lines)
-        return Text("The sums do not include {n:item|items} with a price on request.", n=count) if count else None
+        return Text("Totals exclude {n:item|items} priced on request.", n=count) if count else None
 
     @property
     def caveat(self) -> Text | None:

@@ -142,9 +142,9 @@ class Rulebook(Mapping[str, Rule]):
         """Return why a project cannot change a rule to a value."""
         rule = self._rules.get(id)
         if rule is None:
-            return Text("rules.{id}: there is no such rule", id=id)
+            return Text("rules.{id}: no such rule", id=id)
         if rule.kind is not RuleKind.PRACTICE:
-            words = Text("rule {id} is set by its source ({source}) and cannot be changed", id=id, source=rule.source)
+            words = Text("rule {id} is fixed by its source ({source}) and cannot be changed", id=id, source=rule.source)
             return Text("rules: {fault}", fault=words)
         try:
             rule_value(value)

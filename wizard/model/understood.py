@@ -12,8 +12,8 @@ from wizard.model.text import Text
 
 BY_HEADING: Final = Text("its heading")
 BY_CELLS: Final = Text("its cells")
-AS_SAID: Final = Text("as you said")
-AS_BEFORE: Final = Text("as last time")
+AS_SAID: Final = Text("as you specified")
+AS_BEFORE: Final = Text("same as last time")
 
 
 class Sureness(IntEnum):

@@ -109,7 +109,7 @@ def _refuse_languages(given: _Brand, path: Path) -> None:
         for code in codes:
             if code not in LANGUAGES:
                 place, known = f"{table}.{cleaned(code, 20)}", ", ".join(sorted(LANGUAGES))
-                raise FileFault(path, [Text("{place}: is not one of {known}", place=place, known=known)])
+                raise FileFault(path, [Text("{place}: must be one of {known}", place=place, known=known)])
 
 
 def own_brand() -> Brand | None:
@@ -157,7 +157,7 @@ def _checked(path: Path) -> _Brand:
     except UnicodeDecodeError:
         raise FileFault(path, [Text("is not UTF-8 text; save the file as UTF-8")]) from None
     except tomllib.TOMLDecodeError as error:
-        raise FileFault(path, [Text("is not TOML: {reason}", reason=cleaned(str(error), 200))]) from None
+        raise FileFault(path, [Text("is not valid TOML: {reason}", reason=cleaned(str(error), 200))]) from None
     try:
         given = _BRAND.validate_python(data)
     except ValidationError as error:
@@ -175,7 +175,7 @@ def _file(home: Path, name: str, path: Path, place: str) -> BrandFile:
             path,
             [
                 Text(
-                    "{place}: {name} is not in the folder of the branding; put it there",
+                    "{place}: {name} is not in the branding folder; copy it there",
                     place=place,
                     name=cleaned(name, 60),
                 )

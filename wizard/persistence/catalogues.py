@@ -74,4 +74,4 @@ def _contradictions(catalogue: Catalogue) -> Iterator[Text]:
         if times[part.id] > 1:
             yield at((name, number, "id"), Text('"{id}" occurs {n:time|times}', id=part.id, n=times[part.id]))
         if part.price.valid_until < part.price.date:
-            yield at((name, number, "price", "valid_until"), Text("is before the date of the price"))
+            yield at((name, number, "price", "valid_until"), Text("is earlier than the price date"))

@@ -29,7 +29,7 @@ _NUMBER = Text("{value} is not a number")
 _FINITE = Text("{value} is not a finite number")
 _LIST = Text("{value} is not a list")
 _OBJECT = Text("{value} is not an object with named fields")
-_DATE = Text('{value} is not a date: write it as "2026-11-22"')
+_DATE = Text('{value} is not a valid date: use the format "2026-11-22"')
 _MESSAGES = {
     "missing": Text("is missing"),
     "int_type": _WHOLE,
@@ -45,7 +45,7 @@ _MESSAGES = {
     "finite_number": _FINITE,
     "bool_type": Text("{value} is neither true nor false"),
     "bool_parsing": Text("{value} is neither true nor false"),
-    "string_type": Text("{value} is not a text"),
+    "string_type": Text("{value} is not a string"),
     "string_unicode": Text("is not valid Unicode text"),
     "tuple_type": _LIST,
     "list_type": _LIST,
@@ -53,9 +53,9 @@ _MESSAGES = {
     "model_type": _OBJECT,
     "model_attributes_type": _OBJECT,
     "dataclass_type": _OBJECT,
-    "greater_than": Text("{value} is too small: it has to be above {gt}"),
+    "greater_than": Text("{value} is too small: it must be greater than {gt}"),
     "greater_than_equal": Text("{value} is too small: the minimum is {ge}"),
-    "less_than": Text("{value} is too large: it has to be below {lt}"),
+    "less_than": Text("{value} is too large: it must be less than {lt}"),
     "less_than_equal": Text("{value} is too large: the maximum is {le}"),
     "too_long": Text("has {actual_length:entry|entries}: the maximum is {max_length}"),
     "too_short": Text("has {actual_length:entry|entries}: the minimum is {min_length}"),
@@ -79,10 +79,11 @@ class SaveFault(Fault):
         said = cleaned(reason) if isinstance(reason, str) else reason
         fault = (
             Text(
-                "could not be saved ({reason}); an existing file is unchanged. Try another name or folder.", reason=said
+                "could not be saved ({reason}); any existing file is unchanged. Try another name or folder.",
+                reason=said,
             )
             if os.path.lexists(path)
-            else Text("could not be saved ({reason}); there is no file of this name now", reason=said)
+            else Text("could not be saved ({reason}); no file with this name exists now", reason=said)
         )
         super().__init__(path, [fault])
 
@@ -91,7 +92,7 @@ class OtherVersionFault(SaveFault):
     """A file that was not replaced, because somebody else has saved another version of it meanwhile."""
 
     def __init__(self, path: Path | str) -> None:
-        super().__init__(path, Text("it was saved elsewhere meanwhile"))
+        super().__init__(path, Text("it has since been saved elsewhere"))
 
 
 def shown(value: object) -> str:
@@ -160,7 +161,7 @@ def overlong(data: Any, shape: Any) -> tuple[Text, ...]:
 def cut(faults: Sequence[Text], more: int = 0) -> tuple[Text, ...]:
     """Return the first faults, and how many there are besides."""
     more += max(0, len(faults) - SHOWN_FAULTS)
-    rest = (Text("and {n:more fault|more faults}", n=more),) if more else ()
+    rest = (Text("and {n:more error|more errors}", n=more),) if more else ()
     return (*faults[:SHOWN_FAULTS], *rest)
 
 
@@ -183,7 +184,7 @@ def _fault(kind: str, detail: ErrorDetails, place: Place, shape: Any) -> Text:
         return at(place, _FINITE.filled(value=value))
     match kind:
         case "union":
-            return at(place, Text("{value} is neither a number nor a text", value=value))
+            return at(place, Text("{value} is neither a number nor a string", value=value))
         case "extra_forbidden":
             return at(place, _unknown(place, shape))
         case "literal_error" | "enum":
@@ -219,7 +220,7 @@ def _unknown(place: Place, shape: Any) -> Text:
     elsewhere = {path.rpartition(".")[2]: path for path in reversed(paths_of(shape))}
     if near := get_close_matches(typed, elsewhere, n=1, cutoff=_SURE):
         return Text('unknown; did you mean "{near}"?', near=elsewhere[near[0]])
-    return Text("unknown; known here are {known}; a newer version may know it", known=listed(known))
+    return Text("unknown; expected one of {known}; a newer version may support it", known=listed(known))
 
 
 def _not_allowed(value: str, expected: str) -> Text:
@@ -239,7 +240,7 @@ def _not_allowed(value: str, expected: str) -> Text:
 def _not_the_form(value: str, pattern: str) -> Text:
     if letters := _LETTERS.fullmatch(pattern):
         return Text("{value} is not a code of {n:capital letter|capital letters}", value=value, n=int(letters[1]))
-    return Text("{value} does not have the form {pattern}", value=value, pattern=pattern)
+    return Text("{value} does not match the pattern {pattern}", value=value, pattern=pattern)
 
 
 def odd_values(data: Any, shape: Any) -> dict[Place, Text]:
@@ -258,14 +259,14 @@ def odd_values(data: Any, shape: Any) -> dict[Place, Text]:
             continue
         if isinstance(value, bool):
             if bool not in allowed:
-                faults[place] = at(place, Text("{value} does not belong here", value=shown(value)))
+                faults[place] = at(place, Text("{value} is not allowed here", value=shown(value)))
         elif str not in allowed and _HUGE_EXPONENT.fullmatch(value):
-            faults[place] = at(place, Text("{value} is too large or too small a number", value=shown(value)))
+            faults[place] = at(place, Text("{value} is out of range", value=shown(value)))
         elif (int in allowed or Fraction in allowed) and len(found := readings(value)) > 1:
             faults[place] = at(
                 place,
                 Text(
-                    "{value} can be {first} or {second}: write one of them",
+                    "{value} could mean {first} or {second}: enter one of them",
                     value=shown(value),
                     first=f"{float(found[0]):g}",
                     second=f"{float(found[1]):g}",

@@ -59,7 +59,7 @@ def read_document(path: Path, kind: Kind[T], content: bytes | None = None) -> T:
     """
     data = read_json(path, content)
     if not isinstance(data, dict):
-        raise FileFault(path, [Text("holds {value}, not an object with named fields", value=shown(data))])
+        raise FileFault(path, [Text("contains {value}, not an object with named fields", value=shown(data))])
     if (format_fault := _format_fault(data, kind.format)) is not None:
         raise FileFault(path, [format_fault])
     if faults := overlong(data, kind.shape):
@@ -102,7 +102,7 @@ def read_json(path: Path, content: bytes | None = None) -> Any:
     except RecursionError:
         raise FileFault(path, [Text("is nested too deeply")]) from None
     except ValueError:
-        raise FileFault(path, [Text("holds a number with too many digits")]) from None
+        raise FileFault(path, [Text("contains a number with too many digits")]) from None
     if repeated:
         raise FileFault(path, cut([at(place, _twice(keys)) for place, keys in _repetitions(data)]))
     return data
@@ -130,7 +130,7 @@ def read_bytes(path: Path) -> bytes:
     except OSError as error:
         raise FileFault(path, [Text("cannot be read: {reason}", reason=system_reason(error))]) from None
     except ValueError:  # a null character in the name
-        raise FileFault(path, [Text("is not the name of a file")]) from None
+        raise FileFault(path, [Text("is not a valid file name")]) from None
     if len(content) > LARGEST_FILE:
         raise FileFault(path, [Text("is larger than {limit} MB", limit=LARGEST_FILE // MB)])
     return content
@@ -150,7 +150,7 @@ def _format_fault(data: dict[str, Any], understood: str) -> Text | None:
     """Return what is wrong with the format: another version or another kind of file is one fault, not a hundred."""
     if "format" not in data:
         return Text(
-            'format: is missing, so this is no Rackwright file; expected is "{understood}"', understood=understood
+            'format: is missing, so this is not a Rackwright file; expected "{understood}"', understood=understood
         )
     if data["format"] == understood:
         return None
@@ -158,12 +158,12 @@ def _format_fault(data: dict[str, Any], understood: str) -> Text | None:
     known, _, latest = understood.rpartition("/")
     if name == known and version.isdecimal() and int(version[:9]) > int(latest):
         return Text(
-            'format: is {found}; this program understands "{understood}"; the file was written by a newer version',
+            'format: is {found}; this version supports "{understood}"; the file was written by a newer version',
             found=shown(data["format"]),
             understood=understood,
         )
     return Text(
-        'format: is {found}; this program understands "{understood}"',
+        'format: is {found}; this version supports "{understood}"',
         found=shown(data["format"]),
         understood=understood,
     )
@@ -171,7 +171,7 @@ def _format_fault(data: dict[str, Any], understood: str) -> Text | None:
 
 def _not_json(error: json.JSONDecodeError) -> Text:
     return Text(
-        "line {line}, column {column}: is not JSON: {reason}",
+        "line {line}, column {column}: is not valid JSON: {reason}",
         line=str(error.lineno),
         column=str(error.colno),
         reason=cleaned(error.msg),
@@ -336,7 +336,7 @@ def _mode_of(target: Path, path: Path) -> int | None:
         raise SaveFault(path, Text("it is a folder"))
     mode = stat.S_IMODE(target.stat().st_mode)
     if not mode & _ANYBODY_WRITES:
-        raise SaveFault(path, Text("it is write-protected"))
+        raise SaveFault(path, Text("it is read-only"))
     return mode
 
 

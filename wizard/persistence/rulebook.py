@@ -27,7 +27,7 @@ def read_rulebook(path: Path) -> Rulebook:
         try:
             data = tomllib.load(file, parse_float=Decimal)
         except tomllib.TOMLDecodeError as error:
-            raise InputFault(Text("is not TOML: {reason}", reason=str(error))) from None
+            raise InputFault(Text("is not valid TOML: {reason}", reason=str(error))) from None
         return _rulebook(data["rule"])
 
 

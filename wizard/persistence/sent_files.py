@@ -229,7 +229,7 @@ def write_again(path: Path, revision: Revision, directory: Path) -> tuple[Path, 
             folder,
             [
                 Text(
-                    "is not there: the files of revision {label} are kept in it, beside the project",
+                    "is missing: it stores the files of revision {label}, next to the project",
                     label=revision.label,
                 )
             ],
@@ -253,4 +253,6 @@ def _refuse_others(places: Mapping[Path, bytes]) -> None:
         with _said_of(place):
             other = place.exists() and (place.is_dir() or place.read_bytes() != content)
         if other:
-            raise SaveFault(place, Text("another file of this revision is there, and what was sent is never replaced"))
+            raise SaveFault(
+                place, Text("a different file already exists for this revision, and sent files are never replaced")
+            )

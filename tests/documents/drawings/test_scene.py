@@ -160,7 +160,7 @@ def test_a_picture_fits_its_page_and_no_text_is_smaller_than_the_smallest(design
 
 
 def test_what_has_no_room_is_grouped_and_the_picture_says_so() -> None:
-    words = "Identical machines and sites are drawn only once, with their number."
+    words = "Identical machines and sites are drawn once, with their quantity."
     small = topology_scene(sample.design(200), VOICE, fonts.measure)
     texts = [shape.text for shape in small.shapes if isinstance(shape, Label)]
     assert {"200 × Node", words} <= set(texts)
@@ -269,7 +269,7 @@ def test_sites_are_drawn_with_their_links() -> None:
     assert {"Vienna", "Graz", "Linz", "1.2 ms", "25 Gbit/s"} <= set(texts)
     unknown = project.model_copy(update={"site_links": (SiteLink(between=("Vienna", "Graz")),)})
     scene = site_scene(unknown, ENGLISH, fonts.measure, 480)
-    assert "round trip unknown" in [shape.text for shape in scene.shapes if isinstance(shape, Label)]
+    assert "latency unknown" in [shape.text for shape in scene.shapes if isinstance(shape, Label)]
     # Not by colour alone: a link whose time is not known is dashed as well.
     assert [shape.dash for shape in scene.shapes if isinstance(shape, Line)] == [(4, 3)]
 

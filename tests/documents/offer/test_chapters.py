@@ -67,7 +67,7 @@ def test_the_customers_documents_have_none_of_the_vendors_chapters() -> None:
 def test_a_self_assessment_alone_says_above_all_that_it_binds_nobody(edition: Edition) -> None:
     document = offer_document(offer("customer"), ENGLISH, edition=edition)
     heads = [block.label for block in document.blocks if isinstance(block, Note)]
-    assert heads.count("Self-assessment, not binding") == (edition == "self-assessment")
+    assert heads.count("Self-assessment, non-binding") == (edition == "self-assessment")
 
 
 @pytest.mark.parametrize(

@@ -50,7 +50,7 @@ def test_the_table_names_what_an_administrator_has_to_do() -> None:
     offer = played("two-sites")
     said = " ".join(pdf_text(pdf(offer, ENGLISH, None, "short", LETTERHEAD, None, frozenset(["drill"]))).split())
     assert "Needs an administrator" in said
-    assert "Corosync" in said[said.index("Needs an administrator") : said.index("Stops until repaired")]
+    assert "Corosync" in said[said.index("Needs an administrator") : said.index("Down until repaired")]
     sheet = cells(workbook(offer, ENGLISH))["Failures"]
     assert any(str(one).startswith("If Corosync and Ceph choose different sites") for one in sheet.values())
 

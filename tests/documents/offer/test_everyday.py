@@ -25,12 +25,12 @@ def test_a_design_has_its_consequences() -> None:
         "Your programs run on 4 servers.",
         "If a server breaks, work goes on after about 3 minutes.",
         "Saved data is not lost.",
-        "In a fire the backups would be lost as well.",
+        "A fire would also destroy the backups.",
         "There is room for 36 TB of data. Including growth, that is enough for the whole planning period.",
         "All the equipment together uses about 2,100 watts and takes up 14 height units in a server cabinet, "
         "each 4.45 cm high.",
     ]
-    assert said(nodes=sample.nodes(1))[0] == "Your programs run on one server."
+    assert said(nodes=sample.nodes(1))[0] == "Your applications run on one server."
 
 
 def test_what_is_lost_and_when_work_goes_on() -> None:
@@ -46,16 +46,16 @@ def test_what_is_lost_and_when_work_goes_on() -> None:
     [
         (
             {"recovery": replace(DESIGN.recovery, site_loss_survived=True)},
-            "Even if a whole place is lost, work stops for a short time only.",
+            "Even if a whole site is lost, work is only briefly interrupted.",
         ),
-        ({"backup": None}, "There are no backups: what is deleted is gone."),
-        ({"backup": BACKUP}, "A copy of the backups is kept at another place, safe from a fire."),
+        ({"backup": None}, "There are no backups: deleted data cannot be recovered."),
+        ({"backup": BACKUP}, "A copy of the backups is kept off site, safe from fire."),
         (
             {"backup": replace(BACKUP, copy_rule=replace(BACKUP.copy_rule, offsite=0))},
-            "Backups that somebody takes along are safe from a fire.",
+            "Backups that are taken off site are safe from fire.",
         ),
-        ({"backup": replace(NO_RULE, tape=None)}, "Backups that somebody takes along are safe from a fire."),
-        ({"backup": replace(NO_RULE, removable=None)}, "Backups that somebody takes along are safe from a fire."),
+        ({"backup": replace(NO_RULE, tape=None)}, "Backups that are taken off site are safe from fire."),
+        ({"backup": replace(NO_RULE, removable=None)}, "Backups that are taken off site are safe from fire."),
         (
             {"backup": replace(NO_MEDIA, offsite_copy=replace(BACKUP.offsite_copy, mbps_stated=169))},
             "In a fire the backups would be lost as well: a copy at another place needs 170 Mbit/s of upload, "
@@ -63,7 +63,7 @@ def test_what_is_lost_and_when_work_goes_on() -> None:
         ),
         (
             {"backup": replace(NO_MEDIA, offsite_copy=replace(BACKUP.offsite_copy, mbps_stated=170))},
-            "In a fire the backups would be lost as well.",
+            "A fire would also destroy the backups.",
         ),
     ],
 )

@@ -58,11 +58,11 @@ def test_the_workbook_counts_the_cables_of_each_kind() -> None:
 
 def test_the_load_on_the_network() -> None:
     assert facts(under_headings(OFFER)["traffic"]) == [
-        "Emptying a node takes at least: 8 min (VMs, 25 Gbit/s)",
+        "Minimum time to evacuate a node: 8 min (VMs, 25 Gbit/s)",
         "Memory to move: 400 GiB",
-        "Data of a lost node: 7 TiB",
-        "All copies complete again after: 2 h 10 min",
-        "Load on each port meanwhile: 5 Gbit/s, 20 % of the port",
-        "Highest write rate of all VMs together, limited by the ports: 2.79 GiB/s",
-        "Needed between the sites: 9 Gbit/s; stated: 10",
+        "Data on a failed node: 7 TiB",
+        "Full redundancy restored after: 2 h 10 min",
+        "Load per port during this time: 5 Gbit/s, 20 % of the port",
+        "Maximum combined VM write rate, limited by the ports: 2.79 GiB/s",
+        "Required between sites: 9 Gbit/s; stated: 10",
     ]

@@ -92,9 +92,9 @@ FACTS = {
 }
 COPIES = [
     ("Copies of the data, including the original", 3, 4, "yes", "–"),
-    ("Kinds of media", 3, 2, "no", "disk, tape"),
-    ("Copies at another place", 2, 2, "yes", "–"),
-    ("Copies that an intruder cannot delete", 1, 0, "no", "–"),
+    ("Media types", 3, 2, "no", "disk, tape"),
+    ("Off-site copies", 2, 2, "yes", "–"),
+    ("Copies an attacker cannot delete", 1, 0, "no", "–"),
 ]
 NETWORKS = [
     ("Ceph", 2, 25, "SFP28", "yes", "bond over two switches", "6 NVMe drives per node fill 10 Gbit/s"),
@@ -130,10 +130,10 @@ TABLES = {
         (1, "QDevice: Small fanless computer", "Vienna", "4 cores", 8 * GIB, "–"),
     ],
     "storage": [
-        ("Raw: all drives together", 184_320_000_000_000),
-        ("Nominal: raw divided by the redundancy", 61_440_000_000_000),
+        ("Raw: total of all drives", 184_320_000_000_000),
+        ("Nominal: raw divided by the redundancy factor", 61_440_000_000_000),
         ("Usable: the capacity offered", int(32.7 * TIB)),
-        ("Needed at the end of the planning period", int(25.4 * TIB)),
+        ("Required at the end of the planning period", int(25.4 * TIB)),
     ],
     "compute": [("Cores", 92, 128, 84, 96), ("Memory", "1.18 TiB", "1.94 TiB", "1.07 TiB", "1.45 TiB")],
     "network": NETWORKS,
@@ -208,7 +208,7 @@ def test_key_figures_stand_above_all() -> None:
         "Cores after a failure: 96 (84 are needed then)",
         "Memory after a failure: 1.45 TiB (1.07 TiB are needed then)",
         "Usable storage: 32.7 TiB (25.4 TiB are needed at the end of the planning period)",
-        "Data lost when a node fails: 0 min ()",
+        "Data loss on node failure: 0 min ()",
         "Back in service after: 3 min ()",
         "Typical power: 2,100 W (14 rack units)",
         "Total over 3 years, net: 155,837.04 EUR (5,837.04 EUR above the budget of 150,000.00 EUR)",
@@ -245,10 +245,10 @@ def test_the_workbook_has_the_same_figures_of_the_backup() -> None:
     head = next(number for number, row in enumerate(rows) if row[:1] == ("3-2-1 rule",))
     assert rows[head + 1 : head + 6] == [*COPIES, ("No copy is offline",)]
     assert [(row[0], row[1], row[2], round(float(str(row[3])), 2)) for row in rows[-4:]] == [
-        ("Space used with little change", 18 * TIB, 18, 0.3),
-        ("Space used, typically", 27 * TIB, 27, 0.45),
-        ("Space used with much change", 42 * TIB, 42, 0.7),
-        ("Usable space for backups", 60 * TIB, 60, 1),
+        ("Space used, low change rate", 18 * TIB, 18, 0.3),
+        ("Space used, typical", 27 * TIB, 27, 0.45),
+        ("Space used, high change rate", 42 * TIB, 42, 0.7),
+        ("Usable backup capacity", 60 * TIB, 60, 1),
     ]
 
 

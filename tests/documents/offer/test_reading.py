@@ -148,7 +148,7 @@ def test_an_offer_above_the_budget_says_so_beside_its_price() -> None:
 def test_changes_lead_from_the_total_before_to_the_total_now() -> None:
     changes = (
         OfferChange(Text("growth per year from 10 to 20"), Text("nodes +1"), Decimal("23410.00")),
-        OfferChange(Text("discount on the offer"), Text("hardware unchanged"), Decimal("-410.00")),
+        OfferChange(Text("overall discount"), Text("hardware unchanged"), Decimal("-410.00")),
     )
     offer = replace(sample.offer(), revision="B", changes_since="A", changes=changes)
     rows = rows_under(offer_document(offer, ENGLISH), "changes")

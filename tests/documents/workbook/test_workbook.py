@@ -41,7 +41,7 @@ def expected_sums(offer: Offer) -> dict[str, Decimal]:
         "VAT": offer.vat.vat,
         "Total over 3 years, gross": offer.vat.gross,
         "Budget, net": Decimal("150000.00"),
-        "Budget less total, net": Decimal("150000.00") - offer.total_net,
+        "Budget minus total, net": Decimal("150000.00") - offer.total_net,
     }
     for group in offer.groups:
         title = f"{group.number}  {group.key.capitalize()}"

@@ -84,8 +84,8 @@ BACKUP_PAIRS = [
     ),
     (
         WARNING,
-        "Copies at another place: 0 of 1 (3-2-1 rule). A fire where the backups are kept would destroy them and the "
-        "data there.",
+        "Off-site copies: 0 of 1 (3-2-1 rule). A fire where the backups are kept would destroy them and the data "
+        "there.",
         PLAIN,
         TAPE,
         AWAY,
@@ -94,7 +94,7 @@ BACKUP_PAIRS = [
     *(
         (
             WARNING,
-            "Copies at another place: 0 of 1 (3-2-1 rule). Take the ejected media there, and decide who does it.",
+            "Off-site copies: 0 of 1 (3-2-1 rule). Take the ejected media there, and decide who does it.",
             concerned,
             PLAIN,
             ("hci-ceph", kept(tape=True, offsite="one-way")),
@@ -207,7 +207,7 @@ BACKUP_PAIRS = [
     ),
     (
         ADVICE,
-        "Graz: Backups go over the line to headquarters, so there is no backup network.",
+        "Graz: Backups go over the link to headquarters, so there is no backup network.",
         ("fleet", spread(WIEN, GRAZ, own_network=True)),
         ("fleet", spread(WIEN, GRAZ)),
     ),
@@ -229,17 +229,17 @@ BACKUP_PAIRS = [
     ),
     (
         ADVICE,
-        "Each site backs up with an API token of its own, which has the role DatastoreBackup on the site's "
-        "namespace and no right to prune.",
+        "Each site backs up with its own API token, which has the DatastoreBackup role on the site’s namespace and no "
+        "prune permission.",
         ("fleet", spread(WIEN, GRAZ, offsite="many-to-one")),
         ("fleet", spread(WIEN, GRAZ, offsite="one-way")),
         BUCKET,
     ),
     (
         ADVICE,
-        "Pull: the target's account at the source has the role DatastoreReader and nothing else; the job's user "
-        "has Remote.Read and Datastore.Backup, and Datastore.Modify unless it is the job's owner itself. Prune at the "
-        "target, leave remove-vanished off.",
+        "Pull: the target’s account on the source has only the DatastoreReader role; the job’s user has Remote.Read "
+        "and Datastore.Backup, plus Datastore.Modify unless it is itself the job’s owner. Prune on the target and "
+        "leave remove-vanished off.",
         AWAY,
         PUSHED,
         PLAIN,
@@ -247,16 +247,16 @@ BACKUP_PAIRS = [
     ),
     (
         WARNING,
-        "Push: the source's account at the target, one for each job, has the role DatastoreBackup and nothing "
-        "else; the job's user has RemoteDatastore.Backup there, and Datastore.Read and Datastore.Audit at the source. "
-        "Prune at the target. A pull by a server that the source cannot log in to is safer.",
+        "Push: the source’s account on the target, one per job, has only the DatastoreBackup role; the job’s user has "
+        "RemoteDatastore.Backup there, and Datastore.Read and Datastore.Audit on the source. Prune on the target. A "
+        "pull by a server that the source cannot log in to is safer.",
         PUSHED,
         AWAY,
         PLAIN,
         ("hci-ceph", kept(s3=True, sync="push")),
     ),
     # --- tape: 20 TiB are 22 TB, and 95 % of 18 TB go onto a cartridge: two for each of five sets
-    (ADVICE, "A restore from tape needs every cartridge of its set, and goes through a datastore first.", TAPE, PLAIN),
+    (ADVICE, "A restore from tape needs every cartridge in the set and goes through a datastore first.", TAPE, PLAIN),
     (
         ADVICE,
         "Each new cartridge is optimised for up to 120 minutes before its first use; new cartridges: 10.",
@@ -287,7 +287,7 @@ BACKUP_PAIRS = [
     ),
     (
         WARNING,
-        "Removable disks are wanted, but no server of this catalogue has bays for a set: the bill contains none.",
+        "Removable disks were requested, but no server in this catalogue has bays for a set, so none are included.",
         ("cluster-shared", much(40, removable=True)),
         ("cluster-shared", much(1, removable=True)),
         ("cluster-shared", much(40)),
@@ -302,7 +302,7 @@ BACKUP_PAIRS = [
     ),
     (
         WARNING,
-        "Object lock must stay off, since garbage collection deletes: the object store is no immutable copy.",
+        "Object lock must stay off because garbage collection deletes data: the object store is not an immutable copy.",
         BUCKET,
         PLAIN,
     ),
@@ -315,7 +315,7 @@ BACKUP_PAIRS = [
     ),
     (
         WARNING,
-        "The machines have no Internet access, so they cannot reach a provider's object store.",
+        "The machines have no Internet access, so they cannot reach a provider’s object store.",
         ("hci-ceph", {**kept(s3=True), "air_gapped": True}),
         BUCKET,
         ("hci-ceph", {**kept(), "air_gapped": True}),
@@ -324,7 +324,8 @@ BACKUP_PAIRS = [
     # keys all
     (
         WARNING,
-        "Keep the encryption key on paper and off the systems that are backed up: without it nothing can be restored.",
+        "Keep the encryption key on paper and outside the systems being backed up: without it, nothing can be "
+        "restored.",
         ("hci-ceph", kept(encrypted=True)),
         PLAIN,
     ),

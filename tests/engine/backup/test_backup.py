@@ -245,7 +245,7 @@ def test_removable_disks_rotate_in_free_bays(catalogue, rules):
     found = design(catalogue, rules, removable=True, removable_sets=3)
     kept = found.backup.removable
     assert kept.usable_bytes >= found.backup.stored.typical_bytes
-    line = next(one for one in found.bill if "Removable sets" in str(one.because))
+    line = next(one for one in found.bill if "Removable disk sets" in str(one.because))
     assert (line.part, line.quantity) == (kept.part, 3 * kept.per_set)
     platform = catalogue.parts[next(nodes.platform for nodes in found.nodes if nodes.role == "backup")]
     disks = sum(drive.count for one in found.nodes for drive in one.drives if drive.use == "backup")
@@ -476,7 +476,7 @@ def test_a_copy_that_falls_behind_every_day_is_none(catalogue, rules):
         found = rule(mbps).copy_rule
         assert (found.offsite, found.offline) == (copies, copies)
         assert found.copies == 2 + copies
-        assert any("another place" in str(one) for one in found.missing) == (copies == 0)
+        assert any("off site" in str(one) for one in found.missing) == (copies == 0)
 
 
 def test_copies_without_backups_are_said_to_be_missing(catalogue, rules):

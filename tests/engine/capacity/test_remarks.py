@@ -104,7 +104,7 @@ CASES = [
     # --- ZFS: a block of 16 KiB has four sectors, and what it takes is a multiple of one more than its parity
     (
         WARNING,
-        "A single drive without redundancy: if it fails, everything on the pool has to be restored from backup",
+        "Single drive without redundancy: if it fails, the entire pool must be restored from backup",
         lambda: pool("mirror", 1),
         lambda: pool("mirror", 2),
     ),

@@ -99,7 +99,7 @@ CASES = [
     ),
     (
         "hci-ceph",
-        "The catalogue has no platform that meets the preferences.",
+        "No platform in the catalogue matches the preferences.",
         {"preferences": {"cpu_vendor": "Intel"}},
         {"preferences": {"cpu_vendor": "AMD"}},
     ),

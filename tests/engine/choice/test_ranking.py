@@ -54,7 +54,7 @@ CASES = [
         TWO,
         {"budget": "199.99"},
         CEPH,
-        "The only topology that meets every requirement and the budget.",
+        "The only topology that meets every requirement within budget.",
     ),
     (
         TWO,
@@ -75,14 +75,14 @@ CASES = [
         CEPH,
         "The project specifies * which is excluded. The cheapest of 2 topologies that meet every requirement.",
     ),
-    ((), {}, None, "No topology meets every requirement; the reasons say which requirement each one misses."),
+    ((), {}, None, "No topology meets every requirement; the reasons show which requirement each one fails."),
     # --- the loss of a site
     (
         TWO,
         {"lost": True},
         CEPH,
-        "No topology survives the loss of a site by itself. This one comes closest: the VMs are restored at "
-        "another site, by hand. The reasons against a stretch cluster say what it lacks.",
+        "No topology survives the loss of a site automatically. This one comes closest: the VMs are restored manually "
+        "at another site. The reasons for excluding a stretch cluster show what is missing.",
     ),
     (
         TWO,
@@ -95,8 +95,8 @@ CASES = [
         TWO,
         {"lost": True, "pinned": MESH},
         MESH,
-        "The project asks for this topology, which does not survive the loss of a site by itself: the VMs are "
-        "restored at another site, by hand.",
+        "The project specifies this topology, which does not survive the loss of a site automatically: the VMs are "
+        "restored manually at another site.",
     ),
     (
         (offer(CEPH, 100, both_sites=True),),
@@ -133,9 +133,7 @@ def test_what_each_offer_costs_more():
         (1, "Cheapest design that meets every requirement."),  # the first in every list
     ]
     (closest, *_), _, _ = ranked(offer(CEPH, 100), offer(MESH, 101), lost=True)
-    assert str(closest.ranking) == (
-        "Closest match: after the loss of a site its VMs are restored at another one, by hand."
-    )
+    assert str(closest.ranking) == ("Closest match: if a site is lost, its VMs are restored manually at another site.")
 
 
 def test_no_recommendation_is_without_its_case():

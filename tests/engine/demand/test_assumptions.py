@@ -36,10 +36,10 @@ def backup(**parts):
 
 KEPT = existing(servers=[{"count": 3, "cores": 32, "memory": "256 GiB"}], keep_nodes=True)
 CASES = [
-    ("sites", "No site was named: everything is planned at a single one.", {}, {"sites": SITES[:1]}),
+    ("sites", "No site specified: everything is planned at a single site.", {}, {"sites": SITES[:1]}),
     (
         "backup.wanted",
-        "No backup server was asked for: a new design includes one, an extension does not.",
+        "No backup server requested: a new design includes one, an extension does not.",
         {**KEPT, "backup": None},
         {**KEPT, **backup()},
     ),
@@ -66,7 +66,7 @@ CASES = [
     ),
     (
         "workload.reserve_percent",
-        "No reserve on measured use was stated: 30 % is assumed.",
+        "No headroom on measured usage was stated: 30 % is assumed.",
         guests(USED, size_by="measured"),
         guests(USED, size_by="measured", reserve_percent=30),
     ),
@@ -79,19 +79,19 @@ CASES = [
     ),
     (
         "workload.size_by",
-        "Sizing by use was asked for, but no use is known: VMs count with what they were given.",
+        "Sizing by usage was requested, but there is no usage data: VMs are sized by their allocation.",
         work(size_by="measured"),
         guests(USED, size_by="measured"),
     ),
     (
         "workload.groups.iops",
-        "No operations per second were stated: drives are chosen by capacity. Measure the load.",
+        "No IOPS specified: drives are selected by capacity. Measure the load.",
         {},
         guests(group(), group(iops=0)),
     ),
     (
         "workload.groups.iops",
-        "Some groups state no operations per second and count with none: measure their load.",
+        "Some groups have no IOPS specified and count as zero: measure their load.",
         guests(group(), group(iops=10, write_percent=30)),
         guests(group(iops=0), group(iops=10, write_percent=30)),
     ),
@@ -103,13 +103,13 @@ CASES = [
     ),
     (
         "workload.groups.storage",
-        "Nothing was said about how fast storage has to be: flash is assumed.",
+        "Storage performance not specified: flash is assumed.",
         {},
         guests(group(storage="flash")),
     ),
     (
         "workload.groups.storage",
-        "Not every group states how fast its storage has to be: flash is assumed for the others.",
+        "Some groups have no storage performance specified: flash is assumed for these.",
         guests(group(storage="disk"), group()),
         guests(group(), group()),
     ),
@@ -122,27 +122,27 @@ CASES = [
     ),
     (
         "workload.groups.ha",
-        "The project asks for no HA, but some VMs do: HA is planned for these only.",
+        "The project does not require HA, but some VMs do: HA is planned for these only.",
         {"availability": {"ha": False}, **guests(group(), group(ha=True))},
         {"availability": {"ha": False}},
     ),
     (
         "workload.groups.apart",
-        "Growth adds no VMs to those that are kept apart; added VMs may run on any node.",
+        "Growth adds no VMs that must be kept apart; new VMs can run on any node.",
         guests(group(), group(count=2, apart="db"), years=1, growth_percent_per_year=1),
         guests(group(), group(count=2, apart="db"), years=1, growth_percent_per_year=0),
     ),
     (
         "workload.groups.apart",
-        "Growth adds no VMs to those that are kept apart; added VMs may run on any node.",
+        "Growth adds no VMs that must be kept apart; new VMs can run on any node.",
         guests(group(), group(count=2, apart="db"), years=1, growth_percent_per_year=1),
         guests(group(), group(count=2), years=1, growth_percent_per_year=1),
     ),
     # --- what may fail
-    ("availability.ha", "Nothing was said about availability: HA is assumed.", {}, {"availability": {"ha": True}}),
+    ("availability.ha", "Availability not specified: HA is assumed.", {}, {"availability": {"ha": True}}),
     (
         "availability.ha",
-        "HA was neither requested nor declined: it is assumed, because node failures have to be survived.",
+        "HA was neither requested nor declined: it is assumed because node failures must be tolerated.",
         {"availability": {"node_failures": 1}},
         {"availability": {"node_failures": 1, "ha": True}},
     ),
@@ -172,44 +172,44 @@ CASES = [
     ),
     (
         "availability.rpo_minutes",
-        "No tolerable data loss was stated: with HA none is assumed (RPO 0).",
+        "Acceptable data loss not specified: with HA, none is assumed (RPO 0).",
         {},
         {"availability": {"rpo_minutes": 0}},
     ),
     (
         "availability.rpo_minutes",
-        "No tolerable data loss was stated: without HA, restoring from backup is assumed to be enough.",
+        "Acceptable data loss not specified: without HA, restoring from backup is assumed to be sufficient.",
         {"availability": {"ha": False}, **backup()},
         {"availability": {"ha": False}, **backup(wanted=False)},
     ),
     (
         "availability.rpo_minutes",
-        "No tolerable data loss was stated, and no backup is wanted: all data may be lost.",
+        "Acceptable data loss not specified, and no backup requested: all data may be lost.",
         {"availability": {"ha": False}, **backup(wanted=False)},
         {"availability": {"ha": False}, **backup()},
     ),
     (
         "availability.survive_site_loss",
-        "Nothing was said about the loss of a site: restoring from backup afterwards is assumed to be enough.",
+        "No requirement specified for the loss of a site: restoring from backup is assumed to be sufficient.",
         {"sites": SITES},
         {"sites": SITES[:1]},
     ),
     (
         "availability.survive_site_loss",
-        "Nothing was said about the loss of a site: restoring from backup afterwards is assumed to be enough.",
+        "No requirement specified for the loss of a site: restoring from backup is assumed to be sufficient.",
         {"sites": SITES},
         {"sites": SITES, "availability": {"survive_site_loss": False}},
     ),
     # --- backup
     (
         "backup.wanted",
-        "Nothing was said about backup: a backup server is included.",
+        "Backup not specified: a backup server is included.",
         {"backup": {}},
         {"backup": {"wanted": True}},
     ),
     (
         "backup.wanted",
-        "Details of the backup were given, but no yes or no: a backup server is included.",
+        "Backup details were given, but not whether backup is required: a backup server is included.",
         {"backup": {"keep": {"daily": 7}}},
         {"backup": {"keep": {"daily": 7}, "wanted": True}},
     ),
@@ -231,7 +231,7 @@ CASES = [
         backup(wanted=False),
         backup(),
     ),
-    ("backup.streams", "No number of simultaneous backups was stated: 4 is assumed.", backup(), backup(streams=4)),
+    ("backup.streams", "No number of concurrent backups was stated: 4 is assumed.", backup(), backup(streams=4)),
     *(
         (
             "backup.offsite_window_hours",
@@ -264,19 +264,19 @@ CASES = [
     # --- what is there
     (
         "existing.storage",
-        "No existing storage was named: the VMs' disks are planned on new drives.",
+        "No existing storage specified: VM disks are planned on new drives.",
         {},
         existing(storage=[{"kind": "nfs", "usable": "9 TiB"}]),
     ),
     (
         "existing.storage",
-        "The fabric of the existing storage has free ports for the new nodes.",
+        "The existing storage fabric has free ports for the new nodes.",
         existing(storage=[{"kind": "nfs", "usable": "9 TiB"}]),
         {},
     ),
     (
         "existing.quorum_host",
-        "No machine for a QDevice was named: where one is needed, the bill contains it.",
+        "No QDevice machine specified: one is included if needed.",
         existing(),
         existing(quorum_host=False),
     ),
@@ -295,18 +295,18 @@ CASES = [
     ),
     (
         "site_links",
-        "The links between the sites already exist and are not in the bill of materials.",
+        "The inter-site links already exist and are not in the bill of materials.",
         {"sites": SITES},
         {"sites": SITES[:1]},
     ),
     (
         "site_links",
-        "The links between the sites already exist and are not in the bill of materials.",
+        "The inter-site links already exist and are not in the bill of materials.",
         {"sites": [SITES[0], {"name": "Linz", "role": "witness"}]},
         {},
     ),
     # --- money
-    ("budget.net", "No budget was stated: the cheapest design is recommended.", {}, {"budget": {"net": "0.00"}}),
+    ("budget.net", "No budget specified: the cheapest design is recommended.", {}, {"budget": {"net": "0.00"}}),
     (
         "budget.subscription_years",
         "No term of the subscriptions was stated: 3 years are assumed.",
@@ -315,18 +315,19 @@ CASES = [
     ),
     (
         "preferences.subscription",
-        "No subscription level was stated: Basic is assumed, the lowest with support tickets.",
+        "No subscription level specified: Basic is assumed, the lowest level with support tickets.",
         {},
         {"preferences": {"subscription": "basic"}},
     ),
     (
         "preferences.subscription",
-        "No subscription level was stated: behind an air gap Standard is assumed, the lowest with an offline key.",
+        "No subscription level specified: for an air-gapped system, Standard is assumed, the lowest level with an "
+        "offline key.",
         {"air_gapped": True},
         {},
     ),
 ]
-ALWAYS = "Memory is not overcommitted; ballooning and KSM are not capacity."
+ALWAYS = "Memory is not overcommitted; ballooning and KSM do not count as capacity."
 
 
 @pytest.mark.parametrize(("key", "sentence", "left_open", "stated"), CASES)

@@ -209,7 +209,7 @@ def test_guests_stay_apart_and_need_a_replica():
 
 def test_fire_takes_the_backups_of_its_own_site_and_a_power_cut_nothing():
     assert str(judge("fleet", "1:site-1").data.short) == "No, backups are lost too"
-    assert str(judge("fleet", "2:site-1").data.short) == "Only as of the last backup"
+    assert str(judge("fleet", "2:site-1").data.short) == "Only up to the last backup"
     assert not judge("fleet", "1:feed-1 1:feed-2").data_lost
 
 

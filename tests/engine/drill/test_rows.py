@@ -21,12 +21,12 @@ def test_stretch_mode_needs_a_copy_at_each_site(name):
     assert (drives.storage, drives.copies_left, drives.guests.run) == ("stopped", 2, 0)
     assert "no copy at one of the sites" in str(drives.works.evidence)
     node = row(drill, "One node")
-    assert "no drive" in str(node.further.short)
+    assert "no drive failure" in str(node.further.short)
     whole_site = name == "stretch"  # its two nodes: Ceph goes on with the other site alone
     assert node.next_may_fail == whole_site
     assert (row(drill, "Another node during the repair").storage == "writes") == whole_site
     causes = [str(one.title) for one in drill.downtime.causes]
-    assert ("Several nodes of one site at once" in causes) != whole_site
+    assert ("Several nodes at one site at once" in causes) != whole_site
 
 
 def test_a_site_without_drives_but_with_monitors_is_not_rebuilt():
@@ -42,12 +42,12 @@ def test_making_room_needs_an_administrator(topology):
     assert (one.state, one.seconds) == ("manual", 123)
     number = re.match(r"Shut down (\d+) VMs? without HA by hand", str(one.remedy))[1]
     assert f"To make room, {number} VM" in str(one.text)
-    assert str(one.remedy).endswith("Repair the node. VMs without HA stay off until then")
+    assert str(one.remedy).endswith("Repair the node. VMs without HA stay down until then")
 
 
 @pytest.mark.parametrize("name", ["stretch", "far"])
 def test_the_site_link_names_the_risk_of_different_choices(name):
-    one = row(played(name)[1], "Link between the sites")
+    one = row(played(name)[1], "Inter-site link")
     assert one.state == "manual"
     assert "at worst all VMs stop" in str(one.pause.short)
     assert "Corosync and Ceph choose different sites" in str(one.remedy)
@@ -74,7 +74,7 @@ def test_a_node_keeps_its_vote_without_its_worst_card(name):
     )
     assert len(one.devices) == sum(card in both for both in ends)
     assert (one.state, one.quorum, one.guests.restart) == ("stops", True, 0)
-    assert str(one.remedy) == "Switch the affected node off and start its VMs elsewhere"
+    assert str(one.remedy) == "Power off the affected node and start its VMs elsewhere"
 
 
 def test_a_card_with_all_networks_is_a_restart():

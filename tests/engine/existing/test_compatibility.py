@@ -20,15 +20,15 @@ MEETING_PAIRS = [
     ),
     (
         WARNING,
-        "Processors of AMD and Intel meet in one cluster: VMs cannot be relied on to move between them while they "
-        "run. Shut them down for the move.",
+        "The cluster mixes AMD and Intel processors: live migration between them is not reliable. Shut VMs down to "
+        "migrate them.",
         {"name": "R740", "new": "EPYC 9124"},
         {"name": "R7525", "new": "EPYC 9124"},
     ),
     (
         ADVICE,
-        "Not every processor of today is known. VMs move to new nodes while they run only if the vendor is the same, "
-        "and their CPU type is one that the oldest processor has.",
+        "Not all existing processors are known. VMs can be live-migrated to new nodes only if the vendor is the same "
+        "and the oldest processor supports their CPU type.",
         {"new": "Xeon 6505P"},
         {},
     ),
@@ -62,7 +62,7 @@ MEETING_PAIRS = [
     ),
     (
         ADVICE,
-        "All nodes run the same versions: update the servers of today before a new node joins.",
+        "All nodes must run the same versions: update the existing servers before a new node joins.",
         {"version": "9.0", "new": "EPYC 9124"},
         {"version": "9.0"},
     ),

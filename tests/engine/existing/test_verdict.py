@@ -122,7 +122,7 @@ def test_an_extension_is_offered_only_to_who_keeps_the_servers():
 
 @pytest.mark.parametrize(("runs", "count"), [("single-zfs", 1), ("cluster-replicated", 3), ("hci-ceph", 3)])
 def test_what_runs_is_judged_as_it_was_built(runs, count):
-    for drives, answer in ((flash(), "Yes"), ([], "Yes, if the storage suffices")):
+    for drives, answer in ((flash(), "Yes"), ([], "Yes, if the storage is sufficient")):
         found = verdict([server(count, drives=drives)], vms(10), there={"topology": runs, "switch_gbps": 25})
         assert (found.topology, str(found.answer)) == (runs, answer)
 

@@ -59,10 +59,10 @@ def test_each_requirement_is_relaxed_by_its_smallest_step():
         "backup.keep": "5 backups kept per VM instead of 9",  # 3 of 5 daily and 2 of 4 weekly ones
         "preferences.subscription": "subscription level Standard instead of Premium",
         "availability.rpo_minutes": "up to 15 min instead of 0 min of data lost when a node fails",
-        "backup.offsite": "no copy of the backups at another place",
+        "backup.offsite": "no off-site backup copy",
         "availability.disk_failures": "drive failures tolerated per node: 1 instead of 2",
         "availability.node_failures": "node failures tolerated: 1 instead of 2",
-        "availability.ha": "no HA: after a failure the VMs stay down until the repair",
+        "availability.ha": "no HA: after a failure, the VMs stay down until the repair is complete",
     }
 
 
@@ -127,10 +127,10 @@ def test_the_last_step_is_the_last(requirement, asked, step):
 @pytest.mark.parametrize(
     ("budget", "title"),
     [
-        (None, "Economy: the cheapest design with one requirement less"),
-        ("all of it", "Economy: the cheapest design with one requirement less"),
-        ("a cent less", "Economy: the budget suffices if one requirement is relaxed"),
-        ("a cent", "Economy: the cheapest design with one requirement less; the budget does not suffice for it"),
+        (None, "Economy: the cheapest design with one requirement relaxed"),
+        ("all of it", "Economy: the cheapest design with one requirement relaxed"),
+        ("a cent less", "Economy: within budget if one requirement is relaxed"),
+        ("a cent", "Economy: the cheapest design with one requirement relaxed; still over budget"),
     ],
 )
 def test_economy_says_what_the_budget_has_to_do_with_it(budget, title):

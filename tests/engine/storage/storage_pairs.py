@@ -57,28 +57,28 @@ STORAGE_PAIRS = [
     (ADVICE, "Each node has 8 free bays for more of its drives.", ROOMY, FULL),
     (
         ADVICE,
-        "The free bays have no PCIe lanes left: no NVMe drive can be added.",
+        "No PCIe lanes are left for the free bays: no NVMe drives can be added.",
         (
             PAIR,
             growing(PAIR, 6, platform="am5-1u", **NVME)[1] | {"availability": {"rpo_minutes": 60, "disk_failures": 2}},
         ),
         ROOMY,
     ),
-    (ADVICE, "The memory slots are full: more memory means more nodes.", FULL, LAST, ROOMY),
-    (ADVICE, "The memory slots are full: more memory means exchanging the modules.", LAST, FULL),
-    (ADVICE, "The drive bays are full: more storage means more nodes.", FULL, LAST, ROOMY),
-    (ADVICE, "The drive bays are full: more storage means exchanging the drives.", LAST, FULL),
+    (ADVICE, "The memory slots are full: adding memory means adding nodes.", FULL, LAST, ROOMY),
+    (ADVICE, "The memory slots are full: adding memory means replacing the modules.", LAST, FULL),
+    (ADVICE, "The drive bays are full: adding capacity means adding nodes.", FULL, LAST, ROOMY),
+    (ADVICE, "The drive bays are full: adding capacity means replacing the drives.", LAST, FULL),
     (ADVICE, "The storage system has * free bays.", growing("cluster-shared", **ARRAY), ROOMY),
     (
         ADVICE,
-        "The bays of the storage system are full: more storage means a second system.",
+        "The storage system’s bays are full: adding capacity means a second system.",
         growing("cluster-shared", disk=5750, **ARRAY),
         growing("cluster-shared", **ARRAY),
     ),
     (
         WARNING,
-        "The storage plugin comes from the maker of the storage, not from Proxmox: have it confirmed for each new "
-        "version of Proxmox VE. It is planned over Ethernet, with all nodes seeing the same disks.",
+        "The storage plugin comes from the storage manufacturer, not from Proxmox: have it confirmed for each new "
+        "Proxmox VE version. The design assumes Ethernet, with all nodes seeing the same disks.",
         kept("plugin"),
         kept("nfs"),
     ),
@@ -129,14 +129,14 @@ STORAGE_PAIRS = [
     ),
     (
         WARNING,
-        "Ceph needs a CRUSH rule with the rack as failure domain, and its monitors spread evenly over the racks. While "
-        "a rack is down, its copies are not made again.",
+        "Ceph needs a CRUSH rule with rack as the failure domain, and monitors spread evenly across the racks. While "
+        "a rack is down, its replicas are not rebuilt.",
         ("hci-ceph", RACKS),
         ("two-node-replicated", {"availability": {"survive_rack_loss": True, "rpo_minutes": 15}}),
     ),
     (
         ADVICE,
-        "Run a Ceph manager beside each monitor: one is active, the others stand by.",
+        "Run a Ceph manager alongside each monitor: one is active, the others are on standby.",
         ("hci-ceph", {}),
         kept("ceph"),
     ),
@@ -149,21 +149,20 @@ STORAGE_PAIRS = [
     ),
     (
         ADVICE,
-        "The backup server cannot give the third vote here: it would be lost together with its site.",
+        "The backup server cannot provide the third vote here: it would be lost along with its site.",
         ("stretch-ceph", {**STRETCHED, **VOTING}),
         ("stretch-ceph", STRETCHED),
     ),
     (
         ADVICE,
-        "The backup server pushes its copy to the provider, with an account that may not delete there. Encrypt the "
-        "backups on the nodes, and agree with the provider on data protection and on the cost of a restore.",
+        "The backup server pushes its copy to the provider using an account without delete permission. Encrypt the "
+        "backups on the nodes, and agree data protection terms and restore costs with the provider.",
         ("hci-ceph", HOSTED),
         ("hci-ceph", {"backup": {"wanted": True, "offsite": "one-way"}}),
     ),
     (
         WARNING,
-        "A copy at a provider needs Internet access and its price in the catalogue: a second server is "
-        "planned instead.",
+        "A copy at a provider requires Internet access and a catalogue price: a second server is planned instead.",
         ("hci-ceph", {**HOSTED, "air_gapped": True}),
         ("hci-ceph", HOSTED),
     ),
@@ -174,7 +173,7 @@ STORAGE_PAIRS = [
     ),
     (
         ADVICE,
-        "The SATA drives are connected to the board, without a card: order its cables, and set it to AHCI.",
+        "The SATA drives connect to the onboard controller, without a card: order its cables and set it to AHCI.",
         ("hci-ceph", {"preferences": {"drive": "ssd-sata-mu-1.92tb", "platform": "sr635-v3"}}),
         kept("nfs"),
     ),

@@ -99,7 +99,7 @@ CASES = [
     ),
     (
         "cluster-shared",
-        "HA needs storage that survives the failure of a controller; the existing one has a single one.",
+        "HA needs storage that survives a controller failure; the existing storage has only one controller.",
         {"existing": {"storage": [{"kind": "fc", "usable": "60 TiB", "redundant": False}]}, **NO_ARRAY},
         {"existing": {"storage": [{"kind": "fc", "usable": "60 TiB", "redundant": None}]}, **NO_ARRAY},
     ),
@@ -125,8 +125,8 @@ CASES = [
     ),
     (
         "hci-ceph",
-        "The loss of a site has to be survived: that takes 2 sites and a tie-breaker, and this topology has only 1 "
-        "site.",
+        "The loss of a site must be tolerated: this requires two sites and a tie-breaker, but this topology has only "
+        "one site.",
         available(**LOST),
         available(survive_site_loss=False),
     ),
@@ -145,19 +145,19 @@ CASES = [
     # --- existing storage: the largest counts, filled to 80 %
     (
         "cluster-shared",
-        "A new storage system for 1,000 GiB is needed. The project wants none to be bought.",
+        "A new storage system for 1,000 GiB is needed. The project rules out buying one.",
         NO_ARRAY,
         {**stored("60 TiB"), **NO_ARRAY},
     ),
     (
         "cluster-shared",
-        "A SAS enclosure without controllers is no storage system: it offers no RAID that nodes can share.",
+        "A SAS enclosure without controllers is not a storage system: it provides no RAID that nodes can share.",
         {"existing": {"storage": [{"kind": "sas-enclosure", "usable": "60 TiB"}]}, **NO_ARRAY},
         {"existing": {"storage": [{"kind": "sas", "usable": "60 TiB"}]}, **NO_ARRAY},
     ),
     (
         "cluster-shared",
-        "The loss of 1 rack has to be survived. A storage system stands in one rack, and would be lost with it.",
+        "The loss of 1 rack has to be survived. A storage system sits in a single rack and would be lost with it.",
         {"availability": {"survive_rack_loss": True}},
         {},
     ),
@@ -228,7 +228,8 @@ CASES = [
     ("stretch-ceph", "A stretch cluster needs 2 sites with VMs; the project has 1.", {"sites": SITES[:1]}, apart()),
     (
         "stretch-ceph",
-        "A tie-breaker at a third location is needed: the project names none, and 2 places alone have no majority.",
+        "A tie-breaker at a third location is required: the project specifies none, and two sites alone cannot form a "
+        "majority.",
         {"sites": SITES[:2]},
         {"sites": SITES},
     ),
@@ -260,7 +261,7 @@ CASES = [
     ),
     (
         "stretch-ceph",
-        "The loss of 1 site has to be survived; without HA no VM restarts at the other site.",
+        "The loss of one site must be tolerated; without HA, no VM restarts at the other site.",
         apart(**available(ha=False, **LOST)),
         apart(**available(**LOST)),
     ),
@@ -274,13 +275,13 @@ CASES = [
     ("fleet", "A fleet needs at least 2 sites; the project has 1.", {"sites": SITES[:1]}, {"sites": SITES[:2]}),
     (
         "fleet",
-        "The loss of 1 site has to be survived; without a backup at the other site no VM can be restored.",
+        "The loss of one site must be tolerated; without a backup at the other site, no VM can be restored.",
         {"sites": SITES[:2], **available(**LOST)},
         {"sites": SITES[:2], **available(**LOST), **BACKUP},
     ),
     (
         "fleet",
-        "The loss of 1 site has to be survived; VMs do not restart by themselves between independent clusters.",
+        "The loss of one site must be tolerated; VMs do not fail over automatically between independent clusters.",
         apart(**available(**LOST), **BACKUP),
         apart(5.1, **available(**LOST), **BACKUP),
     ),

@@ -63,6 +63,6 @@ def test_who_saved_it_and_when(tmp_path: Path, monkeypatch) -> None:  # type: ig
     monkeypatch.setattr(conflicts, "getuser", lambda: "eva")
     first, last = said(path, None)
     assert re.fullmatch(r"It was saved on 2[12] September 2026 at \d\d:\d\d:20\.", first)
-    assert last == "It is no project that this version of Rackwright can open."
+    assert last == "It is not a project that this version of Rackwright can open."
     monkeypatch.setattr(conflicts, "getuser", lambda: "max")
     assert said(path, None)[0].startswith("It was saved by eva on 2")

@@ -57,12 +57,12 @@ def test_a_new_project_lacks_guests_and_nothing_else_blocks() -> None:
 @pytest.mark.parametrize(
     ("step", "path", "value", "good", "words"),
     [
-        (StepId.CUSTOMER, "customer.name", " ", "x", "Customer’s name: missing"),
+        (StepId.CUSTOMER, "customer.name", " ", "x", "Customer name: missing"),
         (StepId.SITES, "site_links.0.rtt_ms", None, 0, "Round-trip time Vienna – Graz: unknown"),
         (StepId.SITES, "site_links", (), sample.project().site_links, "Links: none between the sites"),
-        (StepId.STORAGE, "existing.switch_gbps", None, 1, "Speed of the switches: unknown"),
+        (StepId.STORAGE, "existing.switch_gbps", None, 1, "Switch speed: unknown"),
         (StepId.STORAGE, "existing.quorum_host", None, False, "Quorum host: unknown"),
-        (StepId.BACKUP, "backup.keep", Keep(), Keep(daily=1), "Kept backups: none would be kept"),
+        (StepId.BACKUP, "backup.keep", Keep(), Keep(daily=1), "Retention: no backups would be kept"),
         (StepId.OFFER, "offer.vendor", " ", "x", "Your company: missing"),
     ],
 )
@@ -79,7 +79,7 @@ def test_a_single_place_needs_no_link() -> None:
 
 def test_a_witness_holds_no_guests() -> None:
     witness = remove_sites(sample.project(), {0, 1})
-    assert problems(StepId.SITES, witness) == ["Sites: none of them can hold VMs"]
+    assert problems(StepId.SITES, witness) == ["Sites: none can host VMs"]
     assert problems(StepId.SITES, remove_sites(witness, {0})) == [], "one place needs no row"
 
 
@@ -90,14 +90,14 @@ def test_a_witness_holds_no_guests() -> None:
         (StepId.WORKLOAD, {"workload.groups": ()}, "0 VMs"),
         (StepId.WORKLOAD, {"workload.groups": (GuestGroup(vcpus=1, memory=1, disk=1),)}, "1 VM"),
         (StepId.SITES, {"site_links": (), "sites": ()}, "1 site"),
-        (StepId.AVAILABILITY, {"availability": None}, "HA, one node may fail"),
-        (StepId.AVAILABILITY, {"availability.node_failures": None}, "HA, one node may fail"),
+        (StepId.AVAILABILITY, {"availability": None}, "HA, tolerates 1 node failure"),
+        (StepId.AVAILABILITY, {"availability.node_failures": None}, "HA, tolerates 1 node failure"),
         (StepId.AVAILABILITY, {"availability.node_failures": 2}, "HA, 2 nodes may fail"),
         (StepId.AVAILABILITY, {"availability.ha": False}, "no high availability"),
         (StepId.AVAILABILITY, {"availability.ha": False, "workload.groups.1.ha": True}, "HA for some VMs"),
         (StepId.STORAGE, {"existing.storage": ()}, "no existing storage"),
-        (StepId.BACKUP, {"backup": None}, "as usual"),
-        (StepId.BACKUP, {"backup.keep": None}, "as usual"),
+        (StepId.BACKUP, {"backup": None}, "default settings"),
+        (StepId.BACKUP, {"backup.keep": None}, "default settings"),
         (StepId.BACKUP, {"backup.wanted": False}, "no backup"),
         (StepId.BUDGET, {"budget.net": None}, "no limit"),
     ],
@@ -114,7 +114,7 @@ def test_loss_of_a_site_needs_sites() -> None:
     project = answered(sample.project(), "availability.survive_site_loss", True)
     assert problems(StepId.AVAILABILITY, project) == []
     without_witness = remove_sites(project, {2})
-    assert problems(StepId.AVAILABILITY, without_witness) == ["Loss of a site: no third site for the witness"]
+    assert problems(StepId.AVAILABILITY, without_witness) == ["Site failure: no third site for the witness"]
     one = remove_sites(project, {1})
     assert problems(StepId.AVAILABILITY, one) == ["Loss of a site: needs two data sites, there are 1"]
     assert one.site_links == ()

@@ -56,9 +56,9 @@ def test_what_is_built_as_sold_agrees_and_without_files_nothing_does(name, tmp_p
         (lambda f: f["osds"]["nodes"][1].update(status="down"), "OSDs up and in (pve1)"),
         (lambda f: f["osds"]["nodes"][1].update(kb=10**9), "OSDs up and in (pve1)"),
         (lambda f: f["pools"][1].update(min_size=1), "Pool flash"),
-        (lambda f: f["pools"].pop(), "Pool for VMs"),
+        (lambda f: f["pools"].pop(), "VM pool"),
         (lambda f: f["health"]["quorum"].pop(), "Monitors in quorum"),
-        (lambda f: f["health"]["health"].update(status="HEALTH_WARN"), "Health of Ceph"),
+        (lambda f: f["health"]["health"].update(status="HEALTH_WARN"), "Ceph health"),
     ],
 )
 def test_a_mistake_is_the_one_difference(mistake, title, tmp_path):

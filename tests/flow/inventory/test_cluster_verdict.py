@@ -70,7 +70,7 @@ def test_full_local_storage_is_short_today(sized, count, rows, data):
 def test_one_full_zfs_pool_is_not_halved_for_replicas(sized):
     found = sized(nodes() + guests() + storage("zfspool", 3800, 10, 10))
     assert found.demand.disk_bytes == 3800 * GIB
-    assert "the VMs are replicated, the storage suffices, the drives are as assumed" in str(found.existing.answer)
+    assert "the VMs are replicated, the storage is sufficient, the drives are as assumed" in str(found.existing.answer)
 
 
 def test_local_storage_without_replicas_is_a_rebuild_even_with_room(sized):

@@ -56,14 +56,14 @@ def folder(tmp_path_factory: pytest.TempPathFactory) -> Path:
     [
         ("project.txt", "project", "Open this project"),
         ("offer.txt", "project", "Open the project in this PDF"),
-        ("prices.csv", "prices", "Read this price list"),
-        ("prices.xlsx", "prices", "Read this price list"),
-        ("prices.xls", "prices", "Read this price list"),
-        ("guests.xls", "inventory", "Read this inventory"),
-        ("asked.csv", "tender", "Answer this requirement list"),
-        ("guests.csv", "inventory", "Read this inventory"),
-        ("guests.xlsx", "inventory", "Read this inventory"),
-        ("export", "inventory", "Read this inventory"),
+        ("prices.csv", "prices", "Import this price list"),
+        ("prices.xlsx", "prices", "Import this price list"),
+        ("prices.xls", "prices", "Import this price list"),
+        ("guests.xls", "inventory", "Import this inventory"),
+        ("asked.csv", "tender", "Answer this requirements list"),
+        ("guests.csv", "inventory", "Import this inventory"),
+        ("guests.xlsx", "inventory", "Import this inventory"),
+        ("export", "inventory", "Import this inventory"),
         ("guests.csv guests.xlsx", "inventory", "Read 2 files as one inventory"),
         ("guests.csv notes.csv", "inventory", "Read 2 files as one inventory"),
         ("guests.csv project.txt", "inventory", None),
@@ -79,7 +79,11 @@ def folder(tmp_path_factory: pytest.TempPathFactory) -> Path:
 )
 def test_files_are_known_by_what_they_hold(folder: Path, names: str, action: str, title: str | None) -> None:
     found = what_happens([folder / name for name in names.split()], at_start=False)
-    assert (found.action, str(found.title), found.fits) == (action, title or "This cannot be read", title is not None)
+    assert (found.action, str(found.title), found.fits) == (
+        action,
+        title or "This cannot be imported",
+        title is not None,
+    )
 
 
 @pytest.mark.parametrize(

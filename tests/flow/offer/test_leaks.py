@@ -180,10 +180,10 @@ def test_a_price_of_the_catalogue_and_a_markup_have_causes_of_their_own_in_the_w
     assessment = later.size(project, DAY)
     offer = completed(make_offer(project, assessment, on=DAY, view=view), project, later.size)
     causes = {str(one.cause): one.net for one in offer.changes}
-    assert causes["prices of the catalogue"] > 0
+    assert causes["catalogue prices"] > 0
     assert sum(causes.values()) == offer.total_net - project.revisions[0].total_net
     if view == "customer":
-        assert "prices of this offer" in causes
+        assert "prices in this offer" in causes
         assert not any("markup" in cause or "31.37" in cause for cause in causes)
         for path in write_files(offer, tmp_path, ENGLISH, FILE_KINDS):
             texts = opened(path.name, path.read_bytes())

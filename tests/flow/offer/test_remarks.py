@@ -72,14 +72,14 @@ LATE = {**TENDER, "binding_until": END + timedelta(days=1)}
 PAIRS: list[tuple[str, str, Callable[[], Offer], Callable[[], Offer]]] = [
     (
         "blocker",
-        "Your company is missing: enter it with the terms of the offer, or in the branding.",
+        "Your company name is missing: enter it in the offer terms or in the branding.",
         said(vendor=""),
         said(vendor="H"),
     ),
     (
         "blocker",
-        "The terms are still the example ones: replace them by your own, in the branding or where they stand "
-        "in the bill.",
+        "The example terms are still in use: replace them with your own, in the branding or where they appear in the "
+        "bill of materials.",
         edited(text=WARNING),
         edited(text="Server"),
     ),
@@ -146,7 +146,7 @@ PAIRS: list[tuple[str, str, Callable[[], Offer], Callable[[], Offer]]] = [
         said(**LATE),
         said(**TENDER),
     ),
-    ("note", "The end of the binding period is missing.", said(mode="tender"), said(**TENDER)),
+    ("note", "The bid validity date is missing.", said(mode="tender"), said(**TENDER)),
     (
         "note",
         f"{PART}: the offer is valid longer than this price. Reason: agreed",
@@ -220,27 +220,27 @@ PAIRS: list[tuple[str, str, Callable[[], Offer], Callable[[], Offer]]] = [
     ),
     (
         "blocker",
-        "Selling prices are missing: enter a markup or a margin in the calculation (internal view).",
+        "Selling prices are missing: enter a markup or a margin under Costing (internal view).",
         lambda: offered(project(), AT_COST, "customer"),
         lambda: offered(project(markup_percent=1), AT_COST, "customer"),
     ),
     (
         "blocker",
-        "The calculation lacks a reason: the internal view shows which one, and you enter it there.",
+        "A reason is missing from the costing: open the internal view to see which one and enter it.",
         lambda: offered(project(markup_percent=0), SOLD, "customer"),
         lambda: offered(project(markup_percent=1), SOLD, "customer"),
     ),
     (
         "note",
-        "The customer’s files show no comparisons, no variants and no expansion, because for some parts only the "
-        "purchase price is known. Enter a markup or a margin for the whole offer.",
+        "The customer’s files omit comparisons, variants and expansion because only the purchase price is known for "
+        "some parts. Enter a markup or a margin for the whole offer.",
         of(with_bill(SOLD, Topology.HCI_CEPH_MESH, AT_COST.best.design.bill)),
         of(SOLD),
     ),
     # --- what the customer said beside the sizing; 2 nodes have 32 cores each
     (
         "note",
-        "Nobody at the customer knows Linux: include training in the offer.",
+        "The customer has no Linux skills: include training in the offer.",
         asked(linux="no"),
         asked(linux="yes"),
     ),

@@ -37,7 +37,7 @@ def change(catalogue: Catalogue, field: str, value: object, id: str = PART) -> C
 def test_an_amount_says_that_it_was_entered_and_the_rest_stays_indicative():
     made = change(BUNDLED, "net", D("321.00"))
     price = made.parts[PART].price
-    assert (price.net, price.source, price.date, price.confidence) == (D("321.00"), "entered by hand", DAY, "A")
+    assert (price.net, price.source, price.date, price.confidence) == (D("321.00"), "entered manually", DAY, "A")
     assert not price.indicative
     assert not made.indicative
     assert made.label == "Own prices as of 22 November 2026"

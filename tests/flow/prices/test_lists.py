@@ -97,7 +97,7 @@ def test_a_workbook_with_typed_cells_and_a_markup(tmp_path):
     made, report, mapping = take_price_list(path, CATALOGUE, DAY, (), given)
     price = made.parts["epyc-4245p"].price
     assert (price.purchase_net, price.net, price.valid_until) == (D("100.10"), D("112.61"), date(2026, 12, 24))
-    assert made.parts["am5-1u"].price.valid_until == date(2026, 12, 22), "30 days if the list gives none"
+    assert made.parts["am5-1u"].price.valid_until == date(2026, 12, 22), "30 days if not in the list"
     assert report.taken == 2
     again, _, _ = take_price_list(path, CATALOGUE, DAY, (mapping,))
     assert again == made, "the second list of this supplier needs no words"
@@ -145,7 +145,7 @@ def test_the_window_sizes_with_the_catalogue_of_the_settings(german, monkeypatch
     [
         ("a,b\n1,2\n", "no column with part numbers was found: assign one"),
         ("part,what\nx,y\n", "no column with a price was found: assign one; the headings are part, what"),
-        ("", "holds no rows"),
+        ("", "contains no rows"),
     ],
 )
 def test_what_is_no_list_is_refused(tmp_path, content, words):
@@ -296,10 +296,10 @@ def test_a_report_says_of_each_row_what_became_of_it(tmp_path):
     ]
     _, report = taken(tmp_path, "part,selling price\n" + "".join(f"{id},{price}\n" for id, price in rows))
     assert [(one.row, one.part, one.kind, str(one.text)) for one in report_rows(report)] == [
-        (2, "am5-1u", "taken", "taken, as before"),
-        (3, "epyc-4245p", "taken", "taken, dearer"),
+        (2, "am5-1u", "taken", "imported, unchanged"),
+        (3, "epyc-4245p", "taken", "imported, price up"),
         (4, "nobody", "unknown-part", "the catalogue has no part “nobody”"),
-        (5, "epyc-4345p", "taken", "taken, cheaper"),
+        (5, "epyc-4345p", "taken", "imported, price down"),
         (6, "am5-1u", "duplicate", "is listed twice with the same price"),
         (7, "am5-1u", "duplicate", "is listed twice with different prices; row 2 was taken"),
     ]

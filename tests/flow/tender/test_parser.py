@@ -167,9 +167,9 @@ def test_ports_to_the_storage_are_none_to_the_network(text: str, status: str | N
 
 def test_an_open_answer_names_the_nearest_figure() -> None:
     found = answer("Nach dem Ausfall eines Servers stehen mindestens 100 Prozessorkerne zur Verfügung.")
-    assert str(found.hint) == "Cores for VMs after the failure of a server: 96"
+    assert str(found.hint) == "Cores for VMs after a server failure: 96"
     assert str(answer("Wiederherstellung des Systems in 72 Stunden").hint) == "Restore of all VMs: 48 h"
-    assert str(answer("Server mit 32 Kernen und goldenen Griffen").hint).startswith("Physical cores of each server: 32")
+    assert str(answer("Server mit 32 Kernen und goldenen Griffen").hint).startswith("Physical cores per server: 32")
 
 
 def test_letters_may_be_made_of_two_signs() -> None:

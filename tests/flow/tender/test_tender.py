@@ -170,7 +170,7 @@ def test_an_open_exclusion_criterion_blocks_the_release(buyers, tmp_path):
     assert "Exclusion criterion 1.5: not answered" in [str(text) for text in bundle.blockers]
     missing = [str(text) for text in bundle.missing]
     assert "The bidder’s name is missing." in missing
-    assert "The end of the binding period is missing." in missing
+    assert "The bid validity date is missing." in missing
     paths = write_bundle(bundle, tmp_path / "bid", ENGLISH)
     assert [path.name for path in paths] == ["checklist.txt"]
     drafted = write_bundle(bundle, tmp_path / "bid", ENGLISH, draft=True)

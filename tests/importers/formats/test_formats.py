@@ -76,7 +76,7 @@ def test_its_files_are_read_by_the_command_line_and_announced_over_the_window(
     barn: Path, kind: str, capsys: pytest.CaptureFixture[str]
 ) -> None:
     path = files(barn)[kind]
-    assert what_happens([path], at_start=True).title.template == "Read this inventory"
+    assert what_happens([path], at_start=True).title.template == "Import this inventory"
     assert cli.main(["import", str(path), "--json"]) == 0
     said = json.loads(capsys.readouterr().out)
     assert said["files"][0]["format"] == "Barn"

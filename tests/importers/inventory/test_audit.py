@@ -178,7 +178,7 @@ PAIRS: list[tuple[str, str, Any, Any]] = [
     # The median of two is between them: 511.5 and 512 MiB
     (
         "warning",
-        "the memory of half of the VMs is below 512 MiB: is the column in GiB? It was read as MiB",
+        "half of the VMs have less than 512 MiB of memory: is the column in GiB? It was read as MiB",
         lambda: read(export(vinfo=[{**GUEST, "VM": n, "Memory": 511} for n in "ab"])),
         lambda: read(export(vinfo=[{**GUEST, "VM": n, "Memory": 512} for n in "ab"])),
     ),
@@ -296,7 +296,7 @@ PAIRS: list[tuple[str, str, Any, Any]] = [
     ),
     (
         "warning",
-        "there are vSAN datastores: Provisioned and In Use contain the copies that vSAN keeps",
+        "vSAN datastores found: Provisioned and In Use include vSAN’s replicas",
         lambda: beside("vdatastore", {"Name": "a", "Type": "VMFS"}, {"Name": "b", "Type": "vsan"}),
         lambda: beside("vdatastore", {"Name": "a", "Type": "VMFS"}),
     ),
@@ -341,7 +341,7 @@ PAIRS: list[tuple[str, str, Any, Any]] = [
     # --- other sheets
     (
         "warning",
-        "the memory is in GiB, as a comparison with vMemory shows; it was converted",
+        "a comparison with vMemory shows that memory is in GiB; the values were converted",
         lambda: beside("vmemory", {"VM": "plain", "Size MiB": 4096 * 1024}),
         lambda: read(
             export(
@@ -379,7 +379,7 @@ PAIRS: list[tuple[str, str, Any, Any]] = [
     ),
     (
         "info",
-        "left out: sums below the rows; they fit; rows 3",
+        "skipped: totals below the rows; they match; rows 3",
         lambda: guest("Summe", Powerstate="", Template=""),
         lambda: guest("Summe"),
     ),

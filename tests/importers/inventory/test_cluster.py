@@ -64,7 +64,7 @@ def test_any_order_gives_the_same_cluster(tmp_path):
         (one.name, one.count, one.cores, [(d.count, d.size // TIB) for d in one.drives]) for one in found.servers
     ] == [("pve1, pve2", 2, 32, [(4, 2)]), ("pve3", 1, 32, [(1, 4), (2, 2)])]
     assert all(
-        what_happens([path], at_start=True).title.template == "Read this inventory"
+        what_happens([path], at_start=True).title.template == "Import this inventory"
         for path in (tmp_path, *whole(tmp_path))
     )
 

@@ -96,9 +96,9 @@ def test_what_is_certain_comes_in_at_once_and_can_be_looked_at(person: Person, t
     assert not is_asked(person)
     assert guests(person) == [("a", 8, 100), ("b", 16, 200)]
     press(person, "show-columns")
-    assert person.found(QComboBox, "meaning-Backup (GB)").currentText() == "Left out"
+    assert person.found(QComboBox, "meaning-Backup (GB)").currentText() == "Ignored"
     mean(person, "Backup (GB)", "Disk, GB")
-    assert person.found(QComboBox, "meaning-Disk (GB)").currentText() == "Left out", "one column has the disks"
+    assert person.found(QComboBox, "meaning-Disk (GB)").currentText() == "Ignored", "one column has the disks"
     mean(person, "Disk (GB)", "Disk, GB")
     assert person.found(QComboBox, "meaning-Backup (GB)").currentText() == "Disk, GB", "or both, as somebody says"
     press(person, "list-take")
@@ -110,7 +110,7 @@ def test_what_is_certain_comes_in_at_once_and_can_be_looked_at(person: Person, t
 def test_a_list_without_names_is_refused_and_stays_as_it_was(person: Person, tmp_path: Path) -> None:
     drop(person, workbook(tmp_path / "servers.xlsx", {"Servers": CERTAIN}))
     press(person, "show-columns")
-    mean(person, "Name", "Left out")
+    mean(person, "Name", "Ignored")
     assert "needs a name" in person.found(QLabel, "list-proof").text()
     assert person.found(QComboBox, "meaning-Name").currentText() == "Name"
     press(person, "list-cancel")
@@ -121,7 +121,7 @@ def test_a_list_without_names_is_refused_and_stays_as_it_was(person: Person, tmp
 @pytest.mark.parametrize(
     ("total", "words"),
     [
-        (24, "The sum row of your list says the same."),
+        (24, "This matches the totals row in your list."),
         (34, "“RAM (GB)”: the sum row says 34 GiB, the rows add up to 24 GiB."),
     ],
 )

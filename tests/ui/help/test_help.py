@@ -141,7 +141,7 @@ def test_the_guide_is_searched_by_keyboard(open_window: OpenWindow) -> None:
     person.press("Ctrl+F")
     person.write("quorum")
     found = [guide.list.item(row).text() for row in range(guide.list.count())]
-    assert found == ["What is there", "Glossary"]
+    assert found == ["Existing hardware", "Glossary"]
     person.press("Down")
     person.press("Down")
     assert guide.text.textCursor().selectedText().casefold() == "quorum"
@@ -149,7 +149,7 @@ def test_the_guide_is_searched_by_keyboard(open_window: OpenWindow) -> None:
     person.press("Ctrl+F")
     person.write("nobody wrote this")
     person.press("Return")
-    assert guide.list.item(0).text() == "Nothing found"
+    assert guide.list.item(0).text() == "No results"
     assert guide.search.hasFocus()
     guide.search.clear()
     assert guide.list.count() == len(PAGES)

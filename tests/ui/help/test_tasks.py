@@ -111,7 +111,7 @@ def test_keep_a_backup_at_another_place(newcomer: Person) -> None:
     newcomer.wait()
     assert _backup_servers(newcomer) == 1
     newcomer.go(StepId.BACKUP)
-    newcomer.choose("backup.offsite", "one way to a second server")
+    newcomer.choose("backup.offsite", "one-way to a second server")
     newcomer.fill("backup.offsite_mbps", "1")
     newcomer.wait()
     assert _backup_servers(newcomer) == 2

@@ -266,7 +266,7 @@ def test_a_sent_revision_is_frozen_and_the_next_lists_its_changes(person: Person
         shown = read(person, f"change-{row}")
         sign = 1 if shown.startswith("+") else -1
         assert sign * amount(shown.lstrip("+−")) == change.net
-    assert "discount on the offer" in person.words()
+    assert "overall discount" in person.words()
     total = Decimal(truth(person.session.project)["total_net"])
     assert total - sent.total_net == sum(one.net for one in expected)
     assert person.session.project.revisions == saved.revisions
@@ -284,7 +284,7 @@ def test_what_stands_against_sending_is_listed_and_blocks_it(person: Person) -> 
     person.wait()
     tab(person, "files")
     words = person.words()
-    assert "Prevents sending:" in words
+    assert "Blocks sending:" in words
     assert "✕ These are indicative prices" in words
     assert not person.found(QPushButton, "send").isEnabled()
 
@@ -360,7 +360,7 @@ def test_costs_over_the_years_are_those_of_the_documents(person: Person) -> None
         return amount(str(table.model().index(rows[name], column).data()))
 
     last = table.model().columnCount() - 1
-    assert cell("Sum of the offer", last) == costs.total
+    assert cell("Offer total", last) == costs.total
     assert cell("VMware, support & hosting", last) == 5 * 48_000 == costs.today_total
     assert cell("Savings", last) == 240_000 - costs.total
     assert costs.kwh_price == Decimal("0.41")

@@ -140,7 +140,7 @@ def test_the_exploration_is_cancelled_and_begun_again(open_window: OpenWindow) -
     count = len(tried)
     person.qtbot.wait(100)
     assert len(tried) == count, "it goes on although it was cancelled"
-    assert "Other answers were not tried." in person.words()
+    assert "Alternatives were not evaluated." in person.words()
     person.click(person.found(QPushButton, "explore-again"))
     person.qtbot.waitUntil(lambda: len(tried) > count, timeout=10_000)
     person.go(StepId.BUDGET)

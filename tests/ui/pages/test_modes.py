@@ -70,12 +70,12 @@ def test_switching_keeps_every_answer(open_window: OpenWindow) -> None:
 def test_an_answer_in_plain_words_stands_in_the_expert_field(open_window: OpenWindow) -> None:
     person = open_window()
     plain(person)
-    assert person.step(StepId.AVAILABILITY).title == "If something breaks"
+    assert person.step(StepId.AVAILABILITY).title == "Outages"
     person.go(StepId.AVAILABILITY)
     answer(person, "downtime", "an hour")
     person.go(StepId.WORKLOAD)
     answer(person, "growth", "I don’t know")
-    assert person.step(StepId.WORKLOAD).note == "Programs: none yet"
+    assert person.step(StepId.WORKLOAD).note == "Applications: none yet"
     pick(person, "files", "about 2 TB")
     assert person.window.actions_["undo"].toolTip() == "Undo: Shared files (Ctrl+Z)"
     person.press("Ctrl+M")
@@ -131,7 +131,7 @@ def test_the_lay_customer_hands_over_what_the_partner_opens(open_window: OpenWin
     assert not partner.session.plain
     words = partner.words()
     assert "Open questions" in words
-    assert "How many people in your organisation work with computers?" in words
+    assert "How many people in your organisation use computers?" in words
     assert "about 25" in words
     links = partner.window.findChildren(QPushButton)
     link = next(one for one in links if one.accessibleName().startswith("Answer: If a server"))
@@ -196,8 +196,8 @@ def test_a_lay_customer_answers_everything_by_keyboard(open_window: OpenWindow, 
     person.press("Space")
     saved = read_project(tmp_path / "keys.json")
     words = {str(question): str(answers) for question, answers in said(saved)}
-    needed = "USB keys that a program needs to run (dongles)"
-    assert words["Is there anything special?"] == f"graphics cards, CAD or AI, {needed}"
+    needed = "USB keys that an application needs to run (dongles)"
+    assert words["Do you have any special requirements?"] == f"graphics cards, CAD or AI, {needed}"
 
 
 def test_an_empty_suggestion_leads_to_the_question_that_is_missing(open_window: OpenWindow) -> None:
@@ -313,7 +313,7 @@ def test_a_rule_of_practice_is_changed_and_given_back(open_window: OpenWindow) -
     assert person.session.project.rules == {"default.years": 4.5}
     person.press("Ctrl+Z")
     assert card.lines["default.years"].text() == "3"
-    (back,) = [one for one in card.findChildren(QPushButton) if one.text() == "As usual" and one.isVisible()]
+    (back,) = [one for one in card.findChildren(QPushButton) if one.text() == "Use default" and one.isVisible()]
     person.click(back)
     assert person.session.project.rules == {}
 
@@ -363,7 +363,7 @@ def test_what_is_typed_while_another_language_is_prepared_is_kept(open_window: O
     person.session.set_language("en")
     person.rest()
     assert person.session.project.workload.groups[0].name == "Mail and files"
-    assert "What has to run?" in person.words()
+    assert "What needs to run?" in person.words()
     # A page is on its way when the words change, and somebody types into it already.
     QTest.keyClick(person.focus(), Qt.Key.Key_7, Qt.KeyboardModifier.ControlModifier)
     person.session.set_language("de")

@@ -161,7 +161,7 @@ def test_nobody_is_reproached_with_a_step_that_is_still_to_come(customer: Person
     steps = (StepId.WORKLOAD, StepId.AVAILABILITY, StepId.STORAGE, StepId.BUDGET)
     assert {(customer.step(one).state, customer.step(one).note) for one in steps} == {("open", "")}
     customer.go(StepId.WORKLOAD)
-    assert customer.step(StepId.WORKLOAD).note == "Programs: none yet"
+    assert customer.step(StepId.WORKLOAD).note == "Applications: none yet"
     # These answers also write fields of later steps, which are not answered by that.
     answer(customer, "years", "five years")
     customer.go(StepId.SITES)

@@ -150,16 +150,16 @@ def test_over_the_window_stands_what_will_happen_by_kind_of_file(
     offer, _ = write_quote(sample.offer(), tmp_path, ENGLISH)
     assert said(person, project).startswith("Open this project one.json")
     assert said(person, offer).startswith("Open the project in this PDF")
-    assert said(person, prices).startswith("Read this price list prices.csv")
-    assert said(person, listing).startswith("Read this price list list.xlsx")
+    assert said(person, prices).startswith("Import this price list prices.csv")
+    assert said(person, listing).startswith("Import this price list list.xlsx")
     inventories = said(person, book), said(person, inventory)
-    assert inventories[0].startswith("Read this inventory")
+    assert inventories[0].startswith("Import this inventory")
     assert ("Starts a new project" in inventories[0]) == at_start
-    assert inventories[1].startswith("Read this inventory")
+    assert inventories[1].startswith("Import this inventory")
     assert said(person, book, inventory).startswith("Read 2 files as one inventory")
     for unreadable in (photo, tmp_path / "missing.xlsx"):
-        assert said(person, unreadable).startswith("This cannot be read You can drop")
-    assert said(person, project, prices).startswith("This cannot be read")
+        assert said(person, unreadable).startswith("This cannot be imported You can drop")
+    assert said(person, project, prices).startswith("This cannot be imported")
 
 
 def test_a_dropped_price_list_opens_the_prices(open_window: OpenWindow, tmp_path: Path) -> None:

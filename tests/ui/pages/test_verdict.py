@@ -74,7 +74,7 @@ def test_a_backup_server_alone_is_no_failure(owner: Person) -> None:
     assert owner.step(StepId.RECOMMENDATION).state == "done"
     assert owner.session.total() == owner.session.assessment.extension.price.total_net > 0
     say(owner, "existing", None)
-    assert "Your servers stay" not in owner.words()
+    assert "Your servers are retained" not in owner.words()
 
 
 def test_a_self_assessment_names_ranges(owner: Person) -> None:
@@ -105,5 +105,5 @@ def test_the_files_of_a_cluster_lead_to_a_verdict(
 def test_the_terminal_answers_the_question(capsys: pytest.CaptureFixture[str]) -> None:
     assert main(["size", str(EXAMPLE), "--language", "en"]) == 0
     said = capsys.readouterr().out
-    assert said.index("Are your 3 servers enough? ") < said.index("Chosen: ") < said.index("Buy everything new")
+    assert said.index("Are your 3 servers enough? ") < said.index("Chosen: ") < said.index("Buy all new hardware")
     assert "Recommended:" not in said

@@ -124,7 +124,7 @@ def test_unknown_is_never_zero(open_window: OpenWindow) -> None:
     assert person.session.project.existing.quorum_host is False
     person.choose("existing.quorum_host", "unknown")
     assert person.session.project.existing.quorum_host is None
-    assert person.step(StepId.STORAGE).note == "Speed of the switches: unknown"
+    assert person.step(StepId.STORAGE).note == "Switch speed: unknown"
 
 
 def test_undo_and_redo_have_names_and_join_typing(open_window: OpenWindow) -> None:
@@ -232,7 +232,7 @@ def test_sites_are_drawn_as_they_are_entered(open_window: OpenWindow) -> None:
         person.click(person.table("sites").add_button)
         person.press("Return")
     person.click(person.table("site_links").add_button)
-    assert "round trip unknown" in page.map.accessibleDescription()
+    assert "latency unknown" in page.map.accessibleDescription()
     person.cell("site_links", 0, 2, "1.5")
     assert "Site 1 to Site 2: 1.5 ms, bandwidth unknown" in page.map.accessibleDescription()
     assert page.map.isVisible()

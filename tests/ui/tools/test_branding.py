@@ -252,7 +252,7 @@ def test_a_branding_in_use_that_is_gone_is_said(open_window: OpenWindow, tmp_pat
     BrandDesk().use(tmp_path / "gone")
     person = open_window(answers=fakes.Answers(directory=tmp_path))
     made = tool(person)
-    assert person.answers.shown_faults[0][0] == "The branding in use cannot be read."
+    assert person.answers.shown_faults[0][0] == "The current branding cannot be read."
     person.click(made.open_button)
     person.settle(made)
     assert person.answers.shown_faults[1][0] == "The branding cannot be read."

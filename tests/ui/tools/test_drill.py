@@ -91,7 +91,7 @@ def test_a_hundred_guests_with_the_mouse(play: Play) -> None:
     me.switch("node-2")
     assert [me.device(key).dark for key in ("node-1", "node-2", "node-2/drive-1")] == [False, True, True]
     assert "taken over" in me.device("node-1").accessibleDescription()
-    assert "Yes, after a short break" in me.words()
+    assert "Yes, after a brief outage" in me.words()
     assert [str(matrix.records.shown()[row].title) for row in matrix.rows()] == ["One node"]
     me.click(me.tool.stage.consequences.details)
     assert me.tool.failure.nodes[0].taken_names[-1] in me.words()

@@ -123,9 +123,9 @@ def test_a_list_is_shown_row_by_row_before_anything_is_kept(open_window: OpenWin
         (PART, "Taken"),
         ("4711", "Unknown part"),
         ("am5-1u", "Price missing"),
-        (PART, "Listed twice"),
+        (PART, "Duplicate row"),
         ("boot-m2-480gb", "Other currency"),
-        ("ssd-sata-ri-0.96tb", "Cannot be read"),
+        ("ssd-sata-ri-0.96tb", "Unreadable"),
     ]
     assert made.price_list.report.summary.text().startswith("1 of 6 rows taken, 1 price changes")
     choose(made.price_list.report.kind, "unknown-part")
@@ -180,11 +180,11 @@ def test_columns_aliases_and_terms_are_answered_and_remembered(open_window: Open
     made.take([listing])
     person.settle(made)
     form = made.price_list.form
-    mean(person, "Listenpreis", "Left out")
+    mean(person, "Listenpreis", "Ignored")
     person.settle(made)
     assert (PART, "Price missing") in rows(made), "without the column of the list price there is no price"
     mean(person, "Listenpreis", "List price")
-    assert "as you said" in person.found(Combo, "meaning-Listenpreis").accessibleDescription()
+    assert "as you specified" in person.found(Combo, "meaning-Listenpreis").accessibleDescription()
     form.lines["markup_percent"].control.setFocus()
     person.write("12.5x")
     assert "not a number" in form.lines["markup_percent"].message
@@ -195,7 +195,7 @@ def test_columns_aliases_and_terms_are_answered_and_remembered(open_window: Open
     report.ours.setCurrentIndex(report.ours.findData("ram-udimm-48"))
     person.click(report.assign_button)
     person.settle(made)
-    assert ("4711", "Contradiction") in rows(made)
+    assert ("4711", "Conflict") in rows(made)
     person.click(made.price_list.use_button)
     person.settle(made)
     kept = read_catalogue(PriceDesk().proposal)
@@ -206,8 +206,8 @@ def test_columns_aliases_and_terms_are_answered_and_remembered(open_window: Open
     assert mapping.markup_percent == Decimal("12.5")
     made.take([listing])
     person.settle(made)
-    assert ("4711", "Contradiction") in rows(made), "the second list of this supplier needs no words"
-    assert "as last time" in person.found(Combo, "meaning-Listenpreis").accessibleDescription()
+    assert ("4711", "Conflict") in rows(made), "the second list of this supplier needs no words"
+    assert "same as last time" in person.found(Combo, "meaning-Listenpreis").accessibleDescription()
 
 
 def test_the_part_has_to_be_named_first(open_window: OpenWindow, tmp_path: Path) -> None:
@@ -243,7 +243,7 @@ def test_a_dropped_list_is_read(open_window: OpenWindow, listing: Path) -> None:
     [
         ("broken.xlsx", b"PK\x03\x04 no zip at all", "broken.xlsx: "),
         ("old.xls", b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1" + b"\0" * 600, "old.xls: "),
-        ("empty.csv", b"", "holds no rows"),
+        ("empty.csv", b"", "contains no rows"),
         ("noise.csv", bytes(range(256)) * 40, "noise.csv: "),
     ],
 )
@@ -356,7 +356,7 @@ def test_a_part_is_found_edited_undone_and_kept(open_window: OpenWindow) -> None
     cell(person, made, PART, "list_net", "1,000.00")
     cell(person, made, PART, "discount_percent", "20")
     assert shown(made, PART, "purchase_net") == "800.00"
-    assert shown(made, PART, "source") == "entered by hand"
+    assert shown(made, PART, "source") == "entered manually"
     assert shown(made, PART, "state") == ""
     cell(person, made, PART, "net", "950")
     person.press("Ctrl+Z")
@@ -370,7 +370,7 @@ def test_a_part_is_found_edited_undone_and_kept(open_window: OpenWindow) -> None
     price = read_catalogue(PriceDesk().proposal).parts[PART].price
     assert (price.net, price.purchase_net, price.valid_until) == (Decimal(950), Decimal(800), date(2027, 3, 31))
     assert not made.editor.dirty
-    assert "In use now. The project is being recalculated." in person.words(made)
+    assert "Now in use. The project is being recalculated." in person.words(made)
     person.press("Esc")
     assert person.window.tools.current is None
     assert person.answers.asked == 0
@@ -398,7 +398,7 @@ def test_a_change_draws_its_own_row_only(open_window: OpenWindow) -> None:
     ("column", "text", "reason"),
     [
         ("net", "abc", "not a number"),
-        ("net", "", "an answer is needed here"),
+        ("net", "", "a value is required"),
         ("net", "-5", "at least 0"),
         ("discount_percent", "140", "at most 100"),
         ("valid_until", "soon", "is not a date"),
@@ -433,7 +433,7 @@ def test_a_copy_is_added_renamed_and_removed(open_window: OpenWindow) -> None:
     assert not made.parts.remove_button.isEnabled(), "what travels with the program is not removed"
     person.click(made.parts.copy_button)
     new = f"{PART}-own"
-    assert shown(made, new, "state").startswith("own part")
+    assert shown(made, new, "state").startswith("custom part")
     cell(person, made, new, "name", "x" * 10_000)
     assert shown(made, new, "name") == "x" * 10_000
     made.parts.show_part(new)

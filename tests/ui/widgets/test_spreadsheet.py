@@ -182,7 +182,7 @@ def test_after_an_import_the_guests_are_counted_in_another_way(open_window: Open
     assert "12 rows read, 10 VMs included." in words
     assert "Left out: 2 templates: they never run." in words
     off = person.found(QCheckBox, "include-off")
-    assert off.text() == "Include the VM that is off"
+    assert off.text() == "Include the powered-off VM"
     off.setFocus()
     person.press("Space")
     person.wait()

@@ -26,7 +26,7 @@ def test_the_switch_is_there_where_something_was_measured(person: Person) -> Non
     assert not card.reserve.isVisible()
     assert person.session.assessment is not None
     given = person.session.assessment.demand.memory_bytes
-    person.choose("workload.size_by", "what the VMs use, with a reserve")
+    person.choose("workload.size_by", "measured usage plus headroom")
     assert card.reserve.edit.placeholderText() == "as usual: 30"
     person.fill("workload.reserve_percent", "50")
     person.wait()

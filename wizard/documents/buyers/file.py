@@ -158,7 +158,7 @@ def _refusal(
     sheet: BuyerSheet, known: SheetCell | None, style: str | None, locked: Sequence[bool], row: int, column: int
 ) -> Text | None:
     if known is not None and known.formula is not None:
-        return Text("holds a formula")
+        return Text("contains a formula")
     number = int(style or 0)
     if sheet.protected and (number >= len(locked) or locked[number]):
         return Text("is locked")

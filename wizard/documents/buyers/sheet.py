@@ -14,7 +14,7 @@ REFERENCE = re.compile(r"([A-Z]{1,3})(\d+)")
 
 def unfillable(reason: object) -> FileFault:
     """Return the fault of a buyer's file that is not of the form that was read."""
-    return FileFault.inside(Text("the answers cannot be written into this file ({error})", error=str(reason)))
+    return FileFault.inside(Text("the answers cannot be written to this file ({error})", error=str(reason)))
 
 
 def column_name(column: int) -> str:

@@ -45,7 +45,7 @@ def _bar(storage: Storage, above: float, voice: Voice, measure: Measure, width: 
         x += length
     at = width * storage.needed_bytes / total
     shapes.append(Line(((at, top - 4), (at, top + _BAR + 4)), "red", 1.4))
-    needed = voice.say(Text("needed at the end of the planning period: {needed:size}", needed=storage.needed_bytes))
+    needed = voice.say(Text("required at the end of the planning period: {needed:size}", needed=storage.needed_bytes))
     needed = fit(needed, width, _SIZE, "semibold", measure)
     half = measure(needed, _SIZE, "semibold") / 2
     centre = min(max(at, half), width - half)
@@ -63,10 +63,10 @@ def capacity_segments(storage: Storage, voice: Voice) -> list[tuple[Role, int, s
         (
             "reserve",
             storage.nominal_bytes - storage.usable_bytes,
-            voice.say(Text("reserve for failures and balance")),
+            voice.say(Text("reserve for failures and balancing")),
             "ink",
         ),
-        ("copies", storage.raw_bytes - storage.nominal_bytes, voice.say(Text("further copies and parity")), "ink"),
+        ("copies", storage.raw_bytes - storage.nominal_bytes, voice.say(Text("replicas and parity")), "ink"),
     ]
     return [part for part in parts if part[1] > 0]
 
@@ -84,8 +84,8 @@ def _bar_words(storage: Storage, voice: Voice) -> str:
     parts = "; ".join(f"{name}: {voice.size(size)}" for _, size, name, _ in capacity_segments(storage, voice))
     return voice.say(
         Text(
-            "The storage as a bar to scale, from left to right: {parts}. A mark shows what is needed at the "
-            "end of the planning period: {needed:size}.",
+            "Storage bar, to scale, from left to right: {parts}. A marker shows the capacity required at the end of "
+            "the planning period: {needed:size}.",
             parts=parts,
             needed=storage.needed_bytes,
         )

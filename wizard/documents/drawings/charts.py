@@ -53,7 +53,7 @@ def growth_scene(lines: Sequence[Growth], horizon: int, voice: Voice, measure: M
         shapes.append(Label(x, top + height + 11, words, _SIZE, "quiet", "regular", "middle"))
     x = place(horizon, Fraction(0))[0]
     shapes.append(Line(((x, top), (x, top + height)), "slate", 0.8, (3, 2)))
-    shapes.append(Label(x, top - 4, voice.say(Text("end of planning")), _SIZE, "slate", "semibold", "middle"))
+    shapes.append(Label(x, top - 4, voice.say(Text("end of period")), _SIZE, "slate", "semibold", "middle"))
     shapes += _curves(lines, place, left + plot + 8, 100, measure)
     return Scene(width, top + height + 17, tuple(shapes))
 
@@ -78,9 +78,9 @@ def growth_title(plans_failure: bool) -> Text:
     """Say what the lines are shares of."""
     if plans_failure:
         return Text(
-            "Demand as a share of the capacity, allowing for the planned failure; above 100 % it no longer fits"
+            "Demand as a share of capacity, allowing for the planned failure; above 100 %, capacity is exceeded"
         )
-    return Text("Demand as a share of the available capacity; above 100 % it no longer fits")
+    return Text("Demand as a share of available capacity; above 100 %, capacity is exceeded")
 
 
 def growth_words(lines: Sequence[Growth], horizon: int, plans_failure: bool, voice: Voice) -> str:
@@ -99,7 +99,7 @@ def growth_words(lines: Sequence[Growth], horizon: int, plans_failure: bool, voi
     title = voice.say(growth_title(plans_failure))
     return voice.say(
         Text(
-            "Lines over the years: {title}. {lines}. The planning period ends with year {n}.",
+            "Line chart by year: {title}. {lines}. The planning period ends with year {n}.",
             title=title,
             lines=said,
             n=horizon,
@@ -129,7 +129,7 @@ def cost_scene(parts: Sequence[tuple[str, Decimal]], voice: Voice, measure: Meas
 def cost_words(parts: Sequence[tuple[str, Decimal]], voice: Voice) -> str:
     """Say what the bars show, for those who do not see them."""
     said = "; ".join(f"{name}: {voice.money(amount)}" for name, amount in parts)
-    return voice.say(Text("Bars, true to scale, from the first part of the sum to the last: {parts}.", parts=said))
+    return voice.say(Text("Bar chart of the parts of the total, to scale and in order: {parts}.", parts=said))
 
 
 @dataclass(frozen=True, slots=True)
@@ -148,9 +148,9 @@ def swing_scene(swings: Sequence[Swing], voice: Voice, measure: Measure, width: 
     middle = names + room + _AMOUNT
     shapes: list[Shape] = []
     y = 14.0
-    shapes += _legend(((Text("less of it"), "blue"), (Text("more of it"), "accent")), voice, measure)
+    shapes += _legend(((Text("lower input"), "blue"), (Text("higher input"), "accent")), voice, measure)
     shapes.append(Label(middle - 4, 8, voice.say(Text("cheaper")), _SIZE, "quiet", "semibold", "end"))
-    shapes.append(Label(middle + 4, 8, voice.say(Text("dearer")), _SIZE, "quiet", "semibold"))
+    shapes.append(Label(middle + 4, 8, voice.say(Text("more expensive")), _SIZE, "quiet", "semibold"))
     for one in swings:
         shapes.append(Label(0, y + 9.5, fit(one.name, names - 10, _SIZE, "regular", measure), _SIZE, "ink"))
         less_left, more_left = _sides(one)

@@ -37,7 +37,7 @@ def fleet_cells(
         kept = kept[: max(min(len(kept) - 1, int(len(kept) * (room - _FOOT) / bottom)), 1)]
         blocks, bottom = _lay_out(kept, voice, measure, look, width, min(most, len(kept)))
     if len(kept) < len(shown):
-        more = voice.say(Text("and {n:more site|more sites}, each of its own", n=len(shown) - len(kept)))
+        more = voice.say(Text("and {n:more independent site|more independent sites}", n=len(shown) - len(kept)))
         bottom += LEADING + 4
         text = fit(more, width - _SPINE, SMALL, "regular", measure)
         blocks[0].above.append(Label(_SPINE, bottom, text, SMALL, "quiet"))

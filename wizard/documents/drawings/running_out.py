@@ -33,9 +33,9 @@ class RunningOut:
     def levels(self, voice: Voice) -> list[tuple[Lasting, str]]:
         """Return the lines across, each with its words."""
         write = voice.number if self.now.resource == "cores" else voice.size
-        found = [(self.now, Text("As they are: {amount}", amount=write(self.now.available)))]
+        found = [(self.now, Text("Current: {amount}", amount=write(self.now.available)))]
         if self.extended is not None and self.extended.available > self.now.available:
-            found.append((self.extended, Text("Extended: {amount}", amount=write(self.extended.available))))
+            found.append((self.extended, Text("Expanded: {amount}", amount=write(self.extended.available))))
         return [(one, voice.say(words)) for one, words in found]
 
 
@@ -62,7 +62,7 @@ def running_out_scene(chart: RunningOut, voice: Voice, measure: Measure, width: 
             shapes.append(Rect(max(x - 2.5, 0), y - 2.5, 5, 5, "paper", "ink", 2.5, 1.2))
             shapes.append(room.label(voice.say(Text("{day:month}", day=one.until)), "ink", (x, y)))
         shapes.append(room.label(words, role, (width, y), (0, y), (width / 2, y)))
-    shapes.append(room.label(voice.say(Text("What the VMs need")), "ink", *reversed(curve)))
+    shapes.append(room.label(voice.say(Text("VM demand")), "ink", *reversed(curve)))
     return Scene(width, _BOTTOM + 30, tuple(shapes))
 
 

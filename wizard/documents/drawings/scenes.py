@@ -82,7 +82,7 @@ def _draw(
         bottom = _sites(sheet, drawn, voice, measure, look, dense=dense)
     entries = [(*look[network], network_words(network, wires, voice)) for network in look]
     if sheet.reached:
-        entries.append((*_REACHED, voice.say(Text("over the existing networks"))))
+        entries.append((*_REACHED, voice.say(Text("via existing networks"))))
     legend, height = draw_legend(entries, width, bottom + 14, measure)
     sheet.above += legend
     return sheet.scene(_scale(sheet, height + UNIT, voice, measure, grouped=grouped))
@@ -93,11 +93,13 @@ def _scale(sheet: _Sheet, y: float, voice: Voice, measure: Measure, *, grouped: 
     sheet.above.append(Rect(0.5, y - UNIT + 4, 6, UNIT, "surface", "slate", 0, 0.8))
     lines = [
         voice.say(
-            Text("Heights to scale; the box on the left is one rack unit. Small square: port. Dashed: not in the rack.")
+            Text(
+                "Heights to scale; the box on the left is one rack unit. Small square: port. Dashed: not rack-mounted."
+            )
         )
     ]
     if grouped:
-        lines.append(voice.say(Text("Identical machines and sites are drawn only once, with their number.")))
+        lines.append(voice.say(Text("Identical machines and sites are drawn once, with their quantity.")))
     for line in lines:
         text = fit(line, sheet.width - 12, SMALL, "regular", measure)
         sheet.above.append(Label(11, y, text, SMALL, "quiet"))
@@ -150,7 +152,7 @@ def _across(sheet: _Sheet, wires: Sequence[Wire], voice: Voice, measure: Measure
     """Draw the cables from site to site above the sites, one line each."""
     if not wires:
         return
-    words = fit(voice.say(Text("Between the sites")), sheet.width, SMALL, "semibold", measure)
+    words = fit(voice.say(Text("Between sites")), sheet.width, SMALL, "semibold", measure)
     sheet.above.append(Label(sheet.width / 2, SMALL, words, SMALL, "quiet", "semibold", "middle"))
     for number, wire in enumerate(wires):
         role, dash = look[wire.network]

@@ -142,7 +142,7 @@ def _label(link: SiteLink, middle: Place, language: Language, measure: Measure) 
 
 
 def _rtt(link: SiteLink) -> Text:
-    return Text("round trip unknown") if link.rtt_ms is None else Text("{n:number} ms", n=link.rtt_ms)
+    return Text("latency unknown") if link.rtt_ms is None else Text("{n:number} ms", n=link.rtt_ms)
 
 
 def _gbps(link: SiteLink) -> Text:

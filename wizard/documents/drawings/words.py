@@ -47,10 +47,10 @@ def topology_words(drawn: Plan, voice: Voice) -> str:
         site = voice.say(many) if len(names) > 1 else names[0]
         parts.append(voice.say(Text("{place}: {words}", place=site, words=words)))
     if len(groups) > _MOST_GROUNDS:
-        parts.append(voice.say(Text("and {n:more kind|more kinds} of sites", n=len(groups) - _MOST_GROUNDS)))
+        parts.append(voice.say(Text("and {n:more site type|more site types}", n=len(groups) - _MOST_GROUNDS)))
     if drawn.across:
         links = "; ".join(_across(wire, voice) for wire in drawn.across)
-        parts.append(voice.say(Text("Between the sites: {links}", links=links)))
+        parts.append(voice.say(Text("Between sites: {links}", links=links)))
     return ". ".join(parts) + "."
 
 
@@ -113,7 +113,7 @@ def _link_words(each: tuple[str, int, int, tuple[str, ...]], voice: Voice) -> st
     name = voice.name(NETWORKS, network)[:NAME]
     if ends == ("",):
         return voice.say(
-            Text("{network}: {count} × {gbps} Gbit/s directly to each other", network=name, count=count, gbps=gbps)
+            Text("{network}: {count} × {gbps} Gbit/s, directly connected", network=name, count=count, gbps=gbps)
         )
     return voice.say(
         Text(

@@ -15,7 +15,7 @@ _START = 21
 """Hour at which the daily backup begins."""
 _TRUST = (ask("FINGERPRINT"), ask("SECRET", secret=True))
 _LOGIN = '--fingerprint "$FINGERPRINT" --password "$SECRET"'
-_RAN = Text("Started with “Run now” in the web interface, each job ends with TASK OK.")
+_RAN = Text("Each job ends with TASK OK when started with “Run now” in the web interface.")
 
 
 def backup(plan: Plan) -> Iterator[Step]:
@@ -30,7 +30,9 @@ def backup(plan: Plan) -> Iterator[Step]:
     copies = [part for n, one in enumerate(targets, 1) if one.copy for part in _sync(f"copy{n}", one, one.copy, design)]
     if copies:
         if design.offsite_copy is not None and design.offsite_copy.ship:
-            copies.append(Text("The first copy takes too long over the line: carry it over on a removable datastore."))
+            copies.append(
+                Text("The initial copy would take too long over the link: seed it with a removable datastore.")
+            )
         yield Step(Text("Copy to the other server"), copies, _RAN)
     elif design.offsite == "hosted":
         yield _hosted(near, stores, sorted({one.namespace for one in targets}), design)
@@ -69,7 +71,7 @@ def _datastores(plan: Plan, design: BackupDesign, stores: list[str]) -> Step:
         "The pool is ONLINE as {layout}; each datastore has a prune job and a verify job.", layout=design.layout
     )
     check = run(servers, "zpool status backup", f"{PBS} prune-job list", f"{PBS} verify-job list")
-    first = [Text("Take the removable disks out first.")] if design.removable else []
+    first = [Text("Take out the removable disks first.")] if design.removable else []
     return Step(Text("Create the datastores"), [*first, run(servers, *lines)], expected, [check])
 
 
@@ -90,8 +92,8 @@ def _jobs(cluster: Installation, design: BackupDesign, plan: Plan) -> Step:
     schedule = f"{_START}:00" if minutes >= HOURS_PER_DAY * MINUTES_PER_HOUR else every(minutes)
     work: list[Part] = [
         Text(
-            "The token may back up and restore, but not delete. Its secret is shown once, as “value”; the node "
-            "asks for it and for the fingerprint."
+            "The token can back up and restore, but not delete. Its secret is shown only once, as “value”; the node "
+            "prompts for it and for the fingerprint."
         )
     ]
     for one in cluster.targets:
@@ -105,12 +107,12 @@ def _jobs(cluster: Installation, design: BackupDesign, plan: Plan) -> Step:
     if several:
         work.append(
             Text(
-                "Each job backs up the resource pool of its name. guests.sh fills the pools; change it where a VM "
-                "belongs to another datastore. Every later VM has to be put into one."
+                "Each job backs up the resource pool of the same name. guests.sh populates the pools; edit it if a VM "
+                "belongs in another datastore. Every VM created later must be added to a pool."
             )
         )
     if design.encrypted:
-        work.append(Text("Without its key no backup can be read. Put it into the safe, and print it:"))
+        work.append(Text("No backup can be read without its key. Store the key in the safe and print it:"))
         work.append(
             run(
                 first,
@@ -121,9 +123,7 @@ def _jobs(cluster: Installation, design: BackupDesign, plan: Plan) -> Step:
             )
         )
     expected = Text("Active on every node: {names}.", names=", ".join(one.name for one in cluster.targets))
-    return Step(
-        Text("{name}: set up the backup", name=cluster.name), work, expected, [run(cluster.nodes, "pvesm status")]
-    )
+    return Step(Text("{name}: set up backups", name=cluster.name), work, expected, [run(cluster.nodes, "pvesm status")])
 
 
 def _sync(job: str, target: Target, copy: Machine, design: BackupDesign) -> Iterator[Part]:
@@ -149,8 +149,8 @@ def _sync(job: str, target: Target, copy: Machine, design: BackupDesign) -> Iter
 
 def _hosted(servers: tuple[Machine, ...], stores: list[str], spaces: list[str], design: BackupDesign) -> Step:
     words = Text(
-        "The provider names host, account and datastore. Have the same retention set there, and an account "
-        "that cannot delete. Such an account cannot create namespaces either, so ask for these: {names}.",
+        "The provider supplies the host, account and datastore. Ask for the same retention there, and for an account "
+        "that cannot delete. Such an account cannot create namespaces either, so request these: {names}.",
         names=", ".join(spaces),
     )
     lines = [*map(ask, ("SERVER", "LOGIN", "DATASTORE")), *_TRUST]
@@ -162,9 +162,9 @@ def _hosted(servers: tuple[Machine, ...], stores: list[str], spaces: list[str], 
 
 def _tape(servers: tuple[Machine, ...], stores: list[str], tape: TapeCopy) -> Step:
     words = Text(
-        "Connect the {name:part}. Weekly sets: {sets}, each of {n:cartridge|cartridges}. Label the "
-        "cartridges for the pool “weekly” under Tape Backup, and keep written sets elsewhere. Leave "
-        "CHANGER_PATH empty if the scan finds no changer.",
+        "Connect the {name:part}. Weekly sets: {sets}, with {n:cartridge|cartridges} each. Under Tape Backup, label "
+        "the cartridges for the pool “weekly”, and store written sets off site. Leave CHANGER_PATH empty if the scan "
+        "finds no changer.",
         name=tape.device_text,
         sets=tape.sets,
         n=tape.per_set,
@@ -186,19 +186,20 @@ def _tape(servers: tuple[Machine, ...], stores: list[str], tape: TapeCopy) -> St
         when = "'sat 09:00' --export-media-set true" if store == stores[-1] else "'sat 08:00'"
         lines.append(f"proxmox-tape backup-job create tape-{store} --store {store} {job} --schedule {when}")
     offline = Text(
-        "The job tape-{store} ejects the cartridge, or moves the set to the changer's import/export slots. Remove "
-        "the whole set every week, from the other slots too: an intruder can erase any cartridge left in a changer.",
+        "The job tape-{store} ejects the cartridge or moves the set to the changer’s import/export slots. Remove the "
+        "whole set every week, including cartridges in other slots: an attacker can erase any cartridge left in a "
+        "changer.",
         store=stores[-1],
     )
-    spare = [Text("Jobs write with drive0 only; the other drives are free for restores.")] if tape.drives > 1 else []
+    spare = [Text("Jobs write to drive0 only; the other drives are free for restores.")] if tape.drives > 1 else []
     return Step(Text("Copy to tape"), [words, run(servers, *lines), offline, *spare], _RAN)
 
 
 def _removable(servers: tuple[Machine, ...], stores: list[str], disks: RemovableCopy, plan: Plan) -> Step:
     words = Text(
-        "Under Storage / Disks > Directory make each removable disk a removable datastore with ext4: disk1,"
-        " disk2 and so on. Run the commands for each NUMBER. Sets: {sets}, each of {n:disk|disks}; where a "
-        "set has several, share the VMs out by the group filters of their jobs.",
+        "Under Storage / Disks > Directory, set up each removable disk as a removable ext4 datastore: disk1, disk2 "
+        "and so on. Run the commands for each NUMBER. Sets: {sets}, with {n:disk|disks} each; if a set has several "
+        "disks, split the VMs between them using the jobs’ group filters.",
         sets=disks.sets,
         n=disks.per_set,
     )
@@ -209,7 +210,7 @@ def _removable(servers: tuple[Machine, ...], stores: list[str], disks: Removable
         "--run-on-mount true --unmount-on-done true"
         for one in stores
     )
-    prune = Text("A disk is pruned only while it is mounted: run its prune job before it is full.")
+    prune = Text("A disk is pruned only while mounted: run its prune job before it fills up.")
     return Step(Text("Copy to removable disks"), [words, run(servers, *lines), prune], _RAN)
 
 
@@ -217,9 +218,9 @@ def _objects(
     servers: tuple[Machine, ...], stores: list[str], copy: ObjectCopy, design: BackupDesign, plan: Plan
 ) -> Step:
     words = Text(
-        "Each server needs an empty bucket of its own, without object lock and without a dot in its name. "
-        "ENDPOINT is a host name alone, without https://. Add --port to its command if that is not 443, and "
-        "--fingerprint for a self-signed certificate."
+        "Each server needs its own empty bucket, with no object lock and no dot in its name. ENDPOINT is the host "
+        "name only, without https://. Add --port to the command if the port is not 443, and --fingerprint for a "
+        "self-signed certificate."
     )
     access = '--endpoint "$ENDPOINT" --region "$REGION" --access-key "$ACCESS_KEY" --secret-key "$SECRET"'
     lines = [

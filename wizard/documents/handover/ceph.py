@@ -35,7 +35,7 @@ def _mesh(cluster: Installation) -> Step:
     check = run(
         cluster.nodes, "vtysh -c 'show openfabric neighbor'", *pings([one.leg("ceph") for one in cluster.nodes])
     )
-    expected = Text("Every other node is a neighbour, and every ping says ok.")
+    expected = Text("All other nodes are listed as neighbours, and every ping reports ok.")
     return Step(Text("Set up the mesh as an SDN fabric"), work, expected, [check])
 
 
@@ -61,8 +61,7 @@ def _monitors(cluster: Installation, plan: Plan) -> Step:
 def _outside(monitor: Machine, first: Machine) -> Iterator[Part]:
     there, home = f"ssh root@{first.address}", f"/var/lib/ceph/mon/ceph-{monitor.name}"
     yield Text(
-        "{name} is no member of the cluster, so its monitor is added by hand. Have Proxmox support confirm "
-        "this set-up.",
+        "{name} is not a cluster member, so its monitor is added manually. Ask Proxmox support to confirm this setup.",
         name=monitor.name,
     )
     yield run(first, f"sed -i '/mon_host/s/$/ {monitor.leg('ceph').address}/' /etc/pve/ceph.conf")
@@ -135,7 +134,8 @@ def _stretch(cluster: Installation, third: Machine) -> Step:
     """Return the steps of Ceph's "Entering Stretch Mode". The third location must be no bucket of the map."""
     first = cluster.nodes[0]
     words = Text(
-        "The rule keeps half of the copies at each site. While a site is lost, Ceph lowers min_size to 1 by itself."
+        "The rule places half of the replicas at each site. While a site is down, Ceph automatically lowers min_size "
+        "to 1."
     )
     places = {one.name: "third_location" if one is third else _bucket(one, cluster) for one in cluster.monitors}
     commands = run(
@@ -147,8 +147,8 @@ def _stretch(cluster: Installation, third: Machine) -> Step:
         *(f"ceph mon set_location {name} datacenter={place}" for name, place in places.items()),
         f"ceph mon enable_stretch_mode {third.name} {cluster.pools[0].name}_rule datacenter",
     )
-    expected = Text("It shows stretch_mode_enabled true.")
-    return Step(Text("Turn on stretch mode"), [words, commands], expected, [run(first, "ceph osd dump | grep stretch")])
+    expected = Text("The output shows stretch_mode_enabled true.")
+    return Step(Text("Enable stretch mode"), [words, commands], expected, [run(first, "ceph osd dump | grep stretch")])
 
 
 def _pools(cluster: Installation, plan: Plan) -> Step:
@@ -169,7 +169,7 @@ def _pools(cluster: Installation, plan: Plan) -> Step:
         if cluster.tie_breaker is not None:
             lines.append(f"pvesm set {pool.name} --nodes {names(cluster.nodes)}")
     expected = Text(
-        "HEALTH_OK, with about {raw:size} raw. Keep the VMs' data below {usable:size}: the rest is for failures.",
+        "HEALTH_OK, with about {raw:size} raw. Keep VM data below {usable:size}: the rest is reserved for failures.",
         raw=storage.raw_bytes,
         usable=storage.usable_bytes,
     )

@@ -19,15 +19,15 @@ def quorum(cluster: Installation) -> Iterator[Step]:
     links = (f"--link{n} {first.leg(network).address},priority={rank}" for n, (network, rank) in enumerate(LINKS))
     work: list[Part] = [
         run(first, f"pvecm create {cluster.name} {' '.join(links)}"),
-        Text("Join one node after the other. Each asks for the root password of {name}.", name=first.name),
+        Text("Join the nodes one at a time. Each prompts for the root password of {name}.", name=first.name),
     ]
     for one in others:
         links = (f"--link{n} {one.leg(network).address}" for n, (network, _) in enumerate(LINKS))
         work.append(run(one, f"pvecm add {first.address} {' '.join(links)}"))
     work.append(run(first, *_options(cluster)))
     expected = Text(
-        "Quorate: Yes, Nodes: {n}. Both links are connected to every node. Addresses and priorities are "
-        "those of clusters/{name}/corosync.conf.",
+        "Quorate: Yes, Nodes: {n}. Both links are connected to every node. Addresses and priorities match "
+        "clusters/{name}/corosync.conf.",
         n=len(cluster.members),
         name=cluster.name,
     )
@@ -54,9 +54,8 @@ def _qdevice(cluster: Installation, voter: Machine) -> Step:
     if voter.role == "qdevice":
         work.append(
             Text(
-                "{name} runs Debian, outside the cluster, with the address {cidr} and the gateway {gateway}. "
-                "Install it if it is not there yet. For this step root has to be allowed to log in by SSH with a "
-                "password.",
+                "{name} runs Debian outside the cluster, with address {cidr} and gateway {gateway}. Install it if "
+                "necessary. This step requires root login over SSH with a password.",
                 name=voter.name,
                 cidr=voter.legs[0].cidr,
                 gateway=voter.gateway,
@@ -66,11 +65,13 @@ def _qdevice(cluster: Installation, voter: Machine) -> Step:
         run(voter, "apt install corosync-qnetd"),
         run(cluster.members, "apt install corosync-qdevice"),
         run(first, f"pvecm qdevice setup {voter.address}"),
-        Text("Take back the root access that the set-up has left behind:"),
+        Text("Revoke the root access left over from the setup:"),
         run(voter, f"sed -i --follow-symlinks '/ root@{first.name}$/d' /root/.ssh/authorized_keys"),
     ]
     expected = Text(
-        "It shows Total votes: {votes}, Quorum: {needed} and the flag Qdevice.", votes=votes.votes, needed=votes.needed
+        "The output shows Total votes: {votes}, Quorum: {needed} and the Qdevice flag.",
+        votes=votes.votes,
+        needed=votes.needed,
     )
     return Step(Text("Add the QDevice"), work, expected, [run(first, "pvecm status")])
 
@@ -79,29 +80,28 @@ def guests(cluster: Installation) -> Iterator[Step]:
     """Yield the steps that bring the guests and protect them."""
     first, home = cluster.nodes[0], f"clusters/{cluster.name}"
     words = Text(
-        "Create, import or restore the VMs with the IDs, nodes and storages of {file}. Their bridge is "
-        "vmbr0, with their VLAN as its tag. A VMware host is added as a source under Datacenter > Storage >"
-        " Add > ESXi.",
+        "Create, import or restore the VMs with the IDs, nodes and storage listed in {file}. Use bridge vmbr0 with "
+        "each VM’s VLAN tag. To import from a VMware host, add it under Datacenter > Storage > Add > ESXi.",
         file=f"{home}/guests.csv",
     )
-    listed = Text("The list has {n:VM|VMs}.", n=len(cluster.guests))
+    listed = Text("The list shows {n:VM|VMs}.", n=len(cluster.guests))
     yield Step(
-        Text("{name}: bring the VMs", name=cluster.name),
+        Text("{name}: migrate the VMs", name=cluster.name),
         [words, *_overfull(cluster)],
         listed,
         [run(first, "pvesh get /cluster/resources --type vm")],
     )
     words = Text(
-        "The script sets for each VM what the design has of HA, its rules, replication and the start at "
-        "boot. It needs all IDs of the list; with others, change it first. HA starts VMs that are stopped."
+        "The script configures HA, HA rules, replication and start at boot for each VM, as designed. It requires all "
+        "IDs in the list; if yours differ, edit it first. HA starts any stopped VMs."
     )
-    expected, check = Text("The script reports no error."), []
+    expected, check = Text("The script reports no errors."), []
     if protected := sum(one.ha for one in cluster.guests):
-        expected = Text("HA lists {n:VM|VMs} as started, and no rule is in conflict.", n=protected)
+        expected = Text("HA lists {n:VM|VMs} as started, with no rule conflicts.", n=protected)
         check.append(run(first, "ha-manager status", "ha-manager rules config"))
     if jobs := sum(len(one.nodes) - 1 for one in cluster.guests):
         expected = Text(
-            "{told} All nodes together show {n:replication job|replication jobs} as OK.", told=expected, n=jobs
+            "{told} In total, the nodes show {n:replication job|replication jobs} as OK.", told=expected, n=jobs
         )
         check.append(run(cluster.nodes, "pvesr status"))
     yield Step(
@@ -120,8 +120,8 @@ def _overfull(cluster: Installation) -> Iterator[Text]:
             held = sum(one.group.disk for one in cluster.guests if one.pool == pool.name and node in one.nodes)
             if held > room:
                 yield Text(
-                    "Caution: the list puts {held:size} into “{pool}” on {name}, which is planned for {room:size}. "
-                    "Spread VMs and replicas differently, or have the design changed.",
+                    "Caution: the list places {held:size} in “{pool}” on {name}, which is sized for {room:size}. "
+                    "Redistribute the VMs and replicas, or have the design changed.",
                     held=held,
                     pool=pool.name,
                     name=node.name,

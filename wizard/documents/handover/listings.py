@@ -47,7 +47,7 @@ def machines(plan: Plan, voice: Voice) -> Listing:
 def _hardware(machine: Machine) -> Iterator[Text]:
     bought, part = machine.bought, Text("{name:part}")
     if bought is None:
-        yield _plain("VM") if machine.role == "manager" else Text("provided by the customer")
+        yield _plain("VM") if machine.role == "manager" else Text("customer-supplied")
         return
     yield part.filled(name=bought.platform_text)
     if bought.sockets:

@@ -25,20 +25,20 @@ def preparation(plan: Plan, voice: Voice) -> Iterator[Step]:
     mount: list[Part] = [
         listings.machines(plan, voice),
         Text(
-            "Label each machine with its name, and put its power supplies on different feeds. Connect its BMC "
-            "to the BMC network and give it the address below. Update the firmware. In the BIOS turn on UEFI, "
-            "virtualisation, IOMMU and power-on after a power loss. Drives for boot, ZFS and Ceph must not be "
-            "in a hardware RAID."
+            "Label each machine with its name and connect its power supplies to separate feeds. Connect its BMC to "
+            "the BMC network and assign the address below. Update the firmware. In the BIOS, enable UEFI, "
+            "virtualisation, IOMMU and power-on after power loss. Boot, ZFS and Ceph drives must not be in a hardware "
+            "RAID."
         ),
         listings.addresses(plan),
     ]
     yield Step(
-        Text("Mount the machines"), mount, Text("Each BMC shows the processors, memory and drives of the table.")
+        Text("Rack the machines"), mount, Text("Each BMC shows the processors, memory and drives listed in the table.")
     )
     yield Step(
-        Text("Lay the cables and set up the switches"),
+        Text("Connect the cables and configure the switches"),
         [*_switches(plan), listings.cables(plan, voice)],
-        Text("Every cable has its label at both ends, and the settings of the switches are saved."),
+        Text("Every cable is labelled at both ends, and the switch configurations are saved."),
     )
 
 
@@ -47,55 +47,55 @@ def _agreed(plan: Plan) -> Step:
     rows = [(one.label, plan.values[one.key], Text("entered") if one.own else Text("proposed")) for one in general]
     work: list[Part] = [
         Text(
-            "Confirm these values and networks with the customer. If one is wrong, have it changed in "
-            "Rackwright and the folder written again: it stands in several files. The file hosts has the "
-            "records for the DNS."
+            "Confirm these values and networks with the customer. If one is wrong, have it changed in Rackwright and "
+            "the folder regenerated, as it appears in several files. The hosts file contains the DNS records."
         ),
         Listing(((Text("Setting"), 2), (Text("Value"), 2), (Text("Source"), 1)), rows),
         listings.networks(plan),
         Text(
-            "Networks with a gateway are routed to each other; the others are not routed. Firewalls between "
-            "them pass TCP 22, 8006 (Proxmox VE), 8007 (Backup Server), 8443 (Datacenter Manager) and {port} "
-            "(QDevice), as well as DNS, NTP, SMTP and the way to the package repositories.",
+            "Networks with a gateway are routed to each other; the others are not routed. Firewalls between them must "
+            "allow TCP 22, 8006 (Proxmox VE), 8007 (Backup Server), 8443 (Datacenter Manager) and {port} (QDevice), "
+            "as well as DNS, NTP, SMTP and access to the package repositories.",
             port=str(plan.rules.whole("cluster.qdevice_port")),
         ),
         Text(
-            "Bring the subscription keys, the current ISO images from proxmox.com/downloads, a password safe, "
-            "and a Debian computer with the packages xorriso and proxmox-auto-install-assistant (from the "
-            "Proxmox VE repository). Ask the customer for the mail relay and the VLANs of the VMs."
+            "Bring the subscription keys, the current ISO images from proxmox.com/downloads, a password safe, and a "
+            "Debian computer with the packages xorriso and proxmox-auto-install-assistant (from the Proxmox VE "
+            "repository). Ask the customer for the mail relay and the VM VLANs."
         ),
     ]
     if warnings := [(one.text,) for one in plan.offer.findings if one.level is not Level.ADVICE]:
-        work.append(Listing(((Text("Warnings of the design"), 1),), warnings))
+        work.append(Listing(((Text("Design warnings"), 1),), warnings))
     first = plan.machines[0]
-    expected = Text("No address is in use already, and the name resolves to {address}.", address=first.address)
+    expected = Text(
+        "None of the addresses is already in use, and the name resolves to {address}.", address=first.address
+    )
     return Step(Text("Agree on names and addresses"), work, expected, [run((), f"getent hosts {plan.fqdn(first)}")])
 
 
 def _switches(plan: Plan) -> Iterator[Text]:
     yield Text(
-        "Cables have the numbers of the offer; cables.csv has the same rows for a label printer. Tell the "
-        "cards apart by their cables, and count equal ones in the order of their slots. The VLAN of a port "
-        "is untagged. A trunk to a node also carries the VLANs of the VMs, tagged; one between switches "
-        "carries all VLANs that both sides have."
+        "Cables are numbered as in the offer; cables.csv contains the same rows for a label printer. Identify the "
+        "cards by their cables, and number identical cards in slot order. A port’s VLAN is untagged. A trunk to a "
+        "node also carries the VM VLANs, tagged; a trunk between switches carries all VLANs common to both sides."
     )
     yield Text(
-        "A BMC without a row here needs a cable and a switch port of the customer's. So does the management"
-        " port of a new switch or storage system: give it a free address of the BMC network. Turn on "
+        "For any BMC not listed here, the customer must provide a cable and a switch port. The same applies to the "
+        "management port of a new switch or storage system: assign it a free address in the BMC network. Enable "
         "spanning tree before connecting uplinks."
     )
     if any(leg.bond == "802.3ad" for one in plan.machines for leg in one.legs):
         yield Text(
-            "LACP: the ports of one machine in one network form a group over both switches (MLAG), at the fast "
-            "rate. Turn the groups on only in the step “Set up the network”: until then a machine uses a single"
-            " port."
+            "LACP: a machine’s ports in the same network form one group across both switches (MLAG), with the fast "
+            "LACP rate. Do not enable the groups until the step “Set up the network”: until then, each machine uses a "
+            "single port."
         )
     if any(one.rack for one in plan.machines):
-        yield Text("The two switches of a pair stand in different racks.")
+        yield Text("Mount the two switches of each pair in different racks.")
     for one in plan.having("tie-breaker"):
         yield Text(
-            "The VLANs span both sites, and those of {name} reach the third location from each site on a path "
-            "of its own. Its trunk carries Ceph's VLAN {vlan}, tagged.",
+            "The VLANs span both sites, and those of {name} reach the third location over a separate path from each "
+            "site. Its trunk carries Ceph VLAN {vlan}, tagged.",
             name=one.name,
             vlan=one.leg("ceph").subnet.vlan,
         )
@@ -105,12 +105,12 @@ def installation(plan: Plan) -> Iterator[Step]:
     """Yield the steps that every server goes through."""
     yield _images(plan)
     boot = Text(
-        "Start each machine from the image with its name, as virtual media of the BMC. It erases the boot "
-        "drives without asking, installs and powers off. Remove the image and power on. Delete the images "
-        "afterwards: they hold the hash of the password."
+        "Boot each machine from the image named after it, mounted as BMC virtual media. The installer erases the boot "
+        "drives without prompting, installs and powers off. Remove the image and power on. Delete the images "
+        "afterwards: they contain the password hash."
     )
     expected = Text(
-        "The name is right, rpool is ONLINE on the boot drives alone, and the ports are called nic0, nic1 and so on."
+        "The name is correct, rpool is ONLINE on the boot drives only, and the ports are named nic0, nic1 and so on."
     )
     yield Step(
         Text("Install"), [boot], expected, [run(servers(plan), "hostname -f", "zpool status rpool", "ip -br link")]
@@ -121,17 +121,16 @@ def installation(plan: Plan) -> Iterator[Step]:
 
 def _images(plan: Plan) -> Step:
     words = Text(
-        "In machines/NAME/answer.toml fill in the lines marked FILL-IN: the MAC addresses, in small "
-        "letters, and a part of ID_SERIAL that only the boot drives have, such as their model. The BMC "
-        "shows both; so does “proxmox-auto-install-assistant device-info” in the installer's debug shell. "
-        "Leave the password line as it is: make-iso asks for the root password. Give backup servers another"
-        " one than the nodes."
+        "In machines/NAME/answer.toml, complete the lines marked FILL-IN: the MAC addresses in lower case, and a part "
+        "of ID_SERIAL that is unique to the boot drives, such as their model. Both are shown by the BMC and by "
+        "“proxmox-auto-install-assistant device-info” in the installer’s debug shell. Leave the password line "
+        "unchanged: make-iso prompts for the root password. Use different passwords for backup servers and nodes."
     )
     products = {"ve": plan.having("compute", "tie-breaker"), "backup-server": plan.having("backup")}
     lines = [f"bash make-iso ../proxmox-{iso}_*.iso {names(some, ' ')}" for iso, some in products.items() if some]
-    place = Text("Put one ISO image of each product beside this folder.")
+    place = Text("Place one ISO image per product next to this folder.")
     return Step(
-        Text("Make the installation images"),
+        Text("Build the installation images"),
         [words, place, run((), *lines)],
         Text("There is an image for each of these names."),
         [run((), "ls ../*.iso")],
@@ -144,8 +143,8 @@ def _network(plan: Plan) -> Step:
     work: list[Part] = [
         run((), f"for a in {' '.join(one.address for one in every)}", copy),
         Text(
-            "Use the console of the BMC: the connection may break. Where a bond is 802.3ad, turn on its LACP "
-            "group at the switches right afterwards."
+            "Use the BMC console, as the connection may drop. For each 802.3ad bond, enable its LACP group on the "
+            "switches immediately afterwards."
         ),
         run(
             every,
@@ -156,7 +155,7 @@ def _network(plan: Plan) -> Step:
         ),
     ]
     check = [run(every, "ip -br address", "chronyc tracking"), *_reach(plan)]
-    expected = Text("Every port with a cable is UP, the leap status is Normal, and every ping says ok.")
+    expected = Text("Every cabled port is UP, the leap status is Normal, and every ping reports ok.")
     return Step(Text("Set up the network"), work, expected, check)
 
 
@@ -184,13 +183,16 @@ def _updates(plan: Plan) -> Step:
         ("pvesubscription", plan.having("compute", "tie-breaker")),
         ("proxmox-backup-manager subscription", plan.having("backup")),
     )
-    work: list[Part] = [Text("Note which key goes where, here or in subscriptions.csv."), listings.subscriptions(plan)]
+    work: list[Part] = [
+        Text("Record which key goes where, either here or in subscriptions.csv."),
+        listings.subscriptions(plan),
+    ]
     if plan.offer.project.air_gapped:
         work += [
             Text(
-                "Register the keys in Proxmox Offline Mirror with each server's ID, which the commands of the check"
-                " show. Mount a medium with the repositories of Debian, Proxmox and Ceph, and disable those on the "
-                "Internet."
+                "Register the keys in Proxmox Offline Mirror with each server’s ID, as shown by the check commands. "
+                "Mount a medium containing the Debian, Proxmox and Ceph repositories, and disable the online "
+                "repositories."
             ),
             run(servers(plan), "proxmox-offline-mirror-helper setup"),
         ]
@@ -198,4 +200,4 @@ def _updates(plan: Plan) -> Step:
         work += [run(some, ask("KEY"), f'{tool} set "$KEY"') for tool, some in tools if some]
     work.append(run(servers(plan), "apt update && apt full-upgrade && reboot"))
     check = [run(some, f"{tool} get") for tool, some in tools if some]
-    return Step(Text("Enter the subscriptions and update"), work, Text("The status is active."), check)
+    return Step(Text("Activate the subscriptions and update"), work, Text("The status is active."), check)

@@ -25,16 +25,16 @@ _REALMS = {
 }
 """Options of Proxmox VE, and those of Backup Server."""
 _BEFORE_LDAPS = Text(
-    "SERVER is the name in the directory's certificate. BIND_DN and SECRET are those of an account that "
-    "may only read the directory."
+    "SERVER is the name in the directory server’s certificate. BIND_DN and SECRET belong to an account with read-only "
+    "access to the directory."
 )
 _BEFORE_OPENID = Text(
     "At the provider, allow the address of each web interface as a redirect URL. Logins are e-mail addresses."
 )
 _SPLIT = Text(
-    "Then cut the link between the sites while both still reach the third location. The site that keeps "
-    "the quorum in “pvecm status” has to be the one in “ceph status”. If not, all VMs stop until one site"
-    " is switched off: tell the customer."
+    "Then cut the inter-site link while both sites can still reach the third location. The site that keeps quorum in "
+    "“pvecm status” must be the same as in “ceph status”. Otherwise, all VMs stop until one site is powered off: "
+    "inform the customer."
 )
 
 
@@ -43,8 +43,8 @@ def operation(plan: Plan) -> Iterator[Step]:
     firsts, servers = [one.nodes[0] for one in plan.installations], plan.having("backup")
     work: list[Part] = [
         Text(
-            "The tokens are for the monitoring and can only read. In each web interface, under Notifications, "
-            "add the customer's mail relay as an SMTP target of the default matcher."
+            "The tokens are read-only and intended for monitoring. In each web interface, under Notifications, add "
+            "the customer’s mail relay as an SMTP target of the default matcher."
         ),
         run(
             firsts,
@@ -59,7 +59,7 @@ def operation(plan: Plan) -> Iterator[Step]:
         ),
     ]
     expected = Text(
-        "admin@pve can log in, and a test notification of each system reaches {mail}.", mail=plan.values["mailto"]
+        "admin@pve can log in, and a test notification from each system reaches {mail}.", mail=plan.values["mailto"]
     )
     yield Step(Text("Set up accounts and notifications"), work, expected)
     if plan.values["realm"] in _REALMS:
@@ -80,14 +80,14 @@ def _realm(kind: str, firsts: list[Machine], servers: tuple[Machine, ...]) -> St
     ve, backup = _REALMS[kind]
     work: list[Part] = [
         Text(
-            "If the customer's own CA signed the directory's certificate, put the CA's certificate as a .crt file"
-            " into /usr/local/share/ca-certificates on every node and backup server, and run update-ca-"
-            "certificates."
+            "If the directory server’s certificate was signed by the customer’s own CA, copy the CA certificate as a "
+            ".crt file to /usr/local/share/ca-certificates on every node and backup server, and run "
+            "update-ca-certificates."
         ),
         _BEFORE_OPENID if kind == "openid" else _BEFORE_LDAPS,
         Text(
-            "LOGIN is the first administrator in the directory. On backup servers that account can only look: who"
-            " takes over the directory cannot delete backups."
+            "LOGIN is the first administrator in the directory. On backup servers this account is read-only, so "
+            "anyone who compromises the directory cannot delete backups."
         ),
         run(
             firsts,
@@ -99,7 +99,9 @@ def _realm(kind: str, firsts: list[Machine], servers: tuple[Machine, ...]) -> St
     if servers:
         user = (f'{PBS} user create "$LOGIN@directory"', f'{PBS} acl update / Audit --auth-id "$LOGIN@directory"')
         work.append(run(servers, *asked(backup), f"{PBS} {kind} create directory {backup}", *user))
-    return Step(Text("Connect the directory"), work, Text("That account can log in with the realm “directory”."))
+    return Step(
+        Text("Connect the directory service"), work, Text("This account can log in with the realm “directory”.")
+    )
 
 
 def _manager(manager: Machine, plan: Plan) -> Step:
@@ -125,8 +127,8 @@ def _manager(manager: Machine, plan: Plan) -> Step:
             f"rm /var/lib/vz/template/iso/{manager.name}.iso",
         ),
         Text(
-            "At {url}, under Remotes, add each web interface of the step “Set up accounts and notifications”. "
-            "Compare the fingerprint, and let the wizard create its token.",
+            "At {url}, under Remotes, add each web interface from the step “Set up accounts and notifications”. "
+            "Verify the fingerprint and let the wizard create its token.",
             url=_web(manager),
         ),
     ]
@@ -138,20 +140,20 @@ def acceptance(plan: Plan) -> Iterator[Step]:
     """Yield the trials, and how the result is recorded."""
     if plan.having("backup"):
         words = Text(
-            "Run each backup job, then each copy job. Restore one VM under a free ID, start it without a "
-            "network, and delete it again."
+            "Run each backup job, then each copy job. Restore one VM to a free ID, start it with no network "
+            "connection, then delete it."
         )
         check = run((one.nodes[0] for one in plan.installations), "pvesh get /cluster/backup-info/not-backed-up")
         yield Step(
-            Text("Try a restore"),
+            Text("Test a restore"),
             [words],
             Text("The VM starts, and the list of VMs without a backup is empty."),
             [check],
         )
     work: list[Part] = [
         Text(
-            "Send these files to whoever made the offer. Rackwright compares them with it and writes the "
-            "protocol to sign."
+            "Send these files to the author of the offer. Rackwright compares them with the offer and generates the "
+            "acceptance report for signature."
         )
     ]
     for cluster in plan.installations:
@@ -164,11 +166,11 @@ def acceptance(plan: Plan) -> Iterator[Step]:
         )
         work.append(run(cluster.nodes[0], *(f"{command} > {name}.json" for name, command in files.items()), *each))
     yield Step(
-        Text("Record what was built"),
+        Text("Document the as-built state"),
         work,
         Text(
-            "The protocol is signed. The customer has the passwords, the keys and this folder, and has given "
-            "root and admin a second factor."
+            "The report is signed. The customer has the passwords, the keys and this folder, and has enabled "
+            "two-factor authentication for root and admin."
         ),
     )
 
@@ -178,18 +180,17 @@ def failures(cluster: Installation) -> Step:
     first, last, design = cluster.nodes[0], cluster.nodes[-1], cluster.design
     work: list[Part] = [
         Text(
-            "Create a test VM on the storage “{pool}”, start it and migrate it to {name}. Pull that node's "
-            "network and storage cables one at a time, and put each back before the next. Delete the VM at the "
-            "end.",
+            "Create a test VM on the storage “{pool}”, start it and migrate it to {name}. Unplug that node’s network "
+            "and storage cables one at a time, reconnecting each before the next. Delete the VM afterwards.",
             name=last.name,
             pool=cluster.pools[0].name,
         )
     ]
-    expected = Text("No single cable stops a VM or costs the quorum.")
+    expected = Text("No single cable failure stops a VM or causes loss of quorum.")
     if any(one.fallback == "by-hand" for one in design.networks):
         waits = Text(
-            "Replication waits while its cable is out. If that cable ever fails for long, choose {prefix} under"
-            " Datacenter > Options > Migration Settings.",
+            "Replication pauses while its cable is unplugged. If that cable ever fails for an extended period, select "
+            "{prefix} under Datacenter > Options > Migration Settings.",
             prefix=str(first.leg("production").subnet.prefix),
         )
         work.append(waits)
@@ -198,18 +199,18 @@ def failures(cluster: Installation) -> Step:
             work.append(Text("Replicate the VM to {name}.", name=first.name))
         work.append(
             Text(
-                "Add the VM to HA, with a strict node affinity rule for {names}. Cut the power of its node at the "
-                "BMC, take the time, and power it on again.",
+                "Add the VM to HA with a strict node affinity rule for {names}. Power off its node from the BMC, time "
+                "the failover, then power the node back on.",
                 names=f"{first.name}, {last.name}",
             )
         )
         expected = Text(
-            "{told} After the power cut it runs again within {minutes:minutes}.",
+            "{told} After the power-off, it is running again within {minutes:minutes}.",
             told=expected,
             minutes=design.recovery.rto_minutes,
         )
         if cluster.tie_breaker is not None or design.racks > 1:
-            work.append(Text("Once all is healthy again, do the same with all nodes of its site or rack."))
+            work.append(Text("Once everything is healthy again, repeat with all nodes in its site or rack."))
     if cluster.tie_breaker is not None:
         work.append(_SPLIT)
-    return Step(Text("Try failures"), work, expected, [run(first, "pvecm status", "ha-manager status")])
+    return Step(Text("Test failure scenarios"), work, expected, [run(first, "pvecm status", "ha-manager status")])

@@ -39,10 +39,10 @@ _WORD = re.compile(r"""(?:--\S+ (?!-))?(?:'[^']*'|"[^"]*"|\$\{[^}]*\}|\S)+""")
 _MARKUP = re.compile(r"[\\`*_\[\]<>|&#~$]")
 _CHECKED = Text("Checked")
 _HOW = Text(
-    "For Proxmox VE 9.1 and Backup Server 4.2 or later. Work from top to bottom, and go on only when a "
-    "check holds. Commands run as root in bash; copy them one at a time from runbook.md. “read” asks "
-    "for what only you know: this folder holds no password. free-drives picks empty drives by kind and "
-    "size; wipe used ones first. inventory.ini has the same values for Ansible."
+    "For Proxmox VE 9.1 and Backup Server 4.2 or later. Work from top to bottom, and continue only when each check "
+    "passes. Run the commands as root in bash; copy them one at a time from runbook.md. “read” prompts for values "
+    "that only you know: this folder contains no passwords. free-drives selects empty drives by type and size; wipe "
+    "used drives first. inventory.ini contains the same values for Ansible."
 )
 
 
@@ -57,8 +57,8 @@ def chapters(plan: Plan, voice: Voice) -> Iterator[tuple[Text, list[Step]]]:
     if steps := list(backup(plan)):
         yield Text("Backup"), steps
     yield Text("VMs"), [step for one in plan.installations for step in guests(one)]
-    yield Text("Operation"), list(operation(plan))
-    yield Text("Trials and acceptance"), list(acceptance(plan))
+    yield Text("Operations"), list(operation(plan))
+    yield Text("Testing and acceptance"), list(acceptance(plan))
 
 
 def runbook(plan: Plan, voice: Voice) -> Document:
@@ -74,7 +74,7 @@ def runbook(plan: Plan, voice: Voice) -> Document:
         for minor, step in enumerate(steps, 1):
             blocks.append(Heading(2, f"{major}.{minor} {say(step.title)}", f"step-{major}-{minor}"))
             blocks += (_block(part, voice) for part in step.work)
-            blocks += (_code(one, Text("To check: {where}", where=_where(one)), voice) for one in step.check)
+            blocks += (_code(one, Text("Check: {where}", where=_where(one)), voice) for one in step.check)
             blocks.append(Note("advice", f"{BOX} {say(_CHECKED)}", say(step.expected)))
     pages = voice.language.translate("Page {page} of {pages}")
     return Document(

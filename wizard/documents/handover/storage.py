@@ -27,10 +27,10 @@ def storage(cluster: Installation, plan: Plan) -> Iterator[Step]:
     work = [part for pool in cluster.pools for part in _pool(pool, cluster, plan)]
     sizes = joined(Text("{name} ({size:size})", name=one.name, size=one.held.usable_bytes) for one in cluster.pools)
     expected = Text(
-        "Active on every node: {pools}. The size is what the design allows for the data of all VMs together.",
+        "Active on every node: {pools}. The size is the design limit for the combined data of all VMs.",
         pools=sizes,
     )
-    yield Step(Text("Create the storage for the VMs"), work, expected, [run(cluster.nodes, "pvesm status")])
+    yield Step(Text("Create the VM storage"), work, expected, [run(cluster.nodes, "pvesm status")])
 
 
 def _pool(pool: Pool, cluster: Installation, plan: Plan) -> Iterator[Part]:
@@ -45,7 +45,8 @@ def _pool(pool: Pool, cluster: Installation, plan: Plan) -> Iterator[Part]:
         yield run(first, f"pvesm add zfspool {name} --pool {name} --sparse 1 {block} {_CONTENT}")
     else:
         yield Text(
-            "In the RAID controller create one volume: {layout} of {name:part}, with the protected write cache on.",
+            "On the RAID controller, create one volume: {layout} of {name:part}, with the protected write cache "
+            "enabled.",
             layout=pool.held.layout,
             name=pool.drives.text,
         )
@@ -68,8 +69,8 @@ def _system(cluster: Installation, plan: Plan) -> Step:
     ]
     work: list[Part] = [
         Text(
-            "On the storage system create these empty volumes, shares or pools by its maker's manual, and give "
-            "all nodes full access."
+            "On the storage system, create these empty volumes, shares or pools as described in the manufacturer’s "
+            "manual, and give all nodes full access."
         ),
         Listing(((Text("Name"), 1), (Text("RAID"), 1), (Text("Size"), 1)), rows),
     ]
@@ -77,16 +78,16 @@ def _system(cluster: Installation, plan: Plan) -> Step:
         drives = joined(Text("{n} × {name:part}", n=one.count, name=one.text) for one in system.drives)
         work.append(
             Text(
-                "It is the {name:part} with {drives}. Hot spares for each pool: {n}.",
+                "The system is the {name:part} with {drives}. Hot spares per pool: {n}.",
                 name=system.text,
                 drives=drives,
                 n=plan.rules.whole("array.spares"),
             )
         )
     if design.storage.existing and design.storage.layout in _BLOCK:
-        work.append(Text("Give the nodes a host group of their own: they must see no volume that other hosts use."))
+        work.append(Text("Put the nodes in their own host group: they must not see any volume used by other hosts."))
     work += _access(cluster)
-    return Step(Text("Prepare the storage system"), work, Text("It reports no fault, and lists every node as allowed."))
+    return Step(Text("Prepare the storage system"), work, Text("It reports no faults and lists every node as allowed."))
 
 
 def _access(cluster: Installation) -> list[Part]:
@@ -99,13 +100,11 @@ def _access(cluster: Installation) -> list[Part]:
     if portals:
         work.append(
             Text(
-                "Each address belongs to the port that this node reaches in this network; of two, each controller "
-                "has one."
+                "Assign each address to the port that this node reaches on this network; if there are two, each "
+                "controller gets one."
             )
         )
-        work.append(
-            Listing(((Text("Node"), 1), (Text("Network"), 1), (Text("Addresses of the storage system"), 2)), portals)
-        )
+        work.append(Listing(((Text("Node"), 1), (Text("Network"), 1), (Text("Storage system addresses"), 2)), portals))
     known = {
         "iscsi": ("apt install open-iscsi && systemctl start iscsid", "grep ^Init /etc/iscsi/initiatorname.iscsi"),
         "fc": ("cat /sys/class/fc_host/host*/port_name",),
@@ -113,7 +112,7 @@ def _access(cluster: Installation) -> list[Part]:
     }
     if design.storage.layout in known:
         work += [
-            Text("The initiators, for the host group and any zoning:"),
+            Text("Initiators for the host group and any zoning:"),
             run(cluster.nodes, *known[design.storage.layout]),
         ]
     else:
@@ -137,12 +136,12 @@ def _multipath(cluster: Installation) -> Step:
         lines += [ask(f"WWID_{pool.name}"), f'multipath -a "$WWID_{pool.name}"']
     work += [
         Text(
-            "Put the settings that the maker names into /etc/multipath.conf. The list shows each volume once "
-            "per path, with its WWID."
+            "Add the manufacturer’s settings to /etc/multipath.conf. The list shows each volume once per path, with "
+            "its WWID."
         ),
         run(cluster.nodes, *lines, "multipath -r", "reboot"),
     ]
-    expected = Text("After the restart each volume has at least two paths that are active and ready.")
+    expected = Text("After the reboot, each volume has at least two active and ready paths.")
     return Step(Text("Set up multipath"), work, expected, [run(cluster.nodes, "multipath -ll")])
 
 
@@ -153,8 +152,8 @@ def _external(name: str, cluster: Installation, plan: Plan) -> Iterator[Part]:
         group = f'vgcreate {name} "/dev/disk/by-id/dm-uuid-mpath-$WWID_{name}"'
         chain = " --snapshot-as-volume-chain 1" * bool(plan.rules("lvm.chain.snapshots"))
         yield Text(
-            "Compare the WWID with that of the new volume on the storage system. If vgcreate finds partitions or "
-            "offers to wipe a signature, stop: that volume holds data."
+            "Check the WWID against that of the new volume on the storage system. If vgcreate finds partitions or "
+            "offers to wipe a signature, stop: the volume contains data."
         )
         yield run(
             first, ask(f"WWID_{name}"), group, f"pvesm add lvm {name} --vgname {name} --shared 1 {_CONTENT}{chain}"
@@ -182,6 +181,7 @@ def _external(name: str, cluster: Installation, plan: Plan) -> Iterator[Part]:
         )
     else:
         yield Text(
-            "Install the maker's storage plugin on every node, and add the storage as “{name}” by its manual.",
+            "Install the manufacturer’s storage plugin on every node, and add the storage as “{name}” as described in "
+            "its manual.",
             name=name,
         )

@@ -68,10 +68,10 @@ def _finding_rows(source: Source) -> Iterator[Row]:
 
     accepted = [(one.finding, say(Text("Reason: {reason}", reason=one.reason))) for one in offer.accepted]
     for title, members in (
-        (Text("To be resolved before it is built"), list(of(Level.BLOCKER))),
+        (Text("To be resolved before installation"), list(of(Level.BLOCKER))),
         (Text("Please note"), list(of(Level.WARNING))),
-        (Text("Accepted knowingly"), accepted),
-        (Text("Advice for the installation"), list(of(Level.ADVICE)) if source.has("advice") else []),
+        (Text("Accepted risks"), accepted),
+        (Text("Installation advice"), list(of(Level.ADVICE)) if source.has("advice") else []),
     ):
         if members:
             yield Row((say(title), ""), "group")
@@ -85,14 +85,14 @@ def _finding_rows(source: Source) -> Iterator[Row]:
 def topologies(source: Source) -> Iterable[Block]:
     """Return the chapter on the judgement of all topologies."""
     assessment, say = source.offer.assessment, source.voice.say
-    yield Heading(1, say(Text("Why this topology, and why not the others")), "topologies")
+    yield Heading(1, say(Text("Reasons for choosing this topology")), "topologies")
     if source.offer.topology != assessment.recommended:
         yield Note(
             "warning",
-            say(Text("Chosen by request")),
+            say(Text("Chosen on request")),
             say(
                 Text(
-                    "Another topology was recommended. {recommendation}",
+                    "A different topology was recommended. {recommendation}",
                     recommendation=source.sentence(assessment.recommendation),
                 )
             ),
@@ -122,9 +122,9 @@ def _judged(judged: JudgedTopology, source: Source) -> Row:
         words.insert(0, source.sentence(judged.ranking))
     if judged.missing_net is not None:
         amount = voice.money(judged.missing_net)
-        short = Text("The budget is {amount} short.", amount=amount)
+        short = Text("The budget is exceeded by {amount}.", amount=amount)
         if not source.offer.as_sized:
-            short = Text("With the other items of the offer, the budget is {amount} short.", amount=amount)
+            short = Text("Including the other items in the offer, the budget is exceeded by {amount}.", amount=amount)
         words.append(say(short))
     taken = say(Text("recommended") if source.self_assessed else Text("offered"))
     price = source.total_of(judged)
@@ -152,7 +152,7 @@ def assumptions(source: Source) -> Iterable[Block]:
     assessment, say = source.offer.assessment, source.voice.say
     yield Heading(1, say(Text("Assumptions and changed rules")), "assumptions")
     if assessment.assumptions:
-        yield Paragraph(say(Text("The request left these points open. This is what was assumed:")))
+        yield Paragraph(say(Text("The request left these points open, so the following was assumed:")))
         rows = tuple(
             Row((source.sentence(each.text), cut(source.assumed(each.value), 120))) for each in assessment.assumptions
         )
@@ -161,7 +161,7 @@ def assumptions(source: Source) -> Iterable[Block]:
         yield Paragraph(say(Text("No assumptions: every question was answered.")))
     yield Heading(2, say(Text("Changed rules")), "changed-rules")
     if not assessment.rules_changed:
-        yield Paragraph(say(Text("No rule was changed for this project.")))
+        yield Paragraph(say(Text("No rules were changed for this project.")))
         return
     rows = tuple(
         Row((source.sentence(each.text), cut(source.assumed(each.value), 120), each.key))
@@ -171,7 +171,7 @@ def assumptions(source: Source) -> Iterable[Block]:
         (
             Column(say(Text("Rule")), weight=3),
             Column(say(Text("Value"))),
-            Column(say(Text("Id")), quiet=True, weight=1.5),
+            Column(say(Text("ID")), quiet=True, weight=1.5),
         ),
         rows,
     )
@@ -181,15 +181,16 @@ def calculation_chapter(source: Source) -> Iterable[Block]:
     """Return the chapter on every calculation."""
     say = source.voice.say
     yield Heading(1, say(Text("Calculations")), "calculations")
-    yield Paragraph(say(Text("Every figure of this offer with its formula, its inputs and the rules behind it.")))
+    yield Paragraph(say(Text("Every figure in this offer, with its formula, inputs and underlying rules.")))
     if not source.offer.as_sized:
         words = Text(
-            "Price totals here cover machines and subscriptions alone, without the other items and discounts of "
-            "the offer."
+            "Price totals here cover machines and subscriptions only, excluding the other items and discounts in the "
+            "offer."
         )
         yield Paragraph(say(words), "small")
     words = Text(
-        "Fingerprint {print}. Same project, parts, prices and rules: same fingerprint. Its beginning is on every page.",
+        "Fingerprint {print}. The same project, parts, prices and rules always give the same fingerprint. Its first "
+        "characters appear on every page.",
         print=source.offer.assessment.fingerprint,
     )
     yield Paragraph(say(words), "small")
@@ -242,7 +243,7 @@ def rules(source: Source) -> Iterable[Block]:
 def prices(source: Source) -> Iterable[Block]:
     """When each price was found and how long it holds. Where it was found is the vendor's business."""
     say = source.voice.say
-    yield Heading(1, say(Text("Prices: date and validity")), "prices")
+    yield Heading(1, say(Text("Price dates and validity")), "prices")
     label = source.offer.assessment.catalogue_label
     intro = [source.voice.language.translate(label)] if source.internal else []
     intro += mark_words(source)
@@ -261,7 +262,7 @@ def prices(source: Source) -> Iterable[Block]:
     columns = (
         Column(say(Text("Item"))),
         Column(say(Text("Part")), weight=2.4),
-        Column(say(Text("Priced on"))),
+        Column(say(Text("Price date"))),
         Column(say(Text("Valid until"))),
         *((Column(say(Text("Source")), weight=2), Column(say(Text("Confidence")))) if source.internal else ()),
     )
@@ -273,7 +274,7 @@ def search(source: Source) -> Iterable[Block]:
     if not source.internal:
         return
     voice, say = source.voice, source.voice.say
-    yield Heading(1, say(Text("Internal: the search")), "search")
+    yield Heading(1, say(Text("Internal: design search")), "search")
     rows = tuple(
         Row((voice.name(TOPOLOGIES, judged.id), judged.rank, judged.candidates, judged.missing_net))
         for judged in source.offer.assessment.topologies
@@ -281,7 +282,7 @@ def search(source: Source) -> Iterable[Block]:
     columns = (
         Column(say(Text("Topology")), weight=2),
         Column(say(Text("Rank")), "number"),
-        Column(say(Text("Candidates judged")), "number"),
+        Column(say(Text("Candidates evaluated")), "number"),
         Column(say(Text("Budget shortfall ({currency})", currency=voice.currency)), "money"),
     )
     yield Table(columns, rows)

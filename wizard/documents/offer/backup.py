@@ -22,26 +22,30 @@ def backup_chapter(source: Source) -> Iterable[Block]:
     backup, say = source.offer.sized.backup, source.voice.say
     yield Heading(1, say(Text("Backup")), "backup")
     if backup is None:
-        yield Paragraph(say(Text("This offer contains no backup.")))
+        yield Paragraph(say(Text("This offer does not include backup.")))
         return
     yield Facts(tuple(kept_facts(backup, source)))
     if backup.stored.high_bytes > backup.usable_bytes * backup.side_by_side:
-        words = Text("The space is sized for the typical case. With much change, keep fewer backups or add space.")
+        words = Text(
+            "Capacity is sized for the typical case. If the change rate is high, keep fewer backups or add capacity."
+        )
         yield Paragraph(say(words), "small")
-    yield Heading(2, say(Text("How long it takes")), "backup-times")
+    yield Heading(2, say(Text("Durations")), "backup-times")
     yield Facts(tuple(time_facts(backup, source)))
     if backup.copy_rule is not None:
-        yield Heading(2, say(Text("Three copies, two kinds of media, one off site")), "copies")
+        yield Heading(2, say(Text("Three copies, two media types, one off site")), "copies")
         yield _copies(backup.copy_rule, source)
         if backup.central:
-            words = Text("Counted for the site of the backup server. The other sites' backups are kept off site there.")
+            words = Text(
+                "Figures are for the backup server’s site. For the other sites, it serves as the off-site location."
+            )
             yield Paragraph(say(words))
         if backup.copy_rule.missing:
-            words = Text("The warnings and advice say what is missing and how to put it right.")
-            at_findings = Text("The warnings and advice in the offer say what is missing and how to put it right.")
+            words = Text("The warnings and advice explain what is missing and how to fix it.")
+            at_findings = Text("The warnings and advice in the offer explain what is missing and how to fix it.")
             yield Paragraph(say(at_findings if source.edition == "annex" else words), "small")
     if backup.offsite_copy is not None:
-        yield Heading(2, say(Text("The copy at another place")), "offsite")
+        yield Heading(2, say(Text("The off-site copy")), "offsite")
         yield Facts(tuple(offsite_facts(backup.offsite_copy, source)))
     media = tuple(media_facts(backup, source))
     if media:
@@ -59,10 +63,10 @@ def kept_facts(backup: BackupDesign, source: Source) -> Iterable[Fact]:
         days = voice.counted(backup.oldest_days, "days")
         yield source.fact(Text("Age of the oldest backup"), days, backup.oldest_days)
     for title, size in (
-        (Text("Space used with little change"), stored.low_bytes),
-        (Text("Space used, typically"), stored.typical_bytes),
-        (Text("Space used with much change"), stored.high_bytes),
-        (Text("Usable space for backups"), backup.usable_bytes),
+        (Text("Space used, low change rate"), stored.low_bytes),
+        (Text("Space used, typical"), stored.typical_bytes),
+        (Text("Space used, high change rate"), stored.high_bytes),
+        (Text("Usable backup capacity"), backup.usable_bytes),
     ):
         yield source.fact(title, voice.size(size), size)
     yield Fact(say(Text("Layout")), cut(voice.layout(backup.layout), _LONG))
@@ -72,7 +76,7 @@ def kept_facts(backup: BackupDesign, source: Source) -> Iterable[Fact]:
         yield Fact(say(Text("Encrypted by the nodes")), voice.yes(backup.encrypted))
     if backup.domains > 1:
         cost = backup.domains_cost_bytes
-        more = Text("{n}, taking up {cost:size} more", n=backup.domains, cost=cost)
+        more = Text("{n}, using an extra {cost:size}", n=backup.domains, cost=cost)
         words = say(more) if cost else voice.number(backup.domains)
         yield source.fact(Text("Separate keys or datastores"), words, cost)
 
@@ -80,7 +84,7 @@ def kept_facts(backup: BackupDesign, source: Source) -> Iterable[Fact]:
 def time_facts(backup: BackupDesign, source: Source) -> Iterable[Fact]:
     """Return how long backups and restores take."""
     for title, minutes in (
-        (Text("Duration of a nightly backup"), backup.backup_window_minutes),
+        (Text("Nightly backup duration"), backup.backup_window_minutes),
         (Text("Restore of the largest VM"), backup.restore_largest_minutes),
         (Text("Restore of all VMs"), backup.restore_all_minutes),
         (Text("Verification of all backups"), backup.verify_minutes),
@@ -92,11 +96,11 @@ def time_facts(backup: BackupDesign, source: Source) -> Iterable[Fact]:
 def _machine(backup: BackupDesign, source: Source) -> Iterable[Fact]:
     voice = source.voice
     if backup.cores_needed is not None:
-        yield source.fact(Text("Cores that one server needs"), voice.number(backup.cores_needed), backup.cores_needed)
+        yield source.fact(Text("Cores required per server"), voice.number(backup.cores_needed), backup.cores_needed)
     for title, size in (
-        (Text("Memory that one server needs"), backup.memory_needed_bytes),
+        (Text("Memory required per server"), backup.memory_needed_bytes),
         (
-            Text("Metadata mirror beside the hard disks, at least"),
+            Text("Minimum metadata mirror for the hard disks"),
             backup.special_needed_bytes,
         ),
     ):
@@ -110,9 +114,9 @@ def copy_rows(rule: CopyRule, source: Source) -> Iterable[tuple[Cell, ...]]:
     kinds = ", ".join(voice.name(MEDIA, kind) for kind in rule.media)
     for name, wanted, there, note in (
         (Text("Copies of the data, including the original"), rule.copies_wanted, rule.copies, ""),
-        (Text("Kinds of media"), rule.media_wanted, len(rule.media), kinds),
-        (Text("Copies at another place"), rule.offsite_wanted, rule.offsite, ""),
-        (Text("Copies that an intruder cannot delete"), rule.offline_wanted, rule.offline, ""),
+        (Text("Media types"), rule.media_wanted, len(rule.media), kinds),
+        (Text("Off-site copies"), rule.offsite_wanted, rule.offsite, ""),
+        (Text("Copies an attacker cannot delete"), rule.offline_wanted, rule.offline, ""),
     ):
         yield say(name), wanted, there, voice.yes(there >= wanted), note or "–"
 
@@ -143,18 +147,18 @@ def offsite_facts(copy: OffsiteCopy, source: Source) -> Iterable[Fact]:
     if copy.mode != "object":
         pull = copy.sync == "pull"
         way = say(Text("the target server (pull)") if pull else Text("the source server (push)"))
-        yield Fact(say(Text("Started by")), way)
+        yield Fact(say(Text("Initiated by")), way)
     if copy.namespaces > 1:
-        yield Fact(say(Text("Namespaces, one for each site")), voice.number(copy.namespaces))
+        yield Fact(say(Text("Namespaces, one per site")), voice.number(copy.namespaces))
     daily = voice.size(copy.daily_bytes)
-    yield source.fact(Text("Data per day over the busiest line"), daily, copy.daily_bytes)
+    yield source.fact(Text("Daily data over the busiest link"), daily, copy.daily_bytes)
     yield from _lines(copy, source)
-    yield source.fact(Text("Duration of the daily copy"), voice.minutes(copy.daily_minutes), copy.daily_minutes)
-    yield source.fact(Text("First copy"), voice.size(copy.seed_bytes), copy.seed_bytes)
+    yield source.fact(Text("Daily copy duration"), voice.minutes(copy.daily_minutes), copy.daily_minutes)
+    yield source.fact(Text("Initial copy"), voice.size(copy.seed_bytes), copy.seed_bytes)
     seed = None if copy.seed_hours is None else copy.seed_hours * MINUTES_PER_HOUR
-    yield source.fact(Text("First copy over the stated line"), voice.minutes(seed), copy.seed_hours)
+    yield source.fact(Text("Initial copy over the specified link"), voice.minutes(seed), copy.seed_hours)
     largest = copy.restore_largest_minutes
-    yield source.fact(Text("Time on that line alone to fetch the largest VM"), voice.minutes(largest), largest)
+    yield source.fact(Text("Transfer time for the largest VM over that link"), voice.minutes(largest), largest)
 
 
 def _lines(copy: OffsiteCopy, source: Source) -> Iterable[Fact]:
@@ -162,12 +166,12 @@ def _lines(copy: OffsiteCopy, source: Source) -> Iterable[Fact]:
     voice, say = source.voice, source.voice.say
     needed, everything = copy.mbps_needed, copy.mbps_everything
     window = say(Text("{mbps} Mbit/s for {hours:hour|hours} a day", mbps=needed, hours=copy.window_hours))
-    yield source.fact(Text("Bandwidth needed"), window, needed)
+    yield source.fact(Text("Required bandwidth"), window, needed)
     if everything != needed:
         whole = f"{voice.number(everything)}\u00a0Mbit/s"
-        yield source.fact(Text("Bandwidth where all lines meet"), whole, everything)
+        yield source.fact(Text("Bandwidth where all links converge"), whole, everything)
     stated = "–" if copy.mbps_stated is None else f"{voice.number(copy.mbps_stated)}\u00a0Mbit/s"
-    yield Fact(say(Text("Stated bandwidth")), stated, "request")
+    yield Fact(say(Text("Specified bandwidth")), stated, "request")
 
 
 def media_facts(backup: BackupDesign, source: Source) -> Iterable[Fact]:
@@ -185,15 +189,15 @@ def media_facts(backup: BackupDesign, source: Source) -> Iterable[Fact]:
         yield source.fact(Text("Tape sets"), say(sets), tape.per_set)
         hours = voice.minutes(tape.job_hours * MINUTES_PER_HOUR)
         yield source.fact(Text("Time to write a tape set"), hours, tape.job_hours)
-        yield Fact(say(Text("Cartridges changed by hand during a job")), voice.yes(tape.by_hand))
+        yield Fact(say(Text("Manual cartridge changes during a job")), voice.yes(tape.by_hand))
     if removable is not None:
         name = cut(voice.part(removable.part_text), _LONG)
         sets = Text("{sets:set|sets} of {n} × {media}", sets=removable.sets, n=removable.per_set, media=name)
-        yield source.fact(Text("Removable sets"), say(sets), removable.per_set)
+        yield source.fact(Text("Removable disk sets"), say(sets), removable.per_set)
         held = removable.usable_bytes
-        yield source.fact(Text("Backup capacity of one removable set"), voice.size(held), held)
+        yield source.fact(Text("Backup capacity per removable disk set"), voice.size(held), held)
     if store is not None:
         size = voice.size(store.stored_bytes)
-        yield source.fact(Text("In the object store, at the provider's price"), size, store.stored_bytes)
+        yield source.fact(Text("In the object store, at the provider’s rates"), size, store.stored_bytes)
         cache, beside = voice.size(store.cache_bytes), source.link(backup.side_by_side)
-        yield Fact(say(Text("Cache of the object store here")), cache, beside)
+        yield Fact(say(Text("Local object store cache")), cache, beside)

@@ -31,7 +31,7 @@ _BILL: _Columns = {
     "net": (Text("Net"), Column("", "money")),
 }
 _PACKAGE: _Columns = {name: column for name, column in _BILL.items() if column[1].kind != "money"}
-_OPTIONS: _Columns = {**_BILL, "changes": (Text("Changes the total by"), Column("", "money"))}
+_OPTIONS: _Columns = {**_BILL, "changes": (Text("Change in total"), Column("", "money"))}
 
 
 def _titled(columns: _Columns, source: Source) -> tuple[Column, ...]:
@@ -66,7 +66,7 @@ def bill_table(source: Source) -> Table:
     if source.offer.packaged:
         bare = (replace(row, cells=row.cells[: len(_PACKAGE)], links=(), adds=()) for row in rows)
         return Table(_titled(_PACKAGE, source), tuple(bare))
-    carried = say(Text("Carried over, one-off")), say(Text("Carried over, per year"))
+    carried = say(Text("Carried forward, one-off")), say(Text("Carried forward, per year"))
     return Table(_titled(_BILL, source), tuple(rows), carry_labels=carried, carry_column=list(_BILL).index("net"))
 
 
@@ -75,7 +75,7 @@ def _line_rows(source: Source, group: BillGroup) -> Iterator[Row]:
     above = ""
     for line in group.lines:
         if line.priced and not line.counted:
-            kind = source.voice.say(Text("{kind}: not in the total, see below", kind=kind_words(source, line)))
+            kind = source.voice.say(Text("{kind}: not included in the total, see below", kind=kind_words(source, line)))
             yield replace(_line_row(source, line), note=kind)
             continue
         # Of a machine the reason says which one it is.
@@ -167,7 +167,7 @@ def options(source: Source) -> Iterable[Block]:
     )
     yield Table(_titled(_OPTIONS, source), rows)
     if any(line.difference_net not in (None, line.net) for line in members):
-        yield Paragraph(say(Text("The change of the total is for the whole term, after all discounts.")), "small")
+        yield Paragraph(say(Text("The change in total covers the full term, after all discounts.")), "small")
 
 
 def line_words(source: Source, line: OfferLine, *, columns: bool = False) -> str:
@@ -210,8 +210,8 @@ def open_words(source: Source) -> Iterator[str]:
     if unsaid and source.offer.mode == "indication":
         yield source.voice.say(
             Text(
-                "Where an item does not name them, power supplies, cords, rails, heat sinks, management licences and "
-                "warranty are settled in the binding offer, and may cost extra."
+                "Unless listed in an item, power supplies, cords, rails, heat sinks, management licences and warranty "
+                "will be specified in the binding offer and may cost extra."
             )
         )
 

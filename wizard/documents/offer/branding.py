@@ -33,10 +33,10 @@ COLOURS: tuple[BrandColour, ...] = get_args(BrandColour)
 _LONGEST, _MOST_PARAGRAPHS = 4_000, 400
 _LETTERS = "AZaz09äöüÄÖÜßéÉ€.,:;()–"
 FREE_SOFTWARE = Text(
-    "Proxmox is free software (GNU AGPL v3). You pay no licence for it, neither per core nor per virtual machine, "
-    "and all functions are included. A subscription pays for tested updates and, depending on its level, for the "
-    "maker’s support; if it ends, everything keeps running. Your data is stored in open formats, and you remain free "
-    "to choose your hardware and your service provider."
+    "Proxmox is free software (GNU AGPL v3). There are no licence fees, either per core or per virtual machine, and "
+    "all features are included. A subscription covers tested updates and, depending on the level, manufacturer "
+    "support; if it expires, everything keeps running. Your data is stored in open formats, and you remain free to "
+    "choose your hardware and service provider."
 )
 """What an offer says where the partner has no text of that place."""
 
@@ -58,12 +58,12 @@ def _font(name: str, content: bytes) -> str:
         font = TTFont(known, io.BytesIO(content))
     except (TTFError, ValueError, KeyError, IndexError) as error:
         raise BrandError(
-            Text("{file}: is not a TrueType font that can be embedded: {reason}", file=name, reason=str(error)[:200])
+            Text("{file}: is not an embeddable TrueType font: {reason}", file=name, reason=str(error)[:200])
         ) from error
     face: Any = font.face
     missing = [letter for letter in _LETTERS if ord(letter) not in face.charToGlyph]
     if missing:
-        raise BrandError(Text("{file}: the font lacks {letters}", file=name, letters=" ".join(missing)))
+        raise BrandError(Text("{file}: the font is missing {letters}", file=name, letters=" ".join(missing)))
     pdfmetrics.registerFont(font)
     return known
 
@@ -102,8 +102,8 @@ def _shades(role: BrandColour, colour: str | None) -> dict[Role, str]:
     if (found := contrast(colour)) < LEAST_CONTRAST:
         raise BrandError(
             Text(
-                "{role}: {colour} is too light to be read on white: its contrast is {contrast}, at least "
-                "{least} is needed",
+                "{role}: {colour} is too light to read on white: its contrast is {contrast}, but at least {least} is "
+                "required",
                 role=role,
                 colour=colour,
                 contrast=f"{found:.1f}",
@@ -144,7 +144,7 @@ def _logo(file: BrandFile) -> ImageReader:
     except BrandError:
         raise
     except (UnidentifiedImageError, OSError, Image.DecompressionBombError, SyntaxError, ValueError) as error:
-        raise BrandError(Text("{file}: is not a PNG or JPEG picture", file=file.name)) from error
+        raise BrandError(Text("{file}: is not a PNG or JPEG image", file=file.name)) from error
     ground = Image.new("RGB", drawn.size, (255, 255, 255))
     ground.paste(drawn, mask=drawn.getchannel("A"))
     return ImageReader(ground)

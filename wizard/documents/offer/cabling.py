@@ -30,7 +30,7 @@ def traffic(source: Source) -> Iterable[Block]:
     )
     yield Facts((used,))
     if figures is not None:
-        title = say(Text("When a node is emptied or lost"))
+        title = say(Text("Node evacuation and failure"))
         yield Heading(2, title, "traffic") if source.site is None else Paragraph(title, "strong")
         yield Paragraph(source.sentence(figures.text))
         yield Facts((*_maintenance(figures, source), *_loads(figures, source)))
@@ -45,13 +45,13 @@ def _maintenance(figures: Traffic, source: Source) -> Iterable[Fact]:
     minutes, size = figures.evacuation_minutes, figures.evacuation_bytes
     if size:
         words = f"{voice.minutes(minutes)} ({say(port)})"
-        yield Fact(say(Text("Emptying a node takes at least")), words, link(minutes))
-    yield Fact(say(Text("Memory to move")), voice.size(size), link(size))
+        yield Fact(say(Text("Minimum time to evacuate a node")), words, link(minutes))
+    yield Fact(say(Text("Memory to migrate")), voice.size(size), link(size))
     if figures.rebuild_minutes is not None and figures.rebuild_bytes is not None:
         size, minutes = figures.rebuild_bytes, figures.rebuild_minutes
-        yield Fact(say(Text("Data of a lost node")), voice.size(size), link(size))
+        yield Fact(say(Text("Data on a failed node")), voice.size(size), link(size))
         again = link(minutes)
-        yield Fact(say(Text("All copies complete again after")), voice.minutes(minutes), again)
+        yield Fact(say(Text("Full redundancy restored after")), voice.minutes(minutes), again)
 
 
 def _loads(figures: Traffic, source: Source) -> Iterable[Fact]:
@@ -64,22 +64,22 @@ def _loads(figures: Traffic, source: Source) -> Iterable[Fact]:
             share=figures.rebuild_link_share,
         )
         at = link(figures.rebuild_gbps)
-        yield Fact(say(Text("Load on each port meanwhile")), say(load), at)
+        yield Fact(say(Text("Load per port during this time")), say(load), at)
     if figures.write_limit_bytes_per_second is not None:
         limit = figures.write_limit_bytes_per_second
         at = link(limit)
         yield Fact(
-            say(Text("Highest write rate of all VMs together, limited by the ports")),
+            say(Text("Maximum combined VM write rate, limited by the ports")),
             say(Text("{size:size}/s", size=limit)),
             at,
         )
     if figures.site_gbps_needed is not None:
         needed = Text(
-            "{needed:number} Gbit/s; stated: {stated:number}",
+            "{needed:number} Gbit/s; specified: {stated:number}",
             needed=figures.site_gbps_needed,
             stated=figures.site_gbps,
         )
-        yield Fact(say(Text("Needed between the sites")), say(needed), link(figures.site_gbps_needed))
+        yield Fact(say(Text("Required between sites")), say(needed), link(figures.site_gbps_needed))
 
 
 def tables(source: Source) -> list[tuple[str, tuple[CableRun, ...]]]:
@@ -146,7 +146,7 @@ def cabling(source: Source) -> Iterable[Block]:
         return
     yield Heading(1, say(Text("Cabling")), "cabling")
     yield Paragraph(
-        say(Text("One row for each cable of the bill. Nodes and switches are named as in the drawing of the design."))
+        say(Text("One row per cable in the bill of materials. Nodes and switches are named as in the design diagram."))
     )
     left = MOST_CABLES
     for number, (names, runs) in enumerate(_places(every, source), start=1):
@@ -187,7 +187,9 @@ def _picture(place: str, runs: Sequence[CableRun], source: Source) -> Iterable[B
         if scene is None:
             continue
         name = cut(place or site or "", _NAME)
-        caption = Text("Cables in {site}: one line each", site=name) if name else Text("Cables: one line each")
+        caption = (
+            Text("Cabling at {site}: one line per cable", site=name) if name else Text("Cabling: one line per cable")
+        )
         words = cable_words(mine, lambda key: _device(key, source), voice)
         alternative = say(Text("{place}: {words}", place=name, words=words)) if name else words
         yield Figure(scene, say(caption), alternative)

@@ -68,12 +68,12 @@ def _option(source: Source, line: OfferLine) -> Choice:
     base = next((one for one in offer.lines if one.position == line.base), None)
     notes = [say(Text("Item {number}", number=line.position)), cut(line.note, NAME)]
     if base is not None:
-        notes[1] = say(Text("in place of: {item}", item=cut(source.sentence(base.text), NAME)))
+        notes[1] = say(Text("instead of: {item}", item=cut(source.sentence(base.text), NAME)))
     if line.on_request:
         amount = say(Text("on request"))
     elif base is not None and base.per != line.per:
         amount = ""
-        notes.append(f"{say(Text('Changes the total by'))} {voice.money(change, signed=True)}")
+        notes.append(f"{say(Text('Change in total'))} {voice.money(change, signed=True)}")
     else:
         amount = voice.money(change if line.per == "once" else to_cents(change / offer.years), signed=base is not None)
     amounts = (amount, "") if line.per == "once" else ("", amount)
@@ -85,7 +85,7 @@ def remedy_words(source: Source, letter: str, choice: Choice) -> str:
     say = source.voice.say
     yearly = choice.per_year and say(Text("{amount} a year", amount=choice.per_year))
     price = " + ".join(filter(None, (choice.once, yearly))) or source.voice.money(ZERO)
-    return say(Text("Remedy {letter}: {price}", letter=letter, price=price))
+    return say(Text("Option {letter}: {price}", letter=letter, price=price))
 
 
 def choice_blocks(source: Source, every: Sequence[Choice]) -> Iterator[Block]:
@@ -93,7 +93,7 @@ def choice_blocks(source: Source, every: Sequence[Choice]) -> Iterator[Block]:
     if not every:
         return
     say = source.voice.say
-    yield Heading(2, say(Text("What you can add")), CHOICES, front=True)
+    yield Heading(2, say(Text("Optional extras")), CHOICES, front=True)
     first = 0 if any(one.offered for one in every[:_MOST]) else 1
     columns = (
         Column("", weight=20),
@@ -115,11 +115,11 @@ def choice_blocks(source: Source, every: Sequence[Choice]) -> Iterator[Block]:
 
 
 def _small_print(every: Sequence[Choice]) -> Iterator[Text]:
-    yield Text("Prices without VAT, after all discounts, each calculated by itself.")
+    yield Text("Prices exclude VAT, include all discounts and are each calculated separately.")
     if not all(one.offered for one in every):
         if any(one.offered for one in every):
-            yield Text("What has no box to tick, we will add to the offer if you ask us.")
+            yield Text("Items without a tick box can be added to the offer on request.")
         else:
-            yield Text("We will add these to the offer if you ask us.")
+            yield Text("We can add these to the offer on request.")
     if len(every) > _MOST:
         yield Text("The bill of materials has {n:more option|more options}.", n=len(every) - _MOST)

@@ -27,7 +27,7 @@ def comparing_chapter(source: Source) -> Iterator[Block]:
     )
     answers = [(question, words) for question, answer in asked if (words := list(answer(source)))]
     if answers:
-        yield Heading(1, source.sentence(Text("If you compare offers")), "comparing")
+        yield Heading(1, source.sentence(Text("Comparing offers")), "comparing")
     for question, words in answers:
         yield Paragraph(source.sentence(question), "strong")
         yield Paragraph(" ".join(map(source.sentence, words)))
@@ -54,20 +54,20 @@ def _headroom(source: Source) -> Iterator[Text]:
         words = Text("Growth is included: after {n:year|years} at {rate:percent} a year, the VMs use {used}.")
         yield words.filled(n=years, rate=rate, used=joined(used))
     else:
-        yield Text("No growth is planned for. The VMs use {used}.", used=joined(used))
+        yield Text("No growth is planned. The VMs use {used}.", used=joined(used))
     way = offer.extension
     if way is None and offer.design.per_site:
-        yield Text("Each figure is that of the site with the least to spare.")
+        yield Text("Each figure is for the site with the least headroom.")
     elif source.plans_failure if way is None else any(one.failures for one in way.lasting):
-        yield Text("The reserve for a server failure has already been set aside.")
+        yield Text("The reserve for a server failure has already been deducted.")
     if way is None and not offer.design.per_site and source.plans_failure:
         compute = offer.design.compute
         if compute.memory_needed_after_failure_bytes < compute.memory_needed_bytes:
-            yield Text("It covers only the VMs that have to restart automatically (HA).")
+            yield Text("It covers only the VMs that must restart automatically (HA).")
     until = way.lasts_until if way else offer.expansion and offer.expansion.until
     if until:
         yield Text("At this rate the capacity lasts until {day:month}.", day=until)
-    yield Text("Compare usable storage, not the raw size of the drives.")
+    yield Text("Compare usable storage, not raw drive capacity.")
 
 
 def _cores(source: Source) -> Iterator[Text]:
@@ -76,8 +76,8 @@ def _cores(source: Source) -> Iterator[Text]:
     design = source.offer.design
     compute = design.compute
     yield Text(
-        "You buy {bought:core|cores} to run VMs on. After what the system needs for itself, {available} count for "
-        "the VMs, which need {needed}.",
+        "You are buying {bought:core|cores} to run VMs. After system overhead, that leaves {available} for the VMs, "
+        "which need {needed}.",
         bought=sum(one.count * one.cores for one in design.nodes if one.role == "compute"),
         available=compute.cores_available,
         needed=compute.cores_needed,
@@ -85,11 +85,11 @@ def _cores(source: Source) -> Iterator[Text]:
     if design.per_site:
         yield Text("One site cannot use the spare cores of another.")
     elif compute.plans_failure:
-        words = Text("With {n:server|servers} down, {left:core is|cores are} left.")
+        words = Text("With {n:server|servers} down, {left:core remains|cores remain}.")
         yield words.filled(n=compute.failures_tolerated, left=compute.cores_after_failure)
     yield from _found(source, "default.vcpus_per_core")
     yield from _found(source, "windows.host_cores") or [
-        Text("Proxmox charges nothing per core; other software, such as Windows Server or databases, may do so.")
+        Text("Proxmox is not charged per core; other software, such as Windows Server or databases, may be.")
     ]
 
 
@@ -98,13 +98,13 @@ def _restore(source: Source) -> Iterator[Text]:
     if backup is None:
         return
     yield Text(
-        "By calculation {everything} for all VMs and {largest} for the largest, with the amount of data at the end "
-        "of the planning period. You decide which VMs come back first.",
+        "The calculated time is {everything} for all VMs and {largest} for the largest, based on the data volume at "
+        "the end of the planning period. You decide which VMs are restored first.",
         everything=minutes(backup.restore_all_minutes),
         largest=minutes(backup.restore_largest_minutes),
     )
     if source.offer.extension is None and source.offer.design.per_site:
-        yield Text("Restoring to another site is also limited by the line to it.")
+        yield Text("Restoring to another site is also limited by the link to that site.")
     yield from _found(source, "backup.link_share")
 
 

@@ -22,7 +22,7 @@ def cost_chapter(source: Source) -> Iterable[Block]:
         return
     yield Figure(
         cost_scene(parts, source.voice, source.measure),
-        say(Text("Net sum over {years:year|years} by sections of the offer", years=offer.years)),
+        say(Text("Net total over {years:year|years} by offer section", years=offer.years)),
         cost_words(parts, source.voice),
     )
 
@@ -30,12 +30,12 @@ def cost_chapter(source: Source) -> Iterable[Block]:
 def band_chapter(source: Source) -> Iterable[Block]:
     """Return what a self-assessment says of the price: from, to, and what both hang on."""
     say = source.voice.say
-    yield Heading(1, say(Text("What it may cost")), "sums")
+    yield Heading(1, say(Text("Estimated price")), "sums")
     yield Paragraph(
         say(
             Text(
-                "This is a rough price only: list prices change, and nobody has checked the answers yet. The "
-                "range is the calculated total plus or minus {percent} %.",
+                "This is only a rough price: list prices change, and the answers have not yet been checked. The range "
+                "is the calculated total plus or minus {percent} %.",
                 percent=band_percent(),
             )
         )

@@ -36,7 +36,7 @@ def costing_chapters(source: Source) -> Iterable[Block]:
     yield _table(source, offer.costing)
     notes = tuple(Row((source.sentence(remark.text),)) for remark in offer.remarks if remark.level == "note")
     if notes:
-        yield Heading(2, say(Text("To note before sending")), "remarks")
+        yield Heading(2, say(Text("Check before sending")), "remarks")
         yield Table((Column(say(Text("Remark"))),), notes)
 
 
@@ -48,7 +48,7 @@ def _figures(source: Source, costing: Costing) -> KeyFigures:
     return KeyFigures(
         (
             KeyFigure(say(Text("Cost, net")), voice.money(costing.cost_net), unknown),
-            KeyFigure(say(Text("Sold for, net")), voice.money(costing.net), say(Text("after all discounts"))),
+            KeyFigure(say(Text("Revenue, net")), voice.money(costing.net), say(Text("after all discounts"))),
             KeyFigure(
                 say(Text("Margin")),
                 voice.money(costing.margin_net),

@@ -48,19 +48,21 @@ def _price(source: Source) -> Iterator[Block]:
     rate = Text("VAT") if offer.vat.percent is None else Text("VAT {percent:number} %", percent=offer.vat.percent)
     links = (None, SUMS, SUMS)
     rows = (
-        Row((say(Text("Without VAT")), *map(money, net)), "lead", links=links),
+        Row((say(Text("Excl. VAT")), *map(money, net)), "lead", links=links),
         Row((say(rate), *map(money, vat)), links=links),
-        Row((say(Text("With VAT")), money(net[0] + vat[0]), money(net[1] + vat[1])), "total", links=links),
+        Row((say(Text("Incl. VAT")), money(net[0] + vat[0]), money(net[1] + vat[1])), "total", links=links),
     )
     columns = (
         Column("", weight=130),
         Column(say(Text("one-off")), "money", 190),
         Column(say(Text("per year")), "money", 170),
     )
-    yield Heading(2, say(Text("What it costs")), "costs", front=True)
+    yield Heading(2, say(Text("Price")), "costs", front=True)
     shown = len(columns) if offer.per_year_net else -1
     yield Table(columns[:shown], tuple(replace(row, cells=row.cells[:shown]) for row in rows), plain=True)
-    total = Text("Over {years:year|years} that is {net} without VAT.", years=offer.years, net=money(offer.total_net))
+    total = Text(
+        "Over {years:year|years}, this comes to {net} excluding VAT.", years=offer.years, net=money(offer.total_net)
+    )
     said = [*([say(total)] if offer.per_year_net else []), *tax_words(source), *indicative_words(source)]
     if said:
         yield Paragraph(" ".join(said), "small")
@@ -84,7 +86,7 @@ def _vat(offer: Offer, per: Literal["once", "year"]) -> Decimal:
 def _conditions(source: Source) -> Iterator[Block]:
     offer, say = source.offer, source.voice.say
     weeks = max((line.lead_weeks or 0 for line in offer.lines if line.counted), default=0)
-    lead = say(Text("The longest lead time of an item is {n:week|weeks}.", n=weeks)) if weeks else ""
+    lead = say(Text("The longest lead time for any item is {n:week|weeks}.", n=weeks)) if weeks else ""
     said = (
         (Text("Delivery"), " · ".join(filter(None, (offer.particulars.delivery, lead)))),
         (Text("Delivery address"), ", ".join(address_lines(offer.project.customer.delivery_address))),
@@ -98,7 +100,7 @@ def _conditions(source: Source) -> Iterator[Block]:
         for number, part in enumerate(wrap(words, SENTENCE))
     )
     if rows:
-        yield Heading(2, say(Text("Conditions")), "conditions", front=True)
+        yield Heading(2, say(Text("Commercial terms")), "conditions", front=True)
         yield Table((Column("", weight=92, strong=True), Column("", weight=398)), rows, plain=True)
 
 
@@ -106,12 +108,12 @@ def _order(source: Source, every: Sequence[Choice], *, terms: bool) -> Iterator[
     """Return the lines to sign on; what binds nobody, or is for the vendor alone, has none."""
     offer, say = source.offer, source.voice.say
     if offer.mode == "indication":
-        yield Heading(2, say(Text("The next step")), "order", front=True)
-        step = Text("Tell us what you would like to change or add. You then get a binding offer to sign.")
+        yield Heading(2, say(Text("Next step")), "order", front=True)
+        step = Text("Tell us what you would like to change or add. We will then send you a binding offer to sign.")
         yield Paragraph(" ".join((say(step), *asking_words(source))))
     elif not source.internal:
         accepted = Text(
-            "We accept offer {number} of {day} at {once} once and {yearly} a year, without VAT.",
+            "We accept offer {number} dated {day} at {once} one-off and {yearly} per year, excluding VAT.",
             number=number_words(source),
             day=source.day(offer.date),
             once=source.voice.money(offer.once_net),
@@ -119,13 +121,13 @@ def _order(source: Source, every: Sequence[Choice], *, terms: bool) -> Iterator[
         )
         said = [accepted]
         if any(one.offered for one in every):
-            said.append(Text("We also order the additions that we have ticked."))
+            said.append(Text("We also order the optional extras ticked."))
         if terms:
             said.append(Text("The terms at the end of this offer apply."))
-        labels = (Text("Place, date"), Text("Name, position"), Text("Signature of the customer"))
+        labels = (Text("Place, date"), Text("Name, position"), Text("Customer’s signature"))
         to = cut(offer.contact.email.strip() or offer.vendor, NAME)
         until = source.day(offer.valid_until)
-        back = Text("Please return it signed by {day} to {address}.", day=until, address=to.rstrip("."))
+        back = Text("Please sign and return to {address} by {day}.", day=until, address=to.rstrip("."))
         yield Heading(2, say(Text("Your order")), "order", front=True)
         yield Signature(
             " ".join(map(say, said)),

@@ -22,10 +22,8 @@ from wizard.model.text import Text
 _NAME = 80
 MOST_ROWS = 60
 _PLACED = {
-    "every guest placed": Text("There is room for every VM"),
-    "every guest with HA placed": Text(
-        "There is room for every VM with HA; the others may have to wait for the repair"
-    ),
+    "every guest placed": Text("There is capacity for every VM"),
+    "every guest with HA placed": Text("There is capacity for every HA VM; the others may have to wait for the repair"),
 }
 """The assessment's words are fixed for the programs that read it."""
 
@@ -52,7 +50,7 @@ def _picture(source: Source) -> Iterable[Block]:
     yield Heading(2, say(Text("Machines")), "machines")
     yield from machines(source)
     if design.per_site:
-        yield Heading(2, say(Text("The sites of the fleet")), "fleet")
+        yield Heading(2, say(Text("Individual sites")), "fleet")
         yield _fleet(source)
 
 
@@ -70,7 +68,7 @@ def machines(source: Source) -> Iterable[Block]:
     )
     yield Table(columns, (*rows, *_storage_systems(source)))
     if len(alike) > MOST_ROWS:
-        yield Paragraph(say(Text("and {n:more line|more lines}", n=len(alike) - MOST_ROWS)), "small")
+        yield Paragraph(say(Text("and {n:more row|more rows}", n=len(alike) - MOST_ROWS)), "small")
 
 
 def _storage_systems(source: Source) -> Iterable[Row]:
@@ -167,7 +165,7 @@ def _fleet_sums(source: Source) -> Iterable[Row]:
     total, whole = design.price.total_net, source.link(design.price.total_net)
     shared = total - sum((site.design.price.total_net for site in design.per_site), ZERO)
     if len(design.per_site) > MOST_ROWS:
-        yield Row((say(Text("and {n:more line|more lines}", n=len(design.per_site) - MOST_ROWS)), "", None, None, ""))
+        yield Row((say(Text("and {n:more row|more rows}", n=len(design.per_site) - MOST_ROWS)), "", None, None, ""))
     elif shared:
         yield Row((say(Text("Shared by all sites")), "", None, None, source.amount(shared)), links=(*[None] * 4, whole))
     nodes = sum(one.count for one in design.nodes if one.role == "compute")
@@ -200,9 +198,9 @@ def _storage(source: Source) -> Iterable[Block]:
         facts.append(Fact(say(Text("RAID")), " + ".join(voice.layout(one.layout) for one in storage.pools)))
     if storage.kind != "external":  # how often an array keeps what it holds is its owner's business
         copies = source.link(storage.nominal_bytes)
-        facts.append(Fact(say(Text("Copies")), voice.number(storage.copies), copies))
+        facts.append(Fact(say(Text("Replicas")), voice.number(storage.copies), copies))
     if storage.min_size is not None:
-        facts.append(Fact(say(Text("Minimum copies for writes (min_size)")), voice.number(storage.min_size)))
+        facts.append(Fact(say(Text("Minimum replicas for writes (min_size)")), voice.number(storage.min_size)))
     yield Facts(tuple(facts))
 
 
@@ -220,7 +218,7 @@ def _pools(source: Source) -> Table:
         Column(say(Text("Pool for")), weight=2),
         Column(say(Text("Layout")), weight=2),
         Column(say(Text("Usable")), "size"),
-        Column(say(Text("Needed")), "size"),
+        Column(say(Text("Required")), "size"),
     )
     return Table(columns, tuple(rows))
 
@@ -229,28 +227,28 @@ def _storage_caption(source: Source) -> Text:
     """Say what the promise stands on: the storage left after a failure, where one is planned for."""
     limit = source.sentence(source.offer.design.storage.limited_by)
     if source.plans_failure:
-        return Text("Usable capacity: what still fits after the planned failure. Limit: {limit}", limit=limit)
-    return Text("What limits the storage: {limit}", limit=limit)
+        return Text("Usable capacity: available after the planned failure. Limit: {limit}", limit=limit)
+    return Text("Limiting factor for storage: {limit}", limit=limit)
 
 
 def _capacity_rows(source: Source) -> Iterable[Row]:
     storage, say = source.offer.design.storage, source.voice.say
     drives = (
-        (Text("Raw: all drives together"), storage.raw_bytes),
-        (Text("Nominal: raw divided by the redundancy"), storage.nominal_bytes),
+        (Text("Raw: total of all drives"), storage.raw_bytes),
+        (Text("Nominal: raw divided by the redundancy factor"), storage.nominal_bytes),
     )
-    stated = ((Text("Usable size as stated"), storage.nominal_bytes),)
+    stated = ((Text("Usable capacity as specified"), storage.nominal_bytes),)
     for name, size in stated if storage.existing else drives:
         yield Row((say(name), size or None), links=(None, source.link(size)))
     yield Row((say(_usable(source)), storage.usable_bytes), "total", links=(None, source.link(storage.usable_bytes)))
-    needed = say(Text("Needed at the end of the planning period"))
+    needed = say(Text("Required at the end of the planning period"))
     yield Row((needed, storage.needed_bytes), links=(None, source.link(storage.needed_bytes)))
 
 
 def _usable(source: Source) -> Text:
     """Name what may be filled: only who offers something promises it."""
     if source.self_assessed:
-        return Text("Usable: what may be filled")
+        return Text("Usable: up to the fill limit")
     return Text("Usable: the capacity offered")
 
 
@@ -270,7 +268,12 @@ def _compute(source: Source) -> Iterable[Block]:
         compute.memory_needed_after_failure_bytes,
         compute.memory_after_failure_bytes,
     )
-    heads = (Text("Needed"), Text("Available"), Text("Needed after the failure"), Text("Available after the failure"))
+    heads = (
+        Text("Required"),
+        Text("Available"),
+        Text("Required after the failure"),
+        Text("Available after the failure"),
+    )
     shown = len(heads) if source.plans_failure else 2
     rows = tuple(
         Row((say(name), *map(write, figures[:shown])), links=(None, *map(source.link, figures[:shown])))
@@ -290,23 +293,25 @@ def _failure_words(source: Source) -> str:
     sites = [one.design.compute.plans_failure for one in source.offer.design.per_site]
     if any(sites) and not all(sites):
         counted = Text(
-            "Totals for all sites. The figures after a failure include only the sites with a reserve for one: "
-            "{n} of {all}. {placed}.",
+            "Totals for all sites. The post-failure figures include only sites with a failover reserve: {n} of {all}. "
+            "{placed}.",
             n=sum(sites),
             all=len(sites),
             placed=placement,
         )
         return say(counted)
     if sites:
-        return say(
-            Text("Totals for all sites; each site has its own reserve for failures. {placed}.", placed=placement)
-        )
+        return say(Text("Totals for all sites; each site has its own failover reserve. {placed}.", placed=placement))
     if not source.plans_failure:
-        return say(Text("No node failure is planned for: if a node fails, its VMs stay down until it is repaired."))
+        return say(
+            Text(
+                "The design does not allow for a node failure: if a node fails, its VMs stay down until it is repaired."
+            )
+        )
     nodes = source.voice.counted(compute.failures_tolerated, "nodes")
     if source.offer.design.recovery.site_loss_survived:
-        return say(Text("Planned for the loss of a whole site ({nodes}). {placed}.", nodes=nodes, placed=placement))
-    return say(Text("Planned for the failure of {nodes}. {placed}.", nodes=nodes, placed=placement))
+        return say(Text("Sized for the loss of an entire site ({nodes}). {placed}.", nodes=nodes, placed=placement))
+    return say(Text("Sized for the failure of {nodes}. {placed}.", nodes=nodes, placed=placement))
 
 
 def rack_chapter(source: Source) -> Iterable[Block]:
@@ -317,7 +322,7 @@ def rack_chapter(source: Source) -> Iterable[Block]:
         every = grouped(every, voice)
     if not every:
         return
-    yield Heading(2, say(Text("In the rack")), "rack")
+    yield Heading(2, say(Text("Rack layout")), "rack")
     yield Figure(
         rack_scene(every, voice, source.measure),
         say(Text("Machines in the rack, heights to scale; mounting positions can be changed")),

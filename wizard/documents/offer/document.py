@@ -138,11 +138,10 @@ def _reminder(source: Source) -> Iterable[Block]:
     if source.self_assessed:
         say = source.voice.say
         words = Text(
-            "A program created this report from the answers to a questionnaire. It shows the approximate size "
-            "and price of an infrastructure. It is not an offer; a partner checks it before anything is "
-            "ordered."
+            "This report was generated automatically from the answers to a questionnaire. It shows the approximate "
+            "size and price of an infrastructure. It is not an offer; a partner reviews it before anything is ordered."
         )
-        yield Note("warning", say(Text("Self-assessment, not binding")), say(words))
+        yield Note("warning", say(Text("Self-assessment, non-binding")), say(words))
 
 
 def offer_source(
@@ -163,7 +162,7 @@ def _letter(brand: Brand | None, source: Source) -> Iterable[Block]:
 def _software(brand: Brand | None, source: Source) -> Iterable[Block]:
     """Say what free software means for the buyer, in the partner's words if there are some."""
     say = source.voice.say
-    yield Heading(1, say(Text("What free software means for you")), "software")
+    yield Heading(1, say(Text("Benefits of free software")), "software")
     yield from text_blocks(filled(brand, "software", source) or say(FREE_SOFTWARE), "software")
 
 

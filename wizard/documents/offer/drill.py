@@ -45,8 +45,8 @@ def drill_chapter(source: Source) -> Iterator[Block]:
     columns = tuple(Column(say(title), weight=weight) for title, weight in heads)
     yield Table(columns, tuple(rows), heading_column=0)
     words = Text(
-        "Each row is the worst case of its kind, with the VMs of today. “One power feed” presumes two separate feeds "
-        "and is not a power cut. Existing switches are presumed to be a pair."
+        "Each row shows the worst case of its type, with the current VMs. “One power feed” assumes two separate feeds "
+        "and does not mean a power cut. Existing switches are assumed to be a pair."
     )
     yield Paragraph(say(words), "small")
     if source.downtime is not None:
@@ -70,5 +70,5 @@ def _downtime(found: Downtime, source: Source) -> Iterator[Block]:
     rows = tuple(
         Row((say(one.title), say(cause_minutes(one))), links=(None, source.link(one.minutes))) for one in found.causes
     )
-    yield Table((Column(say(CAUSE), weight=3), Column(say(Text("Minutes a year")), "number")), rows, keep=True)
+    yield Table((Column(say(CAUSE), weight=3), Column(say(Text("Minutes per year")), "number")), rows, keep=True)
     yield Paragraph(f"{say(LEFT_OUT)}: {say(joined(found.left_out, ' · '))}", "small")

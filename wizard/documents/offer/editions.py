@@ -9,7 +9,7 @@ from wizard.model.text import Text
 
 Edition = Literal["short", "purchasing", "offer", "complete", "annex", "self-assessment"]
 EDITIONS: Mapping[Edition, Text] = {
-    "short": Text("Short offer, for management"),
+    "short": Text("Short offer for management"),
     "purchasing": Text("Offer for purchasing"),
     "offer": Text("Offer for the IT department"),
     "complete": Text("Complete, with all calculations"),
@@ -32,19 +32,19 @@ CHAPTERS: Mapping[str, Text] = {
     "letter": Text("Cover letter"),
     "contents": Text("Contents"),
     "glance": Text("At a glance"),
-    "running": Text("Costs over the years"),
-    "comparing": Text("If you compare offers"),
+    "running": Text("Multi-year costs"),
+    "comparing": Text("Comparing offers"),
     "software": Text("Free software"),
     "request": Text("Your requirements"),
     "design": Text("The design in detail"),
     "drill": Text("Failure drill"),
     "growth": Text("Growth"),
-    "advice": Text("Advice for the installation"),
-    "topologies": Text("Other solutions compared"),
+    "advice": Text("Installation advice"),
+    "topologies": Text("Comparison of alternatives"),
     "assumptions": Text("Assumptions"),
     "calculations": Text("Calculations and sources"),
     "cabling": Text("Cabling"),
-    "prices": Text("Prices: date and validity"),
+    "prices": Text("Price dates and validity"),
 }
 """What can be chosen. The two first pages, bill, what the customer provides, warnings and terms are in every offer."""
 _TECHNICAL = frozenset(("contents", "request", "design", "drill", "growth", "topologies", "assumptions"))

@@ -20,22 +20,32 @@ from wizard.model.project import Topology
 from wizard.model.text import Text
 
 _SENTENCES: Final[Mapping[str, Text]] = {
-    Topology.SINGLE_DISK: Text("One server with a single disk. If it breaks, you wait for the repair and the restore."),
-    Topology.SINGLE_RAID: Text("One server. A disk may break; if the server itself breaks, you wait for its repair."),
-    Topology.SINGLE_ZFS: Text("One server. A disk may break; if the server itself breaks, you wait for its repair."),
-    Topology.SINGLE_EXTERNAL: Text("One server connected to a storage system. If it breaks, you wait for its repair."),
-    Topology.TWO_NODE_REPLICATED: Text("Two servers. Each keeps a copy of the other’s data and takes over its work."),
+    Topology.SINGLE_DISK: Text(
+        "One server with a single disk. If it fails, you have to wait for the repair and restore."
+    ),
+    Topology.SINGLE_RAID: Text(
+        "One server. It survives a disk failure; if the server itself fails, you have to wait for the repair."
+    ),
+    Topology.SINGLE_ZFS: Text(
+        "One server. It survives a disk failure; if the server itself fails, you have to wait for the repair."
+    ),
+    Topology.SINGLE_EXTERNAL: Text(
+        "One server connected to a storage system. If it fails, you have to wait for the repair."
+    ),
+    Topology.TWO_NODE_REPLICATED: Text(
+        "Two servers. Each keeps a copy of the other’s data and can take over its work."
+    ),
     Topology.TWO_NODE_SHARED: Text("Two servers connected to a storage system. Each can take over the other’s work."),
-    Topology.CLUSTER_SHARED: Text(
-        "Several servers connected to a storage system. If one breaks, the others take over."
-    ),
+    Topology.CLUSTER_SHARED: Text("Several servers connected to a storage system. If one fails, the others take over."),
     Topology.CLUSTER_REPLICATED: Text(
-        "Several servers with copies of each other’s data. If one breaks, the others take over."
+        "Several servers with copies of each other’s data. If one fails, the others take over."
     ),
-    Topology.HCI_CEPH: Text("Several servers that hold all data together. If one breaks, work goes on."),
-    Topology.HCI_CEPH_MESH: Text("A few servers that hold all data together. If one breaks, nothing is lost."),
-    Topology.STRETCH_CEPH: Text("Servers at two places that hold the same data. Even a whole place may be lost."),
-    Topology.FLEET: Text("A separate server at each place, all managed centrally."),
+    Topology.HCI_CEPH: Text("Several servers that store all data jointly. If one fails, work continues."),
+    Topology.HCI_CEPH_MESH: Text("A few servers that store all data jointly. If one fails, nothing is lost."),
+    Topology.STRETCH_CEPH: Text(
+        "Servers at two sites that store the same data. They survive even the loss of a whole site."
+    ),
+    Topology.FLEET: Text("A separate server at each site, all managed centrally."),
 }
 _HOUR, _DAY = 60, 1440
 _SOME_DAYS = 3
@@ -89,34 +99,34 @@ def consequences(design: Design) -> list[Text]:
     """Return what a design means for the people who work with it."""
     nodes = sum(node.count for node in design.nodes if node.role == "compute")
     found = [
-        Text("Your programs run on one server.")
+        Text("Your applications run on one server.")
         if nodes == 1
-        else Text("Your programs run on {n:server|servers}.", n=nodes)
+        else Text("Your applications run on {n:server|servers}.", n=nodes)
     ]
     recovery = design.recovery
     if recovery.rto_minutes is not None:
-        found.append(Text("If a server breaks, work goes on after {time}.", time=duration(recovery.rto_minutes)))
+        found.append(Text("If a server fails, work resumes after {time}.", time=duration(recovery.rto_minutes)))
     lost = recovery.rpo_minutes
     if lost is None:
         found.append(Text("Anything entered since the last backup is then lost."))
     elif lost == 0:
         found.append(Text("Saved data is not lost."))
     else:
-        found.append(Text("The latest entries are lost: at most the work of {time}.", time=duration(lost)))
+        found.append(Text("The most recent changes are lost: at most {time} of work.", time=duration(lost)))
     if recovery.site_loss_survived:
-        found.append(Text("Even if a whole place is lost, work stops for a short time only."))
+        found.append(Text("Even if a whole site is lost, work is only briefly interrupted."))
     else:
         found.append(_after_fire(design.backup))
     found.append(
         Text(
-            "There is room for {size:sold} of data. Including growth, that is enough for the whole planning period.",
+            "There is room for {size:sold} of data, enough for the whole planning period including growth.",
             size=design.storage.usable_bytes,
         )
     )
     found.append(
         Text(
-            "All the equipment together uses about {watts:watt|watts} and takes up {units:height unit|height "
-            "units} in a server cabinet, each 4.45 cm high.",
+            "In total, the equipment uses about {watts:watt|watts} and takes up {units:rack unit|rack units} (4.45 cm "
+            "each) in a server rack.",
             watts=design.power.typical_watts,
             units=design.power.rack_units,
         )
@@ -127,17 +137,17 @@ def consequences(design: Design) -> list[Text]:
 def _after_fire(backup: BackupDesign | None) -> Text:
     """Say whether anything is left to go on from, once the servers are gone."""
     if backup is None:
-        return Text("There are no backups: what is deleted is gone.")
+        return Text("There are no backups: deleted data cannot be recovered.")
     if backup.copy_rule is not None and backup.copy_rule.offsite:
-        return Text("A copy of the backups is kept at another place, safe from a fire.")
+        return Text("A copy of the backups is kept off site, safe from fire.")
     if backup.removable is not None or backup.tape is not None:
-        return Text("Backups that somebody takes along are safe from a fire.")
+        return Text("Backups that are taken off site are safe from fire.")
     line = backup.offsite_copy
     if line is not None and line.mbps_stated is not None and line.mbps_stated < line.mbps_needed:
         return Text(
-            "In a fire the backups would be lost as well: a copy at another place needs {needed:number} Mbit/s "
-            "of upload, and your Internet line has {stated:number}.",
+            "A fire would also destroy the backups: an off-site copy needs an upload speed of {needed:number} Mbit/s, "
+            "and your Internet connection provides {stated:number}.",
             needed=line.mbps_needed,
             stated=line.mbps_stated,
         )
-    return Text("In a fire the backups would be lost as well.")
+    return Text("A fire would also destroy the backups.")

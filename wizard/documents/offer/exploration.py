@@ -20,9 +20,10 @@ def exploration_chapter(source: Source) -> Iterable[Block]:
     found, say = source.offer.assessment.exploration, source.voice.say
     if found is None:
         return
-    yield Heading(1, say(Text("What other answers would change")), "exploration")
+    yield Heading(1, say(Text("Impact of different answers")), "exploration")
     words = Text(
-        "Each amount is the difference between two complete sizings at the prices of this offer, over the same years."
+        "Each amount is the difference between two complete sizings, at the prices in this offer and over the same "
+        "term."
     )
     yield Paragraph(say(words))
     if found.variants:
@@ -42,14 +43,14 @@ def _variant(variant: Variant, source: Source) -> Iterable[Block]:
         Fact(say(Text("Topology")), voice.name(TOPOLOGIES, figures.topology)),
         Fact(say(Text("Nodes")), voice.number(figures.nodes)),
         Fact(say(Text("Cores, memory, usable storage")), sizes),
-        Fact(say(Text("Price over all years, net")), _with_change(figures.total_net, variant, source), here),
+        Fact(say(Text("Full-term price, net")), _with_change(figures.total_net, variant, source), here),
     ]
     if variant.lasts_until is not None:
-        facts.append(Fact(say(Text("Lasts until")), source.day(variant.lasts_until)))
+        facts.append(Fact(say(Text("Sufficient until")), source.day(variant.lasts_until)))
     if variant.given_up:
-        facts.append(Fact(say(Text("Given up")), "; ".join(source.sentence(text) for text in variant.given_up)))
+        facts.append(Fact(say(Text("Trade-off")), "; ".join(source.sentence(text) for text in variant.given_up)))
     if variant.gained:
-        facts.append(Fact(say(Text("Gained")), "; ".join(source.sentence(text) for text in variant.gained)))
+        facts.append(Fact(say(Text("Benefit")), "; ".join(source.sentence(text) for text in variant.gained)))
     yield Paragraph(source.sentence(variant.title), "strong")
     yield Facts(tuple(facts))
 
@@ -65,18 +66,18 @@ def _relaxations(found: Exploration, source: Source) -> Iterable[Block]:
     say = source.voice.say
     if not found.relaxations:
         return
-    yield Heading(2, say(Text("One requirement less")), "relaxations")
+    yield Heading(2, say(Text("Relaxing one requirement")), "relaxations")
     if found.relaxation is not None and found.relaxation.figures is not None:
         price = source.voice.money(found.relaxation.figures.total_net)
-        words = Text("{text}: a design is then possible, at {price}.", text=found.relaxation.text, price=price)
-        yield Note("advice", say(Text("The smallest change that makes it fit")), source.sentence(words))
+        words = Text("{text}: this makes a design possible, at {price}.", text=found.relaxation.text, price=price)
+        yield Note("advice", say(Text("Smallest change that makes a design possible")), source.sentence(words))
     columns = (
         Column(say(Text("Relaxed requirement")), weight=3),
         Column(say(Text("New design")), weight=1.4),
         Column(say(Text("Change, net ({currency})", currency=source.offer.assessment.currency)), "money"),
     )
     rows = tuple(_relaxation(one, source) for one in found.relaxations[:MOST_ROWS])
-    yield Table(columns, rows, caption=say(Text("Each requirement relaxed on its own, the smallest concession first.")))
+    yield Table(columns, rows, caption=say(Text("Each requirement is relaxed separately, smallest concession first.")))
 
 
 def _relaxation(one: Relaxation, source: Source) -> Row:
@@ -93,11 +94,11 @@ def _sensitivities(found: Exploration, source: Source) -> Iterable[Block]:
     swings = [Swing(source.sentence(one.title), one.less_net, one.more_net) for one in moving]
     if not swings:
         return
-    yield Heading(2, say(Text("What affects the price")), "sensitivities")
+    yield Heading(2, say(Text("Price drivers")), "sensitivities")
     said = "; ".join(
         say(
             Text(
-                "{name}: with less {less}, with more {more}",
+                "{name}: {less} if lower, {more} if higher",
                 name=one.name,
                 less=_change(one.less, source),
                 more=_change(one.more, source),
@@ -107,10 +108,10 @@ def _sensitivities(found: Exploration, source: Source) -> Iterable[Block]:
     )
     yield Figure(
         swing_scene(swings, voice, source.measure),
-        say(Text("Change in price over all years if one input is {share:percent} lower or higher", share=found.share)),
+        say(Text("Change in the full-term price if one input is {share:percent} lower or higher", share=found.share)),
         say(
             Text(
-                "Bars to both sides of the recommended price, cheaper to the left, the longest first. {swings}.",
+                "Bars on either side of the recommended price, cheaper to the left, longest first. {swings}.",
                 swings=said,
             )
         ),
@@ -128,7 +129,7 @@ def _other_topologies(moving: Sequence[Sensitivity], found: Exploration, source:
             (
                 one.less_topology,
                 Text(
-                    "A lower value for “{name}” would lead to another topology: {topology}.",
+                    "A lower value for “{name}” would lead to a different topology: {topology}.",
                     name=one.title,
                     topology=TOPOLOGIES.get(one.less_topology or "", ""),
                 ),
@@ -136,7 +137,7 @@ def _other_topologies(moving: Sequence[Sensitivity], found: Exploration, source:
             (
                 one.more_topology,
                 Text(
-                    "A higher value for “{name}” would lead to another topology: {topology}.",
+                    "A higher value for “{name}” would lead to a different topology: {topology}.",
                     name=one.title,
                     topology=TOPOLOGIES.get(one.more_topology or "", ""),
                 ),

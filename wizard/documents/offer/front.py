@@ -80,7 +80,7 @@ def _cover_figures(source: Source) -> tuple[KeyFigure, ...]:
     if source.edition == "annex":
         return ()
     if source.offer.check_only:
-        words = (Text("Are your servers enough?"), source.standing.answer, source.standing.because)
+        words = (Text("Are your servers sufficient?"), source.standing.answer, source.standing.because)
         return (KeyFigure(*map(source.sentence, words)),)
     return band_figures(source) if source.self_assessed else _sums(source)
 
@@ -110,15 +110,15 @@ def glance(source: Source) -> Iterable[Block]:
         yield from _key_figures(source)
         if source.decides:
             size = offer.design.storage.usable_bytes
-            yield Paragraph(say(Text("{size:size} of storage are about {size:sold}.", size=size)), "small")
+            yield Paragraph(say(Text("{size:size} of storage is about {size:sold}.", size=size)), "small")
         if not source.has("design"):
             yield from machines(source)
     else:
         yield from _extension(source, offer.extension)
     if source.decides and not source.has("request"):
         basis = Text(
-            "Sized for {n:VM|VMs} as you described them. Ask us for the technical annex: it has the requirements, "
-            "assumptions and calculations behind these figures.",
+            "Sized for {n:VM|VMs} as you described them. The technical annex, with the requirements, assumptions and "
+            "calculations behind these figures, is available on request.",
             n=offer.assessment.demand.guests,
         )
         yield Paragraph(say(basis))
@@ -138,16 +138,16 @@ def blockers(source: Source) -> Iterable[Note]:
 def _extension(source: Source, way: Extension) -> Iterable[Block]:
     offer, voice, say = source.offer, source.voice, source.voice.say
     yield from map(Paragraph, verdict_words(source))
-    work = Text("There is nothing to order.") if offer.check_only else way.work
+    work = Text("Nothing needs to be ordered.") if offer.check_only else way.work
     yield Paragraph(f"{source.sentence(work).rstrip('.')}.")
     shown = "design" if way.bill else "servers"
     counts = (
-        (Text("Servers that stay"), sum(one.count for one in way.kept)),
+        (Text("Servers retained"), sum(one.count for one in way.kept)),
         (Text("New machines"), sum(one.count for one in way.nodes)),
     )
     figures = [KeyFigure(say(title), voice.number(count), link=shown) for title, count in counts if count]
     if way.lasts_until is not None:
-        figures.append(KeyFigure(say(Text("Enough until")), voice.month(way.lasts_until), link=shown))
+        figures.append(KeyFigure(say(Text("Sufficient until")), voice.month(way.lasts_until), link=shown))
     if not offer.check_only:
         total = say(Text("Total over {years:year|years}, net", years=offer.years))
         figures.append(KeyFigure(total, voice.money(offer.total_net), _budget_words(source), SUMS))
@@ -163,7 +163,7 @@ def _why_words(source: Source) -> str:
     if assessment.recommended in (None, source.offer.topology):
         return voice.say(assessment.recommendation)
     other = voice.name(TOPOLOGIES, str(assessment.recommended))
-    words = [voice.say(Text("Chosen by request; recommended is: {topology}.", topology=other))]
+    words = [voice.say(Text("Chosen on request; our recommendation is: {topology}.", topology=other))]
     ranking = assessment.judged(Topology(source.offer.topology)).ranking
     if ranking is not None and not voice.coarse:  # it says prices to the cent
         words.append(source.sentence(ranking))
@@ -175,9 +175,8 @@ def sized_words(source: Source) -> Iterable[Paragraph]:
     offer, price = source.offer, source.offer.design.price
     if not offer.as_sized:
         words = Text(
-            "Topologies are compared by the net price of machines and subscriptions alone: {sized} over "
-            "{years}. With the other items, quantities and discounts of this offer, it comes to "
-            "{offered}.",
+            "Topologies are compared on the net price of machines and subscriptions only: {sized} over {years}. With "
+            "the other items, quantities and discounts in this offer, the total is {offered}.",
             sized=source.voice.money(price.total_net),
             years=source.voice.counted(price.years, "years"),
             offered=source.voice.money(offer.total_net),
@@ -195,14 +194,14 @@ def _key_figures(source: Source) -> Iterable[Block]:
             KeyFigure(
                 say(Text("Nodes")),
                 voice.number(count),
-                say(Text("on {n:site|sites}", n=sites)) if sites > 1 else say(Text("on one site")),
+                say(Text("at {n:site|sites}", n=sites)) if sites > 1 else say(Text("at one site")),
                 source.link(design.compute.cores_after_failure),
             ),
             *_compute_figures(source),
             KeyFigure(
                 say(Text("Usable storage")),
                 voice.size(design.storage.usable_bytes),
-                say(Text("{n:size} are needed at the end of the planning period", n=design.storage.needed_bytes)),
+                say(Text("{n:size} required at the end of the planning period", n=design.storage.needed_bytes)),
                 source.link(design.storage.usable_bytes),
             ),
         )
@@ -214,14 +213,14 @@ def _compute_figures(source: Source) -> Iterable[KeyFigure]:
     """Cores and memory after the planned failure; where none is planned, as they are."""
     compute, voice, say = source.offer.design.compute, source.voice, source.voice.say
     if not source.plans_failure:
-        needed = say(Text("{n:is|are} needed", n=compute.cores_needed))
+        needed = say(Text("{n:is|are} required", n=compute.cores_needed))
         yield KeyFigure(
             say(Text("Cores for VMs")),
             voice.number(compute.cores_available),
             needed,
             source.link(compute.cores_available),
         )
-        needed = say(Text("{n:size} are needed", n=compute.memory_needed_bytes))
+        needed = say(Text("{n:size} required", n=compute.memory_needed_bytes))
         yield KeyFigure(
             say(Text("Memory for VMs")),
             voice.size(compute.memory_available_bytes),
@@ -232,13 +231,13 @@ def _compute_figures(source: Source) -> Iterable[KeyFigure]:
     yield KeyFigure(
         say(Text("Cores after a failure")),
         voice.number(compute.cores_after_failure),
-        say(Text("{n:is|are} needed then", n=compute.cores_needed_after_failure)),
+        say(Text("{n:is|are} then required", n=compute.cores_needed_after_failure)),
         source.link(compute.cores_after_failure),
     )
     yield KeyFigure(
         say(Text("Memory after a failure")),
         voice.size(compute.memory_after_failure_bytes),
-        say(Text("{n:size} are needed then", n=compute.memory_needed_after_failure_bytes)),
+        say(Text("{n:size} then required", n=compute.memory_needed_after_failure_bytes)),
         source.link(compute.memory_after_failure_bytes),
     )
 
@@ -249,7 +248,7 @@ def _service_figures(source: Source) -> KeyFigures:
     return KeyFigures(
         (
             KeyFigure(
-                say(Text("Data lost when a node fails")),
+                say(Text("Data loss on node failure")),
                 voice.minutes(design.recovery.rpo_minutes),
                 link=source.link(design.recovery.rpo_minutes),
             ),
@@ -259,7 +258,7 @@ def _service_figures(source: Source) -> KeyFigures:
                 link=source.link(design.recovery.rto_minutes),
             ),
             KeyFigure(
-                say(Text("Typical power")),
+                say(Text("Typical power draw")),
                 f"{voice.number(design.power.typical_watts)}\u00a0W",
                 voice.counted(design.power.rack_units, "U"),
                 source.link(design.power.typical_watts),
@@ -301,7 +300,7 @@ def _parts_table(source: Source) -> Table:
     currency = source.voice.currency
     columns = (
         Column(say(Text("No."))),
-        Column(say(Text("Section of the offer")), weight=3),
+        Column(say(Text("Offer section")), weight=3),
         Column(say(Text("Items")), "number"),
         Column(say(Text("One-off, net ({currency})", currency=currency)), "money"),
         Column(say(Text("Per year, net ({currency})", currency=currency)), "money"),
@@ -321,9 +320,9 @@ def _amounts(source: Source, group: BillGroup) -> tuple[Cell, Cell]:
 def _budget_words(source: Source) -> str:
     budget = source.offer.assessment.budget_net
     if budget is None:
-        return source.voice.say(Text("no budget was named")) if source.internal else ""
+        return source.voice.say(Text("no budget specified")) if source.internal else ""
     named, over = source.voice.exactly(budget), source.offer.total_net - budget
     if over > 0 and not source.voice.coarse:
-        text = Text("{over} above the budget of {budget}", over=source.voice.money(over), budget=named)
+        text = Text("{over} over the budget of {budget}", over=source.voice.money(over), budget=named)
         return source.voice.say(text)
     return source.voice.say(Text("budget: {budget}", budget=named))

@@ -24,9 +24,11 @@ def growth_chapter(source: Source) -> Iterable[Block]:
     lines = growth_lines(source, rate, horizon)
     if not rate or not lines:
         return
-    yield Heading(1, say(Text("Growth: how long the capacity lasts")), "growth")
+    yield Heading(1, say(Text("Growth and capacity outlook")), "growth")
     words = Text("Demand grows by {rate:percent} a year; the design is sized for {n:year|years}.", rate=rate, n=horizon)
-    sites = (Text("Sites do not share resources: for each resource, the site with the highest utilisation is shown."),)
+    sites = (
+        Text("Sites do not share resources, so the site with the highest utilisation is shown for each resource."),
+    )
     beside = (say(each) for each in (sites if source.offer.design.per_site else ()))
     yield Paragraph(" ".join((say(words), *_lasting(source), *beside)))
     yield Figure(
@@ -58,9 +60,9 @@ def _runways(source: Source, found: Expansion) -> Table:
     say = source.voice.say
     columns = (
         Column(say(Text("Resource")), weight=2),
-        Column(say(Text("Needed at the end of the planning period")), "number"),
+        Column(say(Text("Required at the end of the planning period")), "number"),
         Column(say(Text("Available")), "number"),
-        Column(say(Text("Lasts for")), weight=1.4),
+        Column(say(Text("Sufficient for")), weight=1.4),
     )
     return Table(columns, tuple(_runway(source, one) for one in found.runways))
 

@@ -14,11 +14,11 @@ from wizard.model.text import Text
 def everyday_chapter(source: Source) -> Iterable[Block]:
     """Say what is suggested as the window says it to who sizes himself; what follows is for his partner."""
     offer, say = source.offer, source.voice.say
-    yield Heading(1, say(Text("In short")), "in-short")
+    yield Heading(1, say(Text("In brief")), "in-short")
     yield Paragraph(say(sentence(Topology(offer.topology))), "lead")
     for words in consequences(offer.design):
         yield Paragraph(say(words))
     partner = Text(
-        "The next chapters say the same in technical terms. They are for the partner who checks this report."
+        "The following chapters cover the same ground in technical terms, for the partner who reviews this report."
     )
     yield Paragraph(say(partner), "small")

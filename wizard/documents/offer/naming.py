@@ -34,7 +34,7 @@ def document_words(source: Source) -> str:
         return f"{say(_CHECK)} {number}"
     match source.offer.mode:
         case "indication":
-            return say(Text("Budget indication {number}", number=number))
+            return say(Text("Budgetary quote {number}", number=number))
         case "tender":
             return say(Text("Bid {number}", number=number))
     return say(Text("Offer {number}", number=number))
@@ -43,9 +43,9 @@ def document_words(source: Source) -> str:
 def usual_title(source: Source) -> Text:
     """Return the title where the project has none."""
     if source.offer.extension is not None:
-        return Text("Your servers today") if source.offer.check_only else SOLUTIONS[source.offer.topology]
+        return Text("Your existing servers") if source.offer.check_only else SOLUTIONS[source.offer.topology]
     if source.edition == "self-assessment":
-        return Text("A first estimate: which servers you need")
+        return Text("Initial estimate of your server requirements")
     return Text("Infrastructure offer")
 
 
@@ -53,9 +53,9 @@ def eyebrow(source: Source) -> str:
     """Name the kind of the document above its title."""
     say = source.voice.say
     if source.internal:
-        return say(Text("Internal copy: do not hand over"))
+        return say(Text("Internal copy: do not distribute"))
     if source.self_assessed:
-        return say(Text("Self-assessment, not binding"))
+        return say(Text("Self-assessment, non-binding"))
     if source.edition == "annex":
         return say(EDITIONS["annex"])
     return say(_CHECK) if source.offer.check_only else source.voice.name(OFFER_MODES, source.offer.mode)
@@ -65,11 +65,11 @@ def stamp(source: Source) -> str:
     """Return what stands on every page: what the document does not promise, and whether it may go out."""
     offer, say = source.offer, source.voice.say
     if source.internal:
-        return say(Text("Internal copy: do not hand over"))
+        return say(Text("Internal copy: do not distribute"))
     if source.self_assessed:
-        return say(Text("Self-assessment, not binding"))
+        return say(Text("Self-assessment, non-binding"))
     if source.edition == "annex" or offer.check_only:
         return ""
     if offer.mode == "indication":
-        return say(Text("Budget indication, not binding"))
-    return "" if offer.sendable else say(Text("Draft, not to be sent"))
+        return say(Text("Budgetary quote, non-binding"))
+    return "" if offer.sendable else say(Text("Draft, do not send"))

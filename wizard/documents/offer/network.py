@@ -52,7 +52,7 @@ def _networks(source: Source) -> Iterable[Block]:
     yield Table(columns, rows, heading_column=0)
     yield from traffic(source)
     if design.contention:
-        title = say(Text("When transfers share a port"))
+        title = say(Text("Traffic on shared ports"))
         yield Heading(2, title, "contention") if source.site is None else Paragraph(title, "strong")
         yield Facts(tuple(_contention(one, source) for one in design.contention))
 
@@ -61,11 +61,11 @@ def _contention(one: Contention, source: Source) -> Fact:
     say = source.voice.say
     asks = Text("{network}: up to {load:number} of {gbps} Gbit/s")
     if one.load_gbps > one.gbps:
-        asks = Text("{network}: together they want {load:number} Gbit/s, the port has {gbps}")
+        asks = Text("{network}: combined demand is {load:number} Gbit/s, but the port provides {gbps}")
     asks = asks.filled(network=NETWORKS[one.network], load=one.load_gbps, gbps=one.gbps)
     if one.minutes is not None:
         asks = Text("{load}, for {time:minutes}", load=asks, time=one.minutes)
-    text = Text("{load}. That leaves {left:number} Gbit/s for: {others}.")
+    text = Text("{load}. This leaves {left:number} Gbit/s for: {others}.")
     words = say(text.filled(load=asks, left=one.left_gbps, others=named(TRAFFIC, *one.others)))
     return Fact(" + ".join(say(TRAFFIC[cause]) for cause in one.causes), words, source.link(one.left_gbps))
 
@@ -105,7 +105,7 @@ def _each_site(source: Source, anchor: str, content: Callable[[Source], Iterable
             yield Paragraph(source.alike_words(names))
         yield from content(source.at(number))
     if len(numbers) > MOST_KINDS:
-        yield Paragraph(say(Text("and {n:more kind|more kinds} of sites", n=len(numbers) - MOST_KINDS)), "small")
+        yield Paragraph(say(Text("and {n:more site type|more site types}", n=len(numbers) - MOST_KINDS)), "small")
 
 
 def _votes(quorum: Quorum, source: Source) -> Iterable[Fact]:
@@ -113,8 +113,8 @@ def _votes(quorum: Quorum, source: Source) -> Iterable[Fact]:
     say, voice, link = source.voice.say, source.voice, source.link
     if quorum.votes < 2:
         return
-    votes = say(Text("{votes}, of which {needed:is|are} needed", votes=quorum.votes, needed=quorum.needed))
-    yield Fact(say(Text("Votes of the cluster")), votes, link(quorum.votes))
+    votes = say(Text("{votes}, of which {needed:is|are} required", votes=quorum.votes, needed=quorum.needed))
+    yield Fact(say(Text("Cluster votes")), votes, link(quorum.votes))
     failures = quorum.node_failures_tolerated
     at = link(failures)
     yield Fact(say(Text("Node failures without losing quorum")), voice.number(failures), at)
@@ -122,12 +122,14 @@ def _votes(quorum: Quorum, source: Source) -> Iterable[Fact]:
     if without is not None and (quorum.qdevice or quorum.tie_breaker):
         at = link(without)
         yield Fact(
-            say(Text("Node failures without losing quorum if the external vote is missing")), voice.number(without), at
+            say(Text("Node failures without losing quorum if the external vote is unavailable")),
+            voice.number(without),
+            at,
         )
     if quorum.reform_seconds is not None:
         words = f"{voice.number(quorum.reform_seconds)}{NARROW}s"
         at = link(quorum.reform_seconds)
-        yield Fact(say(Text("New cluster membership agreed after")), words, at)
+        yield Fact(say(Text("New cluster membership formed after")), words, at)
     if quorum.monitors is not None:
         yield Fact(say(Text("Ceph monitors")), voice.number(quorum.monitors), link(quorum.monitors))
     yield Fact(say(Text("QDevice outside the cluster")), voice.yes(quorum.qdevice))
@@ -139,7 +141,7 @@ def _recoveries(recovery: Recovery, source: Source) -> Iterable[Fact]:
     say, voice = source.voice.say, source.voice
     lost = source.link(recovery.rpo_minutes)
     back = source.link(recovery.rto_minutes)
-    yield Fact(say(Text("Data lost when a node fails")), voice.minutes(recovery.rpo_minutes), lost)
+    yield Fact(say(Text("Data loss on node failure")), voice.minutes(recovery.rpo_minutes), lost)
     yield Fact(say(Text("Back in service after")), voice.minutes(recovery.rto_minutes), back)
     for of, title, at in (("rpo", Text("Data loss in detail"), lost), ("rto", Text("Downtime in detail"), back)):
         mine = [part for part in recovery.parts if part.of == of]
@@ -155,6 +157,6 @@ def _power(power: Power, source: Source) -> Iterable[Fact]:
     watts = f"{number(power.typical_watts)}\u00a0W, {number(power.maximum_watts)}\u00a0W"
     yield Fact(say(Text("Power, typical and maximum")), watts, source.link(power.typical_watts))
     heat = source.voice.heat(power.maximum_watts, power.heat_btu_per_hour)
-    yield Fact(say(Text("Heat")), heat, source.link(power.heat_btu_per_hour))
+    yield Fact(say(Text("Heat output")), heat, source.link(power.heat_btu_per_hour))
     height = source.voice.counted(power.rack_units, "U")
-    yield Fact(say(Text("Height in the rack")), height, source.link(power.rack_units))
+    yield Fact(say(Text("Rack space")), height, source.link(power.rack_units))

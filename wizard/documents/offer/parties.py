@@ -59,4 +59,4 @@ def asking_words(source: Source) -> Iterator[str]:
     """Say whom to ask, where somebody is named."""
     vendor, contact = cut(source.offer.vendor, NAME), contact_words(source)
     if asked := f"{vendor} ({contact})" if vendor and contact else vendor or contact:
-        yield source.voice.say(Text("For questions, please contact {vendor}.", vendor=asked.rstrip(".")))
+        yield source.voice.say(Text("If you have any questions, please contact {vendor}.", vendor=asked.rstrip(".")))

@@ -50,12 +50,12 @@ def counting_words(source: Source, *, columns: bool = False) -> Iterable[str]:
     With ``columns`` the rate of VAT has a column of its own, and is not said.
     """
     if source.offer.packaged:
-        yield source.voice.say(Text("The items are sold together, at a package price."))
+        yield source.voice.say(Text("The items are sold together at a package price."))
     if any(line.priced and not line.counted for line in source.offer.lines):
         yield source.voice.say(
             Text(
-                "The sums include normal items and lump sums. Options, alternatives and items on demand are "
-                "not included; they are listed separately with their prices."
+                "Totals include standard items and lump sums. Options, alternatives and on-demand items are excluded; "
+                "they are listed separately with their prices."
             )
         )
     usual = source.usual_rate
@@ -117,7 +117,7 @@ def vat_rows(source: Source) -> Iterator[tuple[str, Decimal]]:
         words = Text("VAT {percent} % ({country})", percent=vat.percent, country=vat.country)
         if len(offer.vat_lines) > 1:
             words = Text(
-                "VAT {percent} % of {net:money} ({country})", percent=vat.percent, net=vat.net, country=vat.country
+                "VAT {percent} % on {net:money} ({country})", percent=vat.percent, net=vat.net, country=vat.country
             )
         yield say(words), vat.vat
 
@@ -126,7 +126,7 @@ def tax_words(source: Source) -> Iterable[str]:
     """Say who owes the VAT where it is not the vendor, and at which rate another currency was taken."""
     offer, say = source.offer, source.voice.say
     if offer.reverse_charge:
-        yield say(Text("The recipient of the supply owes the VAT (reverse charge)."))
+        yield say(Text("The recipient of the supply is liable for VAT (reverse charge)."))
     if offer.exchange is not None:
         rate = source.voice.language.number(offer.exchange.rate, 8)
         day = source.day(offer.exchange.date)
@@ -141,7 +141,7 @@ def changes_chapter(source: Source) -> Iterable[Block]:
         return
     yield Heading(1, say(Text("Changes since revision {label}", label=offer.changes_since)), "changes")
     if not offer.changes:
-        yield Paragraph(say(Text("Scope and price have not changed.")))
+        yield Paragraph(say(Text("Scope and price are unchanged.")))
         return
     money = source.voice.language.money
     rows = [
@@ -149,9 +149,9 @@ def changes_chapter(source: Source) -> Iterable[Block]:
         for one in offer.changes
     ]
     change = sum((one.net for one in offer.changes), Decimal(0))
-    before = Text("Total of revision {label}", label=offer.changes_since)
+    before = Text("Total for revision {label}", label=offer.changes_since)
     rows.insert(0, Row((say(before), "", source.voice.language.money(offer.total_net - change)), "subtotal"))
-    total = Text("Total of revision {label}", label=offer.revision)
+    total = Text("Total for revision {label}", label=offer.revision)
     rows.append(Row((say(total), "", source.voice.language.money(offer.total_net)), "total"))
     columns = (
         Column(say(Text("Cause")), weight=1.5),
@@ -170,7 +170,7 @@ def validity_words(source: Source) -> Iterable[str]:
     """Say how long the offer is valid, what shortened that, and what kind of prices these are."""
     offer, say = source.offer, source.voice.say
     if offer.check_only:
-        yield say(Text("There is nothing to order."))
+        yield say(Text("Nothing needs to be ordered."))
         return
     if offer.caveat is not None:
         yield say(offer.caveat)
@@ -181,13 +181,13 @@ def validity_words(source: Source) -> Iterable[str]:
         name = cut(limit if line is None else source.sentence(line.text), 120)
         if offer.stale:
             yield say(Text("Prices that have already expired are marked {mark} in the bill of materials.", mark=STALE))
-            yield say(Text("The next one to expire is that of this part: {part}.", part=name))
+            yield say(Text("The next price to expire is for: {part}.", part=name))
         else:
-            yield say(Text("On that day the price of this part expires: {part}.", part=name))
+            yield say(Text("On that date, the price expires for: {part}.", part=name))
     if offer.self_assessment:
-        yield say(Text("This is a self-assessment: no vendor has checked it, and it is not binding."))
+        yield say(Text("This is a self-assessment: it has not been reviewed by a vendor and is not binding."))
     elif offer.mode == "indication":
-        yield say(Text("This is a budget indication: it shows the order of magnitude and is not an offer."))
+        yield say(Text("This is a budgetary quote: it gives an approximate price and is not an offer."))
 
 
 def indicative_words(source: Source) -> Iterable[str]:
@@ -199,14 +199,12 @@ def indicative_words(source: Source) -> Iterable[str]:
     if source.internal:
         label = cut(source.voice.language.translate(offer.assessment.catalogue_label), _TEXT)
         text = Text("Indicative prices. {label}", label=label)
-        yield say(text if whole else Text("Partly indicative prices. {label}", label=label))
+        yield say(text if whole else Text("Some prices are indicative. {label}", label=label))
         return
-    text = Text("Indicative prices from an example catalogue: most are estimated, none is based on a supplier's offer.")
-    yield say(
-        text
-        if whole
-        else Text("Some of these prices are indicative: they show the order of magnitude and are not binding.")
+    text = Text(
+        "Indicative prices from a sample catalogue: most are estimates, and none is based on a supplier’s quote."
     )
+    yield say(text if whole else Text("Some of these prices are indicative: they are approximate and not binding."))
 
 
 def mark_words(source: Source) -> Iterable[str]:
@@ -215,4 +213,4 @@ def mark_words(source: Source) -> Iterable[str]:
     if offer.estimated:
         yield say(Text("{mark} estimated: no supplier has confirmed this price yet.", mark=ESTIMATED))
     if offer.stale:
-        yield say(Text("{mark} expired: this price was no longer valid on the day of the offer.", mark=STALE))
+        yield say(Text("{mark} expired: this price was no longer valid on the offer date.", mark=STALE))

@@ -57,7 +57,7 @@ def _workload(source: Source) -> Table:
         rows.append(Row((*cells, _places(members, source)) if has_sites else cells))
     rest = [group for members in alike[MOST_GROUPS:] for group in members]
     if rest:
-        words = say(Text("and {n:more group|more groups}, together", n=len(rest)))
+        words = say(Text("and {n:more group|more groups}, combined", n=len(rest)))
         cells = (
             words,
             sum(g.count for g in rest),
@@ -71,11 +71,11 @@ def _workload(source: Source) -> Table:
     columns = (
         Column(say(Text("Group")), weight=3),
         Column(say(Text("VMs")), "number"),
-        Column(say(Text("vCPUs each")), "number"),
-        Column(say(Text("Memory each")), "size"),
-        Column(say(Text("Disk each")), "size"),
-        Column(say(Text("IOPS each")), "number"),
-        *((Column(say(Text("In use each"))),) if measured else ()),
+        Column(say(Text("vCPUs per VM")), "number"),
+        Column(say(Text("Memory per VM")), "size"),
+        Column(say(Text("Disk size per VM")), "size"),
+        Column(say(Text("IOPS per VM")), "number"),
+        *((Column(say(Text("Usage per VM"))),) if measured else ()),
         *((Column(voice.say(Text("Site")), weight=2 if len(alike) < len(groups) else 1),) if has_sites else ()),
     )
     return Table(columns, tuple(rows))
@@ -138,16 +138,15 @@ def _use(source: Source) -> Iterable[Block]:
         return
     say = source.voice.say
     if reserve is None:
-        text = Text("{use}. The VMs are sized by what they were given, and not by this.", use=use.text)
+        text = Text("{use}. The VMs are sized by their allocated resources, not by this usage.", use=use.text)
         yield Paragraph(say(text))
         return
     text = Text(
-        "{use}. Cores and memory are planned for this use with a reserve of {reserve} %, and not for all that the "
-        "VMs were given.",
+        "{use}. Cores and memory are sized for this usage plus {reserve} % headroom, not for the VMs’ full allocation.",
         use=use.text,
         reserve=reserve,
     )
-    yield Note("warning", say(Text("Sized by measured use")), say(text))
+    yield Note("warning", say(Text("Sized by measured usage")), say(text))
 
 
 def _on_disks(source: Source) -> Iterator[Block]:
@@ -165,9 +164,7 @@ def _own_ratios(source: Source) -> Iterator[Block]:
         if group.vcpus_per_core is not None:
             ratios.setdefault(group.vcpus_per_core, []).append(cut(group.name, _NAME) or "–")
     for ratio, names in sorted(ratios.items()):
-        text = Text(
-            "vCPUs that share a core: {ratio} for {names}.", ratio=ratio, names=listed(list(dict.fromkeys(names)))
-        )
+        text = Text("vCPUs per core: {ratio} for {names}.", ratio=ratio, names=listed(list(dict.fromkeys(names))))
         yield Paragraph(source.voice.say(text))
 
 
@@ -181,7 +178,7 @@ def _sites(source: Source) -> Iterable[Block]:
         links = tuple(_link_rows(source))[:MOST_GROUPS]
         columns = (
             Column(say(Text("Link between")), weight=2),
-            Column(say(Text("Round trip (ms)")), "number"),
+            Column(say(Text("Latency (ms)")), "number"),
             Column(say(Text("Bandwidth (Gbit/s)")), "number"),
         )
         yield Table(columns, links)
@@ -228,7 +225,7 @@ def _availability(source: Source) -> Iterable[Fact]:
         if asked.rpo_minutes is not None:
             yield Fact(say(Text("Acceptable data loss (RPO)")), voice.minutes(asked.rpo_minutes))
         if asked.rto_minutes is not None:
-            yield Fact(say(Text("Time to be back in service")), voice.minutes(asked.rto_minutes))
+            yield Fact(say(Text("Recovery time")), voice.minutes(asked.rto_minutes))
     else:
         yield Fact(say(Text("Availability")), say(Text("not answered; see the assumptions")))
     for store in project.existing.storage[:6]:
@@ -254,13 +251,13 @@ def _backup(source: Source) -> Iterable[Fact]:
     if backup is None:
         return
     if backup.wanted is not None:
-        yield Fact(say(Text("Backup wanted")), voice.yes(backup.wanted))
+        yield Fact(say(Text("Backup required")), voice.yes(backup.wanted))
     if backup.wanted is False:
         return
     if backup.keep is not None:
-        yield Fact(say(Text("Backups kept")), _keep_words(backup.keep, source))
+        yield Fact(say(Text("Backup retention")), _keep_words(backup.keep, source))
     if backup.daily_change_percent is not None:
-        yield Fact(say(Text("Change per day")), f"{voice.number(backup.daily_change_percent)}\u00a0%")
+        yield Fact(say(Text("Daily change rate")), f"{voice.number(backup.daily_change_percent)}\u00a0%")
     yield Fact(say(Text("Off-site copy")), voice.name(OFFSITE, backup.offsite))
     yield from _copies(backup, source)
 
@@ -268,7 +265,7 @@ def _backup(source: Source) -> Iterable[Fact]:
 def _copies(backup: Backup, source: Source) -> Iterable[Fact]:
     voice, say = source.voice, source.voice.say
     if backup.offsite_mbps is not None:
-        yield Fact(say(Text("Line to another place")), f"{voice.number(backup.offsite_mbps)}\u00a0Mbit/s")
+        yield Fact(say(Text("Off-site link")), f"{voice.number(backup.offsite_mbps)}\u00a0Mbit/s")
     yield Fact(say(Text("Tape")), voice.yes(backup.tape))
     for asked, name in (
         (backup.removable, Text("Removable disks")),
@@ -294,7 +291,7 @@ def _companions(source: Source) -> Iterable[Fact]:
 def _keep_words(keep: Keep, source: Source) -> str:
     say = source.voice.say
     parts = (
-        (keep.last, Text("{n} last", n=keep.last)),
+        (keep.last, Text("last {n}", n=keep.last)),
         (keep.hourly, Text("{n} hourly", n=keep.hourly)),
         (keep.daily, Text("{n} daily", n=keep.daily)),
         (keep.weekly, Text("{n} weekly", n=keep.weekly)),

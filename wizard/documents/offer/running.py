@@ -22,12 +22,12 @@ def running_chapters(source: Source) -> Iterable[Block]:
         yield Heading(1, say(Text("Costs over {years:year|years}", years=costs.years)), "running")
         yield _table(source, costs)
         yield Paragraph(" ".join(running_words(costs, source.voice)), "small")
-        caption = say(Text("Cumulative costs at the end of each year, net"))
+        caption = say(Text("Cumulative net costs at the end of each year"))
         scene = costs_scene(costs, source.voice, source.measure)
         yield Figure(scene, caption, costs_words(costs, source.voice))
     found = source.offer.expansion
     if found is not None and found.parts:
-        yield Heading(1, say(Text("The next expansion")), "expansion")
+        yield Heading(1, say(Text("Next expansion")), "expansion")
         yield Paragraph(say(found.text))
         yield _parts(source, found)
         yield Paragraph(" ".join(map(say, (*found.remarks, *found.short))))
@@ -66,7 +66,7 @@ def running_words(costs: YearlyCosts, voice: Voice) -> Iterable[str]:
     say = voice.say
     yield say(
         Text(
-            "The machines draw {watts} W; for the whole server room that makes {kwh} kWh a year.",
+            "The machines draw {watts} W; for the server room as a whole, that comes to {kwh} kWh a year.",
             watts=costs.watts,
             kwh=costs.kwh_per_year,
         )
@@ -78,7 +78,7 @@ def running_words(costs: YearlyCosts, voice: Voice) -> Iterable[str]:
         saved = balance - costs.total
         amount = voice.exactly(abs(saved))
         text = (
-            Text("Saving over {years:year|years}: {amount}.", years=costs.years, amount=amount)
+            Text("Savings over {years:year|years}: {amount}.", years=costs.years, amount=amount)
             if saved >= 0
             else Text("Extra cost over {years:year|years}: {amount}.", years=costs.years, amount=amount)
         )

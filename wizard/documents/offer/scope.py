@@ -26,17 +26,17 @@ def scope_chapter(source: Source) -> Iterable[Block]:
     """Return what the customer provides, and what is included where the second page has not said it."""
     offer, say = source.offer, source.voice.say
     if source.decides:
-        yield Heading(1, say(Text("What you provide")), "scope")
+        yield Heading(1, say(Text("Customer prerequisites")), "scope")
     else:
-        yield Heading(1, say(Text("What is included, and what you provide")), "scope")
+        yield Heading(1, say(Text("Scope of supply and customer prerequisites")), "scope")
         yield scope_lists(source)
-        yield Heading(2, say(Text("What you provide")), "provided")
+        yield Heading(2, say(Text("Customer prerequisites")), "provided")
     yield Facts(tuple(_provided(source)))
     if has_core_licences(offer.project) and offer.licensable_cores:
-        cores = Text("Per-core licences have to cover {n:core|cores} in the nodes.", n=offer.licensable_cores)
+        cores = Text("Per-core licences must cover {n:core|cores} in the nodes.", n=offer.licensable_cores)
         yield Paragraph(say(cores))
     if lacks_linux(offer.project) and not any(line.counted and line.group == "training" for line in offer.lines):
-        yield Paragraph(say(Text("Whoever runs the servers needs Linux skills or training.")))
+        yield Paragraph(say(Text("The staff who run the servers need Linux skills or training.")))
 
 
 def scope_lists(source: Source) -> Lists:
@@ -81,10 +81,10 @@ def _promise(source: Source, lines: Iterable[OfferLine]) -> Iterator[str]:
 def _provided(source: Source) -> Iterator[Fact]:
     power, voice, say = source.offer.sized.power, source.voice, source.voice.say
     if source.offer.extension is not None:
-        words = Text("in working order and as described; their space, power and cooling are not counted here")
-        yield Fact(say(Text("Servers that stay")), say(words))
+        words = Text("in working order and as described; their space, power and cooling are not included here")
+        yield Fact(say(Text("Servers retained")), say(words))
     if power.rack_units or source.offer.extension is None:
-        yield Fact(say(Text("Space in racks")), voice.counted(power.rack_units, "U"), source.link(power.rack_units))
+        yield Fact(say(Text("Space in the rack")), voice.counted(power.rack_units, "U"), source.link(power.rack_units))
     if power.maximum_watts:
         watts = say(Text("up to {n:number} W", n=power.maximum_watts))
         yield Fact(say(Text("Power")), watts, source.link(power.maximum_watts))
@@ -93,7 +93,7 @@ def _provided(source: Source) -> Iterator[Fact]:
     if source.offer.extension is None:
         yield from _connections(source)
     elif source.offer.extension.nodes:
-        yield Fact(say(Text("Free ports in the existing network")), say(Text("for every new machine")))
+        yield Fact(say(Text("Free ports in the existing network")), say(Text("for each new machine")))
 
 
 def _connections(source: Source) -> Iterator[Fact]:
@@ -112,9 +112,9 @@ def _connections(source: Source) -> Iterator[Fact]:
             say(Text("Existing storage")), f"{voice.name(STORAGES, store.kind)}, {voice.size(store.usable)}", "request"
         )
     if project.existing.quorum_host and design.quorum.qdevice:
-        yield Fact(say(Text("Referee (QDevice)")), say(Text("a machine outside the cluster for the third vote")))
+        yield Fact(say(Text("Witness (QDevice)")), say(Text("a machine outside the cluster for the third vote")))
     if project.site_links:
-        yield Fact(say(Text("Links between the sites")), say(Text("as stated, including the round-trip times")))
+        yield Fact(say(Text("Inter-site links")), say(Text("as specified, including latency")))
 
 
 def _free_ports(runs: Iterable[CableRun], device: str) -> list[tuple[int, int]]:
@@ -130,15 +130,15 @@ def _left_out(source: Source) -> Iterator[Text]:
     for group, words in (
         (
             "services",
-            Text("Installation") if source.offer.extension else Text("Installation, and moving your programs"),
+            Text("Installation") if source.offer.extension else Text("Installation and migration of your applications"),
         ),
         ("training", Text("Training")),
-        ("other", Text("Server cabinet, power distribution, emergency power")),
+        ("other", Text("Server rack, power distribution, UPS")),
     ):
         members = [line for line in lines if line.group == group]
         if not any(line.counted for line in members):
-            yield Text("{what} (see the options)", what=words) if members and group != "other" else words
+            yield Text("{what} (see options)", what=words) if members and group != "other" else words
     if _forum_only(source):
-        yield Text("Support from Proxmox, other than in its forum")
+        yield Text("Proxmox support, other than the forum")
     if source.offer.sized.backup is None:
         yield Text("Backup")

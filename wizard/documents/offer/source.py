@@ -45,8 +45,8 @@ class Source:
         # Every file with prices is written from a Source, so this guard covers them all.
         if self.offer.at_cost and self.offer.view == "customer":
             reason = Text(
-                "for some parts only the purchase price is known, which no customer may see; enter a markup or a "
-                "margin, in the offer or for the price list"
+                "for some parts only the purchase price is known, which customers must not see; enter a markup or "
+                "margin in the offer or for the price list"
             )
             raise InputFault(Text("offer: {reason}", reason=reason))
 
@@ -112,13 +112,13 @@ class Source:
         assessment = self.offer.assessment
         for way in self.standing.ways if self.offer.extension else ():
             if not way.chosen and (made := behind(way.price.total_net, way.calculations)):
-                title = Text("{topology}: total over the years", topology=way.title)
+                title = Text("{topology}: full-term total", topology=way.title)
                 yield replace(made.renamed(_of(way.way)), title=title)
         for judged in filter(None, [assessment.best]) if self.offer.extension else assessment.topologies:
             design = None if judged.id == self.offer.topology else judged.design
             made = None if design is None else behind(design.price.total_net, design.calculations)
             if made is not None:
-                title = Text("{topology}: total over the years", topology=TOPOLOGIES.get(judged.id, ""))
+                title = Text("{topology}: full-term total", topology=TOPOLOGIES.get(judged.id, ""))
                 yield replace(made.renamed(_of(judged.id)), title=title)
 
     def total_of(self, judged: JudgedTopology) -> Decimal | None:
@@ -173,7 +173,7 @@ class Source:
 
     def alike_words(self, names: list[str]) -> str:
         """List sites that are the same."""
-        return self.voice.say(Text("The same at each of these sites: {sites}.", sites=cut(", ".join(names), SENTENCE)))
+        return self.voice.say(Text("Identical at each of these sites: {sites}.", sites=cut(", ".join(names), SENTENCE)))
 
     @property
     def plans_failure(self) -> bool:

@@ -15,10 +15,10 @@ from wizard.model.text import Text
 _RESOURCES: Mapping[str, Text] = {"cores": Text("Cores"), "memory": Text("Memory"), "storage": Text("Usable storage")}
 LASTING_TITLES = (
     Text("Resource"),
-    Text("Needed today"),
-    Text("Needed at the end"),
+    Text("Required today"),
+    Text("Required at end"),
     Text("Available"),
-    Text("Enough until"),
+    Text("Sufficient until"),
 )
 
 
@@ -27,10 +27,10 @@ def verdict_words(source: Source) -> Iterator[str]:
     standing = source.offer.assessment.existing
     if standing is None or not source.offer.project.existing.servers:
         if source.offer.extension is not None:
-            yield source.sentence(Text("The existing servers stay. Whether they are enough was not checked."))
+            yield source.sentence(Text("The existing servers are retained. Their capacity has not been checked."))
         return
     answer = source.sentence(standing.answer).rstrip(".")
-    said = [Text("Are the existing servers enough as they are? {answer}.", answer=answer), standing.because]
+    said = [Text("Are the existing servers sufficient as they are? {answer}.", answer=answer), standing.because]
     if source.offer.extension is None:
         said.append(Text("This design does not use them."))
     yield " ".join(map(source.sentence, said))
@@ -68,8 +68,8 @@ def resource_words(one: Lasting, source: Source) -> str:
 def until_words(one: Lasting, source: Source) -> str:
     """Say until when a resource suffices."""
     if one.short_today:
-        return source.voice.say(Text("short today"))
-    return source.voice.say(Text("no end in sight")) if one.until is None else source.voice.month(one.until)
+        return source.voice.say(Text("already insufficient"))
+    return source.voice.say(Text("no limit reached")) if one.until is None else source.voice.month(one.until)
 
 
 def lasting_table(lasting: Iterable[Lasting], source: Source) -> Table:

@@ -16,7 +16,7 @@ _TITLES: Mapping[str, Text] = {
     "network": Text("Ports"),
     "failure": Text("Failures and maintenance"),
     "backup": Text("Backup"),
-    "running": Text("Power, space and terms"),
+    "running": Text("Power, space and contract terms"),
 }
 
 
@@ -30,9 +30,9 @@ def proof_chapter(source: Source) -> Iterable[Block]:
     if not (source.bid and source.offer.matches_design):
         return
     say = source.voice.say
-    yield Heading(1, say(Text("Technical data")), "data")
+    yield Heading(1, say(Text("Technical specifications")), "data")
     for chapter, group in groupby(proofs(source.offer), lambda proof: proof.chapter):
         yield Heading(2, say(_TITLES[chapter]), proof_anchor(chapter))
-        columns = (Column(say(Text("What is offered")), weight=3), Column(say(Text("Value"))))
+        columns = (Column(say(Text("Offered solution")), weight=3), Column(say(Text("Value"))))
         rows = tuple(Row((say(proof.label), say(proof.value))) for proof in group)
         yield Table(columns, rows, keep=True)

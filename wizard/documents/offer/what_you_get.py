@@ -49,25 +49,25 @@ def _new_words(offer: Offer) -> Iterator[Text]:
     count = sites.total()
     if design.per_site:
         yield Text(
-            "Your programs run on {n:server|servers} at {sites:site|sites}. Each site works by itself, and all are "
-            "managed centrally.",
+            "Your applications run on {n:server|servers} at {sites:site|sites}. Each site operates independently, and "
+            "all are managed centrally.",
             n=count,
             sites=len(sites),
         )
     elif design.recovery.site_loss_survived:
-        yield Text("Your programs run on {n:server|servers} at two sites that hold the same data.", n=count)
+        yield Text("Your applications run on {n:server|servers} at two sites that store the same data.", n=count)
     elif design.compute.plans_failure:
-        yield Text("Your programs run on {n:server|servers} that stand in for each other.", n=count)
+        yield Text("Your applications run on a failover cluster of {n:server|servers}.", n=count)
     elif count == 1:
-        yield Text("Your programs run on one server.")
+        yield Text("Your applications run on one server.")
     else:
-        yield Text("Your programs run on {n:server|servers}.", n=count)
+        yield Text("Your applications run on {n:server|servers}.", n=count)
     if design.backup is not None:
         yield Text("Your data is backed up every day.")
     (rate, years), size = growth_of(offer.assessment), design.storage.usable_bytes
     if rate and years:
         yield Text(
-            "There is room for about {size:sold} of data: enough for {n:year|years} with {rate:percent} growth a year.",
+            "There is room for about {size:sold} of data: enough for {n:year|years} at {rate:percent} annual growth.",
             size=size,
             n=years,
             rate=rate,
@@ -80,13 +80,13 @@ def _added_words(source: Source, way: Extension) -> Iterator[str]:
     say = source.voice.say
     if source.offer.project.existing.servers:
         answer = source.sentence(source.standing.answer).rstrip(".")
-        yield say(Text("Are the existing servers enough as they are? {answer}.", answer=answer))
+        yield say(Text("Are the existing servers sufficient as they are? {answer}.", answer=answer))
     else:
         yield from verdict_words(source)
     if way.bill:
-        yield say(Text("We propose: {what}.", what=source.sentence(way.title).rstrip(".")))
+        yield say(Text("Our recommendation: {what}.", what=source.sentence(way.title).rstrip(".")))
     if way.lasts_until is not None:
-        yield say(Text("That is enough until {day:month}.", day=way.lasts_until))
+        yield say(Text("This is sufficient until {day:month}.", day=way.lasts_until))
     if way.backup is not None:
         yield say(Text("Your data is backed up every day."))
 
@@ -101,7 +101,7 @@ def _kept(offer: Offer) -> Iterator[_Kind]:
 def _servers(offer: Offer) -> Iterator[_Kind]:
     sites = _sites(offer)
     if len(sites) == 1:
-        yield sites.total(), Text("{n:new server|new servers}", n=sites.total()), Text("for your programs")
+        yield sites.total(), Text("{n:new server|new servers}", n=sites.total()), Text("for your applications")
         return
     named = sites.most_common(_NAMED_SITES if len(sites) <= _NAMED_SITES else 1)
     for site, count in named:
@@ -118,5 +118,5 @@ def _others(offer: Offer) -> Iterator[_Kind]:
             name = Text("Your storage system") if all(one.existing for one in external) else Text("Storage system")
             yield len(external), name, Text("for your data")
         roles["qdevice"] = roles["qdevice"] or int(offer.design.quorum.qdevice)  # also where none is bought
-    yield roles["qdevice"] + roles["tie-breaker"], Text("Referee"), Text("says who takes over")
-    yield roles["backup"], Text("{n:backup server|backup servers}", n=roles["backup"]), Text("for the daily backup")
+    yield roles["qdevice"] + roles["tie-breaker"], Text("Witness"), Text("decides on failover")
+    yield roles["backup"], Text("{n:backup server|backup servers}", n=roles["backup"]), Text("for daily backups")

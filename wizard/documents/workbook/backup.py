@@ -62,10 +62,10 @@ def _stored(sheet: Worksheet, book: Book, backup: BackupDesign, row: int) -> int
     for column, title in enumerate(titles):
         book.text(sheet, row, column, say(title), book.head(right=column > 0))
     rows = (
-        (Text("Space used with little change"), stored.low_bytes, "Backup_low_bytes"),
-        (Text("Space used, typically"), stored.typical_bytes, "Backup_typical_bytes"),
-        (Text("Space used with much change"), stored.high_bytes, "Backup_high_bytes"),
-        (Text("Usable space for backups"), backup.usable_bytes, "Backup_usable_bytes"),
+        (Text("Space used, low change rate"), stored.low_bytes, "Backup_low_bytes"),
+        (Text("Space used, typical"), stored.typical_bytes, "Backup_typical_bytes"),
+        (Text("Space used, high change rate"), stored.high_bytes, "Backup_high_bytes"),
+        (Text("Usable backup capacity"), backup.usable_bytes, "Backup_usable_bytes"),
     )
     for place, (text, size, name) in enumerate(rows, start=row + 1):
         book.text(sheet, place, 0, say(text))
@@ -78,7 +78,7 @@ def _stored(sheet: Worksheet, book: Book, backup: BackupDesign, row: int) -> int
     chart, name = book.file.add_chart({"type": "bar"}), book.quoted(sheet)
     cells = [f"={name}!{at(row + 1, column, True, True)}:{at(row + 4, column, True, True)}" for column in (0, 2)]
     chart.add_series({"categories": cells[0], "values": cells[1], "fill": {"color": PALETTE["accent"]}, "gap": 60})
-    words = say(Text("Backups and the space for them (TiB)"))
+    words = say(Text("Backup size and capacity (TiB)"))
     chart.set_title({"name": words, "name_font": {"size": 10}})
     chart.set_legend({"none": True})
     chart.set_y_axis({"reverse": True})

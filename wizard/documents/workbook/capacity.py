@@ -33,9 +33,9 @@ def _storage(sheet: Worksheet, book: Book, row: int) -> int:
     """Write the steps from raw to usable as bytes, with the sizes and shares that follow from them, and the bar."""
     storage, say, voice = book.source.offer.design.storage, book.say, book.source.voice
     layout = voice.layout(voice.name(STORAGES, storage.layout))
-    raw, nominal = Text("Raw: all drives together"), Text("Nominal: raw divided by the redundancy")
+    raw, nominal = Text("Raw: total of all drives"), Text("Nominal: raw divided by the redundancy factor")
     if storage.existing:
-        raw, nominal = Text("Usable size as stated"), Text("Nominal size: redundancy already deducted")
+        raw, nominal = Text("Usable capacity as specified"), Text("Nominal size: redundancy already deducted")
     titles = (Text("Storage"), Text("Bytes"), Text("TiB"), Text("Share of raw"), Text("TB"), Text("Note"))
     book.heads(sheet, row, [say(title) for title in titles], range(1, 5))
     steps = (
@@ -47,7 +47,7 @@ def _storage(sheet: Worksheet, book: Book, row: int) -> int:
             "Usable_bytes",
             book.source.sentence(storage.limited_by),
         ),
-        (Text("Needed at the end of the planning period"), storage.needed_bytes, "Needed_bytes", ""),
+        (Text("Required at the end of the planning period"), storage.needed_bytes, "Needed_bytes", ""),
     )
     for place, (text, size, name, note) in enumerate(steps, start=row + 1):
         book.text(sheet, place, 0, say(text))
@@ -69,7 +69,7 @@ def _pools(sheet: Worksheet, book: Book, row: int) -> int:
     titles = (
         Text("Pool for"),
         Text("Usable (TiB)"),
-        Text("Needed (TiB)"),
+        Text("Required (TiB)"),
         Text("Used"),
         Text("Raw (TiB)"),
         Text("Note"),
@@ -94,12 +94,12 @@ def _parts(sheet: Worksheet, book: Book, row: int) -> int:
     parts = (
         (Text("usable"), "=Usable_bytes/2^40", storage.usable_bytes, PALETTE["accent"]),
         (
-            Text("reserve for failures and balance"),
+            Text("reserve for failures and balancing"),
             "=MAX(Nominal_bytes-Usable_bytes,0)/2^40",
             max(nominal - storage.usable_bytes, 0),
             PALETTE["reserve"],
         ),
-        (Text("further copies and parity"), "=MAX(Raw_bytes-Nominal_bytes,0)/2^40", max(raw - nominal, 0), "#B9C2CE"),
+        (Text("replicas and parity"), "=MAX(Raw_bytes-Nominal_bytes,0)/2^40", max(raw - nominal, 0), "#B9C2CE"),
     )
     chart = book.file.add_chart({"type": "bar", "subtype": "stacked"})
     name = book.quoted(sheet)
@@ -124,7 +124,7 @@ def _parts(sheet: Worksheet, book: Book, row: int) -> int:
     chart.set_y_axis({"visible": False})
     chart.set_legend({"position": "bottom"})
     chart.set_size({"width": 760, "height": 150})
-    words = say(Text("A bar of the storage: usable, reserve, further copies"))
+    words = say(Text("Storage bar: usable, reserve, replicas"))
     sheet.insert_chart(spare + 1, 0, chart, {**_CHART, "description": words})
     return spare + 10
 
@@ -132,14 +132,14 @@ def _parts(sheet: Worksheet, book: Book, row: int) -> int:
 def _compute(sheet: Worksheet, book: Book, row: int) -> int:
     """Write cores and memory, needed and there, before and after the planned failure."""
     compute, say = book.source.offer.design.compute, book.say
-    titles = (Text("Compute"), Text("Needed"), Text("Available"), Text("Used"), Text("Spare"))
+    titles = (Text("Compute"), Text("Required"), Text("Available"), Text("Used"), Text("Spare"))
     for column, title in enumerate(titles):
         book.text(sheet, row, column, say(title), book.head(right=column > 0))
     planned = book.source.plans_failure
     after = (
         (Text("Cores after the planned failure"), Text("Memory after the planned failure (GiB)"))
         if planned
-        else (Text("Cores, no failure planned for"), Text("Memory, no failure planned for (GiB)"))
+        else (Text("Cores, no failover reserve"), Text("Memory, no failover reserve (GiB)"))
     )
     rows = (
         (Text("Cores"), compute.cores_needed, compute.cores_available, WHOLE, 1),
@@ -195,7 +195,7 @@ def _shares(sheet: Worksheet, book: Book, row: int) -> list[str]:
     """Write what is needed and what there is, and return the formulas of their shares, in the order of the lines."""
     found = loads(book.source.offer.design)
     units = {"cores": (WHOLE, 1), "memory": (_SIZE, GIB), "storage": (_SIZE, TIB)}
-    book.text(sheet, row, 0, book.say(Text("Needed at the end of the planning period")))
+    book.text(sheet, row, 0, book.say(Text("Required at the end of the planning period")))
     book.text(sheet, row + 1, 0, book.say(Text("Available")))
     formulas: list[str] = []
     for key, load in found.items():

@@ -31,7 +31,7 @@ def write_costing(book: Book, where: Where) -> None:
         Text("Purchase price"),
         Text("Selling price"),
         Text("Cost, net"),
-        Text("Sold for, net"),
+        Text("Revenue, net"),
         Text("Margin"),
         Text("Margin in %"),
         Text("Markup in %"),

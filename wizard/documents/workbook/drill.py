@@ -12,11 +12,11 @@ from wizard.model.text import Text
 from wizard.model.units import GIB
 
 _FIGURES = (
-    Text("VMs that run on"),
+    Text("VMs that keep running"),
     Text("VMs that restart"),
     Text("VMs that stop"),
-    Text("Cores left"),
-    Text("Memory left (GiB)"),
+    Text("Remaining cores"),
+    Text("Remaining memory (GiB)"),
 )
 
 
@@ -48,12 +48,12 @@ def _write_failures(book: Book, failures: tuple[Failure, ...]) -> None:
 def _write_downtime(book: Book, found: Downtime) -> None:
     sheet, minutes = book.sheet(MINUTES, (90, 20)), found.minutes_per_year
     book.text(sheet, 1, 0, book.say(Text("As offered: {text}", text=found.text)))
-    book.heads(sheet, HEAD, [book.say(CAUSE), book.say(Text("Minutes a year"))], (1,))
+    book.heads(sheet, HEAD, [book.say(CAUSE), book.say(Text("Minutes per year"))], (1,))
     rows: list[tuple[Text, int | Fraction]] = [(one.title, one.minutes) for one in found.causes]
     rows += [
-        (Text("Minutes without service in a year, typical"), minutes.typical),
-        (Text("Minutes without service in a year, low"), minutes.low),
-        (Text("Minutes without service in a year, high"), minutes.high),
+        (Text("Downtime in minutes per year, typical"), minutes.typical),
+        (Text("Downtime in minutes per year, low"), minutes.low),
+        (Text("Downtime in minutes per year, high"), minutes.high),
     ]
     for number, (title, figure) in enumerate(rows):
         row, total = HEAD + 1 + number, number >= len(found.causes)

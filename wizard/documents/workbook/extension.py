@@ -29,8 +29,8 @@ def _write_capacity(book: Book, way: Extension) -> None:
     book.heads(sheet, row, [book.say(title) for title in LASTING_TITLES], (1, 2, 3))
     before = book.source.standing.lasting
     for title, lasting in (
-        (Text("How long they last as they are"), before),
-        (Text("How long they last afterwards"), () if way.lasting == before else way.lasting),
+        (Text("Capacity outlook without changes"), before),
+        (Text("Capacity outlook after the extension"), () if way.lasting == before else way.lasting),
     ):
         if lasting:
             row += 1

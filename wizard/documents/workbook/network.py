@@ -28,7 +28,7 @@ def _network(book: Book) -> None:
         Text("Network"),
         Text("Ports"),
         Text("Gbit/s"),
-        Text("Gbit/s in total"),
+        Text("Total Gbit/s"),
         Text("Connector"),
         Text("Dedicated"),
         Text("Redundancy"),

@@ -35,7 +35,7 @@ def write_options(sheet: Worksheet, book: Book, where: Where) -> None:
         Text("One-off, net"),
         Text("Per year, net"),
         Text("VAT %"),
-        Text("Changes the total by"),
+        Text("Change in total"),
     )
     figures = (
         Bill.QUANTITY,

@@ -86,7 +86,7 @@ def _check(content: bytes) -> None:
         raise FileFault.inside(Text("is not a readable workbook: {reason}", reason=str(error))) from error
     if lost:
         raise FileFault.inside(
-            Text("contains something that would be lost when it is filled in: {parts}", parts=", ".join(lost[:5]))
+            Text("contains content that would be lost when it is filled in: {parts}", parts=", ".join(lost[:5]))
         )
 
 
@@ -136,7 +136,9 @@ def _fill_names(book: openpyxl.Workbook, values: Mapping[str, Value]) -> int:
             continue
         for sheet, reference in name.destinations:
             if sheet not in book.sheetnames or ":" in reference:
-                raise FileFault.inside(Text("the name {name} does not stand for one cell", name=str(name.name)[:60]))
+                raise FileFault.inside(
+                    Text("the name {name} does not refer to a single cell", name=str(name.name)[:60])
+                )
             cell = book[sheet][reference.replace("$", "")]
             filled += _write(cell, known[str(name.name).casefold()])
     return filled
@@ -185,7 +187,8 @@ def _fill_table(sheet: Worksheet, table: Table, source: Source) -> int:
     if occupied:
         room = occupied[0] - top - 1
         words = Text(
-            "the table {table} has room for {room:item|items}, {needed:is|are} needed: leave the rows below it free",
+            "the table {table} has room for {room:item|items}, but {needed:is|are} needed: leave the rows below it "
+            "empty",
             table=TABLE,
             room=room,
             needed=needed,

@@ -87,14 +87,14 @@ def write_running(book: Book, where: Where) -> None:
 
 def _inputs(book: Book, costs: YearlyCosts) -> list[tuple[str, Text, Decimal | int]]:
     inputs: list[tuple[str, Text, Decimal | int]] = [
-        ("watts", Text("Typical power (W)"), costs.watts),
+        ("watts", Text("Typical power draw (W)"), costs.watts),
         ("price", Text("Price per kWh ({currency})", currency=book.source.offer.currency), costs.kwh_price),
-        ("pue", Text("PUE of the room"), costs.pue),
-        ("rise", Text("Increase in recurring costs per year (%)"), costs.rise_percent),
-        ("life", Text("Life of the hardware (years)"), costs.life_years),
+        ("pue", Text("Server room PUE"), costs.pue),
+        ("rise", Text("Annual increase in recurring costs (%)"), costs.rise_percent),
+        ("life", Text("Hardware service life (years)"), costs.life_years),
     ]
     if costs.today and costs.today_watts:
-        inputs.append(("today", Text("Power of the existing machines (W)"), costs.today_watts))
+        inputs.append(("today", Text("Power draw of existing machines (W)"), costs.today_watts))
     return inputs + [("kept", one.text, one.amounts[0]) for one in costs.rows if one.key == "today"]
 
 
@@ -211,7 +211,7 @@ def _write_chart(made: _Sheet, head: int, first: int, row: int) -> None:
                 "fill": {"color": colour},
             }
         )
-    chart.set_title({"name": book.say(Text("Cost over the years")), "name_font": {"size": 11}})
+    chart.set_title({"name": book.say(Text("Multi-year costs")), "name_font": {"size": 11}})
     chart.set_legend({"position": "bottom"})
     chart.set_y_axis({"num_format": "#,##0"})
     chart.set_size({"width": 760, "height": 300})

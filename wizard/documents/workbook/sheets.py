@@ -33,7 +33,7 @@ def write_summary(sheet: Worksheet, book: Book, where: Where) -> None:
         (Text("Offer number"), offer.number),
         (Text("Date"), source.day(offer.date)),
         (Text("Binding until") if source.bid else Text("Valid until"), source.day(offer.valid_until)),
-        (Text("What is offered") if offer.extension else Text("Topology"), source.topology_title()),
+        (Text("Offered solution") if offer.extension else Text("Topology"), source.topology_title()),
         *((Text("Existing servers"), words) for words in verdict_words(source)),
         *((title, words) for title, words in _conditions(offer) if words),
         (Text("Fingerprint"), offer.assessment.fingerprint),
@@ -135,7 +135,7 @@ def _budget(sheet: Worksheet, book: Book, where: Where, row: int) -> int:
     book.text(sheet, row, 0, book.say(Text("Budget, net")))
     book.figure(sheet, row, 1, budget, "#,##0.00")
     book.file.define_name("Budget_net", f"='{sheet.get_name()}'!$B${row + 1}")
-    book.text(sheet, row + 1, 0, book.say(Text("Budget less total, net")))
+    book.text(sheet, row + 1, 0, book.say(Text("Budget minus total, net")))
     left = budget - book.source.offer.total_net
     book.formula(sheet, row + 1, 1, f"=Budget_net-{where.total}", left)
     return row + 2
@@ -176,7 +176,7 @@ def write_assumptions(book: Book) -> None:
         )
         for each in group
     ]
-    _rows(book, sheet, (Text("Kind"), Text("Assumption"), Text("Value"), Text("Field of the project file")), rows)
+    _rows(book, sheet, (Text("Kind"), Text("Assumption"), Text("Value"), Text("Project file field")), rows)
 
 
 def write_prices(book: Book) -> None:
@@ -186,11 +186,11 @@ def write_prices(book: Book) -> None:
     sheet = book.sheet(Text("Price sources") if internal else Text("Price dates"), (12, 56, 18, 24, 18, 50, 12))
     rows: list[tuple[Cell | date, ...]] = []
     for line in (line for group in source.offer.groups for line in group.lines if line.quoted):
-        kind = say(Text("estimated")) if line.price_estimated else say(Text("offered or listed"))
+        kind = say(Text("estimated")) if line.price_estimated else say(Text("quoted or listed"))
         kind += f" {STALE}" if line.price_stale else ""
         cells = (line.position, say(line.text), line.price_date, line.price_valid_until, kind)
         rows.append((*cells, line.price_source, line.price_confidence) if internal else cells)
-    titles = [Text("Item"), Text("Part"), Text("Priced on"), Text("Valid until"), Text("Kind of price")]
+    titles = [Text("Item"), Text("Part"), Text("Price date"), Text("Valid until"), Text("Price type")]
     _rows(book, sheet, [*titles, Text("Source"), Text("Confidence")] if internal else titles, rows)
 
 
@@ -208,5 +208,5 @@ def write_search(book: Book) -> None:
         )
         for each in book.source.offer.assessment.topologies
     ]
-    titles = (Text("Topology"), Text("Verdict"), Text("Rank"), Text("Candidates judged"), Text("Budget shortfall"))
+    titles = (Text("Topology"), Text("Verdict"), Text("Rank"), Text("Candidates evaluated"), Text("Budget shortfall"))
     _rows(book, sheet, titles, rows, WHOLE)

@@ -41,7 +41,7 @@ def backup_added(sold: BackupPlan, workshop: Workshop) -> BackupPlan | None:
 def backup_full(context: Context) -> Reason:
     """Return the reason where :func:`backup_added` finds nothing."""
     most = context.rules.whole("backup.servers_of_a_place")
-    text = Text("The backups do not fit into {n:backup server|backup servers} of this kind.", n=most)
+    text = Text("The backups do not fit on {n:backup server|backup servers} of this type.", n=most)
     return context.reason("backup.servers_of_a_place", text)
 
 

@@ -47,13 +47,11 @@ def copy_rule(plan: BackupPlan, keeps_up: bool, context: Context, ledger: Ledger
         return ledger.figure(f"backup.copy_rule.{key}", title, " + ".join(parts), unit, given)
 
     copies = total("copies", Text("Copies of the data"), "copies", production=1, servers=1 + away, **given)
-    total("media_kinds", Text("Kinds of media"), "kinds", disk=1, **given)
-    elsewhere = total(
-        "offsite", Text("Copies at another place"), "copies", servers_elsewhere=away, object=given["object"]
-    )
+    total("media_kinds", Text("Media types"), "kinds", disk=1, **given)
+    elsewhere = total("offsite", Text("Off-site copies"), "copies", servers_elsewhere=away, object=given["object"])
     offline = total(
         "offline",
-        Text("Copies that an intruder cannot delete"),
+        Text("Copies an attacker cannot delete"),
         "copies",
         pulled=pulled,
         tape=given["tape"],
@@ -79,8 +77,8 @@ def missing(rule: CopyRule) -> Iterator[tuple[str, Text]]:
         yield (
             "backup.copies",
             Text(
-                "Copies of the data: {n} of {wanted} (3-2-1 rule). A second server elsewhere, tape or removable disks "
-                "add one.",
+                "Copies of the data: {n} of {wanted} (3-2-1 rule). A second server off site, tape or removable disks "
+                "would add one.",
                 n=rule.copies,
                 wanted=rule.copies_wanted,
             ),
@@ -89,7 +87,7 @@ def missing(rule: CopyRule) -> Iterator[tuple[str, Text]]:
         yield (
             "backup.media_kinds",
             Text(
-                "Kinds of media: {n} of {wanted} (3-2-1 rule). Tape, removable disks or an object store add one.",
+                "Media types: {n} of {wanted} (3-2-1 rule). Tape, removable disks or an object store would add one.",
                 n=len(rule.media),
                 wanted=rule.media_wanted,
             ),
@@ -99,11 +97,11 @@ def missing(rule: CopyRule) -> Iterator[tuple[str, Text]]:
         yield (
             "backup.offsite_copies",
             Text(
-                "Copies at another place: {n} of {wanted} (3-2-1 rule). Take the ejected media there, and decide who "
-                "does it."
+                "Off-site copies: {n} of {wanted} (3-2-1 rule). Take the ejected media off site, and decide who is "
+                "responsible."
                 if carried
-                else "Copies at another place: {n} of {wanted} (3-2-1 rule). A fire where the backups are kept would "
-                "destroy them and the data there.",
+                else "Off-site copies: {n} of {wanted} (3-2-1 rule). A fire at the backup location would destroy "
+                "both the backups and the data there.",
                 n=rule.offsite,
                 wanted=rule.offsite_wanted,
             ),
@@ -112,8 +110,8 @@ def missing(rule: CopyRule) -> Iterator[tuple[str, Text]]:
         yield (
             "backup.offline_copies",
             Text(
-                "Copies out of an intruder's reach: {n} of {wanted}. Eject tape, unmount disks, or let a server with "
-                "logins of its own fetch the copies.",
+                "Copies out of an attacker’s reach: {n} of {wanted}. Eject tapes, unmount disks, or have a server "
+                "with separate credentials pull the copies.",
                 n=rule.offline,
                 wanted=rule.offline_wanted,
             ),

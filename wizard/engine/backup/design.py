@@ -111,14 +111,14 @@ def backup_design(
 
 def _speed(server: BackupServer, node_gbps: int | None, ledger: Ledger) -> int:
     ports = [kind.gbps for _, kind in server.network.ports] + ([] if node_gbps is None else [node_gbps])
-    title = Text("Speed between the nodes and the backup server")
+    title = Text("Link speed between nodes and backup server")
     return ledger.figure("backup.gbps", title, "min(ports)", "gbps", {"ports": (ports, "gbps")})
 
 
 def _side_by_side(server: BackupServer, plan: BackupPlan, ledger: Ledger) -> int:
     return ledger.figure(
         "backup.side_by_side",
-        Text("Backup servers that share the VMs of a place"),
+        Text("Backup servers sharing a site’s VMs"),
         "ceil(stored / (usable - cache))",
         "servers",
         {
@@ -150,7 +150,7 @@ def _times(
     times: dict[str, int] = {
         "backup_window_minutes": ledger.figure(
             "backup.backup_window_minutes",
-            Text("Duration of the daily backup"),
+            Text("Daily backup duration"),
             WINDOW,
             "minutes",
             {
@@ -206,16 +206,16 @@ def _machine(server: BackupServer, context: Context, ledger: Ledger) -> dict[str
     if server.store.special is not None:
         special = ledger.amount(
             "backup.special_needed_bytes",
-            Text("Mirror for the metadata of the hard disks"),
+            Text("Metadata mirror for the hard disks"),
             special_needed(server.store.pool, asked.domains),
             "bytes",
         )
     return {
         "cores_needed": ledger.amount(
-            "backup.cores_needed", Text("Cores of the backup server"), cores_needed(asked.streams), "cores"
+            "backup.cores_needed", Text("Backup server cores"), cores_needed(asked.streams), "cores"
         ),
         "memory_needed_bytes": ledger.amount(
-            "backup.memory_needed_bytes", Text("Memory of the backup server"), memory_needed(server.store.pool), "bytes"
+            "backup.memory_needed_bytes", Text("Backup server memory"), memory_needed(server.store.pool), "bytes"
         ),
         "special_needed_bytes": special,
     }
@@ -224,7 +224,7 @@ def _machine(server: BackupServer, context: Context, ledger: Ledger) -> dict[str
 def _domains(context: Context, ledger: Ledger) -> int:
     return ledger.figure(
         "backup.domains_cost_bytes",
-        Text("Extra space because of separate keys or datastores"),
+        Text("Extra space for separate keys or datastores"),
         "ceil(data / compression * (1 / max(1, dedup / domains) - 1 / max(1, dedup)))",
         "bytes",
         {"data": (used_bytes(context), "bytes"), "domains": (context.answers.backup.domains, "")},
@@ -239,7 +239,7 @@ def _offsite(
     mode = context.answers.offsite
     if plan.hosted is not None:
         units = hosted_units(plan.stored.typical_bytes, plan.hosted)
-        ledger.amount("backup.hosted_units", Text("Units of room rented at the provider"), units, "count")
+        ledger.amount("backup.hosted_units", Text("Storage units rented from the provider"), units, "count")
     elif mode == "hosted":
         mode = "one-way"
     elif mode == "none" and fleet:
@@ -263,13 +263,13 @@ def _tape(server: BackupServer, plan: BackupPlan, ledger: Ledger) -> TapeCopy | 
         return None
     per_set = ledger.amount(
         "backup.tape.per_set",
-        Text("Cartridges of a tape set"),
+        Text("Cartridges per tape set"),
         cartridges_per_set(stored, chosen.media.native_bytes),
         "cartridges",
     )
     ledger.figure(
         "backup.tape.cartridges",
-        Text("Cartridges of all tape sets"),
+        Text("Cartridges for all tape sets"),
         "per_set * sets * servers",
         "cartridges",
         {"per_set": per_set, "sets": (chosen.sets, "sets"), "servers": (plan.each, "servers")},
@@ -307,13 +307,13 @@ def _removable(plan: BackupPlan, ledger: Ledger) -> RemovableCopy | None:
         return None
     per_set = ledger.amount(
         "backup.removable.per_set",
-        Text("Disks of a removable set"),
+        Text("Disks per removable set"),
         disks_per_set(plan.share, chosen.drive.bytes),
         "disks",
     )
     usable = ledger.figure(
         "backup.removable.usable_bytes",
-        Text("Backup capacity of one removable set"),
+        Text("Backup capacity per removable disk set"),
         HELD,
         "bytes",
         {"per_set": per_set, "disk": (chosen.drive.bytes, "bytes")},

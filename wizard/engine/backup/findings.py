@@ -38,9 +38,9 @@ def backup_findings(
 def _side_by_side(plan: BackupPlan, design: BackupDesign, context: Context) -> Iterator[Finding]:
     if plan.each > 1:
         text = Text(
-            "No server in the catalogue holds {stored:size} of backups, so {n:server|servers} share the VMs of "
-            "a place, about {share:size} each. Assign each VM to one server in its backup job; deduplication "
-            "does not span servers.",
+            "No server in the catalogue can store {stored:size} of backups, so a site’s VMs are split across "
+            "{n:server|servers}, about {share:size} each. Assign each VM to one server in its backup job; "
+            "deduplication does not span servers.",
             stored=design.stored.typical_bytes,
             n=plan.each,
             share=plan.share,
@@ -57,7 +57,7 @@ def _rule_of_copies(design: BackupDesign, context: Context) -> Iterator[Finding]
     wanted = context.rules("backup.oldest_days")
     if design.oldest_days is not None and design.oldest_days < wanted:
         text = Text(
-            "The oldest backup is {days:day|days} old: malware that went unnoticed for {wanted:day|days} is in "
+            "The oldest backup is {days:day|days} old: malware that goes unnoticed for {wanted:day|days} would be in "
             "every backup.",
             days=design.oldest_days,
             wanted=wanted,
@@ -69,14 +69,14 @@ def _times(design: BackupDesign, nodes: int, context: Context) -> Iterator[Findi
     interval, streams = context.rules("recovery.backup_interval_minutes"), context.answers.backup.streams
     if design.backup_window_minutes > interval:
         text = Text(
-            "A daily backup takes {hours:hour|hours}: it does not end before the next one.",
+            "A daily backup takes {hours:hour|hours}: it does not finish before the next one starts.",
             hours=count(Fraction(design.backup_window_minutes, MINUTES_PER_HOUR)),
         )
         yield context.finding(Level.WARNING, "recovery.backup_interval_minutes", text)
     if streams is not None and nodes > streams:
         text = Text(
-            "{nodes:node|nodes} can back up at the same time, but the server is planned for "
-            "{streams:stream|streams}: stagger the jobs.",
+            "{nodes:node|nodes} can back up at the same time, but the server is sized for {streams:stream|streams}: "
+            "stagger the jobs.",
             nodes=nodes,
             streams=streams,
         )
@@ -85,8 +85,8 @@ def _times(design: BackupDesign, nodes: int, context: Context) -> Iterator[Findi
         days, hours = context.rules("backup.verify_days"), count(Fraction(design.verify_minutes, MINUTES_PER_HOUR))
         late = hours > days * HOURS_PER_DAY
         text = Text(
-            "Verify new backups every day, and all backups every {days:day|days} (takes {time:minutes}); test "
-            "restores to a new VM.",
+            "Verify new backups daily and all backups every {days:day|days} (takes {time:minutes}); test restores to "
+            "a new VM.",
             days=days,
             time=design.verify_minutes,
         )
@@ -100,8 +100,8 @@ def _slow_network(plan: BackupPlan, design: BackupDesign, nodes: int, context: C
     own = 0 if plan.server is None else min(kind.gbps for _, kind in plan.server.network.ports)
     if own > design.gbps:
         text = Text(
-            "With {lan} Gbit/s in the existing network, restoring all VMs takes more than a day. The backup "
-            "server has ports of {own} Gbit/s: switches of that speed make it shorter.",
+            "At {lan} Gbit/s on the existing network, restoring all VMs takes more than a day. The backup server has "
+            "{own} Gbit/s ports: switches of that speed would shorten the restore.",
             lan=design.gbps,
             own=own,
         )
@@ -110,7 +110,7 @@ def _slow_network(plan: BackupPlan, design: BackupDesign, nodes: int, context: C
         yield context.finding(Level.WARNING, "backup.link_share", text)
     else:
         text = Text(
-            "Even at {gbps} Gbit/s, restoring all VMs takes {time:minutes}: decide which of them come first.",
+            "Even at {gbps} Gbit/s, restoring all VMs takes {time:minutes}: decide which to restore first.",
             gbps=design.gbps,
             time=design.restore_all_minutes,
         )
@@ -124,19 +124,18 @@ def _away(plan: BackupPlan, design: BackupDesign, context: Context) -> Iterator[
     yield from _line(copy, context)
     if context.answers.offsite == "hosted" and plan.hosted is None:
         text = Text(
-            "A copy at a provider needs Internet access and its price in the catalogue: a second server is planned "
-            "instead."
+            "A copy at a provider requires Internet access and a catalogue price: a second server is planned instead."
         )
         yield context.finding(Level.WARNING, "backup.offsite_copies", text)
     if copy.mode != "object":
         yield _roles(plan, copy, context)
     if copy.namespaces > 1:
         text = Text(
-            "One namespace for each of {n:site|sites}; each sync job transfers only that of its own site, so "
-            "that copies are not sent back."
+            "One namespace for each of {n:site|sites}; each sync job transfers only its own site’s namespace, so "
+            "copies are not sent back."
             if copy.mode == "two-way"
-            else "One namespace for each of {n:site|sites}: VMs with the same VMID stay apart, and deduplication "
-            "still covers all of them.",
+            else "One namespace for each of {n:site|sites}: VMs with the same VMID are kept separate, and "
+            "deduplication still covers all of them.",
             n=copy.namespaces,
         )
         yield context.finding(Level.ADVICE, "offsite.namespace_levels", text)
@@ -145,8 +144,8 @@ def _away(plan: BackupPlan, design: BackupDesign, context: Context) -> Iterator[
 def _line(copy: OffsiteCopy, context: Context) -> Iterator[Finding]:
     if copy.mbps_stated is None:
         text = Text(
-            "The bandwidth of the line to the other place is not known. The copy needs {mbps} Mbit/s for "
-            "{hours:hour|hours} a day; the first copy is {seed:size}.",
+            "The bandwidth of the off-site link is unknown. The copy needs {mbps} Mbit/s for {hours:hour|hours} a "
+            "day; the initial copy is {seed:size}.",
             mbps=copy.mbps_needed,
             hours=copy.window_hours,
             seed=copy.seed_bytes,
@@ -154,7 +153,8 @@ def _line(copy: OffsiteCopy, context: Context) -> Iterator[Finding]:
         yield context.finding(Level.WARNING, "offsite.link_share", text)
     elif copy.mbps_stated < copy.mbps_needed:
         text = Text(
-            "The daily copy needs {needed} Mbit/s for {hours:hour|hours} a day; the line has only {stated} Mbit/s.",
+            "The daily copy needs {needed} Mbit/s for {hours:hour|hours} a day; the link provides only {stated} "
+            "Mbit/s.",
             needed=copy.mbps_needed,
             hours=copy.window_hours,
             stated=copy.mbps_stated,
@@ -162,15 +162,15 @@ def _line(copy: OffsiteCopy, context: Context) -> Iterator[Finding]:
         yield context.finding(Level.WARNING, "offsite.link_share", text)
     if copy.mbps_everything > copy.mbps_needed:
         text = Text(
-            "Where the lines of all sites meet, {mbps} Mbit/s are needed for {hours:hour|hours} a day.",
+            "Where the links from all sites converge, {mbps} Mbit/s is required for {hours:hour|hours} a day.",
             mbps=copy.mbps_everything,
             hours=copy.window_hours,
         )
         yield context.finding(Level.ADVICE, "offsite.link_share", text)
     if copy.ship and copy.seed_hours is not None:
         text = Text(
-            "The first copy takes {days:day|days} over the line, day and night: use a removable datastore or tape for "
-            "it instead.",
+            "The initial copy takes {days:day|days} over the link, running around the clock: use a removable "
+            "datastore or tape instead.",
             days=count(Fraction(copy.seed_hours, HOURS_PER_DAY)),
         )
         yield context.finding(Level.ADVICE, "offsite.seed_days", text)
@@ -179,27 +179,27 @@ def _line(copy: OffsiteCopy, context: Context) -> Iterator[Finding]:
 def _roles(plan: BackupPlan, copy: OffsiteCopy, context: Context) -> Finding:
     if plan.hosted is not None:
         text = Text(
-            "The backup server pushes its copy to the provider, with an account that may not delete there. Encrypt the "
-            "backups on the nodes, and agree with the provider on data protection and on the cost of a restore."
+            "The backup server pushes its copy to the provider using an account without delete permission. Encrypt "
+            "the backups on the nodes, and agree data protection terms and restore costs with the provider."
         )
         return context.finding(Level.ADVICE, "offsite.accounts", text)
     if plan.places == 1:
         text = Text(
-            "Each site backs up with an API token of its own, which has the role DatastoreBackup on the site's "
-            "namespace and no right to prune."
+            "Each site backs up with its own API token, which has the DatastoreBackup role on the site’s namespace "
+            "and no prune permission."
         )
         return context.finding(Level.ADVICE, "offsite.accounts", text)
     if copy.sync == "pull":
         text = Text(
-            "Pull: the target's account at the source has the role DatastoreReader and nothing else; the job's user "
-            "has Remote.Read and Datastore.Backup, and Datastore.Modify unless it is the job's owner itself. Prune at "
-            "the target, leave remove-vanished off."
+            "Pull: the target’s account on the source has only the DatastoreReader role; the job’s user has "
+            "Remote.Read and Datastore.Backup, plus Datastore.Modify unless it is itself the job’s owner. Prune on "
+            "the target and leave remove-vanished off."
         )
         return context.finding(Level.ADVICE, "offsite.accounts", text)
     text = Text(
-        "Push: the source's account at the target, one for each job, has the role DatastoreBackup and nothing else; "
-        "the job's user has RemoteDatastore.Backup there, and Datastore.Read and Datastore.Audit at the source. "
-        "Prune at the target. A pull by a server that the source cannot log in to is safer."
+        "Push: the source’s account on the target, one per job, has only the DatastoreBackup role; the job’s user has "
+        "RemoteDatastore.Backup there, and Datastore.Read and Datastore.Audit on the source. Prune on the target. A "
+        "pull by a server that the source cannot log in to is safer."
     )
     return context.finding(Level.WARNING, "offsite.accounts", text)
 
@@ -207,8 +207,8 @@ def _roles(plan: BackupPlan, copy: OffsiteCopy, context: Context) -> Finding:
 def _tape(plan: BackupPlan, context: Context) -> Iterator[Finding]:
     if context.answers.backup.tape and plan.media.tape is None:
         text = Text(
-            "Tape is wanted, but this catalogue has no tape drive with cartridges and a card for it: the bill "
-            "contains none."
+            "Tape was requested, but this catalogue has no tape drive with matching cartridges and card, so none is "
+            "included."
         )
         yield context.finding(Level.WARNING, "tape.fill", text)
 
@@ -217,17 +217,17 @@ def _tape_use(plan: BackupPlan, design: BackupDesign, context: Context) -> Itera
     chosen, tape, rules = plan.media.tape, design.tape, context.rules
     if chosen is None or tape is None:
         return
-    text = Text("A restore from tape needs every cartridge of its set, and goes through a datastore first.")
+    text = Text("A restore from tape needs every cartridge in the set and goes through a datastore first.")
     yield context.finding(Level.ADVICE, "tape.set_whole", text)
     text = Text(
-        "Each new cartridge is optimised for up to {minutes:minute|minutes} before its first use; new cartridges: {n}.",
+        "Each new cartridge is optimised for up to {minutes:minute|minutes} before first use; new cartridges: {n}.",
         minutes=rules("tape.calibration_minutes"),
         n=plan.each * chosen.cartridges,
     )
     yield context.finding(Level.ADVICE, "tape.calibration_minutes", text)
     if tape.by_hand:
         text = Text(
-            "A tape set has {n:cartridge|cartridges}, more than the device has slots: they have to be changed by hand.",
+            "A tape set has {n:cartridge|cartridges}, more than the device has slots: they must be changed manually.",
             n=tape.per_set,
         )
         yield context.finding(Level.WARNING, "tape.fill", text)
@@ -239,8 +239,8 @@ def _tape_use(plan: BackupPlan, design: BackupDesign, context: Context) -> Itera
         )
         if tape.drives > 1:
             text = Text(
-                "{told} A job writes with one drive. To use all {n}, split the VMs by group filters over one job and "
-                "one media pool for each drive.",
+                "{told} Each job writes to one drive. To use all {n}, split the VMs with group filters into one job "
+                "and one media pool per drive.",
                 told=text,
                 n=tape.drives,
             )
@@ -251,15 +251,15 @@ def _removable(plan: BackupPlan, design: BackupDesign, context: Context) -> Iter
     asked, kept = context.answers.backup.removable, design.removable
     if asked and kept is None:
         text = Text(
-            "Removable disks are wanted, but no server of this catalogue has bays for a set: the bill contains none."
+            "Removable disks were requested, but no server in this catalogue has bays for a set, so none are included."
         )
         yield context.finding(Level.WARNING, "removable.filesystems", text)
     if kept is None:
         return
     text = Text(
-        "Removable datastores use ext4 or xfs. Mounting one starts the sync job; when the job ends it is "
-        "unmounted. {sets:set rotates|sets rotate}, one is always off site; disks per set: {n}, each a "
-        "datastore of its own.",
+        "Removable datastores use ext4 or xfs. Mounting one starts the sync job, and it is unmounted when the job "
+        "ends. {sets:set is|sets are} in rotation, with one always off site; disks per set: {n}, each a separate "
+        "datastore.",
         sets=kept.sets,
         n=kept.per_set,
     )
@@ -271,16 +271,18 @@ def _object_store(design: BackupDesign, context: Context) -> Iterator[Finding]:
     if store is None:
         return
     if context.answers.air_gapped:
-        text = Text("The machines have no Internet access, so they cannot reach a provider's object store.")
+        text = Text("The machines have no Internet access, so they cannot reach a provider’s object store.")
         yield context.finding(Level.WARNING, "s3.servers", text)
         return
     text = Text(
-        "Object store: {stored:size} at the provider, who charges for storage, requests and retrieval; none of "
-        "this is in the bill.",
+        "Object store: {stored:size} at the provider, who charges for storage, requests and retrieval; none of this "
+        "is in the bill of materials.",
         stored=store.stored_bytes,
     )
     yield context.finding(Level.WARNING, "s3.cache", text)
-    text = Text("Object lock must stay off, since garbage collection deletes: the object store is no immutable copy.")
+    text = Text(
+        "Object lock must stay off because garbage collection deletes data: the object store is not an immutable copy."
+    )
     yield context.finding(Level.WARNING, "s3.object_lock", text)
     text = Text("Only one backup server may use the bucket. Create the bucket first, and connect to it over HTTPS.")
     yield context.finding(Level.ADVICE, "s3.servers", text)
@@ -289,16 +291,16 @@ def _object_store(design: BackupDesign, context: Context) -> Iterator[Finding]:
 def _keys(design: BackupDesign, context: Context) -> Iterator[Finding]:
     if design.encrypted:
         text = Text(
-            "Keep the encryption key on paper and off the systems that are backed up: without it nothing can "
-            "be restored."
+            "Keep the encryption key on paper and outside the systems being backed up: without it, nothing can be "
+            "restored."
         )
         yield context.finding(Level.WARNING, "backup.key_copies", text)
         text = Text("For encrypted backups the server checks only the CRC-32, not the SHA-256: test restores.")
         yield context.finding(Level.WARNING, "backup.key_checks", text)
     if design.domains > 1:
         text = Text(
-            "{n:separate key or datastore shares|separate keys or datastores share} no chunks: together they "
-            "take up {cost:size} more than a single one, at the planned deduplication of {ratio} across VMs.",
+            "{n:separate key or datastore shares|separate keys or datastores share} no chunks: together they use "
+            "{cost:size} more than a single one, at the planned cross-VM deduplication ratio of {ratio}.",
             n=design.domains,
             cost=design.domains_cost_bytes,
             ratio=context.rules("backup.dedup"),
@@ -309,21 +311,21 @@ def _keys(design: BackupDesign, context: Context) -> Iterator[Finding]:
 def missing_backup(candidate: Candidate, extras: Extras, context: Context) -> Iterator[Finding]:
     """Say what is missing where no backup is in the design."""
     if not context.answers.backup_wanted:
-        text = Text("No backup is planned: neither copies of the data nor HA replace one.")
+        text = Text("No backup is planned: neither replicas nor HA can replace one.")
         yield context.finding(Level.WARNING, "recovery.backup_interval_minutes", text)
         asked = context.answers.backup
         if asked.tape or asked.removable or asked.s3 or context.answers.offsite != "none":
-            text = Text("The project asks for copies of backups, but not for backups: neither is planned.")
+            text = Text("The project specifies backup copies but no backups, so neither is planned.")
             yield context.finding(Level.WARNING, "backup.copies", text)
         return
     if context.answers.backup.own_network and extras.backup is not None and extras.backup.remote:
-        text = Text("Backups go over the line to headquarters, so there is no backup network.")
+        text = Text("Backups go over the link to headquarters, so there is no backup network.")
         yield context.finding(Level.ADVICE, "backup.links", text)
     if extras.backup is None or extras.backup.server is None:
         stored = 0 if extras.backup is None else extras.backup.stored.typical_bytes
         text = Text(
-            "{stored:size} of backups are more than {n:server of the catalogue holds|servers of the catalogue "
-            "hold}, so the bill contains no backup server.",
+            "{stored:size} of backups is more than {n:catalogue server|catalogue servers} can store, so no backup "
+            "server is included.",
             stored=stored,
             n=context.rules("backup.servers_of_a_place"),
         )

@@ -53,13 +53,20 @@ def offsite(
     hours = asked.offsite_window_hours or context.rules("default.offsite_window_hours")
     busiest, everything = shares(mode, context)
     data = used_bytes(context)
-    daily = _daily(Text("Daily copy over the busiest line"), "daily_bytes", data, busiest, context, ledger)
-    together = _daily(Text("Daily copy over all lines together"), "all_bytes", data, everything, context, ledger)
+    daily = _daily(Text("Daily copy over the busiest link"), "daily_bytes", data, busiest, context, ledger)
+    together = _daily(Text("Daily copy over all links combined"), "all_bytes", data, everything, context, ledger)
     seed = _first_copy(data, busiest, asked.domains, ledger)
     mbps = line_mbps(mode, context)
     largest = count(_largest(mode, context) / context.rules("backup.compression"))
     seed_hours = _duration(
-        "seed_hours", Text("First copy over the stated line"), "hours", SECONDS_PER_HOUR, seed, mbps, server, ledger
+        "seed_hours",
+        Text("Initial copy over the specified link"),
+        "hours",
+        SECONDS_PER_HOUR,
+        seed,
+        mbps,
+        server,
+        ledger,
     )
     return OffsiteCopy(
         mode=mode,
@@ -67,12 +74,12 @@ def offsite(
         namespaces=len(context.answers.sites),
         daily_bytes=daily,
         window_hours=hours,
-        mbps_needed=_needed("mbps_needed", Text("Bandwidth that the daily copy needs"), daily, hours, ledger),
-        mbps_everything=_needed("mbps_everything", Text("Bandwidth where all lines meet"), together, hours, ledger),
+        mbps_needed=_needed("mbps_needed", Text("Bandwidth required for the daily copy"), daily, hours, ledger),
+        mbps_everything=_needed("mbps_everything", Text("Bandwidth where all links converge"), together, hours, ledger),
         mbps_stated=mbps,
         daily_minutes=_duration(
             "daily_minutes",
-            Text("Daily copy over the stated line"),
+            Text("Daily copy over the specified link"),
             "minutes",
             SECONDS_PER_MINUTE,
             daily,
@@ -84,7 +91,7 @@ def offsite(
         seed_hours=seed_hours,
         restore_largest_minutes=_duration(
             "restore_largest_minutes",
-            Text("Time on that line alone to fetch the largest VM"),
+            Text("Transfer time for the largest VM over that link"),
             "minutes",
             SECONDS_PER_MINUTE,
             largest,
@@ -99,7 +106,7 @@ def offsite(
 def _first_copy(data: int, busiest: Fraction, domains: int, ledger: Ledger) -> int:
     return ledger.figure(
         "backup.offsite_copy.seed_bytes",
-        Text("First copy over the busiest line"),
+        Text("Initial copy over the busiest link"),
         SEED,
         "bytes",
         {"data": (data, "bytes"), "share": (busiest, "share"), "domains": (domains, "")},

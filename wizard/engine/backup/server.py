@@ -49,7 +49,7 @@ def server_shape(context: Context) -> Shape:
         gbps=rules.whole("backup.gbps"),
         fabric=Fabric.LAN,
         dedicated=False,
-        redundancy=Text("bond to the existing switches; active-backup if they are not one LACP partner"),
+        redundancy=Text("bond to the existing switches; active-backup unless they act as one LACP partner"),
         because=Text("Backups and restores of all VMs."),
     )
     if context.answers.backup.own_network and context.answers.switch_gbps < need.gbps:

@@ -81,9 +81,9 @@ def stored(context: Context, ledger: Ledger) -> BackupRange:
     spans = gaps_days(keep, context.rules)
     figures = []
     for name, title in (
-        ("low", Text("Space used by backups with little change")),
-        ("typical", Text("Space used by backups, typically")),
-        ("high", Text("Space used by backups with much change")),
+        ("low", Text("Backup space used, low change rate")),
+        ("typical", Text("Backup space used, typical")),
+        ("high", Text("Backup space used, high change rate")),
     ):
         spread = context.rules(f"backup.spread_{name}")
         changed = [changed_share(change, days, spread) for days in spans]

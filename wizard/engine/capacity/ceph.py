@@ -236,14 +236,14 @@ def placement_of(layout: CephLayout) -> Placement:
     if pool.copies % pool.copies_per_site:
         raise InputFault(
             Text(
-                "pool.copies_per_site: {copies:copy does|copies do} not divide into sites with {each} each",
+                "pool.copies_per_site: {copies:replica|replicas} cannot be split into {each} per site",
                 copies=pool.copies,
                 each=pool.copies_per_site,
             )
         )
     for number, host in enumerate(layout.hosts):
         if host.site is None:
-            words = Text("hosts.{n}.site: the pool keeps copies per site, and this host names no site", n=str(number))
+            words = Text("hosts.{n}.site: the pool places replicas by site, but this host has no site", n=str(number))
             raise InputFault(words)
     return Placement(pool.copies, pool.copies_per_site)
 
@@ -259,18 +259,18 @@ def clusters(layout: CephLayout) -> tuple[tuple[Site, ...], tuple[tuple[crush.Ho
     names = [host.name for host in layout.hosts]
     for number, name in enumerate(names):
         if name in names[:number]:
-            raise InputFault(Text('hosts.{n}.name: "{name}" stands twice', n=str(number), name=name))
+            raise InputFault(Text("hosts.{n}.name: “{name}” appears twice", n=str(number), name=name))
     for number, name in enumerate(layout.lost.hosts):
         if name not in names:
-            raise InputFault(Text('lost.hosts.{n}: there is no host "{name}"', n=str(number), name=name))
+            raise InputFault(Text("lost.hosts.{n}: there is no host “{name}”", n=str(number), name=name))
     gone: set[tuple[str, int]] = set()
     for number, (name, position) in enumerate(layout.lost.osds):
         if name not in names:
-            raise InputFault(Text('lost.osds.{n}: there is no host "{name}"', n=str(number), name=name))
+            raise InputFault(Text("lost.osds.{n}: there is no host “{name}”", n=str(number), name=name))
         if not 0 <= position < len(layout.hosts[names.index(name)].osds):
             raise InputFault(
                 Text(
-                    'lost.osds.{n}: host "{name}" has no OSD number {position}',
+                    "lost.osds.{n}: host “{name}” has no OSD number {position}",
                     n=str(number),
                     name=name,
                     position=position,

@@ -29,7 +29,7 @@ def _pool(figures: Figures, rules: Rulebook) -> Iterator[Remark]:
                 Level.BLOCKER,
                 "ceph.capacity.min_coding",
                 Text(
-                    "{coding} coding chunk: a second failure during the repair loses data; take {least} or more",
+                    "{coding} coding chunk: a second failure during recovery causes data loss; use {least} or more",
                     coding=pool.coding,
                     least=rules.whole("ceph.capacity.min_coding"),
                 ),
@@ -45,7 +45,7 @@ def _replicas(pool: ReplicatedPool, rules: Rulebook) -> Iterator[Remark]:
             Level.BLOCKER,
             "ceph.capacity.min_copies",
             Text(
-                "{copies:copy|copies}: one failure leaves {left}; take {least}",
+                "{copies:replica|replicas}: one failure leaves {left}; use {least}",
                 copies=pool.copies,
                 left=pool.copies - 1,
                 least=least,
@@ -57,8 +57,7 @@ def _replicas(pool: ReplicatedPool, rules: Rulebook) -> Iterator[Remark]:
             Level.BLOCKER,
             "ceph.capacity.min_min_size",
             Text(
-                "min_size {min_size}: writes are accepted with so few copies and can be lost; set it to at "
-                "least {least}",
+                "min_size {min_size}: writes accepted with so few replicas can be lost; set it to at least {least}",
                 min_size=pool.min_size,
                 least=floor,
             ),
@@ -68,7 +67,7 @@ def _replicas(pool: ReplicatedPool, rules: Rulebook) -> Iterator[Remark]:
             Level.BLOCKER,
             "ceph.capacity.min_min_size",
             Text(
-                "min_size {min_size} is above the {copies:copy|copies}: no write would be accepted",
+                "min_size {min_size} exceeds the {copies:replica|replicas}: no writes would be accepted",
                 min_size=pool.min_size,
                 copies=pool.copies,
             ),
@@ -82,8 +81,8 @@ def _hosts(figures: Figures, rules: Rulebook) -> Iterator[Remark]:
             Level.BLOCKER,
             "ceph.capacity.spare_hosts",
             Text(
-                "{hosts:host is|hosts are} left in {sites:site|sites} for {copies:copy|copies} or chunks "
-                "({per_site} per site): the full redundancy cannot be kept",
+                "{hosts:host remains|hosts remain} at {sites:site|sites} for {copies:replica|replicas} or chunks "
+                "({per_site} per site): full redundancy cannot be maintained",
                 hosts=figures.hosts,
                 sites=len(figures.sites),
                 copies=placement.copies,
@@ -98,8 +97,8 @@ def _hosts(figures: Figures, rules: Rulebook) -> Iterator[Remark]:
             Level.WARNING,
             "ceph.capacity.spare_hosts",
             Text(
-                "The copies of a failed host are not rebuilt until it is repaired or replaced. Rebuilding them "
-                "on other hosts would take {needed:host|hosts}; {hosts:is|are} planned.",
+                "A failed host’s replicas are not rebuilt until it is repaired or replaced. Rebuilding them on other "
+                "hosts would require {needed:host|hosts}; {hosts:is|are} planned.",
                 needed=needed,
                 hosts=min(len(site) for site in short),
             ),
@@ -116,8 +115,8 @@ def _marked_out(figures: Figures, rules: Rulebook) -> Iterator[Remark]:
             Level.WARNING,
             "ceph.heal.min_in_ratio",
             Text(
-                "The monitors mark only {out:OSD|OSDs} out automatically; the largest host has {largest}: if "
-                "it fails, the others have to be marked out by hand",
+                "The monitors mark only {out:OSD|OSDs} out automatically, but the largest host has {largest}: if it "
+                "fails, the rest must be marked out manually",
                 out=out,
                 largest=largest,
             ),
@@ -133,8 +132,8 @@ def _balance(figures: Figures, rules: Rulebook) -> Iterator[Remark]:
                 Level.WARNING,
                 "ceph.balance.unequal_hosts",
                 Text(
-                    "Unequal hosts, from {least:size} to {most:size}: the balancer cannot even them out; "
-                    "propose equal hosts or CRUSH weights that fit",
+                    "Host sizes range from {least:size} to {most:size}: the balancer cannot even them out; propose "
+                    "equal hosts or suitable CRUSH weights",
                     least=min(sizes),
                     most=max(sizes),
                 ),
@@ -164,7 +163,7 @@ def _never_used(figures: Figures) -> Iterator[Remark]:
             Level.WARNING,
             "ceph.balance.unequal",
             Text(
-                "{unused:size} can never be used: a host holds one copy of each block, {cap:size} at most",
+                "{unused:size} can never be used: a host stores one replica of each block, at most {cap:size}",
                 unused=unused,
                 cap=cap,
             ),
@@ -181,8 +180,8 @@ def _osds(figures: Figures, rules: Rulebook) -> Iterator[Remark]:
             Level.WARNING,
             "ceph.capacity.osd_share_of_host",
             Text(
-                "One OSD of {osd:size} is {share:percent} of its host; "
-                "above {most:percent} its loss overfills the others",
+                "One {osd:size} OSD is {share:percent} of its host; above {most:percent}, losing it overfills the "
+                "others",
                 osd=worst[0],
                 share=Fraction(*worst),
                 most=share,
@@ -194,7 +193,7 @@ def _osds(figures: Figures, rules: Rulebook) -> Iterator[Remark]:
             Level.WARNING,
             "ceph.capacity.osd_size_ratio",
             Text(
-                "OSDs from {least:size} to {most:size}: the largest carry a multiple of the load",
+                "OSD sizes range from {least:size} to {most:size}: the largest carry several times the load",
                 least=min(every),
                 most=max(every),
             ),

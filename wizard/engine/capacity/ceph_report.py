@@ -42,41 +42,40 @@ def limit(figures: Figures, rules: Rulebook) -> Text:
     match counted.limit(figures.balanced, rules):
         case "hosts":
             return Text(
-                "too few hosts: a block needs {copies} of them in {sites:site|sites}, one for each copy; "
-                "{hosts:is|are} left",
+                "too few hosts: a block needs {copies} at {sites:site|sites}, one per replica; {hosts:remains|remain}",
                 copies=placement.copies,
                 sites=placement.sites,
                 hosts=figures.hosts,
             )
         case "osd" if counted.after_osd == counted.ideal:
             return Text(
-                "the fill up to which Ceph still recovers; with one drive in a host its loss is that of the host, "
-                "whose copies are not rebuilt until it is repaired or replaced"
+                "the highest fill level at which Ceph still recovers; with one drive per host, losing the drive means "
+                "losing the host, whose replicas are not rebuilt until it is repaired or replaced"
             )
         case "osd" if counted.after_host is None:
             return Text(
-                "when a drive fails, its data must fit on the other drives of the same host ({left:size} at most). "
-                "The copies of a failed host are not rebuilt until it is repaired or replaced",
+                "when a drive fails, its data must fit on the other drives in the same host (at most {left:size}). A "
+                "failed host’s replicas are not rebuilt until it is repaired or replaced",
                 left=counted.after_osd,
             )
         case "osd":
             return Text(
-                "the loss of a drive, whose data the others must take ({left:size} at most)", left=counted.after_osd
+                "the loss of a drive, whose data must fit on the others (at most {left:size})", left=counted.after_osd
             )
         case "host" if counted.hosts_lost > 1:
             return Text(
-                "the loss of {n:host|hosts}, whose data the others must take ({left:size} at most)",
+                "the loss of {n:host|hosts}, whose data must fit on the others (at most {left:size})",
                 n=counted.hosts_lost,
                 left=counted.after_host,
             )
         case "host":
             return Text(
-                "the loss of a host, whose data the others must take ({left:size} at most)", left=counted.after_host
+                "the loss of a host, whose data must fit on the others (at most {left:size})", left=counted.after_host
             )
         case "balanced":
-            return Text("the fullest OSD: it is full at {balanced:size} of data", balanced=figures.balanced)
+            return Text("the fullest OSD, which fills up at {balanced:size} of data", balanced=figures.balanced)
     return Text(
-        "the warning for nearly full OSDs, at {share:percent} of the cluster's capacity",
+        "the nearfull warning, at {share:percent} of cluster capacity",
         share=rules("ceph.full.nearfull"),
     )
 
@@ -91,7 +90,7 @@ def calculations(figures: Figures, rules: Rulebook) -> tuple[Calculation, ...]:
         raw,
         calculated(
             "storage.nominal",
-            Text("Raw capacity divided by the redundancy; not the usable capacity"),
+            Text("Raw capacity divided by the redundancy factor; not the usable capacity"),
             "raw*data//copies",
             "bytes",
             {
@@ -104,7 +103,7 @@ def calculations(figures: Figures, rules: Rulebook) -> tuple[Calculation, ...]:
         balanced,
         calculated(
             "storage.nearfull",
-            Text("Ceph's warning level: the first OSD is nearly full"),
+            Text("Ceph warning level: the first OSD is nearly full"),
             "floor(nearfull*balanced)",
             "bytes",
             {"nearfull": (rules("ceph.full.nearfull"), "share"), "balanced": balanced.figure},
@@ -147,8 +146,8 @@ def _ideal(figures: Figures) -> Calculation:
     return recorded(
         "storage.ideal",
         Text(
-            "Theoretical maximum with each copy on another host: capacity without the largest hosts, divided "
-            "by the remaining copies"
+            "Theoretical maximum with each replica on a different host: capacity excluding the largest hosts, divided "
+            "by the remaining replicas"
         ),
         formula,
         inputs,
@@ -204,14 +203,10 @@ def _usable(figures: Figures, ideal: Calculation, balanced: Calculation, rules: 
         inputs["ideal"] = (ideal.figure, "bytes")
     titles: Mapping[str, Text] = {
         "unequal": Text(
-            "Usable capacity: this much data still fits once the planned failure has healed, allowing for the "
-            "uneven fill of unequal hosts"
+            "Usable capacity after recovery from the planned failure, allowing for uneven utilisation of unequal hosts"
         ),
-        "mixed": Text(
-            "Usable capacity: this much data still fits once the planned failure has healed, every host counted "
-            "like the smallest"
-        ),
-        "equal": Text("Usable capacity: this much data still fits once the planned failure has healed"),
+        "mixed": Text("Usable capacity after recovery from the planned failure, counting every host as the smallest"),
+        "equal": Text("Usable capacity after recovery from the planned failure"),
     }
     return calculated(
         "storage.usable",

@@ -64,15 +64,13 @@ def usable(kind: str, stated_bytes: int, rules: Rulebook, snapshots: int | None 
     kept = _full_snapshots(kind, rules, snapshots)
     fill = rules("lvm.external.fill_limit")
     if kept:
-        limited = Text(
-            "{kept:snapshot of each disk takes|snapshots of each disk take} up its full size each", kept=kept
-        )
+        limited = Text("{kept:snapshot per disk takes|snapshots per disk each take} up the full disk size", kept=kept)
     else:
         limited = Text("the storage is filled to {fill:percent}", fill=fill)
     other = {"other": (Fraction(other_bytes), "bytes")} if other_bytes else {}
     step = calculated(
         "storage.usable",
-        Text("VM data within the fill limit, each disk with its snapshots"),
+        Text("VM data within the fill limit, including each disk’s snapshots"),
         "floor(max(0, stated*fill-other)/(1+snapshots))" if other else "floor(stated*fill/(1+snapshots))",
         "bytes",
         {"stated": (Fraction(stated_bytes), "bytes"), "fill": (fill, "share"), "snapshots": (kept, ""), **other},

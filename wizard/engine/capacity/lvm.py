@@ -138,7 +138,7 @@ def data_pool(disk_bytes: int, rules: Rulebook) -> ThinPool:
     )
     pool = calculated(
         "storage.pool",
-        Text("Thin pool: the whole set less metadata and its spare"),
+        Text("Thin pool: the whole set minus metadata and spare metadata"),
         "max(0, disk-volumes*metadata)",
         "bytes",
         {
@@ -155,7 +155,7 @@ def data_pool(disk_bytes: int, rules: Rulebook) -> ThinPool:
 def _pool_step(disk: int, swap: int, root: int, free: int, metadata: int, rules: Rulebook) -> Calculation:
     return calculated(
         "storage.pool",
-        Text("Thin pool of the installer: the disk less boot partitions, swap, root, free space and metadata"),
+        Text("Installer’s thin pool: the disk minus boot partitions, swap, root, free space and metadata"),
         "disk-boot-swap-root-free-volumes*metadata",
         "bytes",
         {

@@ -274,7 +274,7 @@ def capacity(layout: ZfsLayout, rules: Rulebook) -> ZfsCapacity:
     """
     vdev = parse(layout.layout, layout.disks)
     if layout.boot_reserve >= layout.disk:
-        raise InputFault(Text("boot_reserve: it takes the whole disk"))
+        raise InputFault(Text("boot_reserve: takes up the whole disk"))
     disk = layout.disk - layout.boot_reserve
     empty = _pool(vdev, layout.vdevs, disk, rules)
     _, pool_bytes, zvol, promised = _usable(vdev, layout.vdevs, disk, layout.volblocksize_kib, rules)

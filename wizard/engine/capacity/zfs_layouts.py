@@ -9,7 +9,7 @@ from wizard.model.text import Text
 
 _RAIDZ = re.compile(r"raidz([1-3])?")
 _DRAID = re.compile(r"draid([1-3])?((?::\d+[dcs])*)")
-_KNOWN = Text('write "mirror", "raidz1", "raidz2", "raidz3" or, for dRAID, "draid2:8d:24c:2s" and its like')
+_KNOWN = Text('use "mirror", "raidz1", "raidz2", "raidz3" or, for dRAID, a form such as "draid2:8d:24c:2s"')
 
 
 @dataclass(frozen=True, slots=True)
@@ -55,7 +55,7 @@ def parse(layout: str, disks: int | None) -> Vdev:
         if width <= parity:
             raise InputFault(
                 Text(
-                    "disks: {layout} keeps {parity} of parity and needs more than {width:disk|disks}",
+                    "disks: {layout} has parity level {parity} and needs more than {width:disk|disks}",
                     layout=layout,
                     parity=parity,
                     width=width,
@@ -64,23 +64,27 @@ def parse(layout: str, disks: int | None) -> Vdev:
         return Vdev("raidz", width, width - parity, parity)
     if match := _DRAID.fullmatch(layout):
         return _draid(layout, int(match[1] or 1), match[2], disks)
-    raise InputFault(Text('layout: "{layout}" is not known: {known}', layout=layout[:40], known=_KNOWN))
+    raise InputFault(Text("layout: unknown layout “{layout}”: {known}", layout=layout[:40], known=_KNOWN))
 
 
 def _draid(layout: str, parity: int, options: str, disks: int | None) -> Vdev:
     """Read the options of dRAID: data disks of a stripe, children, distributed spares."""
     numbers = {option[-1]: int(option[:-1]) for option in options.split(":") if option}
     if len(numbers) != options.count(":"):
-        raise InputFault(Text("layout: {layout} names an option twice", layout=layout))
+        raise InputFault(Text("layout: {layout} specifies an option twice", layout=layout))
     if "d" not in numbers:
         raise InputFault(
-            Text("layout: {layout} does not say how many data disks a stripe has: {known}", layout=layout, known=_KNOWN)
+            Text(
+                "layout: {layout} does not specify the number of data disks per stripe: {known}",
+                layout=layout,
+                known=_KNOWN,
+            )
         )
     children = numbers.get("c", disks or 0)
     if disks is not None and children != disks:
         raise InputFault(
             Text(
-                "disks: {layout} names {children:child|children}, but {disks:disk is|disks are} there",
+                "disks: {layout} specifies {children:child|children}, but {disks:disk is|disks are} present",
                 layout=layout,
                 children=children,
                 disks=disks,
@@ -90,7 +94,7 @@ def _draid(layout: str, parity: int, options: str, disks: int | None) -> Vdev:
     if data < 1 or data + parity + spares > children:
         raise InputFault(
             Text(
-                "layout: {layout} needs {least:disk|disks} or more, and {children:is|are} there",
+                "layout: {layout} needs at least {least:disk|disks}, but {children:is|are} present",
                 layout=layout,
                 least=data + parity + spares,
                 children=children,

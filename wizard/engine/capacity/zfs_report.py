@@ -57,14 +57,14 @@ def limit(figures: Figures, rules: Rulebook) -> Text:
     """Return what keeps the usable capacity below the raw one, in figures."""
     if figures.efficiency < figures.ideal:
         return Text(
-            "a block of {block:size} occupies {disk:size} with parity and padding, "
-            "and the pool is filled to {fill:percent}",
+            "a {block:size} block occupies {disk:size} with parity and padding, and the pool is filled to "
+            "{fill:percent}",
             block=figures.volblock,
             disk=figures.block_on_disk,
             fill=rules("zfs.fill_limit"),
         )
     return Text(
-        "{efficiency:percent} of the disk space holds data, and the pool is filled to {fill:percent}",
+        "{efficiency:percent} of the disk space stores data, and the pool is filled to {fill:percent}",
         efficiency=figures.efficiency,
         fill=rules("zfs.fill_limit"),
     )
@@ -81,9 +81,7 @@ def _remarks(figures: Figures, rules: Rulebook) -> Iterator[tuple[Level, str, Te
         yield (
             Level.WARNING,
             "zfs.minimum.mirror",
-            Text(
-                "A single drive without redundancy: if it fails, everything on the pool has to be restored from backup"
-            ),
+            Text("Single drive without redundancy: if it fails, the entire pool must be restored from backup"),
         )
     elif vdev.disks < figures.minimum:
         yield (
@@ -109,8 +107,8 @@ def _parity_remarks(figures: Figures, rules: Rulebook) -> Iterator[tuple[Level, 
         Level.WARNING,
         "zfs.mirror_ways",
         Text(
-            "A parity vdev of {disks:disk|disks} does about as many random operations as a single disk: for "
-            "virtual machines mirrors are recommended",
+            "A parity vdev of {disks:disk|disks} delivers about the random IOPS of a single disk: mirrors are "
+            "recommended for virtual machines",
             disks=figures.vdev.disks,
         ),
     )
@@ -119,8 +117,8 @@ def _parity_remarks(figures: Figures, rules: Rulebook) -> Iterator[tuple[Level, 
             Level.WARNING,
             "zfs.sector",
             Text(
-                "With blocks of {block:size} only {efficiency:percent} of the disk space holds data: mirrors "
-                "reach {mirror:percent} and are faster",
+                "With {block:size} blocks, only {efficiency:percent} of the disk space stores data: mirrors reach "
+                "{mirror:percent} and are faster",
                 block=figures.volblock,
                 efficiency=figures.efficiency,
                 mirror=mirror,
@@ -131,8 +129,8 @@ def _parity_remarks(figures: Figures, rules: Rulebook) -> Iterator[tuple[Level, 
             Level.ADVICE,
             "zfs.sector",
             Text(
-                "With blocks of {block:size} {efficiency:percent} of the disk space holds data, not "
-                "{ideal:percent}: the rest is parity of short stripes and padding",
+                "With {block:size} blocks, {efficiency:percent} of the disk space stores data, not {ideal:percent}: "
+                "the rest is short-stripe parity and padding",
                 block=figures.volblock,
                 efficiency=figures.efficiency,
                 ideal=figures.ideal,
@@ -152,7 +150,7 @@ def _draid_remarks(vdev: Vdev, rules: Rulebook) -> Iterator[tuple[Level, str, Te
             Level.ADVICE,
             "zfs.draid.advised_disks",
             Text(
-                "dRAID is meant for {advised:disk|disks} and more; here: {disks}",
+                "dRAID is intended for {advised:disk|disks} or more; this layout has {disks}",
                 advised=rules.whole("zfs.draid.advised_disks"),
                 disks=vdev.disks,
             ),
@@ -165,7 +163,7 @@ def calculations(figures: Figures, rules: Rulebook) -> tuple[Calculation, ...]:
     fill = rules("zfs.fill_limit")
     pool = recorded(
         "storage.pool",
-        Text("Empty pool, as ZFS shows it: whole metaslabs without parity, less the reserve of ZFS"),
+        Text("Empty pool as reported by ZFS: whole metaslabs excluding parity, minus the ZFS reserve"),
         "metaslabs-slop",
         {"metaslabs": (figures.normal, "bytes"), "slop": (figures.slop, "bytes")},
         figures.pool,
@@ -199,7 +197,7 @@ def calculations(figures: Figures, rules: Rulebook) -> tuple[Calculation, ...]:
 def _zvol(figures: Figures, pool: Calculation) -> Calculation:
     return recorded(
         "storage.zvol",
-        Text("VM data in blocks of this size, less metadata"),
+        Text("VM data at this block size, minus metadata"),
         ZVOL.text,
         {
             "pool": pool.figure,

@@ -23,7 +23,7 @@ from wizard.engine.storage.options import StorageOption
 from wizard.engine.topologies.kind import Shape
 from wizard.model.text import Text
 
-_NETWORK = Text("the network would need other cards or switches")
+_NETWORK = Text("the network would need different cards or switches")
 
 
 def added(sold: Candidate, shapes: Sequence[Shape], workshop: Workshop) -> Candidate | Text:
@@ -53,7 +53,7 @@ def added(sold: Candidate, shapes: Sequence[Shape], workshop: Workshop) -> Candi
                 why = found
             elif best is None or found.cents < best.cents:
                 best = found
-    return best or Text("With {n:node|nodes}, the most that are possible here, {why}.", n=shapes[-1].nodes, why=why)
+    return best or Text("With {n:node|nodes}, the maximum possible here, {why}.", n=shapes[-1].nodes, why=why)
 
 
 def _ways(sold: Candidate, plain: Shape, workshop: Workshop) -> Iterator[Candidate | Text]:
@@ -61,11 +61,11 @@ def _ways(sold: Candidate, plain: Shape, workshop: Workshop) -> Iterator[Candida
     context = workshop.context
     shape = rebuild.in_time(plain, context)
     if shape is None:
-        yield Text("the copies of a failed node are not rebuilt in time")
+        yield Text("a failed node’s replicas are not rebuilt in time")
         return
     options = [one for one in drives_added(sold.storage, shape, context) if fits(sold.variant, one)]
     if not options:
-        yield Text("more of the same drives do not fit, or do not suffice")
+        yield Text("additional drives of the same type do not fit or are not enough")
     for option in options:
         mine = rebuild.for_many_nvme(shape, context) if rebuild.many_nvme(option.nvme, context) else shape
         yield _completed(sold, mine, option, workshop)
@@ -79,7 +79,7 @@ def _completed(sold: Candidate, shape: Shape, option: StorageOption, workshop: W
     memories = filled_further(sold.memory, variant.platform, variant.sockets, sold.cpu, context.rules)
     enough = [one for one in memories if option.guest_memory(one.bytes) >= need.memory]
     if not enough:
-        return Text("the memory slots do not take enough of the same modules")
+        return Text("there are too few memory slots for modules of the same type")
     network = _network(sold, shape, option, workshop)
     if network is None:
         return _NETWORK
@@ -89,10 +89,10 @@ def _completed(sold: Candidate, shape: Shape, option: StorageOption, workshop: W
     for memory in enough:
         found = Candidate(shape, variant, sold.cpu, memory, option, network, 0, array)
         if not supplied(found, context.rules):
-            return Text("the power supplies do not carry more parts")
+            return Text("the power supplies cannot support more parts")
         if unplaced(found, workshop) is None:
             return replace(found, cents=shape.nodes * _node_cents(found) + once)
-    return Text("not every VM finds a node with room for it")
+    return Text("not every VM fits on a node")
 
 
 def _node_cents(one: Candidate) -> int:

@@ -27,14 +27,15 @@ def chassis(candidate: Candidate, extras: Extras, context: Context) -> Iterator[
     platform = Text("{name:part}", name=called(variant.platform))
     if variant.platform.maximum_cpu_watts is None:
         text = Text(
-            "The catalogue does not say which processors {platform} can cool: check it for {watts} W.",
+            "The catalogue does not specify which processors {platform} can cool: check that it supports {watts} W.",
             platform=platform,
             watts=cpu.tdp_watts,
         )
         yield context.finding(Level.WARNING, "choice.parts_checked", text)
     if variant.sockets < variant.platform.sockets and variant.platform.pcie_slots_one_cpu is None:
         text = Text(
-            "The catalogue does not say which slots of {platform} work with one processor: check them for the cards.",
+            "The catalogue does not specify which slots in {platform} work with one processor: check that the cards "
+            "can be fitted.",
             platform=platform,
         )
         yield context.finding(Level.WARNING, "choice.parts_checked", text)
@@ -44,9 +45,11 @@ def supplies(candidate: Candidate, extras: Extras, context: Context) -> Iterator
     """Name the smallest power supplies of which one carries a node."""
     watts = drawn(candidate).value(context.rules)
     size = min((one for one in candidate.variant.platform.supply_watts if one >= watts), default=None)
-    text = Text("A node draws up to {watts} W: order it with two power supplies of {size} W or more each.")
+    text = Text("A node draws up to {watts} W: order it with two power supplies of at least {size} W each.")
     if size is None:
-        text = Text("A node draws up to {watts} W: check that each of its two power supplies carries that alone.")
+        text = Text(
+            "A node draws up to {watts} W: check that each of its two power supplies can carry that load alone."
+        )
     yield context.finding(Level.ADVICE, "choice.parts_checked", text.filled(watts=watts, size=size or 0))
 
 
@@ -73,13 +76,13 @@ def _slots(candidate: Candidate, context: Context) -> Text:
     most = filled_further(memory, variant.platform, variant.sockets, candidate.cpu, context.rules)[-1]
     if most is not memory:
         return Text(
-            "Each node takes {n:more memory module|more memory modules}, up to {size:size}.",
+            "Each node has room for {n:more memory module|more memory modules}, up to {size:size}.",
             n=most.count - memory.count,
             size=most.bytes,
         )
     if _last_node(candidate, context):
-        return Text("The memory slots are full: more memory means exchanging the modules.")
-    return Text("The memory slots are full: more memory means more nodes.")
+        return Text("The memory slots are full: adding memory means replacing the modules.")
+    return Text("The memory slots are full: adding memory means adding nodes.")
 
 
 def _bays(candidate: Candidate, context: Context) -> Text | None:
@@ -87,7 +90,7 @@ def _bays(candidate: Candidate, context: Context) -> Text | None:
     if array is not None:
         if free := array.part.bays - array.drives:
             return Text("The storage system has {n:free bay|free bays}.", n=free)
-        return Text("The bays of the storage system are full: more storage means a second system.")
+        return Text("The storage system’s bays are full: adding capacity means a second system.")
     if not option.pools or candidate.shape.storage is StorageKind.SINGLE:
         return None
     drive = max(option.pools, key=lambda pool: pool.usable).drive
@@ -98,22 +101,21 @@ def _bays(candidate: Candidate, context: Context) -> Text | None:
         lanes = variant.lanes - option.lanes - candidate.network.cards.lanes
         free = min(free, lanes // context.rules.whole(NVME_LANES))
         if not free:
-            return Text("The free bays have no PCIe lanes left: no NVMe drive can be added.")
+            return Text("No PCIe lanes are left for the free bays: no NVMe drives can be added.")
     if free:
         return Text(
-            "Each node has {n:free bay|free bays} for more of its drives.",
+            "Each node has {n:free bay|free bays} for more drives of the same type.",
             n=free,
         )
     if _last_node(candidate, context):
-        return Text("The drive bays are full: more storage means exchanging the drives.")
-    return Text("The drive bays are full: more storage means more nodes.")
+        return Text("The drive bays are full: adding capacity means replacing the drives.")
+    return Text("The drive bays are full: adding capacity means adding nodes.")
 
 
 def efficiency_cores(cpu: str, share: Fraction, context: Context) -> Finding:
     """Return the warning on a processor whose cores count as a share of one."""
     text = Text(
-        "Each core of the {cpu} counts as {share:percent} of one with two threads: it suits many small VMs, and "
-        "not databases."
+        "Each {cpu} core counts as {share:percent} of a two-thread core: it suits many small VMs, but not databases."
     )
     return context.finding(Level.WARNING, "default.vcpus_per_core", text.filled(cpu=cpu, share=share))
 
@@ -125,8 +127,8 @@ def processors(candidate: Candidate, extras: Extras, context: Context) -> Iterat
         yield efficiency_cores(cpu.name, cpu.core_share, context)
     elif cpu.threads == cpu.cores:
         text = Text(
-            "The cores of the {cpu} have no second thread, and the catalogue does not say what they are worth: compare "
-            "their throughput.",
+            "The {cpu} cores have no second thread, and the catalogue does not rate their performance: compare their "
+            "throughput.",
             cpu=cpu.name,
         )
         yield context.finding(Level.WARNING, "choice.parts_checked", text)

@@ -25,7 +25,7 @@ def too_slow(shapes: Sequence[Shape], context: Context) -> Reason:
     return context.reason(
         "recovery.release_s",
         Text(
-            "VMs have to run again within {asked:minutes}; the restart takes {least:minutes} at best.",
+            "VMs must recover within {asked:minutes}; the restart takes at least {least:minutes}.",
             asked=context.answers.rto_minutes,
             least=quickest,
         ),
@@ -46,7 +46,7 @@ def why_not(found: Found, last: Shape, workshop: Workshop) -> Reason:
     """
     context = workshop.context
     if not workshop.compute:
-        return context.reason("host.memory", Text("The catalogue has no platform that meets the preferences."))
+        return context.reason("host.memory", Text("No platform in the catalogue matches the preferences."))
     for reason in (
         _too_large(last, workshop),
         _slow_rebuild(last, workshop),
@@ -59,8 +59,8 @@ def why_not(found: Found, last: Shape, workshop: Workshop) -> Reason:
         return context.reason(
             "default.node_failures",
             Text(
-                "After the planned failure there is no room for {guest} ({memory:size}, {vcpus:vCPU|vCPUs}), even with "
-                "{nodes:node|nodes}.",
+                "After the planned failure, there is no capacity for {guest} ({memory:size}, {vcpus:vCPU|vCPUs}), "
+                "even with {nodes:node|nodes}.",
                 guest=found.unplaced.name,
                 memory=found.unplaced.memory_bytes,
                 vcpus=next(one.vcpus for one in context.demand.classes if one.name == found.unplaced.name),
@@ -74,15 +74,14 @@ def _no_machine(last: Shape, context: Context) -> Text:
     """Return what a node needs that no machine has all of; many operations take drives that the data do not."""
     need = node_need(last, context.demand)
     text = Text(
-        "Each node needs cores ({cores}), memory ({memory:size}) and drives ({data:size}) for VMs, and "
-        "network ports ({links}): no machine of the catalogue has the bays, lanes and slots for that. "
-        "Nodes tried: up to {nodes}."
+        "Each node needs cores ({cores}), memory ({memory:size}) and drives ({data:size}) for VMs, plus network ports "
+        "({links}): no machine in the catalogue has enough bays, lanes and slots. Nodes tried: up to {nodes}."
     )
     if context.demand.iops:
         text = Text(
-            "Each node needs cores ({cores}), memory ({memory:size}) and drives ({data:size}, {iops} I/O operations "
-            "per second) for VMs, and network ports ({links}): no machine of the catalogue has the bays, lanes and "
-            "slots for that. Nodes tried: up to {nodes}."
+            "Each node needs cores ({cores}), memory ({memory:size}) and drives ({data:size}, {iops} IOPS) for VMs, "
+            "plus network ports ({links}): no machine in the catalogue has enough bays, lanes and slots. Nodes tried: "
+            "up to {nodes}."
         )
     return text.filled(
         nodes=last.nodes,
@@ -105,8 +104,8 @@ def _too_large(shape: Shape, workshop: Workshop) -> Reason | None:
         return context.reason(
             "host.memory",
             Text(
-                "With {nodes:node|nodes}, each would need {needed:size} of memory for VMs; the largest "
-                "available one gives {most:size}.",
+                "With {nodes:node|nodes}, each would need {needed:size} of memory for VMs; the largest available node "
+                "provides {most:size}.",
                 nodes=shape.nodes,
                 needed=need.memory,
                 most=given,
@@ -125,8 +124,8 @@ def _too_large(shape: Shape, workshop: Workshop) -> Reason | None:
         return context.reason(
             "host.threads",
             Text(
-                "With {nodes:node|nodes}, each would need {needed:core|cores} for VMs; the largest available "
-                "one has {most}.",
+                "With {nodes:node|nodes}, each would need {needed:core|cores} for VMs; the largest available node has "
+                "{most}.",
                 nodes=shape.nodes,
                 needed=need.cores,
                 most=cores,
@@ -155,15 +154,13 @@ def _no_drives(shape: Shape, context: Context) -> Reason | None:
     operations = context.demand.iops
     if operations:
         text = Text(
-            "{needed:size} and {iops} I/O operations per second are more than the drives give (nodes: {nodes}).",
+            "The drives cannot provide {needed:size} and {iops} IOPS (nodes: {nodes}).",
             needed=wanted,
             iops=operations,
             nodes=shape.nodes,
         )
     else:
-        text = Text(
-            "{needed:size} are more than the drives hold safely (nodes: {nodes}).", needed=wanted, nodes=shape.nodes
-        )
+        text = Text("The drives cannot safely store {needed:size} (nodes: {nodes}).", needed=wanted, nodes=shape.nodes)
     return context.reason("default.disk_failures", text)
 
 
@@ -174,7 +171,8 @@ def _no_ports(shape: Shape, workshop: Workshop) -> Reason | None:
     return workshop.context.reason(
         "network.production_links",
         Text(
-            "With {nodes:node|nodes}, no cards, switches and cables of the catalogue give each {links:port|ports}.",
+            "With {nodes:node|nodes}, no cards, switches and cables in the catalogue can provide {links:port|ports} "
+            "per node.",
             links=links,
             nodes=shape.nodes,
         ),

@@ -41,10 +41,10 @@ def refuse_unknown(preferences: Preferences, catalogue: Catalogue) -> None:
         if asked is None or asked in ids:
             continue
         near = get_close_matches(asked[:100], ids, n=1)
-        hint = Text('did you mean "{near}"?', near=near[0]) if near else Text("it has {n} others", n=len(ids))
+        hint = Text("did you mean “{near}”?", near=near[0]) if near else Text("it lists {n} others", n=len(ids))
         raise InputFault(
             Text(
-                'preferences.{field}: the catalogue has no {what} "{asked}"; {hint}',
+                "preferences.{field}: the catalogue has no {what} “{asked}”; {hint}",
                 field=field,
                 what=what,
                 asked=asked[:40],
@@ -100,7 +100,7 @@ def _nodes(every: Sequence[Shape], context: Context) -> Reason | None:
         return context.reason(
             "cluster.nodes_minimum",
             Text(
-                "{asked:node per site is|nodes per site are} asked for; this topology takes {only}.",
+                "{asked:node per site is|nodes per site are} specified; this topology uses {only}.",
                 asked=context.answers.nodes_per_site,
                 only=min(numbers),
             ),
@@ -108,7 +108,8 @@ def _nodes(every: Sequence[Shape], context: Context) -> Reason | None:
     return context.reason(
         "cluster.nodes_minimum",
         Text(
-            "{asked:node per site is|nodes per site are} asked for; here this topology has {fewest} to {most}.",
+            "{asked:node per site is|nodes per site are} specified; in this project, the topology allows {fewest} to "
+            "{most}.",
             asked=context.answers.nodes_per_site,
             fewest=min(numbers),
             most=max(numbers),
@@ -122,13 +123,13 @@ def _copies(every: Sequence[Shape], context: Context) -> Reason | None:
     if asked is None or asked == least:
         return None
     if not any(_keeps_copies(shape) for shape in every):
-        text = Text("{asked:copy is|copies are} asked for; this topology keeps {least}.", asked=asked, least=least)
+        text = Text("{asked:replica is|replicas are} specified; this topology keeps {least}.", asked=asked, least=least)
         return context.reason("cluster.stretch_copies" if every[0].sites > 1 else "choice.copies_fewer", text)
     if asked < least - rules("choice.copies_fewer"):
         return context.reason(
             "choice.copies_fewer",
             Text(
-                "{asked:copy is|copies are} asked for; the planned failures need at least {least}.",
+                "{asked:replica is|replicas are} specified; the planned failures require at least {least}.",
                 asked=asked,
                 least=least,
             ),
@@ -137,7 +138,7 @@ def _copies(every: Sequence[Shape], context: Context) -> Reason | None:
     if every[0].storage is StorageKind.CEPH and asked > most:
         return context.reason(
             "ceph.copies_maximum",
-            Text("{asked:copy is|copies are} asked for; a pool keeps at most {most}.", asked=asked, most=most),
+            Text("{asked:replica is|replicas are} specified; a pool keeps at most {most}.", asked=asked, most=most),
         )
     return None
 
@@ -149,7 +150,8 @@ def _too_few_nodes(every: Sequence[Shape], context: Context) -> Reason | None:
     return context.reason(
         "ceph.copies",
         Text(
-            "{asked:copy needs|copies need} a node each; here this topology has at most {most:node|nodes}.",
+            "{asked:replica needs|replicas need} one node each; in this project, the topology allows at most "
+            "{most:node|nodes}.",
             asked=asked,
             most=most,
         ),
@@ -195,7 +197,7 @@ def _no_socket(cpu: Cpu, context: Context) -> Reason:
     elif isinstance(platform, Platform):
         fitting = sum(one.family in platform.cpu_families for one in context.catalogue.cpus)
         text = Text(
-            "{platform} takes {n:processor|processors} of the catalogue ({families}); {cpu} ({family}) is not "
+            "{platform} supports {n:processor|processors} in the catalogue ({families}); {cpu} ({family}) is not "
             "among them.",
             platform=platform.name,
             n=fitting,
@@ -205,7 +207,7 @@ def _no_socket(cpu: Cpu, context: Context) -> Reason:
         )
     else:
         text = Text(
-            "The catalogue has {n:platform|platforms}; none takes {cpu} ({family}).",
+            "The catalogue has {n:platform|platforms}; none supports {cpu} ({family}).",
             n=len(context.catalogue.platforms),
             cpu=cpu.name,
             family=cpu.family,
@@ -216,12 +218,12 @@ def _no_socket(cpu: Cpu, context: Context) -> Reason:
 def _no_node(platform: Platform, context: Context) -> Reason:
     """Say why a platform carries no guests, whatever is put into it."""
     if "compute" not in platform.roles:
-        text = Text("{platform} is built for hard disks; the data of these VMs need flash.", platform=platform.name)
+        text = Text("{platform} is built for hard disks; these VMs need flash storage.", platform=platform.name)
     else:
         asked = context.answers.cpu_vendor
         allowed = [one for one in context.catalogue.cpus if asked in (None, one.vendor)]
         text = Text(
-            "{platform} ({families}) takes none of the processors that can be had ({n}).",
+            "{platform} ({families}) supports none of the available processors ({n}).",
             platform=platform.name,
             n=len(allowed),
             families=", ".join(platform.cpu_families),
@@ -236,8 +238,7 @@ def _unfit(drive: Drive, context: Context) -> Reason | None:
     return context.reason(
         "choice.guest_drives",
         Text(
-            "{drive} is not one of the flash drives with power-loss protection that are used for VMs ({n} in "
-            "the catalogue).",
+            "{drive} is not one of the flash drives with power-loss protection used for VMs ({n} in the catalogue).",
             drive=drive.name,
             n=usable,
         ),
@@ -263,7 +264,7 @@ def _bays(last: Shape, pool: Pool, variant: Variant, context: Context) -> Reason
     return context.reason(
         "default.disk_failures",
         Text(
-            "{needed:size} on {nodes:node|nodes} need {drives} × {drive} in each; {platform} has {bays:bay|bays} "
+            "{needed:size} on {nodes:node|nodes} requires {drives} × {drive} per node; {platform} has {bays:bay|bays} "
             "for them.",
             needed=storage.needed(last, storage.of_medium(pool.medium, context)),
             drives=pool.drives,

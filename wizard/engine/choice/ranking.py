@@ -71,7 +71,7 @@ def _by_hand(one: JudgedTopology, answers: Answers) -> bool:
 def _why(one: JudgedTopology, least: Decimal, answers: Answers) -> Text:
     more = _price(one)[0] - least
     if one.rank == 1 and _by_hand(one, answers):
-        return Text("Closest match: after the loss of a site its VMs are restored at another one, by hand.")
+        return Text("Closest match: if a site is lost, its VMs are restored manually at another site.")
     if not more:
         return Text("Cheapest design that meets every requirement.")
     return Text(
@@ -91,8 +91,8 @@ def recommend(judged: tuple[JudgedTopology, ...], answers: Answers) -> tuple[Top
     pinned = next((one for one in sized if one.id is answers.pinned), None)
     if pinned is not None and pinned.missing_net is None and _by_hand(pinned, answers):
         return pinned.id, Text(
-            "The project asks for this topology, which does not survive the loss of a site by itself: the VMs "
-            "are restored at another site, by hand."
+            "The project specifies this topology, which does not survive the loss of a site automatically: the VMs "
+            "are restored manually at another site."
         )
     if pinned is not None and pinned.missing_net is None:
         return pinned.id, Text("This topology is specified in the project.")
@@ -114,12 +114,12 @@ def recommend(judged: tuple[JudgedTopology, ...], answers: Answers) -> tuple[Top
 def _cheapest(sized: list[JudgedTopology], answers: Answers) -> tuple[Topology | None, Text]:
     """Return the first of the ranked topologies, the cheapest that meets the requirements, and why; else none."""
     if not sized:
-        return None, Text("No topology meets every requirement; the reasons say which requirement each one misses.")
+        return None, Text("No topology meets every requirement; the reasons show which requirement each one fails.")
     first, fitting = sized[0], [one for one in sized if one.verdict is Verdict.FITS]
     if first.missing_net is None and _by_hand(first, answers):
         return first.id, Text(
-            "No topology survives the loss of a site by itself. This one comes closest: the VMs are restored "
-            "at another site, by hand. The reasons against a stretch cluster say what it lacks."
+            "No topology survives the loss of a site automatically. This one comes closest: the VMs are restored "
+            "manually at another site. The reasons for excluding a stretch cluster show what is missing."
         )
     return first.id, _for_first(first, fitting, answers) if first in fitting else _too_dear(first, fitting, answers)
 
@@ -128,13 +128,13 @@ def _for_first(first: JudgedTopology, fitting: list[JudgedTopology], answers: An
     if len(fitting) == 1:
         if answers.budget_net is None:
             return Text("The only topology that meets every requirement.")
-        return Text("The only topology that meets every requirement and the budget.")
+        return Text("The only topology that meets every requirement within budget.")
     if _price(first)[0] > min(_price(one)[0] for one in fitting):  # prices of positions were set by hand
         return Text("One of {n} topologies that meet every requirement.", n=len(fitting))
     if answers.budget_net is None:
         return Text("The cheapest of {n} topologies that meet every requirement.", n=len(fitting))
     return Text(
-        "The cheapest of {n} topologies that meet every requirement and the budget.",
+        "The cheapest of {n} topologies that meet every requirement within budget.",
         n=len(fitting),
     )
 
@@ -142,16 +142,15 @@ def _for_first(first: JudgedTopology, fitting: list[JudgedTopology], answers: An
 def _too_dear(first: JudgedTopology, fitting: list[JudgedTopology], answers: Answers) -> Text:
     missing = {"missing": first.missing_net, "currency": answers.currency}
     if fitting:
-        return Text("It meets every requirement; {missing:money} {currency} of the budget are missing.", **missing)
+        return Text("It meets every requirement but is {missing:money} {currency} over budget.", **missing)
     if _by_hand(first, answers):
         return Text(
-            "No topology survives the loss of a site automatically, and no design meets the budget. This one "
-            "comes closest: the VMs are restored by hand at another site, and the budget is {missing:money} "
-            "{currency} short.",
+            "No topology survives the loss of a site automatically, and no design is within budget. This one comes "
+            "closest: the VMs are restored manually at another site, and it is {missing:money} {currency} over budget.",
             **missing,
         )
     return Text(
-        "No design meets the budget. This is the cheapest that meets the requirements; it is {missing:money} "
+        "No design is within budget. This is the cheapest that meets the requirements; it is {missing:money} "
         "{currency} over budget.",
         **missing,
     )

@@ -69,7 +69,7 @@ def too_close(shapes: Sequence[Shape], context: Context) -> Reason:
         "cluster.apart_guests_per_node",
         Text(
             "{guests:VM|VMs} must not share a node ({label}): with {failures:planned node failure|planned node "
-            "failures} they need {needed:node|nodes}; this topology has at most {most}.",
+            "failures}, they need {needed:node|nodes}; this topology has at most {most}.",
             guests=worst.guests,
             label=worst.name,
             failures=largest.failures,
@@ -84,7 +84,7 @@ def apart_figures(shape: Shape, context: Context, ledger: Ledger) -> None:
     for number, label in enumerate(labels(context), start=1):
         ledger.amount(
             f"compute.apart_nodes.{number}",
-            Text("Nodes needed to keep VMs with the same label apart: {label}", label=label.name),
+            Text("Nodes required to separate VMs with the same label: {label}", label=label.name),
             label.nodes(shape.failures),
             "nodes",
         )

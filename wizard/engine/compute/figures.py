@@ -45,10 +45,12 @@ def compute_figures(candidate: Candidate, left: Unplaced | None, context: Contex
     after = _after(planned=shape.failures > 0 and demand.surviving_vcpus > 0)
     return Compute(
         failures_tolerated=shape.failures,
-        cores_needed=cores_needed("cores_needed", Text("Cores that all VMs need"), demand.counted_vcpus),
+        cores_needed=cores_needed("cores_needed", Text("Cores required by all VMs"), demand.counted_vcpus),
         cores_available=given("cores_available", Text("Cores for VMs"), every, "cores", cores),
         cores_after_failure=given("cores_after_failure", after[0], surviving, "cores", cores),
-        memory_needed_bytes=memory_needed("memory_needed_bytes", Text("Memory that all VMs need"), demand.memory_bytes),
+        memory_needed_bytes=memory_needed(
+            "memory_needed_bytes", Text("Memory required by all VMs"), demand.memory_bytes
+        ),
         memory_available_bytes=given("memory_available_bytes", Text("Memory for VMs"), every, "bytes", size),
         memory_after_failure_bytes=given("memory_after_failure_bytes", after[1], surviving, "bytes", size),
         cores_needed_after_failure=cores_needed("cores_needed_after_failure", after[2], demand.surviving_vcpus),
@@ -65,28 +67,28 @@ def _after(*, planned: bool) -> tuple[Text, Text, Text, Text]:
         return (
             Text("Cores for VMs after the planned failure"),
             Text("Memory for VMs after the planned failure"),
-            Text("Cores that the surviving VMs need"),
-            Text("Memory that the surviving VMs need"),
+            Text("Cores required by the surviving VMs"),
+            Text("Memory required by the surviving VMs"),
         )
     return (
-        Text("Cores for VMs; no failure is planned for"),
-        Text("Memory for VMs; no failure is planned for"),
-        Text("Cores that VMs need after a failure; no failure is planned for"),
-        Text("Memory that VMs need after a failure; no failure is planned for"),
+        Text("Cores for VMs; no failover reserve"),
+        Text("Memory for VMs; no failover reserve"),
+        Text("Cores required by VMs after a failure; no failover reserve"),
+        Text("Memory required by VMs after a failure; no failover reserve"),
     )
 
 
 def _placement(left: Unplaced | None, shape: Shape, demand: Demand) -> Text:
     if left is None:
         return HA_PLACED if shape.failures and demand.waiting_guests else ALL_PLACED
-    return Text("no place for {guest}", guest=left.name)
+    return Text("no capacity for {guest}", guest=left.name)
 
 
 def full_cores(cores: int, share: int | Fraction, key: str, ledger: Ledger) -> int | Fraction:
     """Return the cores of a node with each efficiency core counted as a share of one [cores]."""
     if share == 1:
         return cores
-    title = Text("Cores of a node, counted as those with two threads")
+    title = Text("Cores per node, as two-thread core equivalents")
     return ledger.exact(key, title, "cores * share", "cores", {"cores": (cores, "cores"), "share": (share, "share")})
 
 

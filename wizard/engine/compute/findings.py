@@ -25,12 +25,15 @@ def guests(candidate: Candidate, extras: Extras, context: Context) -> Iterator[F
         return
     waiting = context.demand.waiting_guests
     if context.answers.ha and waiting:
-        text = Text("{n:VM without HA waits|VMs without HA wait} for the repair if their node fails.", n=waiting)
+        text = Text(
+            "{n:VM without HA stays|VMs without HA stay} down after a node failure until the node is repaired.",
+            n=waiting,
+        )
         yield context.finding(Level.ADVICE, "recovery.repair_minutes", text)
     containers = [name for one in classes if one.container for name in one.names]
     if containers:
         text = Text(
-            "Containers restart when they are moved (up to {seconds} s to shut down): {names}.",
+            "Containers restart when migrated (up to {seconds} s to shut down): {names}.",
             seconds=context.rules("cluster.container_restart_s"),
             names=listed(containers),
         )
@@ -38,20 +41,20 @@ def guests(candidate: Candidate, extras: Extras, context: Context) -> Iterator[F
     fixed = [one for one in classes if not one.migratable]
     if fixed:
         text = Text(
-            "Devices that are passed through are not planned: check their slot, lanes, space and power in the "
-            "node that they go into."
+            "Passthrough devices are not included in the sizing: check slots, lanes, space and power in the node that "
+            "will host them."
         )
         yield context.finding(Level.WARNING, "cluster.local_resources", text)
     if lost := [name for one in fixed if not one.ha for name in one.names]:
         text = Text(
-            "Bound to their node: no live migration, and after its failure no restart elsewhere: {names}.",
+            "Tied to their node, with no live migration and no restart elsewhere if it fails: {names}.",
             names=listed(lost),
         )
         yield context.finding(Level.WARNING, "cluster.local_resources", text)
     if stated := [name for one in fixed if one.ha for name in one.names]:
         text = Text(
-            "No live migration; HA restarts them only where every node has the same device, mapped by the "
-            "same name: {names}.",
+            "No live migration; HA restarts them only if every node has the same device, mapped under the same name: "
+            "{names}.",
             names=listed(stated),
         )
         yield context.finding(Level.WARNING, "cluster.local_resources", text)
@@ -66,16 +69,15 @@ def _smaller(context: Context) -> Iterator[Finding]:
         return
     if use.memory_bytes:
         text = Text(
-            "Sized by use: give the measured VMs no more than {sized:size} of memory together when they move. With "
-            "what they have today, the nodes may be too small.",
+            "Sized by usage: when migrating, allocate no more than {sized:size} of memory in total to the measured "
+            "VMs. With their current allocation, the nodes may be too small.",
             sized=use.memory_bytes,
         )
         yield context.finding(Level.WARNING, "default.reserve_percent", text)
     least = context.rules("measured.days")
     if use.days is None or use.days < least:
         text = Text(
-            "VMs are sized by their use, {period}. That may miss the busiest days: measure for {least:day|days} before "
-            "you order.",
+            "VMs are sized by usage, {period}. This may miss peak days: measure for {least:day|days} before ordering.",
             period=use.period,
             least=least,
         )
@@ -85,7 +87,7 @@ def _smaller(context: Context) -> Iterator[Finding]:
 def _apart(candidate: Candidate, context: Context) -> Iterator[Finding]:
     for label in labels(context):
         text = Text(
-            "Make a negative resource affinity rule for {label}: {guests:VM|VMs} on {nodes:node|nodes}.",
+            "Create a negative resource affinity rule for {label}: {guests:VM|VMs} on {nodes:node|nodes}.",
             label=label.name,
             guests=label.guests,
             nodes=candidate.shape.nodes,
@@ -98,8 +100,8 @@ def _give_way(candidate: Candidate, context: Context) -> Iterator[Finding]:
     left = candidate.shape.survivors * candidate.guest_memory
     if candidate.shape.failures and context.demand.memory_bytes > left:
         text = Text(
-            "After the planned failure, {left:size} of memory are left for VMs that need {all:size}: those "
-            "without HA may have to be stopped to make room.",
+            "After the planned failure, {left:size} of memory remains for VMs that need {all:size}: those without HA "
+            "may have to be stopped to make room.",
             left=left,
             all=context.demand.memory_bytes,
         )

@@ -55,7 +55,7 @@ def licence_figures(candidate: Candidate, context: Context, ledger: Ledger) -> N
         datacenter, standard = _by_host(candidate, context)
         title = Text("Cores to license for Windows Server Datacenter")
         ledger.amount("licences.datacenter_cores", title, datacenter, "cores")
-        title = Text("Cores to license for Windows Server Standard, by host")
+        title = Text("Cores to license for Windows Server Standard, per host")
         ledger.amount("licences.standard_cores", title, standard, "cores")
 
 
@@ -67,9 +67,9 @@ def licences(candidate: Candidate, extras: Extras, context: Context) -> Iterator
     datacenter, standard = (amount.value(context.rules) for amount in _by_host(candidate, context))
     least = context.rules.whole("windows.guest_cores")
     text = Text(
-        "Windows Server on {n:VM|VMs} needs licences that are not in the bill: Datacenter for {datacenter:core|cores}, "
-        "or Standard for {standard:core|cores}, or, with Software Assurance, Standard by VM for {each:core|cores}. "
-        "Access licences (CALs) come on top. Have your licence partner confirm the number.",
+        "Windows Server on {n:VM|VMs} needs licences that are not included: Datacenter for {datacenter:core|cores}, "
+        "Standard for {standard:core|cores} or, with Software Assurance, per-VM Standard for {each:core|cores}. "
+        "Client access licences (CALs) are extra. Ask your licensing partner to confirm the number.",
         n=sum(group.count for group in groups),
         datacenter=datacenter,
         standard=standard,

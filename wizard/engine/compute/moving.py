@@ -14,29 +14,29 @@ _SAID: Mapping[ObstacleKind, tuple[Level, Text]] = {
     "raw-mapping": (
         _WARNING,
         Text(
-            "Raw device mappings do not move with their VMs ({names}): copy each LUN to a virtual disk first, or keep "
-            "the array and let the VM reach it by iSCSI."
+            "Raw device mappings do not migrate with their VMs ({names}): copy each LUN to a virtual disk first, or "
+            "keep the array and connect the VM to it over iSCSI."
         ),
     ),
     "shared-disk": (
         _WARNING,
         Text(
-            "Several VMs write to the same disk ({names}): replace the shared disk by replication inside the "
-            "application, or by a LUN that these VMs reach by iSCSI."
+            "Several VMs write to the same disk ({names}): replace the shared disk with application-level "
+            "replication, or with a LUN that these VMs access over iSCSI."
         ),
     ),
     "passed-through": (
         _WARNING,
         Text(
-            "VMs with devices of their host ({names}): put the device into a node, to which the VM is then bound, or "
-            "reach it over the network, such as by a USB server."
+            "VMs that use host devices ({names}): install the device in a node, which ties the VM to that node, or "
+            "access it over the network, for example through a USB server."
         ),
     ),
     "old-system": (
         _WARNING,
         Text(
-            "Operating systems without current VirtIO drivers ({names}): renew the system, or run it with an emulated "
-            "SATA disk and network card, which are slower."
+            "Operating systems without current VirtIO drivers ({names}): upgrade the system, or run it with an "
+            "emulated SATA disk and network card, which are slower."
         ),
     ),
     "snapshot": (
@@ -46,13 +46,16 @@ _SAID: Mapping[ObstacleKind, tuple[Level, Text]] = {
     "large-disks": (
         _ADVICE,
         Text(
-            "VMs with more than {limit:size} of disks ({names}): copying takes hours. Copy the data in advance, or "
-            "agree on a longer downtime."
+            "VMs with more than {limit:size} of disk space ({names}): copying takes hours. Copy the data in advance, "
+            "or agree on longer downtime."
         ),
     ),
     "suspended": (
         _ADVICE,
-        Text("Suspended VMs ({names}): resume them and shut them down before the move, or their open data is lost."),
+        Text(
+            "Suspended VMs ({names}): resume them and shut them down before migration, or their unsaved data will be "
+            "lost."
+        ),
     ),
 }
 

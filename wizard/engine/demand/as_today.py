@@ -15,12 +15,13 @@ def as_today(project: Project, rules: Rulebook) -> tuple[Availability, list[Assu
     """Return the availability that is asked for: no default asks more of a running system than it was built for."""
     given, runs = project.availability or Availability(), project.existing.topology
     if runs in _SINGLE and given.ha is None and not given.node_failures and not given.survive_site_loss:
-        text = Text("A single node runs today: no HA is assumed.")
+        text = Text("The current setup is a single node: HA is assumed not to be required.")
         return given.model_copy(update={"ha": False}), [Assumption("availability.ha", "false", text)]
     if runs in _REPLICATED and given.rpo_minutes is None:
         lost = rules("replication.interval_default")
         text = Text(
-            "The VMs are on local drives today: a data loss of {lost:minutes} is assumed to be tolerable.", lost=lost
+            "The VMs are currently on local drives: a data loss of {lost:minutes} is assumed to be acceptable.",
+            lost=lost,
         )
         return given.model_copy(update={"rpo_minutes": lost}), [Assumption("availability.rpo_minutes", str(lost), text)]
     return given, []

@@ -69,10 +69,10 @@ def resolve(project: Project, rules: Rulebook) -> Answers:
     backup = _backup(project, defaults)
     workload = project.workload
     if not project.sites:
-        defaults.note("sites", 1, Text("No site was named: everything is planned at a single one."))
+        defaults.note("sites", 1, Text("No site specified: everything is planned at a single site."))
     sites, occupied = _sites(project)
     reserve = _reserve(workload, defaults)
-    growth = Text("No growth was stated: {value} % per year is assumed.")
+    growth = Text("No growth specified: {value} % per year is assumed.")
     _note_media(workload.groups, defaults)
     given = workload.growth_percent_per_year
     answers = Answers(
@@ -84,7 +84,7 @@ def resolve(project: Project, rules: Rulebook) -> Answers:
             "workload.years",
             workload.years,
             "default.years",
-            Text("No planning period was stated: {value:year is|years are} assumed."),
+            Text("No planning period specified: {value:year is|years are} assumed."),
         ),
         vcpus_per_core=defaults.rule(
             "workload.vcpus_per_core",
@@ -117,11 +117,11 @@ def _no_ratio(groups: tuple[GuestGroup, ...]) -> Text:
     """Return what is said where the project has no ratio of its own; some of its groups may have theirs."""
     if any(group.vcpus_per_core is not None for group in groups):
         return Text(
-            "No ratio of vCPUs to cores was stated for all VMs: where a group has none of its own, {value:vCPU per "
-            "physical core is|vCPUs per physical core are} assumed."
+            "No overall vCPU-to-core ratio specified: for groups without their own ratio, {value:vCPU per physical "
+            "core is|vCPUs per physical core are} assumed."
         )
     return Text(
-        "No ratio of vCPUs to cores was stated: {value:vCPU per physical core is|vCPUs per physical core are} assumed."
+        "No vCPU-to-core ratio specified: {value:vCPU per physical core is|vCPUs per physical core are} assumed."
     )
 
 
@@ -130,18 +130,18 @@ def _reserve(workload: Workload, defaults: _Defaults) -> Fraction | None:
     if workload.size_by != "measured":
         return None
     if measured_use(workload.groups) is None:
-        text = Text("Sizing by use was asked for, but no use is known: VMs count with what they were given.")
+        text = Text("Sizing by usage was requested, but there is no usage data: VMs are sized by their allocation.")
         defaults.note("workload.size_by", "allocated", text)
         return None
     reserve = defaults.rule(
         "workload.reserve_percent",
         workload.reserve_percent,
         "default.reserve_percent",
-        Text("No reserve on measured use was stated: {value} % is assumed."),
+        Text("No headroom on measured usage specified: {value} % is assumed."),
     )
     text = Text(
-        "VMs are sized by the CPU and memory that they use, with a reserve of {reserve} %, and not by what they were "
-        "given. Those that nobody measured count like others of their size, or in full.",
+        "VMs are sized by their CPU and memory usage plus {reserve} % headroom, not by their allocation. Unmeasured "
+        "VMs are treated like others of their size, or counted in full.",
         reserve=reserve,
     )
     defaults.note("workload.size_by", "measured", text)
@@ -171,7 +171,7 @@ def _availability(project: Project, defaults: _Defaults) -> dict[str, Any]:
         defaults.note(
             "workload.groups.ha",
             "true",
-            Text("The project asks for no HA, but some VMs do: HA is planned for these only."),
+            Text("The project does not require HA, but some VMs do: HA is planned for these only."),
         )
     node_failures = 0
     if ha:
@@ -179,15 +179,17 @@ def _availability(project: Project, defaults: _Defaults) -> dict[str, Any]:
             "availability.node_failures",
             given.node_failures,
             "default.node_failures",
-            Text("No number of node failures was stated: {value} is planned for."),
+            Text("Number of node failures not specified: the design allows for {value}."),
         )
     rpo = given.rpo_minutes
     if rpo is None:
-        text = Text("No tolerable data loss was stated: without HA, restoring from backup is assumed to be enough.")
+        text = Text(
+            "Acceptable data loss not specified: without HA, restoring from backup is assumed to be sufficient."
+        )
         if ha:
-            rpo, text = Fraction(0), Text("No tolerable data loss was stated: with HA none is assumed (RPO 0).")
+            rpo, text = Fraction(0), Text("Acceptable data loss not specified: with HA, none is assumed (RPO 0).")
         elif project.backup is not None and project.backup.wanted is False:
-            text = Text("No tolerable data loss was stated, and no backup is wanted: all data may be lost.")
+            text = Text("Acceptable data loss not specified, and no backup requested: all data may be lost.")
         defaults.note("availability.rpo_minutes", "restore" if rpo is None else 0, text)
     return {
         "ha": ha,
@@ -198,7 +200,7 @@ def _availability(project: Project, defaults: _Defaults) -> dict[str, Any]:
             "availability.disk_failures",
             given.disk_failures,
             "default.disk_failures",
-            Text("No number of drive failures was stated: {value} per node is planned for."),
+            Text("Number of drive failures not specified: the design allows for {value} per node."),
         ),
         "survive_site_loss": _site_loss(project, given, defaults),
         "survive_rack_loss": given.survive_rack_loss,
@@ -211,10 +213,10 @@ def _availability(project: Project, defaults: _Defaults) -> dict[str, Any]:
 def _why_ha(given: Availability) -> Text:
     """Return why HA is assumed: something else that was asked for may need it."""
     if given.node_failures:
-        return Text("HA was neither requested nor declined: it is assumed, because node failures have to be survived.")
+        return Text("HA was neither requested nor declined: it is assumed because node failures must be tolerated.")
     if given != Availability():
         return Text("HA was neither requested nor declined: it is assumed.")
-    return Text("Nothing was said about availability: HA is assumed.")
+    return Text("Availability not specified: HA is assumed.")
 
 
 def _site_loss(project: Project, given: Availability, defaults: _Defaults) -> bool:
@@ -223,9 +225,7 @@ def _site_loss(project: Project, given: Availability, defaults: _Defaults) -> bo
         defaults.note(
             "availability.survive_site_loss",
             "false",
-            Text(
-                "Nothing was said about the loss of a site: restoring from backup afterwards is assumed to be enough."
-            ),
+            Text("No requirement specified for the loss of a site: restoring from backup is assumed to be sufficient."),
         )
     return bool(given.survive_site_loss)
 
@@ -233,11 +233,11 @@ def _site_loss(project: Project, given: Availability, defaults: _Defaults) -> bo
 def _backup(project: Project, defaults: _Defaults) -> Backup:
     given = project.backup or Backup()
     if given.wanted is None:
-        text = Text("Nothing was said about backup: a backup server is included.")
+        text = Text("Backup not specified: a backup server is included.")
         if given != Backup():
-            text = Text("Details of the backup were given, but no yes or no: a backup server is included.")
+            text = Text("Backup details were given, but not whether backup is required: a backup server is included.")
         if project.existing.keep_nodes and project.existing.servers:
-            text = Text("No backup server was asked for: a new design includes one, an extension does not.")
+            text = Text("No backup server requested: a new design includes one, an extension does not.")
         given = given.model_copy(update={"wanted": True})
         defaults.note("backup.wanted", "true", text)
     if given.wanted and given.keep is None:
@@ -247,15 +247,15 @@ def _backup(project: Project, defaults: _Defaults) -> Backup:
             "backup.keep",
             f"{daily} daily, {weekly} weekly",
             Text(
-                "No retention was stated: {daily} daily and {weekly:weekly backup|weekly backups} are kept.",
+                "No retention specified: {daily} daily and {weekly:weekly backup|weekly backups} are kept.",
                 daily=daily,
                 weekly=weekly,
             ),
         )
-    text = Text("No daily change was stated: {value} % is assumed, for the snapshots that replicas keep.")
+    text = Text("No daily change rate specified: {value} % is assumed for the replication snapshots.")
     if given.wanted:
         text = Text(
-            "No daily change was stated: {value} % is assumed. Measure it, as it determines the size of the datastore."
+            "No daily change rate specified: {value} % is assumed. Measure it, as it determines the datastore size."
         )
     change = defaults.rule("backup.daily_change_percent", given.daily_change_percent, "default.change_percent", text)
     return _media(given.model_copy(update={"daily_change_percent": change}), defaults)
@@ -269,45 +269,45 @@ def _media(given: Backup, defaults: _Defaults) -> Backup:
             "backup.streams",
             given.streams,
             "default.backup_streams",
-            Text("No number of simultaneous backups was stated: {value} is assumed."),
+            Text("Number of concurrent backups not specified: {value} is assumed."),
         )
     if given.wanted and (given.offsite != "none" or given.s3):
         used["offsite_window_hours"] = defaults.rule(
             "backup.offsite_window_hours",
             given.offsite_window_hours,
             "default.offsite_window_hours",
-            Text("No window for the copy to another place was stated: {value:hour a day is|hours a day are} assumed."),
+            Text("No window specified for the off-site copy: {value:hour a day is|hours a day are} assumed."),
         )
     if given.wanted and given.tape:
         used["tape_sets"] = defaults.counted(
             "backup.tape_sets",
             given.tape_sets,
             "default.tape_sets",
-            Text("No number of tape sets was stated: {value} in rotation are assumed."),
+            Text("Number of tape sets not specified: a rotation of {value} is assumed."),
         )
     if given.wanted and given.removable:
         used["removable_sets"] = defaults.counted(
             "backup.removable_sets",
             given.removable_sets,
             "default.removable_sets",
-            Text("No number of removable sets was stated: {value} in rotation are assumed."),
+            Text("Number of removable disk sets not specified: a rotation of {value} is assumed."),
         )
     return given.model_copy(update=used)
 
 
 def _existing(existing: Existing, backup: Backup, defaults: _Defaults) -> dict[str, Any]:
     if not existing.storage and not existing.keep_nodes:
-        text = Text("No existing storage was named: the VMs' disks are planned on new drives.")
+        text = Text("No existing storage specified: VM disks are planned on new drives.")
         defaults.note("existing.storage", "none", text)
     on_backup = bool(backup.wanted) and backup.qdevice
     if existing.quorum_host is None and not on_backup:
         defaults.note(
             "existing.quorum_host",
             "false",
-            Text("No machine for a QDevice was named: where one is needed, the bill contains it."),
+            Text("No QDevice machine specified: one is included if needed."),
         )
     switches = Text(
-        "The speed of the existing switches is not known: {value} Gbit/s is assumed. Faster ones shorten backups, "
+        "The speed of the existing switches is unknown: {value} Gbit/s is assumed. Faster switches shorten backups, "
         "restores and migrations."
     )
     return {
@@ -326,15 +326,15 @@ def _subscription(project: Project, defaults: _Defaults) -> str:
             "preferences.subscription",
             "standard",
             Text(
-                "No subscription level was stated: behind an air gap Standard is assumed, the lowest with an offline "
-                "key."
+                "No subscription level specified: for an air-gapped system, Standard is assumed, the lowest level "
+                "with an offline key."
             ),
         )
         return "standard"
     defaults.note(
         "preferences.subscription",
         "basic",
-        Text("No subscription level was stated: Basic is assumed, the lowest with support tickets."),
+        Text("No subscription level specified: Basic is assumed, the lowest level with support tickets."),
     )
     return "basic"
 
@@ -353,14 +353,14 @@ def _budget(project: Project) -> dict[str, Any]:
 def _limits(project: Project, defaults: _Defaults) -> dict[str, Any]:
     budget, preferences = project.budget, project.preferences
     if budget.net is None:
-        defaults.note("budget.net", "none", Text("No budget was stated: the cheapest design is recommended."))
+        defaults.note("budget.net", "none", Text("No budget specified: the cheapest design is recommended."))
     return {
         **_budget(project),
         "subscription_years": defaults.counted(
             "budget.subscription_years",
             budget.subscription_years,
             "default.subscription_years",
-            Text("No term of the subscriptions was stated: {value:year is|years are} assumed."),
+            Text("No subscription term specified: {value:year is|years are} assumed."),
         ),
         "subscription": _subscription(project, defaults),
         "cpu_vendor": preferences.cpu_vendor,
@@ -383,17 +383,17 @@ def _write_share(groups: tuple[GuestGroup, ...], defaults: _Defaults) -> Fractio
     """Share of writes among all stated operations; the default where a group does not say."""
     guests = guests_of(groups)
     if guests.iops is None:
-        text = Text("No operations per second were stated: drives are chosen by capacity. Measure the load.")
+        text = Text("No IOPS specified: drives are selected by capacity. Measure the load.")
         defaults.note("workload.groups.iops", "unknown", text)
     elif any(group.iops is None for group in groups):
-        text = Text("Some groups state no operations per second and count with none: measure their load.")
+        text = Text("Some groups have no IOPS specified and count as zero: measure their load.")
         defaults.note("workload.groups.iops", "unknown", text)
     if None in guests.operations:
         defaults.rule(
             "workload.groups.write_percent",
             None,
             "default.write_percent",
-            Text("Not every group states its share of writes: {value} % is assumed."),
+            Text("Some groups have no write ratio specified: {value} % is assumed."),
         )
     return write_share(guests, defaults.rules)
 
@@ -403,14 +403,14 @@ def _note_media(groups: tuple[GuestGroup, ...], defaults: _Defaults) -> None:
     found = media(groups, defaults.rules)
     if found.assumed:
         text = Text(
-            "Nothing was said about how fast the storage of {names} has to be: with {size:size} or more in a VM, hard "
-            "disks are assumed to be fast enough, as for files, archives and video.",
+            "Storage performance not specified for {names}: with {size:size} or more per VM, hard disks are assumed "
+            "to be fast enough, as for files, archives and video.",
             names=", ".join(dict.fromkeys(group.name or "–" for group in found.assumed[:3])),
             size=defaults.rules("storage.disk_from"),
         )
         defaults.note("workload.groups.storage", "disk", text)
     elif found.unsaid:
-        text = Text("Nothing was said about how fast storage has to be: flash is assumed.")
+        text = Text("Storage performance not specified: flash is assumed.")
         if any(group.storage is not None for group in groups):
-            text = Text("Not every group states how fast its storage has to be: flash is assumed for the others.")
+            text = Text("Some groups have no storage performance specified: flash is assumed for these.")
         defaults.note("workload.groups.storage", "flash", text)

@@ -207,7 +207,7 @@ def _counted(classes: tuple[GuestClass, ...], numbers: list[int], answers: Answe
     """Return the vCPUs at the ratio of all: 16 with a core each are worth 64 that share it among four."""
     return ledger.figure(
         "demand.counted_vcpus",
-        Text("vCPUs at the common ratio, with groups that have a ratio of their own"),
+        Text("vCPUs at the overall ratio, including groups with their own ratio"),
         f"ceil(sum(counted) * {_GROWTH.text})",
         "vcpus",
         {
@@ -239,13 +239,13 @@ _TITLES = {
     "vcpus": (Text("vCPUs at the end of the planning period"), "vcpus"),
     "memory_bytes": (Text("VM memory at the end of the planning period"), "bytes"),
     "disk_bytes": (Text("VM disks at the end of the planning period"), "bytes"),
-    "iops": (Text("I/O operations per second at the end of the planning period"), "iops"),
+    "iops": (Text("IOPS at the end of the planning period"), "iops"),
 }
 
 
 _PARTS = {
-    "flash": Text("{figure}: those that need flash"),
-    "disk": Text("{figure}: those for which hard disks are fast enough"),
+    "flash": Text("{figure}: flash required"),
+    "disk": Text("{figure}: hard disks sufficient"),
 }
 
 
@@ -274,7 +274,7 @@ def _density(answers: Answers, ledger: Ledger) -> Fraction:
         "others": (vcpus - measured.vcpus, "vcpus"),
         "ratio": (answers.vcpus_per_core, "vcpus/core"),
     }
-    title = Text("vCPUs per core, by measured use")
+    title = Text("vCPUs per core, by measured usage")
     return ledger.exact("demand.vcpus_per_core", title, DENSITY, "vcpus/core", inputs, most="measured.vcpus_per_core")
 
 

@@ -24,10 +24,10 @@ _YEAR = {"year": (YEAR, "minutes")}
 _STOPS = "downtime.node_failures"
 _LEFT_OUT = (
     Text("Updates and planned maintenance"),
-    Text("Operating mistakes and attacks"),
-    Text("Faults of applications and their operating systems"),
+    Text("Operator errors and attacks"),
+    Text("Application and guest operating system faults"),
     Text("Network cards and cables"),
-    Text("The internet line and lines between sites"),
+    Text("Internet connection and inter-site links"),
     Text("Power cuts without a UPS, cooling, fire and water"),
 )
 
@@ -42,7 +42,7 @@ class _Model:
 
     def down(self, name: str, part: Text, rate: str, minutes: int | None = None) -> Any:
         """Return the share of the time that a part is missed: until its repair, or for so many minutes."""
-        key, title = f"downtime.{name}_down", Text("{part}: share of the time out of service", part=part)
+        key, title = f"downtime.{name}_down", Text("{part}: share of time out of service", part=part)
         if minutes is None:
             return self.ledger.exact(key, title, DOWN, "share", _YEAR, failures=rate, repair="recovery.repair_minutes")
         return self.ledger.exact(
@@ -70,7 +70,7 @@ class _Model:
         if plant.restarts:
             self.cause(
                 "restart",
-                Text("Restart after the failure of its node"),
+                Text("Restart after its node fails"),
                 "min(1, max(0, failures * (release + master + boot) / minute / year))",
                 {"minute": (SECONDS_PER_MINUTE, "s")},
                 failures=_STOPS,
@@ -78,11 +78,11 @@ class _Model:
                 master="recovery.master_s",
                 boot="downtime.boot_s",
             )
-            title = Text("One cause that hits all nodes at once")
+            title = Text("Common-cause failure of all nodes")
             self.cause("common", title, COMMON, {"down": down}, common="downtime.common_share")
             self._several(down)
         else:
-            self.cause("node", Text("Waiting for the repair of its node"), "down", {"down": down})
+            self.cause("node", Text("Waiting for its node to be repaired"), "down", {"down": down})
         if plant.store and plant.frail_store:
             self.cause("storage", PLACES[plant.store], "down", {"down": down})
         elif plant.store:  # its controllers count as nodes do
@@ -99,9 +99,12 @@ class _Model:
             # Once its copies are made again, only the monitor of a node is missed.
             monitors = plant.design.quorum.monitors or 0
             self.cause(
-                "monitors", Text("Most Ceph monitors at once"), more_than(monitors // 2, monitors), {"down": down}
+                "monitors",
+                Text("Majority of Ceph monitors at once"),
+                more_than(monitors // 2, monitors),
+                {"down": down},
             )
-            down = self.down("copies", Text("Copies on a node"), _STOPS, rebuild)
+            down = self.down("copies", Text("Replicas on a node"), _STOPS, rebuild)
         fatal = next((n for n in range(1, len(nodes)) if self.hit(*nodes[:n])), len(nodes))
         given = {"down": down, "hit": (self.hit(*nodes[:fatal]), "share")}
         self.cause("nodes", Text("Several nodes at once"), f"hit * {more_than(fatal - 1, len(nodes))}", given)
@@ -115,7 +118,7 @@ class _Model:
         if hit := self.hit(*site[:copies]):
             given = {"down": down, "hit": (hit, "share"), "sites": (len(plant.sites), "")}
             share = f"min(1, sites * hit * {more_than(copies - 1, len(site))})"
-            self.cause("site_nodes", Text("Several nodes of one site at once"), share, given)
+            self.cause("site_nodes", Text("Several nodes at one site at once"), share, given)
 
     def switches(self) -> None:
         alone = {key: self.hit(key) for key in self.plant.switches}
@@ -127,7 +130,7 @@ class _Model:
     def drives(self) -> None:
         plant, storage = self.plant, self.plant.design.storage
         for pool, drives in enumerate(plant.design.drive_groups):
-            name, title = storage.pools[pool].medium, Text("More drives than the pool can lose")
+            name, title = storage.pools[pool].medium, Text("More drives than the pool tolerates")
             if len(storage.pools) > 1:
                 title = Text("{pool}: {limit}", pool=POOLS[name], limit=title)
             groups, share = drives.groups, more_than(drives.tolerated, drives.width)
@@ -147,7 +150,7 @@ class _Model:
         """Return all causes together. The range is that of the least known figure behind the largest of them."""
         given = {name: (one.minutes, "minutes") for name, one in self.causes.items()}
         formula = f"round(year * {any_of(f'{name} / year' for name in given)})"
-        title = Text("Minutes without service in a year, typical")
+        title = Text("Downtime in minutes per year, typical")
         typical = self.ledger.figure("downtime.typical", title, formula, "minutes", {**_YEAR, **given})
         vague = "common" if self.plant.restarts else "node"
         unsure = [one.minutes for name, one in self.causes.items() if name in (vague, "storage")]
@@ -160,9 +163,9 @@ class _Model:
         low = "max(0, floor(typical - sum(unsure) * max(0, 1 - factor)))"
         high = "min(year, ceil(typical + sum(unsure) * max(0, factor - 1)))"
         return Minutes(
-            end("low", Text("Minutes without service in a year, low"), low),
+            end("low", Text("Downtime in minutes per year, low"), low),
             typical,
-            end("high", Text("Minutes without service in a year, high"), high),
+            end("high", Text("Downtime in minutes per year, high"), high),
         )
 
 
@@ -180,14 +183,14 @@ def downtime(cluster: Cluster) -> Downtime:
     model.drives()
     minutes = model.minutes()
     text = Text(
-        "A VM can expect about {low} to {high} min without service in a year, typically {typical} min. This is an "
-        "average over many years from a model, not a promise: a single outage can last much longer."
+        "A VM can expect about {low} to {high} min of downtime per year, typically {typical} min. This is a modelled "
+        "long-term average, not a guarantee: a single outage can last much longer."
     )
     said = [text.filled(low=minutes.low, high=minutes.high, typical=minutes.typical)]
     if plant.restarts:
-        said.append(Text("More nodes hardly lower it; they give room for maintenance."))
+        said.append(Text("More nodes barely reduce it; they provide headroom for maintenance."))
     if plant.restarts and plant.demand.waiting_guests:
-        said.append(Text("It does not hold for VMs without HA, which wait for the repair of their node."))
+        said.append(Text("It does not apply to VMs without HA, which stay down until their node is repaired."))
     calculations = tuple(model.ledger.calculations)
     used = dict.fromkeys(rule for one in calculations for rule in one.rules)
     return Downtime(
@@ -208,6 +211,6 @@ def of_fleet(sites: Mapping[str | None, Downtime]) -> Downtime:
     worst, best = max(typical, key=typical.__getitem__), min(typical, key=typical.__getitem__)
     if worst == best:
         return sites[worst]
-    text = Text("That is for the weakest site, {worst}; at the best one, {best}, it is typically {typical} min.")
+    text = Text("This is for the weakest site, {worst}; at the best site, {best}, it is typically {typical} min.")
     said = sites[worst].text, text.filled(worst=worst, best=best, typical=typical[best])
     return replace(sites[worst], text=sentences(said))

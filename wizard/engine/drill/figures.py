@@ -40,15 +40,15 @@ def figures(plant: Plant, now: Outcome, ledger: Ledger) -> Figures:
         return None if worst is None else ledger.amount(key, title, worst, unit)
 
     design, copies = plant.design, min(one.copies for one in now.pools)
-    votes = rest("votes", Text("Votes that are left"), design.quorum.votes, now.reach.votes)
-    copies = rest("copies", Text("Copies left of the data that are hit worst"), design.storage.copies, copies)
-    title = Text("Fill at the end of the planning period, after any rebuild")
+    votes = rest("votes", Text("Remaining votes"), design.quorum.votes, now.reach.votes)
+    copies = rest("copies", Text("Remaining replicas of the worst-affected data"), design.storage.copies, copies)
+    title = Text("Fill level at the end of the planning period, after any rebuild")
     filled = most("failure.fill", title, [fill(plant, one) for one in now.pools if one.copies], "share")
     if filled is not None:
         given = {"fill": (filled, "share"), "percent": (share(Fraction(1)), "share")}
         filled = ledger.figure("failure.fill_percent", title, "ceil(fill / percent)", "percent", given)
     times = [refill(plant, one) for one in now.pools if now.watched]
-    minutes = most("failure.refill_minutes", Text("Time until Ceph has rebuilt the copies"), times, "minutes")
+    minutes = most("failure.refill_minutes", Text("Time for Ceph to rebuild the replicas"), times, "minutes")
     return Figures(votes, copies, filled, minutes, *_seconds(plant, now, minutes, ledger))
 
 
@@ -59,13 +59,13 @@ def _seconds(plant: Plant, now: Outcome, refilled: int | None, ledger: Ledger) -
         return 0, 0
     if now.waits:
         given = {"rebuild": (refilled, "minutes"), "minute": (SECONDS_PER_MINUTE, "s")}
-        pause = ledger.figure("failure.seconds", Text("Time that the VMs stand still"), "rebuild * minute", "s", given)
+        pause = ledger.figure("failure.seconds", Text("VM downtime"), "rebuild * minute", "s", given)
         return pause, pause
-    title = Text("Time until the first VM is started elsewhere")
+    title = Text("Time until the first VM starts on another node")
     first = ledger.figure("failure.seconds", title, "first", "s", first="recovery.first_start_s")
     last = ledger.figure(
         "failure.seconds_at_most",
-        Text("Time until the VMs of a failed node run again"),
+        Text("Time until a failed node’s VMs are running again"),
         f"ceil(release + master + rounds + {STARTS.text})",
         "s",
         {
@@ -92,6 +92,6 @@ def compute_left(every: Sequence[tuple[Plant, Outcome]], ledger: Ledger) -> tupl
         return ledger.figure(key, title, "before - lost", unit, {"before": (sum(sizes), unit), "lost": (lost, unit)})
 
     return (
-        left("failure.cores_left", Text("Cores left for VMs"), "cores", "cores_available"),
-        left("failure.memory_left_bytes", Text("Memory left for VMs"), "bytes", "memory_available_bytes"),
+        left("failure.cores_left", Text("Remaining cores for VMs"), "cores", "cores_available"),
+        left("failure.memory_left_bytes", Text("Remaining memory for VMs"), "bytes", "memory_available_bytes"),
     )

@@ -194,11 +194,11 @@ class Plant:
                 yield Device(key, "switch", title)
         yield from map(cable_device, self.design.cabling)
         if len(self.sites) > 1:
-            yield Device("site-link", "site-link", Text("Link between the sites"))
+            yield Device("site-link", "site-link", Text("Inter-site link"))
 
     def _places(self) -> Iterator[Device]:
         for site, name in enumerate(self.sites):
-            title = Text("{text}", text=name) if len(self.sites) > 1 else Text("The whole server room")
+            title = Text("{text}", text=name) if len(self.sites) > 1 else Text("Entire server room")
             yield Device(f"site-{site + 1}", "site", title)
             for key in pair("feed-", site):
                 yield Device(key, "power-feed", Text("Power feed {n}", n=key.removeprefix("feed-")))

@@ -23,7 +23,7 @@ from wizard.model.names import ROLES, joined
 from wizard.model.rulebook import Rulebook
 from wizard.model.text import Text
 
-_LINE = Device("site-link", "site-link", Text("Line to the other sites"))
+_LINE = Device("site-link", "site-link", Text("Link to the other sites"))
 
 
 def _plants(design: Design, answers: Answers, rules: Rulebook) -> Iterator[tuple[str, Plant]]:

@@ -31,7 +31,7 @@ def _drives(plant: Plant) -> Iterator[Case]:
         if len(first) > 1:
             yield Text("Two drives in two nodes"), (first[0], first[1])
         if second and not plant.ceph:
-            yield Text("Two drives of one mirror or RAID set"), (first[0], second[0])
+            yield Text("Two drives in one mirror or RAID set"), (first[0], second[0])
 
 
 def _network(plant: Plant, nodes: list[str]) -> Iterator[Case]:
@@ -51,7 +51,7 @@ def _network(plant: Plant, nodes: list[str]) -> Iterator[Case]:
         yield Text("One storage controller or path"), pair(f"{plant.store}/")[:1]
         yield Text("Both storage controllers or paths"), pair(f"{plant.store}/")
     if len(plant.sites) > 1:
-        yield Text("Link between the sites"), ("site-link",)
+        yield Text("Inter-site link"), ("site-link",)
 
 
 def _machines(plant: Plant, nodes: list[str]) -> Iterator[Case]:

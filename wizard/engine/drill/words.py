@@ -18,30 +18,30 @@ from wizard.model.text import Text
 from wizard.model.units import SECONDS_PER_MINUTE, count, share
 
 _DOWN: dict[Why, Text] = {
-    "planned": Text("{n:VM stays|VMs stay} off without HA: {names}."),
-    "gives-way": Text("To make room, {n:VM|VMs} without HA must be shut down by hand: {names}."),
-    "no-room": Text("No node has room for {n:VM|VMs}: {names}."),
-    "no-replica": Text("No node that is left has a replica of {n:VM|VMs}: {names}."),
+    "planned": Text("{n:VM without HA stays|VMs without HA stay} down: {names}."),
+    "gives-way": Text("To make room, {n:VM|VMs} without HA must be shut down manually: {names}."),
+    "no-room": Text("No node has capacity for {n:VM|VMs}: {names}."),
+    "no-replica": Text("No surviving node has a replica of {n:VM|VMs}: {names}."),
     "stuck": Text("{n:VM is|VMs are} out of service: {names}."),
 }
 _NEXT: dict[What, Text] = {
-    "node": Text("no node"),
-    "drive": Text("no drive"),
+    "node": Text("no node failure"),
+    "drive": Text("no drive failure"),
     "switch": Text("no switch"),
-    "link": Text("no cable"),
-    "witness": Text("not the witness"),
-    "power-feed": Text("no power feed"),
-    "site-link": Text("not the link between the sites"),
+    "link": Text("no cable failure"),
+    "witness": Text("no witness failure"),
+    "power-feed": Text("no power feed failure"),
+    "site-link": Text("no inter-site link failure"),
 }
 _MEND: dict[What, Text] = {
-    "site": Text("Bring the site back"),
-    "power-feed": Text("Restore the power"),
-    "site-link": Text("Have the line repaired"),
+    "site": Text("Bring the site back online"),
+    "power-feed": Text("Restore power"),
+    "site-link": Text("Have the link repaired"),
     "node": Text("Repair the node"),
     "switch": Text("Replace the switch"),
     "link": Text("Restore the connection"),
     "drive": Text("Replace the drive"),
-    "witness": Text("Bring the witness back before any maintenance"),
+    "witness": Text("Bring the witness back online before any maintenance"),
     "backup-server": Text("Repair it before the next backup"),
 }
 """The most urgent first."""
@@ -65,21 +65,21 @@ class Told:
 
     def works(self, guests: GuestCounts, every: Sequence[Outcome]) -> Answer:
         """Answer “Do we still work?” for the guests of all clusters."""
-        short = Text("Only in part") if guests.run or guests.restart else Text("No")
+        short = Text("Only partly") if guests.run or guests.restart else Text("No")
         if self.now.waits:
-            short = Text("Only after a long pause")
+            short = Text("Only after a long outage")
         elif self.now.state == "manual":
-            short = Text("Yes, with an administrator's help")
+            short = Text("Yes, after manual intervention")
         elif self.now.state != "stops":
-            short = Text("Yes, after a short break") if guests.restart else Text("Yes")
-        said = [Text("{n:VM runs|VMs run} on.", n=guests.run)] if guests.run else []
+            short = Text("Yes, after a brief outage") if guests.restart else Text("Yes")
+        said = [Text("{n:VM keeps|VMs keep} running.", n=guests.run)] if guests.run else []
         if guests.restart:
-            said.append(Text("{n:VM restarts by itself|VMs restart by themselves}.", n=guests.restart))
+            said.append(Text("{n:VM restarts|VMs restart} automatically.", n=guests.restart))
         for why, text in _DOWN.items():
             if names := [name for one in every for its, lot in one.fates.down if its == why for name in lot.names]:
                 said.append(text.filled(n=len(names), names=listed(names)))
         if names := [name for one in every for lot in one.fates.tight for name in lot.names]:
-            text = Text("Keep room on one node for {names}: with all VMs spread evenly, none has enough.")
+            text = Text("Reserve capacity on one node for {names}: with all VMs spread evenly, no node has enough.")
             said.append(text.filled(names=listed(names)))
         return Answer(short, sentences([*said, *self._causes(), *self._taken_for_granted()]))
 
@@ -87,35 +87,37 @@ class Told:
         plant, now = self.plant, self.now
         running = plant.nodes.keys() - now.lost
         if fenced := len(now.lost - now.off):
-            yield Text("Without a majority, {n:node resets itself|nodes reset themselves}.", n=fenced)
+            yield Text("Without quorum, {n:node resets itself|nodes reset themselves}.", n=fenced)
         elif running - now.reach.members:
-            yield Text("Without a majority, no VM can be started or changed.")
+            yield Text("Without quorum, no VM can be started or changed.")
         if cut := len(running - now.reach.users):
-            yield Text("{n:node is|nodes are} cut off from the users; HA does not react to that.", n=cut)
+            yield Text("{n:node is|nodes are} cut off from users; HA does not respond to this.", n=cut)
         if now.cramped and now.fates.moved:
-            yield Text("The nodes that are left have too few cores or too little memory for the planned load.")
+            yield Text("The surviving nodes have too few cores or too little memory for the planned load.")
         if not running:
             return
         if not now.watched:
-            yield Text("Ceph's monitors have no majority, so all disk access stops.")
+            yield Text("The Ceph monitors have no quorum, so all disk I/O stops.")
         elif any(one.site_missing for one in now.pools):
             yield Text(
-                "Some data have no copy at one of the sites: in stretch mode Ceph neither reads nor writes them."
+                "Some data has no replica at one of the sites: in stretch mode, Ceph neither reads nor writes it."
             )
         elif plant.ceph and not now.writes:
-            yield Text("Some data have too few copies: Ceph neither reads nor writes them.")
+            yield Text("Some data has too few replicas: Ceph neither reads nor writes it.")
         elif running - now.reach.storage or not now.writes:
-            yield Text("VMs have lost their disks; HA does not react to that.")
+            yield Text("VMs have lost their disks; HA does not respond to this.")
 
     def _taken_for_granted(self) -> Iterator[Text]:
         now = self.now
         if now.may_split:
             yield Text(
-                "Corosync and Ceph each choose the site that goes on. If they differ, all VMs stop until one site is "
-                "switched off: test this before production."
+                "Corosync and Ceph each choose the surviving site. If they disagree, all VMs stop until one site is "
+                "powered off: test this before going live."
             )
         if any(key.startswith("feed") for key in now.failed) and not now.harmful:
-            yield Text("This takes two feeds: each server on both, the switches of a pair on different ones.")
+            yield Text(
+                "This requires two feeds: each server connected to both, and the switches of a pair to different ones."
+            )
 
     def pause(self) -> Answer:
         """Answer “For how long not?”."""
@@ -123,7 +125,7 @@ class Told:
         if first is None or last is None:
             return self._until_repaired()
         if self.now.waits:
-            why = Text("Ceph waits {wait} s and then rebuilds the missing copies.", wait=rules("ceph.recovery_out_s"))
+            why = Text("Ceph waits {wait} s and then rebuilds the missing replicas.", wait=rules("ceph.recovery_out_s"))
             return Answer(Text("Up to {time:minutes}", time=self.figures.refill), why)
         if self.now.may_split:
             usual = self._restart_pause(first, last)
@@ -133,22 +135,22 @@ class Told:
     def _restart_pause(self, first: int, last: int) -> Answer:
         stall, rules = [], self.plant.rules
         if self.plant.ceph and self.figures.copies < self.plant.design.storage.copies:
-            stall = [Text("Disk access of any VM can stall for about {n} s.", n=rules("ceph.recovery_grace_s"))]
+            stall = [Text("Disk I/O on any VM can stall for about {n} s.", n=rules("ceph.recovery_grace_s"))]
         if not first:
-            return Answer(Text("No break"), sentences([Text("No VM has to restart."), *stall]))
+            return Answer(Text("No interruption"), sentences([Text("No VM has to restart."), *stall]))
         low, high = first // SECONDS_PER_MINUTE, count(Fraction(last, SECONDS_PER_MINUTE))
-        why = Text("From the first VM that restarts to the last, plus the time that its applications take.")
+        why = Text("From the first VM restart to the last, plus application start-up time.")
         return Answer(Text("{low} to {high} min", low=low, high=high), sentences([why, *stall]))
 
     def _until_repaired(self) -> Answer:
         plant, recovery = self.plant, self.plant.design.recovery
         if self.data_lost:
             if not self.backups_kept:
-                return Answer(Text("Until all is set up anew"), Text("There is no backup to restore from."))
+                return Answer(Text("Until everything is reinstalled"), Text("There is no backup to restore from."))
             return Answer(Text("Until restored"), Text("The hardware is replaced, then the VMs are restored."))
         if list(self.kinds) == ["node"] and not plant.restarts and recovery.rto_minutes is not None:
             return Answer(Text("About {time:minutes}", time=recovery.rto_minutes), recovery.text)
-        planned = Text("A repair is planned to take {time:minutes}.", time=plant.rules("recovery.repair_minutes"))
+        planned = Text("The planned repair time is {time:minutes}.", time=plant.rules("recovery.repair_minutes"))
         return Answer(Text("Until repaired"), planned)
 
     def _copies(self, failed: Keys) -> int:
@@ -166,8 +168,8 @@ class Told:
         design, now, left = self.plant.design, self.now, self._copies(self.now.failed)
         if not left:
             return self._without_copies()
-        said = [Text("Nothing that was written is lost.")]
-        short = Text("Yes, one copy left") if left == 1 < design.storage.copies else Text("Yes")
+        said = [Text("No written data is lost.")]
+        short = Text("Yes, one replica left") if left == 1 < design.storage.copies else Text("Yes")
         if design.storage.kind == "zfs" and not now.reach.replicating:
             short = Text("Yes, but replicas fall behind")
             said = [Text("Replication has stopped: a VM that restarts elsewhere loses all changes since then.")]
@@ -177,86 +179,89 @@ class Told:
         elif self.backups_hindered:
             short = Text("Yes, but backups are affected")
         if left < design.storage.copies:
-            said.append(Text("Copies left: {left} of {n}.", left=left, n=design.storage.copies))
+            said.append(Text("Remaining replicas: {left} of {n}.", left=left, n=design.storage.copies))
         if self.backups_hindered:
-            said.append(Text("A backup server is out of reach: it takes no backups and restores nothing."))
+            said.append(Text("A backup server is unreachable: it cannot run backups or restores."))
         return Answer(short, sentences(said))
 
     def _without_copies(self) -> Answer:
         said = Text("There is no backup to restore from.")
         if self.backups_kept:
             age = self.plant.rules("recovery.backup_interval_minutes")
-            said = Text("A restore loses the changes since the last backup; one is made every {age:minutes}.", age=age)
+            said = Text("A restore loses the changes since the last backup; backups run every {age:minutes}.", age=age)
         if not self.data_lost:
-            return Answer(Text("Only if the drives have survived"), said)
+            return Answer(Text("Only if the drives are intact"), said)
         if self.backups_kept:
-            return Answer(Text("Only as of the last backup"), said)
+            return Answer(Text("Only up to the last backup"), said)
         return Answer(Text("No, backups are lost too") if self.plant.answers.backup_wanted else Text("No"), said)
 
     def further(self, must_hold: Sequence[What]) -> Answer:
         """Answer “May something else fail?”."""
         if self.now.harmful:
-            return Answer(Text("No"), Text("VMs are out of service already."))
+            return Answer(Text("No"), Text("Some VMs are already out of service."))
         if not must_hold:
-            return Answer(Text("Yes"), Text("Any one more node, drive, switch or cable may fail."))
-        said = [Text("One of these could stop VMs, lose data, or leave less room than is planned."), *self._healing()]
-        words = {**_NEXT, "link": Text("no cable or controller")} if self.plant.store else _NEXT
-        return Answer(Text("For now {kinds}", kinds=joined(words[one] for one in must_hold)), sentences(said))
+            return Answer(Text("Yes"), Text("One more node, drive, switch or cable failure is tolerated."))
+        said = [
+            Text("Any of these could stop VMs, cause data loss or leave less capacity than planned."),
+            *self._healing(),
+        ]
+        words = {**_NEXT, "link": Text("no cable or controller failure")} if self.plant.store else _NEXT
+        return Answer(Text("For now, {kinds}", kinds=joined(words[one] for one in must_hold)), sentences(said))
 
     def _healing(self) -> Iterator[Text]:
         plant, minutes, copies = self.plant, self.figures.refill, self.plant.design.storage.copies
         if minutes is not None:
             after = min(placeable(plant, one) for one in self.now.pools)
-            yield Text("After about {time:minutes} Ceph has {n:copy|copies} again.", time=minutes, n=after)
+            yield Text("After about {time:minutes}, Ceph is back to {n:replica|replicas}.", time=minutes, n=after)
         elif plant.ceph and 0 < self.figures.copies < copies:
-            yield Text("Ceph does not rebuild all copies by itself before the repair.")
+            yield Text("Ceph does not rebuild all replicas automatically before the repair.")
 
     def remedy(self) -> Text:
         """Say what an administrator has to do for the guests, and what to repair first."""
         steps = [*self._manual_steps(), self._repair()]
         if self.now.state != "stops" and self.now.fates.number_down("planned"):
-            steps.append(Text("VMs without HA stay off until then"))
+            steps.append(Text("VMs without HA stay down until then"))
         return joined(steps, ". ")
 
     def _manual_steps(self) -> Iterator[Text]:
         now = self.now
         if now.may_split:
-            yield Text("If Corosync and Ceph choose different sites, switch one site off")
+            yield Text("If Corosync and Ceph choose different sites, power off one site")
         if number := now.fates.number_down("gives-way"):
-            yield Text("Shut down {n:VM|VMs} without HA by hand to free memory", n=number)
+            yield Text("Manually shut down {n:VM|VMs} without HA to free memory", n=number)
         if number := sum(len(lot.names) for lot in now.fates.tight):
-            yield Text("Migrate VMs by hand to make room for {n:VM|VMs}", n=number)
+            yield Text("Migrate VMs manually to make room for {n:VM|VMs}", n=number)
 
     def _repair(self) -> Text:
         plant, now = self.plant, self.now
         if self.data_lost and self.backups_kept:
             return Text("Replace the hardware, restore from backup")
         if self.data_lost:
-            return Text("Beforehand: keep a backup at another place")
+            return Text("Precaution: keep an off-site backup")
         if now.waits:
-            return Text("Let Ceph rebuild, then replace what failed")
+            return Text("Let Ceph rebuild, then replace the failed parts")
         if not now.failed.isdisjoint((plant.store, *pair(f"{plant.store}/"))):
             return Text("Have the storage system repaired")
         if "witness" in self.kinds and now.reach.votes + 1 == plant.design.quorum.needed:
-            return Text("Bring the witness back first")
+            return Text("Bring the witness back online first")
         sound = (now.reach.users & now.reach.storage).difference(*(one.dead for one in now.pools))
         ailing = now.reach.members - sound
         if now.harmful and ailing and not now.lost and len(ailing) <= plant.design.compute.failures_tolerated:
-            return Text("Switch the affected node off and start its VMs elsewhere")
+            return Text("Power off the affected node and start its VMs elsewhere")
         if now.harmful and self.kinds.count("node") > 1:
-            return Text("Bring the nodes back, one after the other")
+            return Text("Bring the nodes back online one at a time")
         if now.failed in map(frozenset, plant.cards.values()):
             return Text("Replace the network card or its cables")
-        return next((text for what, text in _MEND.items() if what in self.kinds), Text("Nothing to do"))
+        return next((text for what, text in _MEND.items() if what in self.kinds), Text("No action required"))
 
     def technical(self, cores: int, memory: int) -> Iterator[Text]:
         """Yield votes, copies, fill, cores and memory."""
         plant, quorum, found = self.plant, self.plant.design.quorum, self.figures
         if quorum.votes > 1:
-            yield Text("Votes: {n} of {all}, {needed} needed.", n=found.votes, all=quorum.votes, needed=quorum.needed)
+            yield Text("Votes: {n} of {all}, {needed} required.", n=found.votes, all=quorum.votes, needed=quorum.needed)
         if plant.ceph:
             yield Text(
-                "Ceph: {monitors} of {all} monitors, at worst {copies:copy|copies} in reach, min_size {least}.",
+                "Ceph: {monitors} of {all} monitors, at worst {copies:replica|replicas} reachable, min_size {least}.",
                 monitors=self.now.reach.monitors,
                 all=quorum.monitors,
                 copies=found.copies,
@@ -265,10 +270,10 @@ class Told:
             yield from self._healing()
         if plant.ceph and found.fill is not None:
             yield Text(
-                "With the planned data the fullest OSD would reach {fill:percent}; Ceph warns at {near:percent} and "
+                "With the planned data, the fullest OSD would reach {fill:percent}; Ceph warns at {near:percent} and "
                 "stops rebuilding at {most:percent}.",
                 fill=share(Fraction(found.fill)),
                 near=plant.rules("ceph.full.nearfull"),
                 most=plant.rules("ceph.full.backfillfull"),
             )
-        yield Text("Left for VMs: {cores:core|cores} and {memory:size}.", cores=cores, memory=memory)
+        yield Text("Remaining for VMs: {cores:core|cores} and {memory:size}.", cores=cores, memory=memory)

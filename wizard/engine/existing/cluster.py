@@ -115,12 +115,13 @@ class Cluster:
             yield reason(rule, Text("Short of {what}.", what=words))
         starved = sum(not cores or not memory for cores, memory in self.rooms)
         if starved and self.shape.storage is StorageKind.CEPH:
-            text = Text("In {n:server|servers} the host and its drives alone need all cores or all memory.", n=starved)
+            text = Text("On {n:server|servers}, the host and its drives alone use all cores or all memory.", n=starved)
             yield reason("host.memory", text)
         yield from self._network()
         if self.needs_vote and not self.third_vote:
             text = Text(
-                "After the planned failure half of the votes are left: a third vote outside the cluster is needed."
+                "After the planned failure, only half of the votes remain: a third vote outside the cluster is "
+                "required."
             )
             yield reason("cluster.nodes_minimum", text)
         if not missing.usable_bytes:
@@ -159,14 +160,14 @@ class Cluster:
             return
         if slow := sum(one.count for one in self.servers if self.ports_short(one)):
             text = Text(
-                "{network} needs {links} × {gbps} Gbit/s in each node; {n:server has|servers have} too few such ports."
+                "{network} needs {links} × {gbps} Gbit/s per node; {n:server has|servers have} too few such ports."
             )
             yield self.context.reason(
                 "network.ceph_gbps_minimum",
                 text.filled(network=NETWORKS[need.name], links=need.links, gbps=need.gbps, n=slow),
             )
         if need.fabric is Fabric.PAIR and (self.switch_gbps or need.gbps) < need.gbps:
-            text = Text("{network} needs {gbps} Gbit/s; the switches have {there:number}.")
+            text = Text("{network} needs {gbps} Gbit/s; the switches provide {there:number}.")
             yield self.context.reason(
                 "network.ceph_gbps_minimum",
                 text.filled(network=NETWORKS[need.name], gbps=need.gbps, there=self.switch_gbps),
@@ -180,7 +181,7 @@ class Cluster:
                 if sum(local_pool(StorageKind.ZFS, one, medium, self.context)[1] for medium in STAND_INS) >= largest:
                     roomy += one.count
             if roomy < self.shape.copies:
-                text = Text("The largest VM needs {size:size} in each of {n:server|servers}.")
+                text = Text("The largest VM needs {size:size} on each of {n:server|servers}.")
                 yield self.context.reason("existing.storage", text.filled(size=largest, n=self.shape.copies))
         for medium, stored in media_of(self.context).items() if self.shape.storage is StorageKind.CEPH else ():
             osds = {kind: sum(one.count * len(sizes(one, kind)) for one in self.servers) for kind in STAND_INS}
@@ -190,7 +191,7 @@ class Cluster:
                     replace(self.shape, nodes=1), STAND_INS[kind], osds[kind], of_medium(medium, self.context)
                 )
                 if (done := whole(1 / each.value(self.context.rules))) < stored.iops:
-                    text = Text("The drives are planned for {done} I/O operations per second; the VMs need {needed}.")
+                    text = Text("The drives are sized for {done} IOPS; the VMs need {needed}.")
                     yield self.context.reason("ceph.iops_read_thread", text.filled(done=done, needed=stored.iops))
 
     def _unplaced(self) -> Iterator[Reason]:
@@ -200,9 +201,7 @@ class Cluster:
             widest = max(one.vcpus for one in classes)
             most = max(self.left([threads(one) for one in self.servers for _ in range(one.count)], failures))
             if widest > most:
-                text = Text(
-                    "A VM has {n:vCPU|vCPUs}; the largest server that is left for it has {most:thread|threads}."
-                )
+                text = Text("A VM has {n:vCPU|vCPUs}; the largest remaining server for it has {most:thread|threads}.")
                 yield self.context.reason("host.threads", text.filled(n=widest, most=most))
                 return
             crowd = Crowd.of(classes)
@@ -210,8 +209,8 @@ class Cluster:
                 nodes = tuple((memory, cores * asked.vcpus_per_core) for cores, memory in rooms)
                 if (guest := place_on(crowd, nodes, steps)) is not None:
                     text = Text(
-                        "The sums suffice, but a VM cannot be divided: on {n:server|servers}, one of "
-                        "{size:size} finds no place."
+                        "Total capacity is sufficient, but a VM cannot be split: with {n:server|servers}, a "
+                        "{size:size} VM does not fit."
                     )
                     yield self.context.reason("placement.steps", text.filled(n=len(rooms), size=guest.memory_bytes))
                     return

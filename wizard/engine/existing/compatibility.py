@@ -53,7 +53,7 @@ def _looked_up(servers: Sequence[Server], hardware: Hardware, context: Context) 
             "threads": Text("{n:thread|threads}", n=whole.threads),
             "memory_type": Text("{name}", name=whole.memory_type),
             "free_memory_slots": Text(
-                "{n:free memory slot|free memory slots} if modules of {size:size} are fitted", n=free, size=size
+                "{n:free memory slot|free memory slots} if {size:size} modules are fitted", n=free, size=size
             ),
             "free_pcie_slots": Text("{n:free PCIe slot|free PCIe slots}", n=whole.free_pcie_slots),
             "year": Text("built in {year} or later", year=str(whole.year)),
@@ -62,7 +62,7 @@ def _looked_up(servers: Sequence[Server], hardware: Hardware, context: Context) 
             alike.setdefault(joined(filled), []).append(server)
     for what, whose in alike.items():
         text = Text(
-            "Assumed for {name}, from its model or processor: {what}. Check this before parts are ordered.",
+            "Assumed for {name}, based on its model or processor: {what}. Check this before ordering parts.",
             name=_names(whose),
             what=what,
         )
@@ -77,20 +77,20 @@ def _processors(
     known = sorted(filter(None, found), key=lambda one: one.year)
     if len(set(map(hardware.vendor, every)) - {None}) > rules("meeting.vendors"):
         text = Text(
-            "Processors of AMD and Intel meet in one cluster: VMs cannot be relied on to move between them while "
-            "they run. Shut them down for the move."
+            "The cluster mixes AMD and Intel processors: live migration between them is not reliable. Shut VMs down "
+            "to migrate them."
         )
         yield context.finding(Level.WARNING, "meeting.vendors", text)
     if added and not all(map(hardware.generation, kept)):
         text = Text(
-            "Not every processor of today is known. VMs move to new nodes while they run only if the vendor is the "
-            "same, and their CPU type is one that the oldest processor has."
+            "Not all existing processors are known. VMs can be live-migrated to new nodes only if the vendor is the "
+            "same and the oldest processor supports their CPU type."
         )
         yield context.finding(Level.ADVICE, "meeting.vendors", text)
     elif len(known) > rules("meeting.generations"):
         text = Text(
-            "Processors of several generations meet ({names}): give the VMs the CPU type {type} instead of host, so "
-            "that every node can run them. The change takes a restart of each VM.",
+            "The cluster mixes processor generations ({names}): set the VMs’ CPU type to {type} instead of host so "
+            "that every node can run them. The change requires a restart of each VM.",
             names=", ".join(one.name for one in known),
             type=min(one.cpu_type for one in known),
         )
@@ -98,8 +98,8 @@ def _processors(
     least = f"{CPU_TYPE}{rules('meeting.cpu_level')}"
     if old := [one.name for one in known if one.cpu_type < least]:
         text = Text(
-            "Processors without {type} ({names}): systems that need it, such as Red Hat Enterprise Linux 10, do not "
-            "start on them.",
+            "Processors without {type} ({names}): systems that require it, such as Red Hat Enterprise Linux 10, do "
+            "not boot on them.",
             type=least,
             names=", ".join(old),
         )
@@ -110,18 +110,18 @@ def _versions(existing: Existing, added: Sequence[Server], context: Context) -> 
     major, new = re.search(r"\d\d?", existing.version or ""), context.rules.whole("meeting.version")
     if major and int(major[0]) < new:
         text = Text(
-            "Proxmox VE {old} gets no more updates: bring the servers to version {new}, one major version at a time, "
-            "before any node joins.",
+            "Proxmox VE {old} no longer receives updates: upgrade the servers to version {new}, one major version at "
+            "a time, before any node joins.",
             old=major[0],
             new=new,
         )
         yield context.finding(Level.WARNING, "meeting.version", text)
         if existing.topology in _CEPH:
             ceph = context.rules.whole("meeting.ceph_version")
-            text = Text("Ceph has to be at version {ceph} before the step to Proxmox VE {new}.", ceph=ceph, new=new)
+            text = Text("Ceph must be at version {ceph} before the upgrade to Proxmox VE {new}.", ceph=ceph, new=new)
             yield context.finding(Level.ADVICE, "meeting.ceph_version", text)
     elif added and (major or existing.topology):
-        text = Text("All nodes run the same versions: update the servers of today before a new node joins.")
+        text = Text("All nodes must run the same versions: update the existing servers before a new node joins.")
         yield context.finding(Level.ADVICE, "meeting.version", text)
 
 
@@ -143,11 +143,11 @@ def _support(servers: Sequence[Server], context: Context) -> Iterator[Finding]:
     for day in sorted({one.support_until for one in servers if one.support_until}):
         names = _names(one for one in servers if one.support_until == day)
         if day < on:
-            text = Text("{names}: support ended on {day}. Renew it, or keep spare parts.", names=names, day=day)
+            text = Text("{names}: support ended on {day}. Renew it or stock spare parts.", names=names, day=day)
             yield context.finding(Level.WARNING, "meeting.age_years", text)
         elif (day.year - context.answers.years, day.month, day.day) < (on.year, on.month, on.day):
             text = Text(
-                "{names}: support ends on {day}, within the planning period. Ask what it costs to extend it.",
+                "{names}: support ends on {day}, within the planning period. Ask for the price of a renewal.",
                 names=names,
                 day=day,
             )

@@ -14,7 +14,7 @@ from wizard.model.project import Topology
 from wizard.model.text import Text
 from wizard.model.units import share
 
-_STORAGE = Text("the storage suffices")
+_STORAGE = Text("the storage is sufficient")
 
 
 @dataclass(frozen=True, slots=True)
@@ -49,8 +49,8 @@ def _topology(cluster: Cluster) -> Iterator[Condition]:
         yield Condition(Text("the topology is “{name}”", name=TOPOLOGIES[shape.topology]))
     elif existing.replication == "assumed" and shape.storage is StorageKind.ZFS and shape.nodes > 1:
         text = Text(
-            "The VMs are assumed to be replicated, so the data in the ZFS pools counts once for two copies. Without "
-            "replication no VM survives the failure of its node, and the VMs hold up to twice as much data."
+            "The VMs are assumed to be replicated, so two replicas in the ZFS pools are counted once. Without "
+            "replication, no VM survives the failure of its node, and the VMs contain up to twice as much data."
         )
         yield Condition(Text("the VMs are replicated"), _warning(cluster, "existing.storage", text))
 
@@ -59,16 +59,16 @@ def _storage(cluster: Cluster) -> Iterator[Condition]:
     context, shape = cluster.context, cluster.shape
     if cluster.pools is None:
         text = Text(
-            "Neither drives nor a storage system are named: the verdict holds if every server reaches {size:size} "
-            "of storage for all VMs.",
+            "No drives or storage system specified: the verdict applies if every server can access {size:size} of "
+            "storage for all VMs.",
             size=context.demand.disk_bytes,
         )
         yield Condition(_STORAGE, _warning(cluster, "existing.storage", text))
     if (fill := share(cluster.existing.storage_fill_percent or 0)) > context.rules("existing.fill_warning"):
-        text = Text("The fullest storage is {fill:percent} full today.", fill=fill)
+        text = Text("The fullest storage is currently {fill:percent} full.", fill=fill)
         yield Condition(_STORAGE, _warning(cluster, "existing.fill_warning", text))
     if context.demand.iops and shape.storage is not StorageKind.CEPH and shape.array is None:
-        text = Text("It is not known whether the storage delivers {n} I/O operations per second: measure it.")
+        text = Text("It is not known whether the storage delivers {n} IOPS: measure it.")
         yield Condition(_STORAGE, _warning(cluster, "existing.storage", text.filled(n=context.demand.iops)))
     kept = store(context) if shape.storage is StorageKind.EXTERNAL else None
     if kept is not None and kept.redundant is None and context.answers.ha:
@@ -81,10 +81,10 @@ def _drives(cluster: Cluster) -> Iterator[Condition]:
     drives = [drive for one in cluster.servers for drive in one.drives]
     clause = Text("the drives are as assumed")
     if any(drive.assumed for drive in drives):
-        text = Text("The drives are not known: each local storage is assumed to be a mirror of two. Enter the drives.")
+        text = Text("The drives are unknown: each local storage is assumed to be a two-drive mirror. Enter the drives.")
         yield Condition(clause, _warning(cluster, "existing.storage", text))
     if any(drive.kind is None for drive in drives):
-        text = Text("Drives of no stated kind are counted as flash.")
+        text = Text("Drives of unspecified type are counted as flash.")
         yield Condition(clause, _warning(cluster, "existing.storage", text))
 
 
@@ -95,12 +95,12 @@ def _ceph_pools(cluster: Cluster) -> Iterator[Condition]:
         if (pool.size, pool.min_size) == tuple(planned.values()):
             continue
         text = Text(
-            "A Ceph pool has size {has} and min_size {has_least}; the verdict is for size {size} and min_size {least}."
+            "A Ceph pool has size {has} and min_size {has_least}; the verdict assumes size {size} and min_size {least}."
         ).filled(has=pool.size, has_least=pool.min_size, **planned)
         if pool.min_size < planned["least"]:
-            text = Text("{pool} The pool accepts writes to a single copy, and these can be lost.", pool=text)
+            text = Text("{pool} The pool accepts writes with a single replica, and these can be lost.", pool=text)
         elif pool.size - cluster.shape.host_failures < pool.min_size:
-            text = Text("{pool} With the planned failure, the VMs on the pool stop.", pool=text)
+            text = Text("{pool} In the planned failure, the VMs on this pool stop.", pool=text)
         clause = Text("the Ceph pools are set to size {size} and min_size {least}").filled(**planned)
         yield Condition(clause, _warning(cluster, "ceph.min_size", text))
 
@@ -109,9 +109,9 @@ def _network(cluster: Cluster) -> Iterator[Condition]:
     need = cluster.backbone
     if need is None:
         return
-    clause = Text("the network has {gbps} Gbit/s", gbps=need.gbps)
+    clause = Text("the network runs at {gbps} Gbit/s", gbps=need.gbps)
     if any(not one.ports for one in cluster.servers):
-        text = Text("The network ports are not known: the verdict holds if each server has {links} × {gbps} Gbit/s.")
+        text = Text("The network ports are unknown: the verdict applies if each server has {links} × {gbps} Gbit/s.")
         text = text.filled(links=need.links, gbps=need.gbps)
         yield Condition(clause, _warning(cluster, "network.ceph_gbps_minimum", text))
     if need.fabric is Fabric.PAIR and cluster.switch_gbps is None:

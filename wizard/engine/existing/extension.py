@@ -154,7 +154,7 @@ def _stays(number: int, server: Server, like: BillLine, context: Context) -> Bil
     )
     position = f"{len(billing.GROUPS) + 1:02}.{number:03}0"
     line = replace(like, position=position, part=f"kept-{number}", text=text, quantity=server.count, group="kept")
-    return _at_nothing(replace(line, because=Text("Stays in use")), context)
+    return _at_nothing(replace(line, because=Text("Remains in use")), context)
 
 
 def _title(plans: Sequence[Plan], setting: Setting) -> Text:
@@ -181,7 +181,7 @@ def _title(plans: Sequence[Plan], setting: Setting) -> Text:
     )
     parts = [words.filled(n=n) for words, n in counted if n]
     if rebuilt := [TOPOLOGIES[plan.cluster.shape.topology] for plan in plans if plan.cluster.rebuild]:
-        title = Text("Rebuild as “{name}”", name=joined(dict.fromkeys(rebuilt)))
+        title = Text("Convert to “{name}”", name=joined(dict.fromkeys(rebuilt)))
         return Text("{rebuild} and add {parts}", rebuild=title, parts=joined(parts)) if parts else title
     if not parts:
         if setting.keys:
@@ -194,12 +194,12 @@ def _title(plans: Sequence[Plan], setting: Setting) -> Text:
 
 def _work(plans: Sequence[Plan], existing: Existing) -> Text:
     if any(plan.cluster.rebuild for plan in plans):
-        return Text("Storage or network is set up again; VMs may have to stop and be moved")
+        return Text("Storage or network is reconfigured; VMs may have to be stopped and migrated")
     opened = [plan for plan in plans if any(kind != "free_bays" for _, kind, _ in plan.taken)]
     if any(not plan.cluster.shape.failures or plan.cluster.shape.nodes == 1 for plan in opened):
-        return Text("Each server is switched off once, with its VMs")
+        return Text("Each server is shut down once, along with its VMs")
     if opened:
-        return Text("One server after the other is switched off")
+        return Text("Servers are shut down one at a time")
     if existing.retire or any(plan.cluster.shape.array for plan in plans):
-        return Text("VMs move to the new hardware")
+        return Text("VMs migrate to the new hardware")
     return Text("No server has to be opened")

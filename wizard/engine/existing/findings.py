@@ -21,9 +21,9 @@ from wizard.model.project import Existing
 from wizard.model.text import Text
 
 _FREE: dict[Free, Text] = {
-    "free_memory_slots": Text("Free memory slots were not stated: check that each server to be extended has {n}."),
-    "free_bays": Text("Free drive bays were not stated: check that each server to be extended has {n}."),
-    "free_pcie_slots": Text("Free PCIe slots were not stated: check that each server to be extended has {n}."),
+    "free_memory_slots": Text("Free memory slots not specified: check that each server to be upgraded has {n}."),
+    "free_bays": Text("Free drive bays not specified: check that each server to be upgraded has {n}."),
+    "free_pcie_slots": Text("Free PCIe slots not specified: check that each server to be upgraded has {n}."),
 }
 
 
@@ -31,7 +31,7 @@ def depends_on(cluster: Cluster) -> Iterator[Finding]:
     """Say what is not known of the servers, and what was taken in its place."""
     context, servers = cluster.context, cluster.servers
     if any(one.threads is None for one in servers):
-        text = Text("The threads are not known: one per core is counted. With two, the host takes fewer cores.")
+        text = Text("The thread count is unknown: one per core is assumed. With two, the host uses fewer cores.")
         yield context.finding(Level.ADVICE, "host.threads", text)
     for one in servers:
         if one.cpu and one.core_share is not None and one.core_share != 1:
@@ -41,8 +41,8 @@ def depends_on(cluster: Cluster) -> Iterator[Finding]:
     fewest = min((sum(port.count for port in one.ports) for one in servers if one.ports), default=wanted)
     if cluster.shape.nodes > 1 and fewest < wanted:
         text = Text(
-            "A server has {n:port|ports} where a new one would have {wanted}, so networks share them. Give Corosync a "
-            "port of its own: under load, nodes may otherwise restart themselves."
+            "A server has {n:port|ports} where a new one would have {wanted}, so networks share ports. Give Corosync "
+            "a dedicated port; otherwise nodes may reboot under load."
         )
         yield context.finding(Level.WARNING, "network.corosync_links", text.filled(n=fewest, wanted=wanted))
     yield from _storage(cluster)
@@ -57,12 +57,12 @@ def _storage(cluster: Cluster) -> Iterator[Finding]:
             yield from on_luns(kept.kind, context)
         return
     if context.demand.disk is None and any(sizes(one, "disk") for one in cluster.servers):
-        text = Text("The hard disks are not counted: no VM says that they are fast enough for it.")
+        text = Text("The hard disks are not counted: no VM is marked as suitable for hard disks.")
         yield context.finding(Level.WARNING, "existing.storage", text)
     if storage in (StorageKind.CEPH, StorageKind.ZFS):
         text = Text(
-            "Ceph and ZFS need drives without hardware RAID, flash with power-loss protection, and system drives "
-            "besides: check the servers for these."
+            "Ceph and ZFS need drives without hardware RAID, flash with power-loss protection, and separate boot "
+            "drives: check that the servers have these."
         )
         yield context.finding(Level.ADVICE, "existing.storage", text)
     for medium in STAND_INS if storage is StorageKind.CEPH else ():
@@ -80,20 +80,20 @@ def to_check(plan: Plan) -> Iterator[Finding]:
         if unknown:
             yield context.finding(Level.WARNING, f"existing.{kind}", words.filled(n=max(unknown.values())))
     if any(kind == "free_memory_slots" and plan.old[at].memory_type is None for at, kind, _ in plan.taken):
-        text = Text("The type of memory is not known: {type} is offered.", type=USUAL_MEMORY)
+        text = Text("The memory type is unknown: {type} is offered.", type=USUAL_MEMORY)
         yield context.finding(Level.WARNING, "existing.free_memory_slots", text)
     if plan.taken:
         text = Text(
-            "Before ordering, check the added parts against the maker’s rules for these servers: which modules go "
-            "together, the size of the bays, and the trays."
+            "Before ordering, check the added parts against the manufacturer’s rules for these servers: module "
+            "combinations, bay size and drive trays."
         )
         yield context.finding(Level.ADVICE, "choice.parts_checked", text)
     if plan.new:
-        text = Text("The new nodes need free ports in the existing network: check their number and their connectors.")
+        text = Text("The new nodes need free ports in the existing network: check the number and connector type.")
         yield context.finding(Level.ADVICE, "network.production_links", text)
     if plan.new and plan.cluster.shape.storage is StorageKind.CEPH and not plan.new[0].drives:
         text = Text(
-            "The new nodes have no drives for Ceph: their VMs use the pool of the others, which is large enough."
+            "The new nodes have no Ceph drives: their VMs use the pool on the other nodes, which is large enough."
         )
         yield context.finding(Level.ADVICE, "existing.storage", text)
 

@@ -74,7 +74,7 @@ def lasting(cluster: Cluster, key: str, ledger: Ledger) -> Iterator[Lasting]:
     for failures, (_, memory) in cluster.cases.items():
         vcpus = asked.surviving_vcpus if failures else asked.counted_vcpus
         given = {"vcpus": (vcpus, "vcpus"), "ratio": (asked.vcpus_per_core, "vcpus/core")}
-        title = Text("{figure}: needed", figure=_title("cores", failures))
+        title = Text("{figure}: required", figure=_title("cores", failures))
         needed = ledger.figure(f"{key}.cores_{failures}_needed", title, CORES_NEEDED, "cores", given), memory
         rows = []
         for which, (resource, unit) in enumerate(resources):
@@ -89,7 +89,7 @@ def lasting(cluster: Cluster, key: str, ledger: Ledger) -> Iterator[Lasting]:
 
 
 def _title(resource: Resource, failures: int) -> Text:
-    down = Text("{figure} while {n:server is|servers are} down", figure=_NAMES[resource], n=failures)
+    down = Text("{figure} with {n:server|servers} down", figure=_NAMES[resource], n=failures)
     return down if failures else _NAMES[resource]
 
 
@@ -104,7 +104,7 @@ def _dated(row: Lasting, key: str, context: Context, ledger: Ledger) -> Lasting:
         "needed": (row.needed, unit),
         "growth": (context.answers.growth, "share"),
     }
-    title = Text("Months until used up: {resource}", resource=_title(row.resource, row.failures))
+    title = Text("Months until exhausted: {resource}", resource=_title(row.resource, row.failures))
     months = ledger.figure(f"{key}.{row.resource}_{row.failures}_months", title, MONTHS_LEFT, "months", given)
     return row if months > _farthest(context) else replace(row, months=months, until=day_after(context.on, months))
 

@@ -58,7 +58,7 @@ def with_system(plan: Plan, variants: Sequence[Variant]) -> tuple[Plan, list[Var
     catalogue = plan.cluster.context.catalogue
     drives = [(part, n) for part, n in plan.inside if isinstance(part, Drive)]
     cards = [part for part, n in plan.inside if isinstance(part, Adapter) for _ in range(n)]
-    items = [Item("nodes", *boot_mirror(catalogue), Text("Mirrored system drives, apart from the VMs' data"))]
+    items = [Item("nodes", *boot_mirror(catalogue), Text("Mirrored boot drives, separate from VM data"))]
     if (controller := controller_of(plan.cluster.shape.storage, drives, catalogue)) is not None:
         items.append(Item("nodes", controller, 1, Text("Connects the drives")))
     slots, either = len(cards) + (controller is not None), sum("ocp" in card.slots for card in cards)

@@ -36,8 +36,8 @@ def networked(plan: Plan, backup: BackupPlan | None) -> Networked:
             plan, gbps[need.name] = made, need.gbps
             continue
         text = Text(
-            "The separate network “{network}” is not included: a server has no free slot for its card, or the "
-            "catalogue lacks the parts.",
+            "The separate network “{network}” is not included: a server has no free slot for its card, or the parts "
+            "are missing from the catalogue.",
             network=NETWORKS[need.name],
         )
         findings.append(context.finding(Level.WARNING, "existing.free_pcie_slots", text))
@@ -50,7 +50,7 @@ def not_included(wired: Sequence[Networked], backup: bool, context: Context) -> 
     for one in wired:
         yield from one.findings
     if not wired and (answers.backup.own_network or answers.management_network):
-        text = Text("Separate networks are not included: name the existing servers, which need ports for them.")
+        text = Text("Separate networks are not included: specify the existing servers, which need ports for them.")
         yield context.finding(Level.WARNING, "existing.free_pcie_slots", text)
     elif answers.backup.own_network and answers.backup_wanted and not backup:
         text = Text("The backup network is not included: it is planned only together with a backup server.")

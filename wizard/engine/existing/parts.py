@@ -88,7 +88,7 @@ def _with_drives(plan: Plan, drive: Drive, medium: Medium, numbers: Sequence[int
             continue
         drives = (*plan.cluster.servers[place].drives, ServerDrives(count=number, size=drive.bytes, kind=medium))
         if place < plan.kept:
-            item = Item("nodes", drive, number, Text("Into free bays, {n} per server", n=number))
+            item = Item("nodes", drive, number, Text("For free bays, {n} per server", n=number))
             plan = plan.fitted(place, "free_bays", item, drives=drives)
         else:
             plan = plan.built(
@@ -107,7 +107,7 @@ def with_memory(plan: Plan) -> Iterator[Plan]:
         for number, (own, some) in enumerate(zip(has, kits, strict=True)):
             if some and own < level:
                 kit = next((one for one in some if own + one.bytes >= level), some[-1])
-                item = Item("nodes", kit.module, kit.count, Text("Into free slots, {n} per server", n=kit.count))
+                item = Item("nodes", kit.module, kit.count, Text("For free slots, {n} per server", n=kit.count))
                 made = made.fitted(number, "free_memory_slots", item, memory=plan.old[number].memory + kit.bytes)
         yield made
 

@@ -29,10 +29,10 @@ def is_rebuild(existing: Existing, topology: Topology, *, adds_nodes: bool) -> b
 def rebuild_reason(existing: Existing, topology: Topology) -> Text:
     """Say what runs today, and as what the servers were judged instead."""
     if existing.topology is None or _is_unreplicated(existing):
-        today = Text("The VMs are on local storage without replicas: today no VM survives the failure of its node.")
+        today = Text("The VMs are on local storage without replicas: currently no VM survives the failure of its node.")
     else:
-        today = Text("Today the topology is “{name}”.", name=TOPOLOGIES[existing.topology])
-    return Text("{today} The figures are for a rebuild as “{name}”.", today=today, name=TOPOLOGIES[topology])
+        today = Text("The current topology is “{name}”.", name=TOPOLOGIES[existing.topology])
+    return Text("{today} The figures assume conversion to “{name}”.", today=today, name=TOPOLOGIES[topology])
 
 
 def _is_unreplicated(existing: Existing) -> bool:

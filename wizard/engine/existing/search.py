@@ -124,14 +124,14 @@ class Place:
         there = sum(one.count for one in self.existing.servers)
         for kind in self.kinds:
             if (first := next(self.plans(kind), None)) is None:
-                text = Text("With {n:server|servers} this topology cannot be built as required.", n=there)
+                text = Text("With {n:server|servers}, this topology cannot be built as required.", n=there)
             else:
                 text = Text("It needs {n:more server|more servers}.", n=first.added)
             other = kind.against(self.context) or (self.context.reason("cluster.nodes_minimum", text),)
             cluster = self.as_they_are.get(kind.id)
             reasons = other if cluster is None else tuple(cluster.against())
             if cluster is not None and cluster.rebuild:
-                reasons += (self.context.reason("existing.storage", Text("It takes a rebuild.")),)
+                reasons += (self.context.reason("existing.storage", Text("This requires a conversion.")),)
             yield Tried(kind.id, reasons)
 
     def ways(self, limit: int) -> dict[Way, Plan]:

@@ -66,7 +66,10 @@ def standing(owned: Owned, context: Context, parts: Catalogue, new_cents: int | 
     bought = backup if owned.backup or not owned.existing.servers else None
     setting = Setting(existing, owned.hardware, replace(context, catalogue=parts), bought, keys)
     if not owned.existing.servers:
-        words = Text("Your servers stay"), Text("They are not named, so only what stands beside them is sized.")
+        words = (
+            Text("Your servers are retained"),
+            Text("They have not been specified, so only the additions are sized."),
+        )
         return Standing(
             "enough", *words, None, None, None, Missing(), (), extension("parts", {}, setting), (), (), (), ()
         )
@@ -205,13 +208,13 @@ def _storage_in_use(cluster: Cluster) -> Iterator[Text]:
     today = after(cluster, 0)
     used, disks = cluster.existing.storage_used, today.context.demand.disk_bytes
     if used is not None and disks - used >= (today.missing.usable_bytes or cluster.missing.usable_bytes):
-        text = Text("The disks of the VMs count with their full size of {disks:size}; {used:size} are in use today.")
+        text = Text("VM disks are counted at their full size of {disks:size}; {used:size} is currently in use.")
         yield text.filled(disks=disks, used=used)
     for one in cluster.existing.storage if cluster.shape.storage is StorageKind.EXTERNAL else ():
         if one.other_data:
             text = Text(
-                "Of the {size:size} of the storage system, other data takes up {other:size}. If these are further "
-                "disks of the VMs, add them to the VMs."
+                "Other data takes up {other:size} of the storage system’s {size:size}. If this is additional VM "
+                "disks, add them to the VMs."
             )
             yield text.filled(size=one.usable, other=one.other_data)
 
@@ -219,24 +222,24 @@ def _storage_in_use(cluster: Cluster) -> Iterator[Text]:
 def _reasons(cluster: Cluster) -> list[Text]:
     reasons = [one.text for one in cluster.against()]
     if not reasons:
-        because = Text("They carry all VMs to the end of the planning period.")
+        because = Text("They can run all VMs until the end of the planning period.")
         if failures := max(cluster.cases):
             because = Text(
-                "They carry the VMs to the end of the planning period, also while {n:server is|servers are} down.",
+                "They can run the VMs until the end of the planning period, even with {n:server|servers} down.",
                 n=failures,
             )
         return [because]
     short = [words for _, words in lacking(cluster.missing)]
     if short:
-        first = Text("At the end of the planning period they are short of {what}.")
+        first = Text("At the end of the planning period, they are short of {what}.")
         if max(cluster.cases):
             first = Text(
-                "At the end of the planning period, with room for the planned failure, they are short of {what}."
+                "At the end of the planning period, allowing for the planned failure, they are short of {what}."
             )
         if not cluster.context.answers.growth:
-            first = Text("That is for the VMs of today, without growth.")
+            first = Text("This applies to the current VMs, without growth.")
             if max(cluster.cases):
-                first = Text("That is for the VMs of today, with room for the planned failure and without growth.")
+                first = Text("This applies to the current VMs, allowing for the planned failure but not for growth.")
         reasons[: len(short)] = [first.filled(what=joined(short))]
     return reasons
 
@@ -246,16 +249,16 @@ def _unbuilt(place: Place, tried: Sequence[Tried]) -> tuple[Text, Text]:
     answers, there = place.context.answers, sum(one.count for one in place.existing.servers)
     more = min((plan.added for kind in place.kinds for plan in islice(place.plans(kind), 1)), default=None)
     if more is not None:
-        because = Text("The requirements take at least {n:more server|more servers}.", n=more)
+        because = Text("Meeting the requirements takes at least {n:more server|more servers}.", n=more)
     elif there > answers.nodes_maximum:
         because = Text(
-            "A cluster is planned with up to {n:node|nodes}: judge each one in a project of its own.",
+            "Clusters are planned with up to {n:node|nodes}: assess each cluster in a separate project.",
             n=answers.nodes_maximum,
         )
     else:
         wanted = Topology.STRETCH_CEPH if answers.survive_site_loss else Topology.HCI_CEPH
         reasons = [reason.text for one in sorted(tried, key=lambda one: one.id is not wanted) for reason in one.reasons]
-        because = next(iter(reasons), Text("They cannot form the topology that the project specifies."))
+        because = next(iter(reasons), Text("They cannot form the topology specified in the project."))
     return Text("No, not as they are"), because
 
 
@@ -263,7 +266,9 @@ def decided(found: Standing, existing: Existing, new_net: Decimal | None, rules:
     """Return a priced verdict without the ways that cost more than everything new, and with the one that is offered."""
     ways = [one for one in found.ways if found.verdict == "enough" or new_net is None or one.price.total_net <= new_net]
     if not ways:
-        text = Text("{why} No additions were found that mend this for less than new servers cost.", why=found.because)
+        text = Text(
+            "{why} No upgrade was found that fixes this for less than the cost of new servers.", why=found.because
+        )
         why = Finding(Level.WARNING, "existing.nodes_beyond", text, rules["existing.nodes_beyond"].source)
         return replace(found, verdict="replace", extension=None, others=(), findings=(why, *found.findings))
     wanted = next((one for one in ways if one.way == existing.way), ways[0])

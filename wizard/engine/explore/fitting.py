@@ -30,7 +30,7 @@ from wizard.model.text import Text
 PartKind = Literal["platform", "cpu", "drive"]
 """What a project can ask for by name, as the field of its preferences."""
 
-_NOT_EVERYWHERE: Final = Text("No design can use it at one site or more.")
+_NOT_EVERYWHERE: Final = Text("At one or more sites, no design can use it.")
 
 
 def parts_of(catalogue: Catalogue, kind: PartKind) -> Sequence[Part]:

@@ -108,14 +108,14 @@ def _reached(step: Step, design: Design, trials: Trials) -> Text:
 
 def _data_lost(minutes: Fraction | int, asked: Fraction | int) -> Text:
     return Text(
-        "up to {minutes:minutes} instead of {asked:minutes} of data lost when a node fails",
+        "data loss of up to {minutes:minutes} instead of {asked:minutes} when a node fails",
         minutes=minutes,
         asked=asked,
     )
 
 
 def _standing_still(minutes: Fraction | int, asked: Fraction | int) -> Text:
-    return Text("{minutes:minutes} instead of {asked:minutes} until the VMs run again", minutes=minutes, asked=asked)
+    return Text("VM recovery time of {minutes:minutes} instead of {asked:minutes}", minutes=minutes, asked=asked)
 
 
 def _consequences(step: Step, judged: JudgedTopology | None, trials: Trials) -> Iterator[Text]:
@@ -125,18 +125,18 @@ def _consequences(step: Step, judged: JudgedTopology | None, trials: Trials) -> 
     now, before = judged.design.recovery, trials.best.design.recovery
     if step.requirement != "availability.rpo_minutes" and _worse(now.rpo_minutes, before.rpo_minutes):
         yield Text(
-            "{minutes:minutes} instead of {before:minutes} of data may be lost",
+            "possible data loss of {minutes:minutes} instead of {before:minutes}",
             minutes=now.rpo_minutes,
             before=before.rpo_minutes,
         )
     if step.requirement != "availability.rto_minutes" and _worse(now.rto_minutes, before.rto_minutes):
         yield Text(
-            "{minutes:minutes} instead of {asked:minutes} until the VMs run again",
+            "VM recovery time of {minutes:minutes} instead of {asked:minutes}",
             minutes=now.rto_minutes,
             asked=before.rto_minutes,
         )
     if step.requirement != "availability.survive_site_loss" and before.site_loss_survived > now.site_loss_survived:
-        yield Text("the loss of a site is no longer survived")
+        yield Text("the loss of a site is no longer tolerated")
 
 
 def _worse(now: Fraction | int | None, before: Fraction | int | None) -> bool:
@@ -153,7 +153,7 @@ _PINS = {
     "cpu": Text("processor"),
     "cpu_vendor": Text("processor vendor"),
     "drive": Text("drive"),
-    "copies": Text("copies"),
+    "copies": Text("replicas"),
 }
 
 
@@ -164,7 +164,7 @@ def _pins(trials: Trials) -> Iterator[Step]:
     if pinned:
         yield Step(
             "preferences",
-            Text("free choice instead of the fixed selection: {names}", names=named(_PINS, *pinned)),
+            Text("no longer pinned: {names}", names=named(_PINS, *pinned)),
             changed(trials.project, "preferences", **dict.fromkeys(pinned)),
         )
 
@@ -176,7 +176,7 @@ def _third_place(trials: Trials) -> Iterator[Step]:
         witness = Site(name=_free_name(project), role="witness")
         yield Step(
             "sites",
-            Text("a third place with one small machine, the witness: the other site takes over by itself"),
+            Text("a third location with one small machine as the witness: failover to the other site is automatic"),
             project.model_copy(update={"sites": (*project.sites, witness)}),
         )
 
@@ -202,7 +202,7 @@ def _restart(trials: Trials) -> Iterator[Step]:
         )
     yield Step(
         "availability.rto_minutes",
-        Text("no limit on recovery time instead of {asked:minutes}", asked=asked),
+        Text("no recovery time limit instead of {asked:minutes}", asked=asked),
         changed(project, "availability", rto_minutes=None),
     )
 
@@ -267,7 +267,7 @@ def _loss(trials: Trials) -> Iterator[Step]:
 
 def _elsewhere(trials: Trials) -> Iterator[Step]:
     if trials.answers.backup_wanted and trials.answers.offsite != "none":
-        yield Step("backup.offsite", Text("no copy of the backups at another place"), trials.backup(offsite="none"))
+        yield Step("backup.offsite", Text("no off-site backup copy"), trials.backup(offsite="none"))
 
 
 def _drives(trials: Trials) -> Iterator[Step]:
@@ -294,7 +294,7 @@ def _site(trials: Trials) -> Iterator[Step]:
     if trials.answers.survive_site_loss:
         yield Step(
             "availability.survive_site_loss",
-            Text("the loss of a site is not survived"),
+            Text("the loss of a site is not tolerated"),
             changed(trials.project, "availability", survive_site_loss=False),
         )
 
@@ -304,7 +304,7 @@ def _failover(trials: Trials) -> Iterator[Step]:
     if trials.answers.ha:
         yield Step(
             "availability.ha",
-            Text("no HA: after a failure the VMs stay down until the repair"),
+            Text("no HA: after a failure, the VMs stay down until the repair is complete"),
             _without_ha(trials.project),
         )
 

@@ -77,7 +77,7 @@ def _inputs(trials: Trials) -> Iterator[_Input]:
     if not answers.backup_wanted:
         return
     backup = trials.backup
-    yield _Input("backup.keep", Text("Backups kept"), lambda by: backup(keep=scaled_keep(answers.keep, by)))
+    yield _Input("backup.keep", Text("Backup retention"), lambda by: backup(keep=scaled_keep(answers.keep, by)))
     if answers.daily_change:
         yield _Input(
             "backup.daily_change_percent",

@@ -15,9 +15,9 @@ from wizard.model.project import Project, Topology
 from wizard.model.text import Text
 from wizard.model.units import count, share
 
-_CHEAPEST = Text("Economy: the cheapest design with one requirement less")
+_CHEAPEST = Text("Economy: the cheapest design with one requirement relaxed")
 _ADDED = Text("it only adds parts to the recommended design, so they can also be bought later")
-_ANEW = Text("it is sized anew, not by adding parts to the recommended design")
+_ANEW = Text("it is sized from scratch, not by adding parts to the recommended design")
 
 
 def economy(found: Sequence[Relaxation], trials: Trials) -> Variant | None:
@@ -44,13 +44,13 @@ def economy(found: Sequence[Relaxation], trials: Trials) -> Variant | None:
     own = figures(trials.best, trials.total)
     if own is not None and chosen.figures.total_net >= own.total_net:
         return None
-    title = Text("Economy: the budget suffices if one requirement is relaxed")
+    title = Text("Economy: within budget if one requirement is relaxed")
     if trials.price is None:
         title = Text("Economy: a design is possible if one requirement is relaxed")
     elif not is_short(trials):
         title = _CHEAPEST
     elif chosen.missing_net is not None:
-        title = Text("Economy: the cheapest design with one requirement less; the budget does not suffice for it")
+        title = Text("Economy: the cheapest design with one requirement relaxed; still over budget")
     return _variant(
         "economy",
         title,
@@ -92,7 +92,7 @@ def growth(trials: Trials) -> Variant | None:
         if gained is None:
             gained = Text("the next purchase is due {more:year|years} later", more=(lasts or 0) - (before or 0))
         if found.total_net == own.total_net:
-            gained = Text("the recommended design already has this reserve")
+            gained = Text("the recommended design already has this headroom")
         room = (_room(found, own),) if found.spare > own.spare else ()
         adds = any(one in project.rules for one in RULES)
         how = (_ADDED if adds else _ANEW,) if found.total_net != own.total_net else ()
@@ -102,7 +102,7 @@ def growth(trials: Trials) -> Variant | None:
 
 def _room(found: Figures, own: Figures) -> Text:
     return Text(
-        "{spare:percent} of spare capacity above the planned demand instead of {own:percent}",
+        "{spare:percent} headroom above planned demand instead of {own:percent}",
         spare=found.spare,
         own=own.spare,
     )
@@ -124,14 +124,14 @@ def _larger(trials: Trials) -> Iterator[tuple[Text, Text | None, Project, Fracti
     if not yearly:
         if topology is not Topology.FLEET:
             yield (
-                Text("Growth: one node more of the same server model"),
+                Text("Growth: one more node of the same server model"),
                 Text("the cores and memory of one node are available before they are needed"),
                 _staged(same, {FIRST_NODES: count(rules(FIRST_NODES)) + 1}),
                 yearly,
                 answers.years,
             )
         percent = rules("choice.growth_percent")
-        yearly, gained, since = share(percent), Text("the demand may grow by {percent} % per year", percent=percent), 0
+        yearly, gained, since = share(percent), Text("demand can grow by {percent} % per year", percent=percent), 0
         title = Text(
             "Growth: the same topology, with {percent} % growth per year over {years:year|years}",
             percent=percent,

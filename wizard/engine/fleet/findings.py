@@ -41,7 +41,7 @@ def between_sites(
     yield context.finding(
         Level.WARNING if context.answers.survive_site_loss else Level.ADVICE,
         "fleet.failover",
-        Text("There is no automatic failover between the sites: after the loss of one its VMs are restored elsewhere."),
+        Text("There is no automatic failover between sites: if one is lost, its VMs are restored elsewhere."),
     )
     yield context.finding(
         Level.ADVICE,
@@ -55,7 +55,7 @@ def between_sites(
         ),
     )
     for name in idle:
-        text = Text("{site} has no VMs: no nodes for VMs are planned there.", site=name)
+        text = Text("{site} has no VMs, so no VM nodes are planned there.", site=name)
         yield context.finding(Level.WARNING, "cluster.nodes_minimum", text)
     if host is not None:
         yield _shared_qdevice(sum(site.design.quorum.qdevice for site in sites), context)
@@ -64,9 +64,9 @@ def between_sites(
 
 def _shared_qdevice(clusters: int, context: Context) -> Finding:
     text = Text(
-        "One machine serves as QDevice for all clusters (sites with one: {n}). Every node has to reach it on "
-        "TCP port {port}, it must not be one of the nodes, and the clusters need different names. It is best "
-        "placed at a location of its own.",
+        "One machine serves as the QDevice for all clusters (sites using it: {n}). Every node must be able to reach "
+        "it on TCP port {port}, it must not be one of the nodes, and the clusters need unique names. Ideally, place "
+        "it at a separate location.",
         n=clusters,
         port=str(context.rules.whole("cluster.qdevice_port")),
     )
@@ -85,7 +85,7 @@ def _enterprise(lines: tuple[BillLine, ...], context: Context, ledger: Ledger) -
     nodes = sum(number for part, number in keys if isinstance(part, Subscription) and part.product in ("pve", "pbs"))
     share = ledger.exact(
         "fleet.enterprise_share",
-        Text("Nodes with a subscription of Basic or more"),
+        Text("Nodes with a Basic or higher subscription"),
         "held / nodes",
         "share",
         {"held": (held, "nodes"), "nodes": (nodes, "nodes")},
@@ -94,14 +94,14 @@ def _enterprise(lines: tuple[BillLine, ...], context: Context, ledger: Ledger) -
     values = {"held": held, "nodes": nodes, "share": share, "least": least}
     if share >= least:
         text = Text(
-            "Basic or more on {held} of {nodes:node|nodes} ({share:percent}): Datacenter Manager's enterprise "
+            "Basic or higher on {held} of {nodes:node|nodes} ({share:percent}): the Datacenter Manager enterprise "
             "repository is included (from {least:percent}).",
             **values,
         )
         return context.finding(Level.ADVICE, "fleet.enterprise_share", text)
     text = Text(
-        "Basic or more on {held} of {nodes:node|nodes} ({share:percent}): Datacenter Manager's enterprise "
-        "repository needs {least:percent}; Community does not count.",
+        "Basic or higher on {held} of {nodes:node|nodes} ({share:percent}): the Datacenter Manager enterprise "
+        "repository requires {least:percent}; Community does not count.",
         **values,
     )
     return context.finding(Level.WARNING, "fleet.enterprise_share", text)

@@ -100,7 +100,7 @@ def _by_hand(judged: JudgedTopology, context: Context) -> JudgedTopology:
     """Return the verdict on a fleet that has to survive the loss of a site: it comes close, and does not fit."""
     reason = context.reason(
         "cluster.stretch_nodes_per_site",
-        Text("The loss of a site has to be survived; its VMs are restored at another one, by hand."),
+        Text("The loss of a site must be tolerated; its VMs are restored manually at another site."),
     )
     return replace(judged, verdict=Verdict.EXCLUDED, reasons=(*judged.reasons, reason))
 
@@ -131,13 +131,14 @@ def _against(context: Context) -> Reason | None:
     if answers.survive_site_loss and not answers.backup_wanted:
         return context.reason(
             "cluster.stretch_nodes_per_site",
-            Text("The loss of 1 site has to be survived; without a backup at the other site no VM can be restored."),
+            Text("The loss of one site must be tolerated; without a backup at the other site, no VM can be restored."),
         )
     if answers.survive_site_loss and not against_stretch(context):
         return context.reason(
             "cluster.stretch_nodes_per_site",
             Text(
-                "The loss of 1 site has to be survived; VMs do not restart by themselves between independent clusters."
+                "The loss of one site must be tolerated; VMs do not fail over automatically between independent "
+                "clusters."
             ),
         )
     return None
@@ -311,19 +312,19 @@ def _sum_compute(designs: list[Design], ledger: Ledger) -> Compute:
 
     return Compute(
         failures_tolerated=min(design.compute.failures_tolerated for design in designs),
-        cores_needed=total("cores_needed", Text("Cores that all VMs need")),
+        cores_needed=total("cores_needed", Text("Cores required by all VMs")),
         cores_available=total("cores_available", Text("Cores for VMs")),
         cores_after_failure=left(
-            "cores_after_failure", Text("Cores after the planned failure, at sites that plan for one")
+            "cores_after_failure", Text("Cores after the planned failure, at sites with a failover reserve")
         ),
-        memory_needed_bytes=total("memory_needed_bytes", Text("Memory that all VMs need")),
+        memory_needed_bytes=total("memory_needed_bytes", Text("Memory required by all VMs")),
         memory_available_bytes=total("memory_available_bytes", Text("Memory for VMs")),
         memory_after_failure_bytes=left(
-            "memory_after_failure_bytes", Text("Memory after the planned failure, at sites that plan for one")
+            "memory_after_failure_bytes", Text("Memory after the planned failure, at sites with a failover reserve")
         ),
-        cores_needed_after_failure=left("cores_needed_after_failure", Text("Cores that the surviving VMs need")),
+        cores_needed_after_failure=left("cores_needed_after_failure", Text("Cores required by the surviving VMs")),
         memory_needed_after_failure_bytes=left(
-            "memory_needed_after_failure_bytes", Text("Memory that the surviving VMs need")
+            "memory_needed_after_failure_bytes", Text("Memory required by the surviving VMs")
         ),
         placement_after_failure=(
             HA_PLACED if any(one.compute.placement_after_failure == HA_PLACED for one in designs) else ALL_PLACED
@@ -343,7 +344,7 @@ def _sum_storage(designs: list[Design], ledger: Ledger) -> Storage:
         min_size=None,
         layout=f"{len(designs)} ×",
         raw_bytes=total("raw_bytes", Text("Raw capacity of all nodes")),
-        nominal_bytes=total("nominal_bytes", Text("Raw capacity divided by the copies")),
+        nominal_bytes=total("nominal_bytes", Text("Raw capacity divided by the replica count")),
         usable_bytes=total("usable_bytes", Text("Usable capacity for VM data")),
         needed_bytes=total("needed_bytes", Text("VM data to be stored")),
         limited_by=Text("each site has its own storage"),
@@ -366,5 +367,5 @@ def _recovery(designs: list[Design]) -> Recovery:
         max(known_losses) if len(known_losses) == len(losses) else None,
         max(known_times) if len(known_times) == len(times) else None,
         False,
-        Text("Each site recovers by itself; the worst of them is shown."),
+        Text("Each site recovers independently; the worst case is shown."),
     )

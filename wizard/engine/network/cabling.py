@@ -293,7 +293,7 @@ def _sets(
             return
 
 
-ACTIVE_BACKUP = Text("active-backup bond over both switches: LACP over both would need MLAG")
+ACTIVE_BACKUP = Text("active-backup bond across both switches: LACP across both would require MLAG")
 
 
 def redundancy(need: NetworkNeed, network: Cabling) -> Text:

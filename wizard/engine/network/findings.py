@@ -22,8 +22,8 @@ def corosync(candidate: Candidate, extras: Extras, context: Context) -> Iterator
     if candidate.shape.nodes == 1:
         return
     text = Text(
-        "The second Corosync link runs over the bonded production network: set LACP to rate fast on nodes and "
-        "switches, so that a lost port is noticed within {seconds} s.",
+        "The second Corosync link runs over the bonded production network: set the LACP rate to fast on nodes and "
+        "switches so that a failed port is detected within {seconds} s.",
         seconds=context.rules("network.lacp_fast_s"),
     )
     yield context.finding(Level.ADVICE, "network.lacp_fast_s", text)
@@ -36,9 +36,9 @@ def slow_production(candidate: Candidate, extras: Extras, context: Context) -> I
     guests, usual = sum(group.count for group in context.answers.groups), rules("network.production_gbps")
     if gbps < usual and guests > shape.nodes * gbps * rules("network.guests_per_gbps"):
         text = Text(
-            "{n:VM reaches|VMs reach} the network over ports of only {gbps} Gbit/s, the speed that the existing "
-            "switches are taken to have. That is too slow for so many. If they have {usual} Gbit/s, state it: the "
-            "nodes then get cards to match. If not, switches of that speed should be bought as well.",
+            "{n:VM reaches|VMs reach} the network over ports of only {gbps} Gbit/s, the assumed speed of the existing "
+            "switches. This is too slow for so many VMs. If the switches support {usual} Gbit/s, specify this and the "
+            "nodes will get matching cards. If not, switches of that speed should also be purchased.",
             n=guests,
             gbps=gbps,
             usual=usual,
@@ -66,8 +66,8 @@ def _narrow(stack: Stack, place: str, rule: str, context: Context) -> Iterator[F
     needed, ports = load / rules("network.link_share"), stack.gbps_to(place)
     if needed > ports:
         text = Text(
-            "The new switches' ports for the storage system carry {ports} Gbit/s in total; the VMs' I/O "
-            "needs {needed:number} Gbit/s: use more of their free ports.",
+            "The storage system ports on the new switches carry {ports} Gbit/s in total, but VM I/O needs "
+            "{needed:number} Gbit/s: use more of the free ports.",
             ports=ports,
             needed=needed,
         )
@@ -79,8 +79,8 @@ def _outside(stack: Stack, place: str, number: int) -> Text:
     count = stack.switches * number
     if place == "array":
         return Text(
-            "Cables from the new switches to the existing storage: {n}, as {gbps} Gbit/s with {connector} "
-            "({switches} × {switch}). Check the distance, and that such ports are free there.",
+            "Cables from the new switches to the existing storage: {n}, at {gbps} Gbit/s with {connector} ({switches} "
+            "× {switch}). Check the distance and that matching ports are free.",
             n=count,
             switches=stack.switches,
             switch=switch,
@@ -89,8 +89,8 @@ def _outside(stack: Stack, place: str, number: int) -> Text:
         )
     if place == "pool":
         return Text(
-            "Uplinks from the new switches to the network of the existing Ceph cluster: {n}, as {gbps} Gbit/s with "
-            "{connector} ({switches} × {switch}), together {total} Gbit/s. All nodes share them: measure the load.",
+            "Uplinks from the new switches to the existing Ceph cluster’s network: {n}, at {gbps} Gbit/s with "
+            "{connector} ({switches} × {switch}), {total} Gbit/s in total. All nodes share them: measure the load.",
             n=count,
             switches=stack.switches,
             switch=switch,
@@ -99,9 +99,9 @@ def _outside(stack: Stack, place: str, number: int) -> Text:
             total=stack.gbps_to(place),
         )
     return Text(
-        "Ports of the new switches for the other site: {n}, as {gbps} Gbit/s with {connector} ({switches} × "
-        "{switch}). The cables in the bill reach the line's equipment on site; transceivers for the distance "
-        "to the other site are not included.",
+        "Inter-site ports on the new switches: {n}, at {gbps} Gbit/s with {connector} ({switches} × {switch}). The "
+        "included cables reach the link’s on-site equipment; transceivers for the distance to the other site are not "
+        "included.",
         n=count,
         switches=stack.switches,
         switch=switch,

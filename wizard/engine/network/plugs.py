@@ -35,12 +35,12 @@ def _free_ports(runs: Sequence[CableRun], context: Context) -> Iterator[Finding]
     wanted = _ends((run for run in runs if run.end.device == "lan"), context)
     if not wanted:
         return
-    text = Text("These ports have to be free in the existing network: {ports}.", ports=_listed(wanted))
+    text = Text("These ports must be free in the existing network: {ports}.", ports=_listed(wanted))
     stated = context.answers.switch_gbps
     if stated < max(gbps for gbps, _ in wanted):
         text = Text(
-            "{told} That network is taken to have {stated} Gbit/s. RJ45 ports adapt to it; for others "
-            "it needs a faster port or a matching transceiver.",
+            "{told} That network is assumed to run at {stated} Gbit/s. RJ45 ports adapt to this speed; other types "
+            "need a faster port or a matching transceiver there.",
             told=text,
             stated=stated,
         )
@@ -54,7 +54,7 @@ def array_ports(runs: Sequence[CableRun], context: Context) -> Iterator[Finding]
     straight = (run for run in runs if run.end.device == "array" and run.start.device.startswith("node-"))
     if wanted := _ends(straight, context):
         text = Text(
-            "These ports have to be free on the existing storage or on the switches in front of it: {ports}.",
+            "These ports must be free on the existing storage or its switches: {ports}.",
             ports=_listed(wanted),
         )
         yield context.finding(Level.ADVICE, "network.storage_links", text)
@@ -79,8 +79,8 @@ def _management_ports(runs: Sequence[CableRun], machines: Iterable[NodeSet], con
     left = boards - sum(run.network == BMC for run in runs)
     if left > 0:
         text = Text(
-            "{n:remote management port (BMC) has|remote management ports (BMC) have} to be connected to "
-            "the existing network (1 Gbit/s); the bill contains no cables for that.",
+            "{n:remote management port (BMC)|remote management ports (BMC)} must be connected to the existing network "
+            "(1 Gbit/s); cables for this are not included.",
             n=left,
         )
         yield context.finding(Level.ADVICE, "network.management_switches", text)
@@ -96,9 +96,9 @@ def _single_card(runs: Sequence[CableRun], context: Context) -> Iterator[Finding
     alone = [name for name, cards in used.items() if len(cards) > 1 and len(set(cards)) == 1]
     if alone and any("node-2" in (run.start.device, run.end.device) for run in runs):
         text = Text(
-            "Networks with all their ports on one card of a node: {networks}. If that card fails, the node loses "
-            "these networks. HA reacts only if the node also loses its quorum: otherwise VMs that are cut off from "
-            "users or disks wait for an administrator.",
+            "Networks with all their ports on a single card in a node: {networks}. If that card fails, the node loses "
+            "these networks. HA responds only if the node also loses quorum; otherwise, VMs cut off from users or "
+            "disks need manual intervention.",
             networks=named(NETWORKS, *alone),
         )
         yield context.finding(Level.ADVICE, "default.node_failures", text)

@@ -60,7 +60,7 @@ def _title(causes: Sequence[str]) -> Text:
 
 
 def _load(*causes: str) -> tuple[str, Text]:
-    return f"contention.{'_'.join(causes)}.load_gbps", Text("{what}: load on the port", what=_title(causes))
+    return f"contention.{'_'.join(causes)}.load_gbps", Text("{what}: port load", what=_title(causes))
 
 
 def _backups(
@@ -110,7 +110,7 @@ def _migrations(moved: Traffic, others: Sequence[_Transfer], ledger: Ledger) -> 
 def _left(one: _Transfer, shape: Shape, ledger: Ledger) -> Contention:
     left = ledger.exact(
         f"contention.{'_'.join(one.causes)}.left_gbps",
-        Text("{what}: left for the others on the port", what=_title(one.causes)),
+        Text("{what}: port bandwidth left for other traffic", what=_title(one.causes)),
         "max(0, gbps - load)",
         "gbps",
         {"gbps": (one.gbps, "gbps"), "load": (one.load, "gbps")},
@@ -137,8 +137,9 @@ def starved(rows: Sequence[Contention], context: Context) -> Iterator[Finding]:
     for network in dict.fromkeys(one.network for one in heavy):
         worst = min((one for one in heavy if one.network == network), key=lambda one: one.left_gbps)
         text = Text(
-            "{what} takes up to {load:number} of {gbps} Gbit/s ({network}). That leaves {left:number} Gbit/s for: "
-            "{others}. If they suffer, limit it to {share:percent} of the port; it then takes longer.",
+            "{what} uses up to {load:number} of {gbps} Gbit/s ({network}). This leaves {left:number} Gbit/s for: "
+            "{others}. If that traffic is affected, limit the transfer to {share:percent} of the port; it will then "
+            "take longer.",
             what=_title(worst.causes),
             load=worst.load_gbps,
             gbps=worst.gbps,
@@ -148,5 +149,5 @@ def starved(rows: Sequence[Contention], context: Context) -> Iterator[Finding]:
             share=share,
         )
         if "corosync" in worst.others:
-            text = Text("{told} While the first Corosync link is down, this load can make nodes restart.", told=text)
+            text = Text("{told} While the first Corosync link is down, this load can cause nodes to reboot.", told=text)
         yield context.finding(Level.ADVICE, "network.bulk_share", text)

@@ -58,7 +58,7 @@ def traffic(candidate: Candidate, context: Context, ledger: Ledger) -> Traffic |
         case StorageKind.ZFS:
             found |= _resync(candidate, context, ledger)
         case _:
-            found["text"] = Text("The data is on the shared storage: after a node failure nothing has to be copied.")
+            found["text"] = Text("The data is on shared storage: nothing has to be copied after a node failure.")
     if candidate.shape.sites > 1:
         found |= _between_sites(candidate, context, ledger)
     return Traffic(**found)
@@ -79,17 +79,17 @@ def _evacuation(candidate: Candidate, context: Context, ledger: Ledger) -> dict[
         moving = Fraction(0)
     size = ledger.figure(
         "traffic.evacuation_bytes",
-        Text("Memory of one node's VMs that are moved by live migration"),
+        Text("VM memory to live-migrate from one node"),
         "ceil(memory / nodes)",
         "bytes",
         {"memory": (moving, "bytes"), "nodes": (candidate.shape.nodes, "nodes")},
     )
     ledger.figure(
-        "traffic.evacuation_gbps", Text("Port that live migration uses"), "gbps", "gbps", {"gbps": (gbps, "gbps")}
+        "traffic.evacuation_gbps", Text("Port used for live migration"), "gbps", "gbps", {"gbps": (gbps, "gbps")}
     )
     minutes = ledger.figure(
         "traffic.evacuation_minutes",
-        Text("Minimum time to empty a node"),
+        Text("Minimum node evacuation time"),
         EVACUATION,
         "minutes",
         {
@@ -118,8 +118,8 @@ def _ceph(candidate: Candidate, context: Context, ledger: Ledger) -> dict[str, A
     found: dict[str, Any] = {"write_limit_bytes_per_second": _write_limit(candidate, gbps, context, ledger)}
     if not rebuild.heals(shape):
         text = Text(
-            "The copies on a failed node are not rebuilt elsewhere: every other node at its site "
-            "already holds one. They are rebuilt once the node is repaired."
+            "A failed node’s replicas are not rebuilt elsewhere, because every other node at its site already has "
+            "one. They are rebuilt once the node is repaired."
         )
         return found | {"text": text}
     return found | _rebuild(candidate, gbps, context, ledger)
@@ -143,9 +143,9 @@ def _write_limit(candidate: Candidate, gbps: int, context: Context, ledger: Ledg
     }
     across = _across(candidate, context)
     if not across:
-        title = Text("Highest write rate of all VMs together, limited by ports and copies")
+        title = Text("Maximum combined VM write rate, limited by ports and replicas")
         return ledger.figure("traffic.write_limit_bytes_per_second", title, f"floor({WRITES})", "bytes/s", inputs)
-    title = Text("Highest write rate of all VMs together, limited by ports, copies and the link between the sites")
+    title = Text("Maximum combined VM write rate, limited by ports, replicas and the inter-site link")
     crossing = CROSSING.format(path=next(iter(across)) if len(across) == 1 else f"min({', '.join(across)})")
     return ledger.figure(
         "traffic.write_limit_bytes_per_second",
@@ -177,18 +177,18 @@ def ceph_gbps(candidate: Candidate) -> int:
 def _rebuild(candidate: Candidate, gbps: int, context: Context, ledger: Ledger) -> dict[str, Any]:
     shape, pools = candidate.shape, candidate.storage.pools
     size = ledger.amount(
-        "traffic.rebuild_bytes", Text("Data of a lost node"), rebuild.lost_bytes(shape, context), "bytes"
+        "traffic.rebuild_bytes", Text("Data on a failed node"), rebuild.lost_bytes(shape, context), "bytes"
     )
     links = ledger.amount(
         "traffic.rebuild_link_rate",
-        Text("Copy rate over the ports of all receiving nodes, beside their clients"),
+        Text("Rebuild rate over the ports of all receiving nodes, alongside client traffic"),
         rebuild.link_rate(shape, gbps),
         "bytes/s",
     )
     drives = _drive_rate(shape, pools, size, context, ledger)
     minutes = ledger.figure(
         "traffic.rebuild_minutes",
-        Text("Time until the copies on a failed node are rebuilt"),
+        Text("Time to rebuild a failed node’s replicas"),
         REBUILD,
         "minutes",
         {
@@ -205,13 +205,13 @@ def _rebuild(candidate: Candidate, gbps: int, context: Context, ledger: Ledger) 
         "rebuild_minutes": minutes,
         "rebuild_gbps": load,
         "rebuild_link_share": share,
-        "text": Text("The other nodes rebuild the copies of a failed node; {limit} limit the speed.", limit=limit),
+        "text": Text("The other nodes rebuild a failed node’s replicas; {limit} limit the speed.", limit=limit),
     }
 
 
 def _drive_rate(shape: Shape, pools: Sequence[Pool], size: int, context: Context, ledger: Ledger) -> Any:
     """Return the rate at which the drives take a lost node's data: the pools side by side, until the last is done."""
-    title = Text("Copy rate of the drives of all receiving nodes")
+    title = Text("Rebuild rate of the drives in all receiving nodes")
     rates = [rebuild.drive_rate(shape, pool.drives, osd_kind(pool.drive)) for pool in pools]
     if len(pools) == 1:
         return ledger.amount("traffic.rebuild_drive_rate", title, rates[0], "bytes/s")
@@ -230,7 +230,7 @@ def _rebuild_load(
     """Return what a rebuild takes of the port of each receiver, in Gbit/s and as a share."""
     load = ledger.exact(
         "traffic.rebuild_gbps",
-        Text("Load of the rebuild on the port of each receiver"),
+        Text("Rebuild load on each receiving node’s port"),
         "min(links, drives) / receivers * bits / gb",
         "gbps",
         {"links": links, "drives": drives, "receivers": (takers, "nodes"), "bits": (BITS_PER_BYTE, ""), "gb": (GB, "")},
@@ -249,11 +249,11 @@ def _resync(candidate: Candidate, context: Context, ledger: Ledger) -> dict[str,
     shape = candidate.shape
     gbps = next(kind.gbps for need, kind in candidate.network.ports if need.name == _REPLICATION)
     size = ledger.amount(
-        "traffic.rebuild_bytes", Text("Data of a lost node"), rebuild.lost_bytes(shape, context), "bytes"
+        "traffic.rebuild_bytes", Text("Data on a failed node"), rebuild.lost_bytes(shape, context), "bytes"
     )
     minutes = ledger.figure(
         "traffic.rebuild_minutes",
-        Text("Time until a repaired node has its replicas again"),
+        Text("Time to resync a repaired node’s replicas"),
         RESYNC,
         "minutes",
         {
@@ -265,14 +265,14 @@ def _resync(candidate: Candidate, context: Context, ledger: Ledger) -> dict[str,
     )
     share = ledger.exact(
         "traffic.rebuild_link_share",
-        Text("Share of the port that replication takes"),
+        Text("Share of the port used by replication"),
         "share",
         "share",
         share="replication.link_share",
     )
     load = ledger.exact(
         "traffic.rebuild_gbps",
-        Text("Load of the replication on the port of the repaired node"),
+        Text("Replication load on the repaired node’s port"),
         "gbps * share",
         "gbps",
         {"gbps": (gbps, "gbps"), "share": share},
@@ -282,7 +282,7 @@ def _resync(candidate: Candidate, context: Context, ledger: Ledger) -> dict[str,
         "rebuild_minutes": minutes,
         "rebuild_gbps": load,
         "rebuild_link_share": share,
-        "text": Text("When the lost node is repaired, its replicas are sent anew."),
+        "text": Text("Once the failed node is repaired, its replicas are sent again."),
     }
 
 
@@ -299,7 +299,7 @@ def _between_sites(candidate: Candidate, context: Context, ledger: Ledger) -> di
     shape, demand = candidate.shape, context.demand
     load = ledger.exact(
         "traffic.site_load_gbps",
-        Text("Load of the VMs' writes and reads on the link between the sites"),
+        Text("VM read and write load on the inter-site link"),
         SITE_LOAD,
         "gbps",
         {
@@ -317,7 +317,7 @@ def _between_sites(candidate: Candidate, context: Context, ledger: Ledger) -> di
     )
     needed = ledger.exact(
         "traffic.site_gbps_needed",
-        Text("Bandwidth needed between the sites"),
+        Text("Required inter-site bandwidth"),
         "max(load / link_share, least)",
         "gbps",
         {"load": load},
@@ -328,7 +328,7 @@ def _between_sites(candidate: Candidate, context: Context, ledger: Ledger) -> di
     stated = None if link is None else link.gbps
     if stated is not None:
         ledger.figure(
-            "traffic.site_gbps", Text("Stated bandwidth between the sites"), "gbps", "gbps", {"gbps": (stated, "gbps")}
+            "traffic.site_gbps", Text("Specified inter-site bandwidth"), "gbps", "gbps", {"gbps": (stated, "gbps")}
         )
     return {"site_load_gbps": load, "site_gbps_needed": needed, "site_gbps": stated}
 
@@ -342,11 +342,11 @@ def _findings(candidate: Candidate, figures: Traffic, context: Context) -> Itera
     if figures.evacuation_bytes:
         yield _emptied(candidate, figures, context)
     else:
-        text = Text("All VMs are bound to their node: they are shut down while it is being maintained.")
+        text = Text("All VMs are tied to their node: they are shut down during node maintenance.")
         yield context.finding(Level.WARNING, "cluster.local_resources", text)
     if candidate.shape.storage is StorageKind.CEPH and figures.rebuild_minutes is not None:
         text = Text(
-            "The copies of a lost node are made again within about {minutes:minutes}.",
+            "A failed node’s replicas are rebuilt within about {minutes:minutes}.",
             minutes=figures.rebuild_minutes,
         )
         yield context.finding(Level.ADVICE, "ceph.recovery_link_share", text)
@@ -357,12 +357,14 @@ def _findings(candidate: Candidate, figures: Traffic, context: Context) -> Itera
 
 def _emptied(candidate: Candidate, figures: Traffic, context: Context) -> Finding:
     text = Text(
-        "Emptying a node by live migration takes at least {minutes:minute|minutes} at {gbps} Gbit/s.",
+        "Evacuating a node by live migration takes at least {minutes:minute|minutes} at {gbps} Gbit/s.",
         minutes=figures.evacuation_minutes,
         gbps=figures.evacuation_gbps,
     )
     if not candidate.shape.failures:
-        text = Text("{told} No node keeps room for another's VMs, so some may have to be stopped for that.", told=text)
+        text = Text(
+            "{told} No node reserves capacity for another node’s VMs, so some may have to be stopped.", told=text
+        )
     return context.finding(Level.ADVICE, "network.link_share", text)
 
 
@@ -371,21 +373,21 @@ def _site_link(candidate: Candidate, figures: Traffic, context: Context) -> Iter
     ports = _across(candidate, context).get("site_ports")
     if needed is not None and ports is not None and ports < needed:
         text = Text(
-            "The new switches' ports for the other site carry {ports} Gbit/s in total; {needed:number} Gbit/s "
-            "are needed: use more of their free ports.",
+            "The inter-site ports on the new switches carry {ports} Gbit/s in total, but {needed:number} Gbit/s is "
+            "required: use more of the free ports.",
             ports=ports,
             needed=needed,
         )
         yield context.finding(Level.WARNING, "network.uplinks_per_switch", text)
     if stated is None:
         text = Text(
-            "The bandwidth between the sites is not known; {needed:number} Gbit/s are needed, on two paths.",
+            "The inter-site bandwidth is unknown; {needed:number} Gbit/s is required, over two paths.",
             needed=needed,
         )
         yield context.finding(Level.WARNING, "network.ceph_gbps_minimum", text)
     elif needed is not None and stated < needed:
         text = Text(
-            "{stated:number} Gbit/s between the sites are too little: {needed:number} Gbit/s are needed.",
+            "{stated:number} Gbit/s between the sites is not enough: {needed:number} Gbit/s is required.",
             stated=stated,
             needed=needed,
         )
@@ -396,14 +398,14 @@ def _switches(candidate: Candidate, context: Context) -> Iterator[Finding]:
     for stack in candidate.network.stacks:
         if stack.width > 1 and not stack.bonds:
             text = Text(
-                "{switch} has no MLAG: the bonds are active-backup, not LACP.",
+                "{switch} does not support MLAG: the bonds are active-backup, not LACP.",
                 switch=Text("{name:part}", name=called(stack.switch)),
             )
             yield context.finding(Level.ADVICE, "network.switches", text)
         if stack.sets > 1 and stack.width > 1:
             text = Text(
-                "{n:pair|pairs} of switches at a site: the cables between the pairs limit the traffic from one "
-                "to another; a larger switch would not have that limit.",
+                "{n:pair|pairs} of switches at one site: the cables between the pairs limit the traffic between them; "
+                "a larger switch would avoid this limit.",
                 n=stack.sets,
             )
             yield context.finding(Level.WARNING, "network.peer_links", text)

@@ -97,23 +97,23 @@ def none_serves(fewest: Shape, context: Context) -> tuple[Reason, ...]:
     """Return why neither what is there nor a new system serves the smallest shape of a topology."""
     needed = Text("{size:size}", size=context.demand.disk_bytes)
     if context.demand.iops:
-        needed = Text("{size} and {iops} I/O operations per second", size=needed, iops=context.demand.iops)
-    why = _unwanted(context) or Text("No system of the catalogue gives that to {n:node|nodes}.", n=fewest.nodes)
-    text = Text("A new storage system for {needed} is needed. {why}", needed=needed, why=why)
+        needed = Text("{size} and {iops} IOPS", size=needed, iops=context.demand.iops)
+    why = _unwanted(context) or Text("No system in the catalogue provides this for {n:node|nodes}.", n=fewest.nodes)
+    text = Text("A new storage system is required for {needed}. {why}", needed=needed, why=why)
     return collect(not_kept(context), context.reason("external.controllers", text))
 
 
 def _unwanted(context: Context) -> Text | None:
     answers = context.answers
     if answers.array == "none":
-        return Text("The project wants none to be bought.")
+        return Text("The project rules out buying one.")
     if answers.array is not None or answers.pinned is Topology.CLUSTER_SHARED:
         return None
     if answers.drive is not None:
-        return Text("It does not take the drive that the project specifies.")
+        return Text("It does not support the drive specified in the project.")
     if answers.node_failures >= context.rules("external.controllers"):
         return Text(
-            "It survives the failure of one of its two controllers; the project plans for {n} at once.",
+            "It tolerates the failure of one of its two controllers; the project allows for {n} at once.",
             n=answers.node_failures,
         )
     return None

@@ -59,7 +59,7 @@ def _in_pool(medium: str, key: str) -> str:
 
 _SUMS = {
     "raw_bytes": Text("Raw capacity of all pools"),
-    "nominal_bytes": Text("Space of all pools without their redundancy"),
+    "nominal_bytes": Text("Capacity of all pools, net of redundancy"),
     "usable_bytes": Text("Usable capacity of all pools"),
     "needed_bytes": Text("VM data to be stored"),
 }
@@ -127,7 +127,7 @@ def _iops(pool: Pool, shape: Shape, array: Filled | None, context: Context, ledg
         seconds = local_seconds(pool.drive, *choice.readers_and_writers(shape, pool, context.rules), context)
     if seconds is None:
         return None
-    title, formula = Text("Operations per second that are planned for"), f"floor(1 / ({seconds.formula.text}))"
+    title, formula = Text("Planned IOPS"), f"floor(1 / ({seconds.formula.text}))"
     given = dict(seconds.given)
     if array is not None:
         formula, given["controller"] = f"min(controller, {formula})", (array.part.iops, "iops")
@@ -194,7 +194,7 @@ def _zfs(
     )
     nominal = ledger.figure(
         "storage.nominal_bytes",
-        Text("Raw capacity divided by the copies"),
+        Text("Raw capacity divided by the replica count"),
         "floor(raw * data / (width * replicas))",
         "bytes",
         {
@@ -248,7 +248,7 @@ def _raid(pool: Pool, array: Filled | None, context: Context, ledger: Ledger, ne
     )
     nominal = ledger.figure(
         "storage.nominal_bytes",
-        Text("Space of the RAID set"),
+        Text("RAID set capacity"),
         "data * drive",
         "bytes",
         {"data": (data, "drives"), "drive": (pool.drive.bytes, "bytes")},
@@ -296,7 +296,7 @@ def _external(context: Context, ledger: Ledger, needed: int) -> Storage:
     raw, nominal = (
         ledger.figure(key, title, "stated", "bytes", {"stated": (existing.usable, "bytes")})
         for key, title in (
-            ("storage.raw_bytes", Text("Usable size as stated")),
+            ("storage.raw_bytes", Text("Usable capacity as specified")),
             ("storage.nominal_bytes", Text("Nominal size: redundancy already deducted")),
         )
     )

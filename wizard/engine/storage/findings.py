@@ -39,7 +39,7 @@ def ceph(candidate: Candidate, extras: Extras, context: Context) -> Iterator[Fin
     for pool in candidate.storage.pools:
         if pool.drives < advised:
             text = Text(
-                "{drives:OSD|OSDs} per node: with {advised} the loss of one costs less capacity.",
+                "{drives:OSD|OSDs} per node: with {advised}, losing one costs less capacity.",
                 drives=pool.drives,
                 advised=advised,
             )
@@ -55,8 +55,8 @@ def system_drives(candidate: Candidate, extras: Extras, context: Context) -> Ite
     rules = context.rules
     most = min(rules("host.arc_maximum"), rules("host.arc_share") * candidate.memory.bytes)
     text = Text(
-        "ZFS mirrors the system drives, and may use up to {most:size} of memory per node as a cache. When VMs need "
-        "that memory, it is freed with a delay. Limit the cache (zfs_arc_max): no VM data is on these drives.",
+        "ZFS mirrors the boot drives and may use up to {most:size} of memory per node as cache. When VMs need that "
+        "memory, it is released only after a delay. Limit the cache (zfs_arc_max): these drives store no VM data.",
         most=whole(most),
     )
     yield context.finding(Level.ADVICE, "host.arc_maximum", text)
@@ -81,9 +81,9 @@ def one_busy_guest(candidate: Candidate, extras: Extras, context: Context) -> It
     ]
     if busy:
         text = Text(
-            "One write after another, Ceph answers about {answers} a second ({latency} ms each). These VMs write more "
-            "often: {names}. That works where they write in parallel; a database that waits for each write is slower "
-            "than on local drives. Test it before you decide.",
+            "With writes issued one at a time, Ceph completes about {answers} per second ({latency} ms each). These "
+            "VMs write more often: {names}. This works if they write in parallel; a database that waits for each "
+            "write will be slower than on local drives. Test before deciding.",
             answers=answers,
             latency=latency,
             names=listed(list(dict.fromkeys(busy))),
@@ -98,15 +98,15 @@ def device_classes(candidate: Candidate, extras: Extras, context: Context) -> It
     pools = candidate.storage.pools
     if len(pools) > 1:
         text = Text(
-            "Give each pool a CRUSH rule for its own device class: without one, Ceph spreads every pool over flash and "
+            "Give each pool a CRUSH rule for its own device class; otherwise Ceph spreads every pool across flash and "
             "hard disks."
         )
         yield context.finding(Level.WARNING, "ceph.device_classes", text)
     for pool in pools:
         if pool.special is not None and pool.width > 1:
             text = Text(
-                "{disks} hard disks of a node share a flash drive for their databases (DB/WAL): if it fails, their "
-                "OSDs are lost together. The usable capacity has room for that.",
+                "{disks} hard disks in a node share one flash drive for DB/WAL: if it fails, all their OSDs are lost. "
+                "The usable capacity allows for this.",
                 disks=pool.width,
             )
             yield context.finding(Level.ADVICE, "ceph.db_share", text)
@@ -116,8 +116,7 @@ def trays(candidate: Candidate, extras: Extras, context: Context) -> Iterator[Fi
     """Say that small drives stand in large bays."""
     if not candidate.variant.holds(candidate.storage.bays, trays=False):
         text = Text(
-            "{platform} has too few bays for 2.5in drives: some of them stand in bays for 3.5in. Order the trays for "
-            "that.",
+            "{platform} has too few 2.5in bays, so some drives go in 3.5in bays. Order suitable trays.",
             platform=Text("{name:part}", name=called(candidate.variant.platform)),
         )
         yield context.finding(Level.ADVICE, "choice.guest_drives", text)
@@ -130,7 +129,7 @@ def existing_storage(candidate: Candidate, extras: Extras, context: Context) -> 
         return
     if context.demand.iops:
         text = Text(
-            "It is not known whether the existing storage delivers {iops} I/O operations per second: measure it.",
+            "It is not known whether the existing storage delivers {iops} IOPS: measure it.",
             iops=context.demand.iops,
         )
         yield context.finding(Level.WARNING, "external.controllers", text)
@@ -150,8 +149,8 @@ def on_luns(kind: str, context: Context) -> Iterator[Finding]:
     """Say what LVM on shared LUNs cannot do."""
     if kind in BLOCK_KINDS:
         text = Text(
-            "LVM on a shared LUN: snapshots are a technology preview, take the full size of the disk, "
-            "and do not cover containers; there are no linked clones."
+            "LVM on a shared LUN: snapshots are a technology preview, take up the full disk size and do not cover "
+            "containers; linked clones are not available."
         )
         yield context.finding(Level.WARNING, "lvm.chain.snapshots", text)
 
@@ -160,8 +159,8 @@ def _abilities(existing: ExternalStorage, context: Context) -> Iterator[Finding]
     plugin = existing.kind == "plugin"
     if plugin:
         text = Text(
-            "The storage plugin comes from the maker of the storage, not from Proxmox: have it confirmed for each new "
-            "version of Proxmox VE. It is planned over Ethernet, with all nodes seeing the same disks."
+            "The storage plugin comes from the storage manufacturer, not from Proxmox: have it confirmed for each new "
+            "Proxmox VE version. The design assumes Ethernet, with all nodes seeing the same disks."
         )
         yield context.finding(Level.WARNING, "external.plugins", text)
     for able, what in ((existing.snapshots, Text("snapshots")), (existing.live_migration, Text("live migration"))):
@@ -169,10 +168,10 @@ def _abilities(existing: ExternalStorage, context: Context) -> Iterator[Finding]
             text = Text("The existing storage does not support {what}.", what=what)
             yield context.finding(Level.WARNING, "external.plugins", text)
         elif plugin and able is None:
-            text = Text("It is not known whether the plugin supports {what}: ask its maker.", what=what)
+            text = Text("It is not known whether the plugin supports {what}: ask the manufacturer.", what=what)
             yield context.finding(Level.WARNING, "external.plugins", text)
         elif plugin:
-            text = Text("The plugin supports {what}, as stated in the project.", what=what)
+            text = Text("The plugin supports {what}, as specified in the project.", what=what)
             yield context.finding(Level.ADVICE, "external.plugins", text)
 
 
@@ -182,22 +181,24 @@ def new_array(candidate: Candidate, extras: Extras, context: Context) -> Iterato
         return
     part = candidate.array.part
     if (reason := not_kept(context)) is not None:
-        yield context.finding(Level.ADVICE, reason.rule, Text("{why} A new one is in the bill.", why=reason.text))
+        yield context.finding(Level.ADVICE, reason.rule, Text("{why} A new one is included.", why=reason.text))
     yield from on_luns(part.protocol, context)
     text = Text(
-        "The storage system has two controllers: if one fails, the other takes over after a short pause. All VMs "
-        "depend on this one device, so it needs a support contract. Bays taken: {taken} of {bays}.",
+        "The storage system has two controllers: if one fails, the other takes over after a brief pause. All VMs "
+        "depend on this one device, so it needs a support contract. Bays used: {taken} of {bays}.",
         taken=candidate.array.drives,
         bays=part.bays,
     )
     yield context.finding(Level.ADVICE, "external.controllers", text)
     if any(need.fabric is Fabric.ARRAY for need in candidate.shape.networks):
-        text = Text("The nodes are cabled straight to the storage system, which has ports for {n}.", n=part.ports.count)
+        text = Text("The nodes are cabled directly to the storage system, which has ports for {n}.", n=part.ports.count)
         yield context.finding(Level.ADVICE, "network.storage_links", text)
 
 
 def onboard(candidate: Candidate, extras: Extras, context: Context) -> Iterator[Finding]:
     """Say how SATA drives are connected where the bill has no card for them."""
     if candidate.storage.onboard:
-        text = Text("The SATA drives are connected to the board, without a card: order its cables, and set it to AHCI.")
+        text = Text(
+            "The SATA drives connect to the onboard controller, without a card: order its cables and set it to AHCI."
+        )
         yield context.finding(Level.ADVICE, "choice.parts_checked", text)

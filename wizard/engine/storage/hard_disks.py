@@ -36,9 +36,9 @@ def remarks(pool: Pool, kind: StorageKind, iops: int | None, context: Context, l
     if pool.drive.kind != "hdd":
         return
     text = Text(
-        "{size:size} of VM data are on hard disks: an operation takes about {ms} ms, and all VMs there have about "
-        "{iops:operation|operations} per second together. This suits files, archives and video, not databases and "
-        "system disks.",
+        "{size:size} of VM data is on hard disks: each operation takes about {ms} ms, and the VMs on them share about "
+        "{iops:operation|operations} per second. This suits files, archives and video, but not databases or system "
+        "disks.",
         size=context.demand.disk_bytes,
         ms=context.rules("storage.disk_latency_ms"),
         iops=iops,
@@ -49,8 +49,8 @@ def remarks(pool: Pool, kind: StorageKind, iops: int | None, context: Context, l
     hours = _rebuild_hours(pool, kind, context, ledger)
     left = _tolerated(pool, kind) - 1
     text = Text(
-        "The rebuild of a failed hard disk ({label}) takes about {hours:hour|hours}; meanwhile {left} more "
-        "may fail without loss of data. Keep a spare disk on site.",
+        "Rebuilding a failed hard disk ({label}) takes about {hours:hour|hours}; during this time, {left} more can "
+        "fail without data loss. Keep a spare disk on site.",
         label=pool.drive.label,
         hours=hours,
         left=left,
@@ -73,5 +73,5 @@ def _rebuild_hours(pool: Pool, kind: StorageKind, context: Context, ledger: Ledg
         given["filled"] = (1, "share")
     else:
         rules["filled"] = "zfs.fill_limit"
-    title = Text("Time until a failed hard disk is rebuilt")
+    title = Text("Time to rebuild a failed hard disk")
     return ledger.figure("storage.rebuild_hours", title, REBUILD, "hours", given, **rules)

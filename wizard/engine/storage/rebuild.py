@@ -136,8 +136,8 @@ def never_in_time(shape: Shape, drives: int, context: Context) -> Reason | None:
         return context.reason(
             "ceph.recovery_out_s",
             Text(
-                "The copies on a failed node have to be rebuilt within {hours:number} h; with "
-                "{copies:copy|copies} on {nodes:node|nodes} no other node can take them.",
+                "A failed node’s replicas must be rebuilt within {hours:number} h; with {copies:replica|replicas} on "
+                "{nodes:node|nodes}, no other node can take them.",
                 hours=hours,
                 nodes=shape.nodes,
                 copies=shape.copies,
@@ -152,9 +152,9 @@ def never_in_time(shape: Shape, drives: int, context: Context) -> Reason | None:
     return context.reason(
         "ceph.recovery_link_share",
         Text(
-            "The copies on a failed node have to be rebuilt within {hours:number} h; on {nodes:node|nodes} "
-            "with {gbps} Gbit/s and {drives:drive|drives} each it takes {least:number} h, including "
-            "{waits:number} h that Ceph waits first.",
+            "A failed node’s replicas must be rebuilt within {hours:number} h; on {nodes:node|nodes} with {gbps} "
+            "Gbit/s and {drives:drive|drives} each, this takes {least:number} h, including Ceph’s initial wait of "
+            "{waits:number} h.",
             hours=hours,
             gbps=fastest,
             drives=drives,

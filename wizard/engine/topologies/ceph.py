@@ -40,7 +40,7 @@ def _too_many_copies(context: Context) -> Reason | None:
     return context.reason(
         "ceph.copies_maximum",
         Text(
-            "{needed:copy|copies} would be needed to stay writable; a pool keeps at most {most}.",
+            "{needed:replica|replicas} would be required to stay writable; a pool keeps at most {most}.",
             needed=needed,
             most=most,
         ),
@@ -64,7 +64,9 @@ def _against_mesh(context: Context) -> tuple[Reason, ...]:
         too_many = context.reason(
             "cluster.mesh_nodes_maximum",
             Text(
-                "At least {needed:node is|nodes are} needed; a full mesh has at most {most}.", needed=needed, most=most
+                "At least {needed:node is|nodes are} required; a full mesh has at most {most}.",
+                needed=needed,
+                most=most,
             ),
         )
     return collect(too_many, *_against(context))

@@ -30,12 +30,12 @@ def redundancy(candidate: Candidate, extras: Extras, context: Context) -> Iterat
             )
         yield context.finding(Level.WARNING, "default.node_failures", text)
     if candidate.shape.storage is StorageKind.SINGLE:
-        text = Text("There is one drive and no backup: its failure loses all data.")
+        text = Text("There is only one drive and no backup: if it fails, all data is lost.")
         if backup:
-            text = Text("There is one drive: after its failure everything is restored from backup.")
+            text = Text("There is only one drive: if it fails, everything must be restored from backup.")
         yield context.finding(Level.WARNING, "default.disk_failures", text)
     if candidate.shape.nodes > 1 and context.answers.ha and candidate.shape.failures == 0:
-        text = Text("No node failure is planned for: there is no spare memory in which HA could restart VMs.")
+        text = Text("The design does not allow for a node failure: there is no spare memory for HA to restart VMs.")
         yield context.finding(Level.WARNING, "default.node_failures", text)
 
 
@@ -45,16 +45,16 @@ def racks(candidate: Candidate, extras: Extras, context: Context) -> Iterator[Fi
     if shape.racks == 1:
         return
     text = Text(
-        "Mount {each:node|nodes} in each of {racks:rack|racks} with power feeds of their own, and the two switches "
-        "of a pair in different ones. A QDevice stands in none of them. Check the length of the cables.",
+        "Mount {each:node|nodes} in each of {racks:rack|racks} with separate power feeds, and the two switches of a "
+        "pair in different racks. A QDevice must not be in any of these racks. Check the cable lengths.",
         each=shape.nodes // shape.racks,
         racks=shape.racks,
     )
     yield context.finding(Level.WARNING, "cluster.racks", text)
     if shape.storage is not StorageKind.ZFS:
         text = Text(
-            "Ceph needs a CRUSH rule with the rack as failure domain, and its monitors spread evenly over the racks. "
-            "While a rack is down, its copies are not made again."
+            "Ceph needs a CRUSH rule with rack as the failure domain, and monitors spread evenly across the racks. "
+            "While a rack is down, its replicas are not rebuilt."
         )
         yield context.finding(Level.WARNING, "cluster.racks", text)
 
@@ -62,7 +62,7 @@ def racks(candidate: Candidate, extras: Extras, context: Context) -> Iterator[Fi
 def empty_sites(candidate: Candidate, extras: Extras, context: Context) -> Iterator[Finding]:
     """A design of one site is for projects whose guests are all there."""
     for site in context.answers.sites[candidate.shape.sites :]:
-        text = Text("{site} has no VMs: no nodes for VMs are planned there.", site=site.name)
+        text = Text("{site} has no VMs, so no VM nodes are planned there.", site=site.name)
         yield context.finding(Level.WARNING, "cluster.nodes_minimum", text)
 
 
@@ -75,13 +75,13 @@ def latency(candidate: Candidate, extras: Extras, context: Context) -> Iterator[
         between = {"one": pair.one.name, "other": pair.other.name, "limit": limit}
         if pair.rtt is None:
             text = Text(
-                "The round-trip time between {one} and {other} is not known; it must be below {limit} ms.", **between
+                "The round-trip time between {one} and {other} is unknown; it must be below {limit} ms.", **between
             )
             yield context.finding(Level.WARNING, "cluster.latency_supported_ms", text)
         elif pair.rtt > limit:
             text = Text(
-                "{rtt} ms between {one} and {other} are outside the documented {limit} ms: test latency and "
-                "jitter over days, and record them.",
+                "{rtt} ms between {one} and {other} is outside the documented limit of {limit} ms: measure and record "
+                "latency and jitter over several days.",
                 rtt=pair.rtt,
                 **between,
             )
@@ -99,7 +99,7 @@ def mesh(candidate: Candidate, extras: Extras, context: Context) -> Iterator[Fin
         )
         yield context.finding(Level.WARNING, "cluster.mesh_nodes_recommended", text)
     if context.answers.growth and context.answers.years:
-        text = Text("Growth is planned: without switches, each further node needs a port in every other one.")
+        text = Text("Growth is planned: without switches, each additional node needs a port on every other node.")
         yield context.finding(Level.WARNING, "cluster.mesh_nodes_recommended", text)
 
 
@@ -110,22 +110,22 @@ def qdevice(candidate: Candidate, extras: Extras, context: Context) -> Iterator[
     port = context.rules.whole("cluster.qdevice_port")
     if context.answers.backup_wanted and context.answers.backup.qdevice:
         text = Text(
-            "The QDevice runs on the backup server (TCP port {port}). The set-up gives the cluster root access there: "
-            "remove that key afterwards. It must never run on a node, or in a VM of this cluster.",
+            "The QDevice runs on the backup server (TCP port {port}). Setup gives the cluster root access to it: "
+            "remove that key afterwards. The QDevice must never run on a node or in a VM of this cluster.",
             port=str(port),
         )
         yield context.finding(Level.WARNING, "cluster.qdevice_port", text)
     elif extras.quorum_host is None and context.answers.backup_wanted:
         text = Text(
-            "If the QDevice runs on the backup server, the cluster's root user has root access there too: "
-            "isolate it or remove the key after the set-up (TCP port {port}).",
+            "If the QDevice runs on the backup server, the cluster’s root user also has root access there: isolate it "
+            "or remove the key after setup (TCP port {port}).",
             port=str(port),
         )
         yield context.finding(Level.WARNING, "cluster.qdevice_port", text)
     else:
         text = Text(
-            "The QDevice host must be reachable from every node (TCP port {port}) and must be neither one of them "
-            "nor a VM of this cluster.",
+            "The QDevice host must be reachable from every node (TCP port {port}) and must not be a node or VM of "
+            "this cluster.",
             port=str(port),
         )
         yield context.finding(Level.ADVICE, "cluster.qdevice_port", text)
@@ -139,17 +139,17 @@ def monitors(candidate: Candidate, extras: Extras, context: Context) -> Iterator
     number, usual = amount.value(rules), rules("ceph.monitors")
     if number > usual:
         text = Text(
-            "Set up {n} Ceph monitors, each on a node of its own: of the usual {usual}, {failures:lost node|lost "
-            "nodes} could take the majority along, and then all VMs stop.",
+            "Set up {n} Ceph monitors, each on a separate node: with the usual {usual}, {failures:failed node|failed "
+            "nodes} could break monitor quorum and stop all VMs.",
             n=number,
             usual=usual,
             failures=candidate.shape.host_failures,
         )
         yield context.finding(Level.WARNING, "ceph.monitors", text)
     else:
-        text = Text("Set up {n} Ceph monitors, each on a node of its own.", n=number)
+        text = Text("Set up {n} Ceph monitors, each on a separate node.", n=number)
         yield context.finding(Level.ADVICE, "ceph.monitors", text)
-    text = Text("Run a Ceph manager beside each monitor: one is active, the others stand by.")
+    text = Text("Run a Ceph manager alongside each monitor: one is active, the others are on standby.")
     yield context.finding(Level.ADVICE, "host.manager_memory", text)
 
 
@@ -159,16 +159,16 @@ def stretch(candidate: Candidate, extras: Extras, context: Context) -> Iterator[
     if not shape.tie_breaker:
         return
     text = Text(
-        "Once a site is lost, no further host may fail: otherwise I/O stops, the cluster loses its majority, and "
-        "nodes with HA VMs restart after {watchdog} s. The sites must be equipped alike and connected over redundant, "
-        "separate paths; test link failures before production.",
+        "Once a site is lost, no further host failure is tolerated: I/O would stop, the cluster would lose quorum, "
+        "and nodes with HA VMs would reboot after {watchdog} s. The sites must be equipped identically and connected "
+        "over separate, redundant paths; test link failures before going live.",
         watchdog=context.rules("cluster.watchdog_s"),
     )
     yield context.finding(Level.WARNING, "cluster.stretch_copies", text)
     text = Text(
-        "Set up two monitors at each site and one on the tie-breaker, and a CRUSH rule that chooses both sites and two "
-        "hosts at each. Then {election} and {stretch} make it a stretch cluster: until then, writes may be kept at one "
-        "site only.",
+        "Set up two monitors at each site and one on the tie-breaker, plus a CRUSH rule that selects both sites and "
+        "two hosts at each. Then {election} and {stretch} turn it into a stretch cluster: until then, writes may be "
+        "stored at one site only.",
         election="ceph mon set election_strategy connectivity",
         stretch="ceph mon enable_stretch_mode",
     )
@@ -176,22 +176,20 @@ def stretch(candidate: Candidate, extras: Extras, context: Context) -> Iterator[
     heal = context.rules("cluster.stretch_heal_nodes_per_site")
     if shape.nodes // shape.sites < heal:
         text = Text(
-            "With {n:node|nodes} per site, the copies of a lost node cannot be made again at its site; this "
-            "takes {heal:node|nodes}.",
+            "With {n:node|nodes} per site, a failed node’s replicas cannot be rebuilt within its site; that requires "
+            "{heal:node|nodes}.",
             n=shape.nodes // shape.sites,
             heal=heal,
         )
         yield context.finding(Level.WARNING, "cluster.stretch_heal_nodes_per_site", text)
     yield _third_place(candidate, context)
     if context.answers.backup.qdevice:
-        text = Text("The backup server cannot give the third vote here: it would be lost together with its site.")
+        text = Text("The backup server cannot provide the third vote here: it would be lost along with its site.")
         yield context.finding(Level.ADVICE, "cluster.qdevice_port", text)
-    text = Text(
-        "Corosync needs two links between the sites that share no equipment: one of its own, one over the VMs' network."
-    )
+    text = Text("Corosync needs two inter-site links that share no equipment: one dedicated, one over the VM network.")
     yield context.finding(Level.WARNING, "network.corosync_links", text)
     text = Text(
-        "There must be a route between the tie-breaker's monitor and Ceph's network at both sites, in both directions."
+        "There must be a route in both directions between the tie-breaker’s monitor and the Ceph network at both sites."
     )
     yield context.finding(Level.ADVICE, "cluster.stretch_monitors", text)
 
@@ -199,14 +197,14 @@ def stretch(candidate: Candidate, extras: Extras, context: Context) -> Iterator[
 def _third_place(candidate: Candidate, context: Context) -> Finding:
     if candidate.shape.far_tie_breaker:
         text = Text(
-            "The tie-breaker's place is too far away for a node of the cluster (more than {limit} ms): the machine "
-            "there has a QDevice and a Ceph monitor, which Proxmox VE does not manage. Agree on this with Proxmox.",
+            "The tie-breaker location is too far away for a cluster node (more than {limit} ms): the machine there "
+            "runs a QDevice and a Ceph monitor that Proxmox VE does not manage. Agree this setup with Proxmox.",
             limit=context.rules("cluster.latency_supported_ms"),
         )
         return context.finding(Level.WARNING, "cluster.tie_breaker_latency_ms", text)
     text = Text(
-        "Keep VMs off the tie-breaker: HA places them on any node, so give every HA VM a strict node affinity "
-        "rule for the {nodes:node|nodes} of the two sites.",
+        "Keep VMs off the tie-breaker: HA can place them on any node, so give every HA VM a strict node affinity rule "
+        "for the {nodes:node|nodes} at the two sites.",
         nodes=candidate.shape.nodes,
     )
     return context.finding(Level.ADVICE, "cluster.tie_breaker_memory", text)
@@ -217,9 +215,9 @@ def size(candidate: Candidate, extras: Extras, context: Context) -> Iterator[Fin
     nodes = candidate.shape.members
     if nodes > context.rules("cluster.nodes_token_warning"):
         text = Text(
-            "{n:node|nodes}: check Corosync's token coefficient, or form several clusters. After a node "
-            "failure the remaining nodes agree on the new membership in {now:number} s, in clusters created "
-            "before pve-cluster 9.1.0 in {before:number} s; the watchdog waits {watchdog} s.",
+            "{n:node|nodes}: check the Corosync token coefficient, or split into several clusters. After a node "
+            "failure, the remaining nodes form the new membership in {now:number} s, or {before:number} s in clusters "
+            "created before pve-cluster 9.1.0; the watchdog timeout is {watchdog} s.",
             n=nodes,
             now=reform_seconds(nodes, "cluster.token_coefficient_s", context.rules),
             before=reform_seconds(nodes, "cluster.token_coefficient_before_s", context.rules),

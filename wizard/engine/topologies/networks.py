@@ -10,11 +10,11 @@ from wizard.model.project import ExternalStorage
 from wizard.model.text import Text
 from wizard.model.units import whole
 
-_BOND = Text("LACP bond over both switches, which act as one partner (MLAG)")
-_LAN_BOND = Text("bond to the existing switches; active-backup if they are not one LACP partner")
-_STRAIGHT = Text("two paths by multipath, one cable straight to each controller")
-_BY_HAND = Text("by hand: if this link fails, replication waits until it is switched to the production network")
-_PATHS = Text("two paths over separate switches by multipath, not bonded")
+_BOND = Text("LACP bond across both switches, which act as one partner (MLAG)")
+_LAN_BOND = Text("bond to the existing switches; active-backup unless they act as one LACP partner")
+_STRAIGHT = Text("multipath over two paths, one direct cable to each controller")
+_BY_HAND = Text("manual: if this link fails, replication pauses until it is switched to the production network")
+_PATHS = Text("multipath over two paths through separate switches, not bonded")
 
 
 def production(context: Context, fabric: Fabric) -> NetworkNeed:
@@ -22,9 +22,11 @@ def production(context: Context, fabric: Fabric) -> NetworkNeed:
     speed = context.rules.whole("network.production_gbps")
     if fabric is Fabric.LAN:
         speed = max(1, min(speed, whole(context.answers.switch_gbps)))
-    because = Text("VMs and management; in a cluster also the second Corosync link, physically apart from the first.")
+    because = Text(
+        "VMs and management; in a cluster, also the second Corosync link, physically separate from the first."
+    )
     if context.answers.management_network:
-        because = Text("VMs; in a cluster also the second Corosync link, physically apart from the first.")
+        because = Text("VMs; in a cluster, also the second Corosync link, physically separate from the first.")
     return NetworkNeed(
         name="production",
         links=context.rules.whole("network.production_links"),
@@ -49,7 +51,7 @@ def corosync(context: Context, fabric: Fabric, leads_to: tuple[str, ...] = ("lan
         fabric=fabric,
         dedicated=True,
         redundancy=Text("second link over the production network, not a bond"),
-        because=Text("The cluster's heartbeat needs low latency, so nothing else may use this link."),
+        because=Text("The cluster heartbeat needs low latency, so nothing else may use this link."),
         fallback="second-link",
         leads_to=leads_to,
     )
@@ -64,7 +66,7 @@ def ceph(context: Context, leads_to: tuple[str, ...] = ()) -> NetworkNeed:
         fabric=Fabric.PAIR,
         dedicated=True,
         redundancy=_BOND,
-        because=Text("Every write crosses this network once per copy; a rebuild saturates it."),
+        because=Text("Every write crosses this network once per replica; a rebuild saturates it."),
         leads_to=leads_to,
     )
 
@@ -77,8 +79,8 @@ def mesh(context: Context, nodes: int) -> NetworkNeed:
         gbps=context.rules.whole("network.ceph_gbps"),
         fabric=Fabric.MESH,
         dedicated=True,
-        redundancy=Text("routed full mesh with fallback: if a cable fails, traffic goes over a third node"),
-        because=Text("Ceph without switches: one port for each other node."),
+        redundancy=Text("routed full mesh with fallback: if a cable fails, traffic is routed via a third node"),
+        because=Text("Ceph without switches: one port for each of the other nodes."),
         fallback="routed",
     )
 
@@ -94,7 +96,7 @@ def replication(context: Context, fabric: Fabric) -> NetworkNeed:
         dedicated=True,
         redundancy=_BY_HAND if direct else _BOND,
         fallback="by-hand" if direct else "bond",
-        because=Text("Replication of the VMs' disks and live migration, apart from the VMs' traffic."),
+        because=Text("VM disk replication and live migration, separate from VM traffic."),
     )
 
 
@@ -117,7 +119,7 @@ def storage(context: Context, store: ExternalStorage, fabric: Fabric) -> Network
         fabric=Fabric.ARRAY if straight else fabric,
         dedicated=True,
         redundancy=_PATHS if block else (_LAN_BOND if fabric is Fabric.LAN else _BOND),
-        because=Text("The VMs' disks are on the existing storage ({kind}).", kind=STORAGES[store.kind]),
+        because=Text("VM disks are on the existing storage ({kind}).", kind=STORAGES[store.kind]),
         medium=media.get(store.kind, "ethernet"),
         leads_to=("pool" if store.kind == "ceph" else "array",),
         fallback="multipath" if block else "bond",
@@ -135,7 +137,7 @@ def array(context: Context, part: Array, *, straight: bool) -> NetworkNeed:
         fabric=Fabric.ARRAY if straight else Fabric.PAIR,
         dedicated=True,
         redundancy=_STRAIGHT if straight else switched,
-        because=Text("The VMs' disks are on the new storage system ({kind}).", kind=STORAGES[part.protocol]),
+        because=Text("VM disks are on the new storage system ({kind}).", kind=STORAGES[part.protocol]),
         medium=part.ports.medium,
         leads_to=("array",),
         fallback="bond" if part.protocol == "nfs" else "multipath",
@@ -154,8 +156,8 @@ def management(context: Context) -> tuple[NetworkNeed, ...]:
         gbps=context.rules.whole("network.management_gbps"),
         fabric=Fabric.LAN,
         dedicated=True,
-        redundancy=Text("active-backup bond to the existing switches, in a VLAN of its own"),
-        because=Text("Web interface and SSH stay in reach, whatever the VMs do to their network."),
+        redundancy=Text("active-backup bond to the existing switches, in a dedicated VLAN"),
+        because=Text("The web interface and SSH stay reachable, whatever happens on the VM network."),
     )
     return (need,)
 
@@ -169,7 +171,7 @@ def backup(context: Context, gbps: int, connector: Connector, servers: int, site
         fabric=Fabric.PAIR,
         dedicated=True,
         redundancy=_LAN_BOND if gbps <= context.answers.switch_gbps else _BOND,
-        because=Text("Backups and restores at the speed of the backup server, apart from the VMs' traffic."),
+        because=Text("Backups and restores at the backup server’s speed, separate from VM traffic."),
         leads_to=("lan", "site") if sites > 1 else ("lan",),
         connector=connector,
         servers=servers,

@@ -82,17 +82,17 @@ def quorum(shape: Shape, ledger: Ledger) -> Quorum:
         "votes",
         {"nodes": (nodes, "votes"), "qdevice": (int(qdevice), "votes"), "tie_breaker": (int(tie_breaker), "votes")},
     )
-    needed = ledger.figure("quorum.needed", Text("Votes needed"), "floor(votes / 2) + 1", "votes", {"votes": votes})
+    needed = ledger.figure("quorum.needed", Text("Votes required"), "floor(votes / 2) + 1", "votes", {"votes": votes})
     tolerated = ledger.figure(
         "quorum.node_failures_tolerated",
-        Text("Node failures that leave a majority"),
+        Text("Node failures tolerated with quorum"),
         "votes - needed",
         "nodes",
         {"votes": votes, "needed": needed},
     )
     alone = ledger.figure(
         "quorum.node_failures_without_witness",
-        Text("Node failures that still leave a majority without the external vote"),
+        Text("Node failures tolerated with quorum, without the external vote"),
         "max(votes - outside - needed, 0)",
         "nodes",
         {"votes": votes, "outside": (int(qdevice) + int(tie_breaker), "votes"), "needed": needed},
@@ -114,7 +114,7 @@ def _reform(members: int, ledger: Ledger) -> Fraction | None:
         return None
     return ledger.exact(
         "quorum.reform_seconds",
-        Text("Time until the remaining nodes agree on the new membership"),
+        Text("Time for the remaining nodes to form the new membership"),
         REFORM,
         "s",
         {"nodes": (members, "nodes")},

@@ -29,9 +29,9 @@ def over_racks(shapes: Iterable[Shape], context: Context) -> Iterator[Shape]:
 
 def in_one_rack(last: Shape, context: Context) -> Reason:
     """Return why no shape up to the largest one survives the loss of a rack."""
-    uneven = Text("{nodes:node|nodes} cannot stand in equal numbers in {racks:rack|racks}.")
+    uneven = Text("{nodes:node|nodes} cannot be split evenly across {racks:rack|racks}.")
     why = _against(last, context) or uneven.filled(nodes=last.nodes, racks=_racks(last, context))
-    return context.reason("cluster.racks", Text("The loss of 1 rack has to be survived. {why}", why=why))
+    return context.reason("cluster.racks", Text("The loss of one rack must be tolerated. {why}", why=why))
 
 
 def _racks(shape: Shape, context: Context) -> int:
@@ -44,7 +44,7 @@ def _racks(shape: Shape, context: Context) -> int:
 
 def _against(shape: Shape, context: Context) -> Text | None:
     if not shape.failures:
-        return Text("That takes HA and at least one planned node failure.")
+        return Text("This requires HA and at least one planned node failure.")
     if shape.storage is StorageKind.EXTERNAL and ((kept := store(context)) is None or kept.kind != "ceph"):
-        return Text("A storage system stands in one rack, and would be lost with it.")
+        return Text("A storage system sits in a single rack and would be lost with it.")
     return None

@@ -33,7 +33,7 @@ def _loses_too_much(context: Context) -> Reason | None:
         return context.reason(
             "replication.interval_default",
             Text(
-                "A replication run takes {minutes:minutes}; it has to end within its interval of {interval:minutes}.",
+                "A replication run takes {minutes:minutes}; it must finish within its interval of {interval:minutes}.",
                 minutes=transfer_minutes(context, interval),
                 interval=interval,
             ),
@@ -41,7 +41,7 @@ def _loses_too_much(context: Context) -> Reason | None:
     return context.reason(
         "replication.interval_minimum",
         Text(
-            "At most {asked:minutes} of data may be lost; replication loses at least {least:minutes}.",
+            "Data loss must not exceed {asked:minutes}; replication loses at least {least:minutes}.",
             asked=asked,
             least=shortest_loss_minutes(context),
         ),
@@ -70,7 +70,7 @@ def _against_cluster(context: Context) -> tuple[Reason, ...]:
         too_many = context.reason(
             "cluster.replicated_nodes_maximum",
             Text(
-                "{failures:node failure needs|node failures need} {fewest:node|nodes}; replication is planned "
+                "{failures:node failure requires|node failures require} {fewest:node|nodes}; replication is planned "
                 "for up to {most}.",
                 failures=context.answers.node_failures,
                 fewest=fewest,

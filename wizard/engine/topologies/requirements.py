@@ -25,7 +25,7 @@ def no_ha(context: Context) -> Reason | None:
     return context.reason(
         "cluster.nodes_minimum",
         Text(
-            "HA is required: it needs {fewest:node|nodes}, or two with a QDevice; this topology has 1.",
+            "HA is required, which needs {fewest:node|nodes}, or two with a QDevice; this topology has one.",
             fewest=context.rules("cluster.nodes_minimum"),
         ),
     )
@@ -58,8 +58,8 @@ def one_site(context: Context) -> Reason | None:
         return context.reason(
             "cluster.stretch_nodes_per_site",
             Text(
-                "The loss of a site has to be survived: that takes 2 sites and a tie-breaker, and this topology has "
-                "only 1 site."
+                "The loss of a site must be tolerated: this requires two sites and a tie-breaker, but this topology "
+                "has only one site."
             ),
         )
     return None
@@ -75,7 +75,7 @@ def restore_is_enough(context: Context) -> Reason | None:
         return context.reason(
             "recovery.backup_interval_minutes",
             Text(
-                "At most {rpo:minutes} of data may be lost; there is one copy and no backup, so all of it would be.",
+                "Data loss must not exceed {rpo:minutes}; with a single copy and no backup, all data would be lost.",
                 rpo=answers.rpo_minutes,
             ),
         )
@@ -84,7 +84,7 @@ def restore_is_enough(context: Context) -> Reason | None:
     return context.reason(
         "recovery.backup_interval_minutes",
         Text(
-            "At most {rpo:minutes} of data may be lost; a restore loses up to {interval:minutes}.",
+            "Data loss must not exceed {rpo:minutes}; a restore loses up to {interval:minutes}.",
             rpo=answers.rpo_minutes,
             interval=interval,
         ),
@@ -101,7 +101,7 @@ def recovers_in_time(context: Context, rule_id: str, least_minutes: Fraction, te
 
 def repaired_in_time(context: Context) -> Reason | None:
     """A single node waits for its repair."""
-    text = Text("VMs have to run again within {asked:minutes}; the repair of the only node takes {least:minutes}.")
+    text = Text("VMs must recover within {asked:minutes}; repairing the only node takes {least:minutes}.")
     return recovers_in_time(context, "recovery.repair_minutes", context.rules("recovery.repair_minutes"), text)
 
 
@@ -109,11 +109,11 @@ def fails_over_in_time(context: Context) -> Reason | None:
     """A cluster restarts guests by HA; without HA, or room for it, they wait for the repair."""
     if not context.answers.ha or not context.answers.node_failures:
         text = Text(
-            "VMs have to run again within {asked:minutes}; without HA, and room for those of a failed node, they wait "
-            "{least:minutes} for its repair."
+            "VMs must recover within {asked:minutes}; without HA and failover capacity, they wait {least:minutes} for "
+            "a failed node to be repaired."
         )
         return recovers_in_time(context, "recovery.repair_minutes", context.rules("recovery.repair_minutes"), text)
-    text = Text("VMs have to run again within {asked:minutes}; this takes at least {least:minutes}.")
+    text = Text("VMs must recover within {asked:minutes}; this takes at least {least:minutes}.")
     return recovers_in_time(context, "recovery.release_s", least_restart_minutes().value(context.rules), text)
 
 
@@ -142,10 +142,14 @@ def held(store: ExternalStorage, context: Context) -> int:
 def unfit(one: ExternalStorage, context: Context) -> Reason | None:
     """Return why an existing storage cannot take the guests' disks."""
     if one.kind == "sas-enclosure":
-        text = Text("A SAS enclosure without controllers is no storage system: it offers no RAID that nodes can share.")
+        text = Text(
+            "A SAS enclosure without controllers is not a storage system: it provides no RAID that nodes can share."
+        )
         return context.reason("external.controllers", text)
     if _fails_alone(one, context):
-        text = Text("HA needs storage that survives the failure of a controller; the existing one has a single one.")
+        text = Text(
+            "HA needs storage that survives a controller failure; the existing storage has only one controller."
+        )
         return context.reason("external.controllers", text)
     holds = held(one, context)
     if holds >= context.demand.disk_bytes:
@@ -153,7 +157,8 @@ def unfit(one: ExternalStorage, context: Context) -> Reason | None:
     return context.reason(
         "lvm.external.fill_limit",
         Text(
-            "External storage for {needed:size} of VM disks is needed; the largest existing one holds {holds:size}.",
+            "External storage is required for {needed:size} of VM disks; the largest existing system provides "
+            "{holds:size}.",
             needed=context.demand.disk_bytes,
             holds=holds,
         ),
@@ -174,7 +179,7 @@ def node_failures_at_most(context: Context, most: int) -> Reason | None:
     return context.reason(
         "cluster.nodes_minimum",
         Text(
-            "The project asks to survive the failure of {asked:node|nodes}; this topology survives {most}.",
+            "The project must tolerate the failure of {asked:node|nodes}; this topology tolerates {most}.",
             asked=asked,
             most=most,
         ),
@@ -189,7 +194,7 @@ def nodes_allowed(context: Context, fewest: int) -> Reason | None:
     return context.reason(
         "cluster.nodes_minimum",
         Text(
-            "At least {fewest:node per site is|nodes per site are} needed; at most {most:is|are} allowed.",
+            "At least {fewest:node per site is|nodes per site are} required; at most {most:is|are} allowed.",
             fewest=fewest,
             most=most,
         ),

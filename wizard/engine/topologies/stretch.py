@@ -22,7 +22,7 @@ def _two_sites(context: Context) -> Reason | None:
         return None
     return context.reason(
         "cluster.stretch_nodes_per_site",
-        Text("A stretch cluster needs 2 sites with VMs; the project has {sites}.", sites=sites),
+        Text("A stretch cluster needs two sites with VMs; the project has {sites}.", sites=sites),
     )
 
 
@@ -32,7 +32,8 @@ def _third_place(context: Context) -> Reason | None:
     return context.reason(
         "cluster.stretch_monitors",
         Text(
-            "A tie-breaker at a third location is needed: the project names none, and 2 places alone have no majority."
+            "A tie-breaker at a third location is required: the project specifies none, and two sites alone cannot "
+            "form a majority."
         ),
     )
 
@@ -61,8 +62,8 @@ def _witness_near_enough(context: Context) -> Reason | None:
     if not times or max(times) <= monitor:
         return None
     text = Text(
-        "The tie-breaker's place is {rtt} ms away; Corosync is documented for up to {limit} ms between all nodes, "
-        "and even a Ceph monitor alone for up to {monitor} ms.",
+        "The tie-breaker location is {rtt} ms away; Corosync is documented for up to {limit} ms between all nodes, "
+        "and even a standalone Ceph monitor only for up to {monitor} ms.",
         rtt=max(times),
         limit=context.rules("cluster.latency_supported_ms"),
         monitor=monitor,
@@ -84,7 +85,7 @@ def _wide_enough(context: Context) -> Reason | None:
     return context.reason(
         "network.ceph_gbps_minimum",
         Text(
-            "The link between the sites has {stated:number} Gbit/s; Ceph is documented for {least} Gbit/s or more.",
+            "The inter-site link provides {stated:number} Gbit/s; Ceph is documented for {least} Gbit/s or more.",
             stated=link.gbps,
             least=least,
         ),
@@ -96,10 +97,10 @@ def _guests_restart(context: Context) -> Reason | None:
     demand, answers = context.demand, context.answers
     if not answers.survive_site_loss or (answers.ha and demand.surviving_guests):
         return None
-    text = Text("The loss of 1 site has to be survived; without HA no VM restarts at the other site.")
+    text = Text("The loss of one site must be tolerated; without HA, no VM restarts at the other site.")
     if answers.ha:
         text = Text(
-            "The loss of a site has to be survived; none of the {n:VM|VMs} may be restarted at the other site.",
+            "The loss of a site must be tolerated; none of the {n:VM|VMs} is allowed to restart at the other site.",
             n=demand.guests,
         )
     return context.reason("cluster.stretch_nodes_per_site", text)
@@ -113,8 +114,8 @@ def _failures_at_once(context: Context) -> Reason | None:
     return context.reason(
         "cluster.stretch_copies",
         Text(
-            "The project asks to survive {asked:node failure|node failures} at one site; with 2 copies per "
-            "site only 1 is possible.",
+            "The project must tolerate {asked:node failure|node failures} at one site; with two replicas per site, "
+            "only one is possible.",
             asked=asked,
         ),
     )

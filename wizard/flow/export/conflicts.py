@@ -58,14 +58,14 @@ def _figures(project: Project, price: Price) -> dict[str, object]:
 
 def _compared(mine: Project, theirs: Project | None, price: Price) -> Iterator[Text]:
     if theirs is None:
-        yield Text("It is no project that this version of Rackwright can open.")
+        yield Text("It is not a project that this version of Rackwright can open.")
         return
-    yield Text("There: {guests:VM|VMs}, {price}", **_figures(theirs, price))
-    yield Text("Here: {guests:VM|VMs}, {price}", **_figures(mine, price))
+    yield Text("Other version: {guests:VM|VMs}, {price}", **_figures(theirs, price))
+    yield Text("Your version: {guests:VM|VMs}, {price}", **_figures(mine, price))
     found = causes(theirs, mine)
     if theirs.title != mine.title:
-        yield Text("Title there: {title}", title=theirs.title or "–")
+        yield Text("Title of the other version: {title}", title=theirs.title or "–")
     for cause in found[:_CAUSES]:
-        yield Text("From there to here: {cause}", cause=cause)
+        yield Text("Changed in your version: {cause}", cause=cause)
     if len(found) > _CAUSES:
         yield Text("and {n:more answer|more answers}", n=len(found) - _CAUSES)

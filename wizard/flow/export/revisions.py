@@ -115,7 +115,7 @@ def changes_since(
     walk = _Walk(assess, on, project.revisions)
     sent = None if last.topology == EXTENSION else Topology(last.topology)
     walk.at(last.topology, last.total_net)
-    found = [walk.step(last.asked, sent, Text("prices of the catalogue"))]
+    found = [walk.step(last.asked, sent, Text("catalogue prices"))]
     # Who sent another topology than the recommended one keeps it until the end.
     keeps = walk.kept_topology(last.asked, sent)
     current = last.asked
@@ -187,7 +187,7 @@ def _other_parts(before: Extension, offer: Offer) -> Text | None:
     old, new = (
         [(one.part, one.quantity) for one in bill if one.per == "once"] for bill in (before.bill, offer.sized.bill)
     )
-    return None if old == new else Text("other parts or quantities")
+    return None if old == new else Text("different parts or quantities")
 
 
 def _signed(change: int, *, size: bool) -> Text:
@@ -233,7 +233,7 @@ def _differences(before: Project, after: Project, view: View) -> Iterator[tuple[
             part = part.model_copy(update={field: now})
             yield {name: part}, _cause(f"{name}.{field}" if f"{name}.{field}" in NAMES else field, was, now)
         if hidden:
-            yield {name: new}, Text("prices of this offer")
+            yield {name: new}, Text("prices in this offer")
 
 
 def _cause(field: str, was: Any, now: Any) -> Text:

@@ -10,23 +10,23 @@ from wizard.model.text import Text
 
 HINTS: Final[Mapping[str, Text]] = {
     StepId.CUSTOMER: Text(
-        "You can take the steps on the left in any order. Empty fields take the usual value; the current "
-        "result is always on the right. Everything can be undone."
+        "Complete the steps on the left in any order. Empty fields use the default; the current result is always "
+        "shown on the right. Every change can be undone."
     ),
     StepId.WORKLOAD: Text(
         "Each row is a group of identical VMs. Copy rows in Excel and press Ctrl+V here, drop a list of VMs "
         "onto the window, or just enter totals."
     ),
-    StepId.SITES: Text("A single site needs no row. With two sites, the round-trip time decides what is possible."),
+    StepId.SITES: Text(
+        "No row is needed for a single site. With two sites, the round-trip time determines what is possible."
+    ),
     StepId.AVAILABILITY: Text(
-        "What may fail and what may be lost decides which topologies are possible. The figures on the right change "
-        "with each answer."
+        "The failures and data loss you can tolerate determine which topologies are possible. The figures on the "
+        "right update with each answer."
     ),
-    StepId.STORAGE: Text("What the customer keeps need not be bought. “Unknown” is a valid answer."),
-    StepId.BACKUP: Text(
-        "The size of the backup server depends on how long backups are kept and how much data changes."
-    ),
-    StepId.BUDGET: Text("Without a budget the cheapest design is recommended. Each fixed part narrows the search."),
+    StepId.STORAGE: Text("Equipment the customer keeps does not need to be bought. “Unknown” is a valid answer."),
+    StepId.BACKUP: Text("The size of the backup server depends on the retention period and how much data changes."),
+    StepId.BUDGET: Text("Without a budget, the lowest-cost design is recommended. Each fixed part narrows the search."),
     StepId.RECOMMENDATION: Text("Click any figure to see its formula, its inputs and the source of each rule."),
     StepId.OFFER: Text("Create the PDF and the workbook here, in the customer’s language."),
 }

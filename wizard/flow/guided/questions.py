@@ -290,7 +290,7 @@ def open_problems(project: Project, step: StepId) -> list[Problem]:
         if one.step is step
     ]
     if "workload.groups" in project.unknown and step is step_of("workload.groups"):
-        found.append(Problem("workload.groups", Text("Open: which programs run? Usual ones are assumed")))
+        found.append(Problem("workload.groups", Text("Open: which applications do you run? Typical ones are assumed")))
     return found
 
 

@@ -117,36 +117,40 @@ def _sites(project: Project, assessment: Assessment | None) -> Text | None:
 def _availability(project: Project, assessment: Assessment | None) -> Text | None:
     availability = project.availability
     if availability is None:
-        return Text("HA, one node may fail")
+        return Text("HA, tolerates 1 node failure")
     if availability.ha is False:
         if any(group.ha for group in project.workload.groups):
             return Text("HA for some VMs")
         return Text("no high availability")
     failures = 1 if availability.node_failures is None else availability.node_failures
-    return Text("HA, one node may fail") if failures == 1 else Text("HA, {n:node|nodes} may fail", n=failures)
+    return (
+        Text("HA, tolerates 1 node failure")
+        if failures == 1
+        else Text("HA, tolerates {n:node failure|node failures}", n=failures)
+    )
 
 
 def _storage(project: Project, assessment: Assessment | None) -> Text | None:
     if project.existing.servers:
         return Text("{n:server|servers}", n=sum(one.count for one in project.existing.servers))
     if project.existing.keep_nodes:
-        return Text("servers are kept")
+        return Text("existing servers kept")
     if project.existing.storage:
         usable = sum(storage.usable for storage in project.existing.storage)
-        return Text("{usable:size} there already", usable=usable)
+        return Text("{usable:size} existing", usable=usable)
     return Text("no existing storage")
 
 
 def _backup(project: Project, assessment: Assessment | None) -> Text | None:
     if assessment is not None and assessment.extension is not None and assessment.extension.backup is None:
-        return Text("stays as it is")
+        return Text("remains unchanged")
     if project.backup is None:
-        return Text("as usual")
+        return Text("default settings")
     if project.backup.wanted is False:
         return Text("no backup")
     keep = project.backup.keep
     if keep is None:
-        return Text("as usual")
+        return Text("default settings")
     return Text("{d} d, {w} w, {m} m", d=keep.daily, w=keep.weekly, m=keep.monthly)
 
 
@@ -174,12 +178,12 @@ def _no_problem(project: Project, assessment: Assessment | None) -> list[Problem
 def _customer_problems(project: Project, assessment: Assessment | None) -> list[Problem]:
     if project.customer.name.strip():
         return []
-    return [Problem("customer.name", Text("Customer’s name: missing"), plain=Text("Your company’s name: missing"))]
+    return [Problem("customer.name", Text("Customer name: missing"), plain=Text("Your company name: missing"))]
 
 
 def _workload_problems(project: Project, assessment: Assessment | None) -> list[Problem]:
     if not project.workload.groups:
-        return [Problem("workload.groups", Text("VMs: none yet"), blocking=True, plain=Text("Programs: none yet"))]
+        return [Problem("workload.groups", Text("VMs: none yet"), blocking=True, plain=Text("Applications: none yet"))]
     return []
 
 
@@ -188,7 +192,7 @@ def _site_problems(project: Project, assessment: Assessment | None) -> list[Prob
         Problem(
             f"site_links.{row}.rtt_ms",
             Text("Round-trip time {a} – {b}: unknown", a=link.between[0], b=link.between[1]),
-            plain=Text("Distance between places: unknown"),
+            plain=Text("Distance between sites: unknown"),
         )
         for row, link in enumerate(project.site_links)
         if link.rtt_ms is None
@@ -197,7 +201,7 @@ def _site_problems(project: Project, assessment: Assessment | None) -> list[Prob
     if len(data) > 1 and not project.site_links:
         found.append(Problem("site_links", Text("Links: none between the sites")))
     if project.sites and not [site for site in project.sites if site.role != "witness"]:
-        found.append(Problem("sites", Text("Sites: none of them can hold VMs"), blocking=True))
+        found.append(Problem("sites", Text("Sites: none can host VMs"), blocking=True))
     return found
 
 
@@ -207,10 +211,10 @@ def _availability_problems(project: Project, assessment: Assessment | None) -> l
         return []
     data = [site for site in project.sites if site.role == "data"]
     if len(data) < 2:
-        text = Text("Loss of a site: needs two data sites, there are {n}", n=len(data))
+        text = Text("Site failure: requires two data sites, found {n}", n=len(data))
         return [Problem("availability.survive_site_loss", text)]
     if len(project.sites) < 3:
-        return [Problem("availability.survive_site_loss", Text("Loss of a site: no third site for the witness"))]
+        return [Problem("availability.survive_site_loss", Text("Site failure: no third site for the witness"))]
     return []
 
 
@@ -219,7 +223,7 @@ def _storage_problems(project: Project, assessment: Assessment | None) -> list[P
         return []  # the verdict says what depends on an answer
     found = []
     if project.existing.switch_gbps is None:
-        text = Text("Speed of the switches: unknown")
+        text = Text("Switch speed: unknown")
         found.append(Problem("existing.switch_gbps", text, plain=Text("Network speed: unknown")))
     if project.existing.quorum_host is None:
         found.append(
@@ -231,7 +235,7 @@ def _storage_problems(project: Project, assessment: Assessment | None) -> list[P
 def _backup_problems(project: Project, assessment: Assessment | None) -> list[Problem]:
     backup = project.backup
     if backup is not None and backup.wanted is not False and backup.keep == Keep():
-        return [Problem("backup.keep", Text("Kept backups: none would be kept"))]
+        return [Problem("backup.keep", Text("Retention: no backups would be kept"))]
     return []
 
 
@@ -263,20 +267,20 @@ STEPS: tuple[Step, ...] = (
         _customer,
         _customer_problems,
     ),
-    Step(StepId.WORKLOAD, Text("Workload"), Text("What runs today"), ("workload",), _workload, _workload_problems),
-    Step(StepId.SITES, Text("Sites"), Text("Places"), ("sites", "site_links"), _sites, _site_problems),
+    Step(StepId.WORKLOAD, Text("Workload"), Text("Current systems"), ("workload",), _workload, _workload_problems),
+    Step(StepId.SITES, Text("Sites"), Text("Locations"), ("sites", "site_links"), _sites, _site_problems),
     Step(
         StepId.AVAILABILITY,
         Text("Availability"),
-        Text("If something breaks"),
+        Text("Outages"),
         ("availability",),
         _availability,
         _availability_problems,
     ),
     Step(
         StepId.STORAGE,
-        Text("What is there"),
-        Text("What is there already"),
+        Text("Existing hardware"),
+        Text("Existing equipment"),
         ("existing",),
         _storage,
         _storage_problems,
@@ -290,12 +294,17 @@ STEPS: tuple[Step, ...] = (
         _backup_problems,
     ),
     Step(
-        StepId.BUDGET, Text("Budget"), Text("Money and time"), ("budget", "preferences", "rules"), _budget, _no_problem
+        StepId.BUDGET,
+        Text("Budget"),
+        Text("Budget and timing"),
+        ("budget", "preferences", "rules"),
+        _budget,
+        _no_problem,
     ),
     Step(
         StepId.RECOMMENDATION,
         Text("Recommendation"),
-        Text("What we suggest"),
+        Text("Our recommendation"),
         (),
         _recommendation,
         _recommendation_problems,
@@ -303,7 +312,7 @@ STEPS: tuple[Step, ...] = (
     Step(
         StepId.OFFER,
         Text("Offer"),
-        Text("To the offer"),
+        Text("Getting an offer"),
         ("offer", "revisions", "tender", "handover"),
         _its_total,
         _offer_problems,

@@ -30,7 +30,7 @@ _LABEL: Final = r"[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
 _DOMAIN: Final = rf"(?=.{{1,200}}$){_LABEL}(\.{_LABEL})*"
 _WINDOWS_DEVICES: Final = re.compile(r"con|prn|aux|nul|(com|lpt)\d")
 """Names become folders and files, and Windows reserves these (Microsoft, "Naming Files, Paths, and Namespaces")."""
-_LETTERS: Final = Text("3 to {most} small letters, digits or hyphens, beginning with a letter")
+_LETTERS: Final = Text("3 to {most} lower-case letters, digits or hyphens, starting with a letter")
 _LIKE: Final = Text("a value such as {example}")
 _SHAPES: Final[Mapping[Kind, tuple[str, Text]]] = {
     # Corosync takes 15 letters for the name of a cluster.
@@ -80,7 +80,7 @@ def valid(kind: Kind, typed: str) -> str:
         shape, wanted = _SHAPES[kind]
         fits = re.fullmatch(shape, value, re.ASCII) is not None and _exists(kind, value)
     if not fits:
-        raise InputFault(Text("“{value}” cannot be used. Expected: {wanted}", value=cleaned(typed, 40), wanted=wanted))
+        raise InputFault(Text("“{value}” is not valid. Expected: {wanted}", value=cleaned(typed, 40), wanted=wanted))
     return value
 
 
@@ -170,7 +170,9 @@ class Entries:
         if prefix.network_address < IPv4Address(address) < prefix.broadcast_address:
             self._once(key, subnet.key)
         elif self.rows[key].own:
-            self._refuse(key, Text("{address} is no host address of {prefix}", address=address, prefix=str(prefix)))
+            self._refuse(
+                key, Text("{address} is not a valid host address in {prefix}", address=address, prefix=str(prefix))
+            )
         else:
             self._refuse(f"{subnet.key}.subnet", Text("{prefix} has too few addresses", prefix=str(prefix)))
         return address
@@ -184,7 +186,7 @@ class Entries:
         """Say it at the row that somebody has changed."""
         mine, theirs = sorted((self.rows[key], self.rows[other]), key=lambda row: not row.own)
         said = Text(
-            "{value} collides with {group}, {label}",
+            "{value} conflicts with {group}, {label}",
             value=self.values[mine.key],
             group=theirs.group,
             label=theirs.label,

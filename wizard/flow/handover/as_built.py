@@ -58,8 +58,8 @@ def compare(
         points=points(sized, level, cluster, rules),
         notes=(*what.notes, *notes, *_doubts(sized, cluster)),
         tolerances=Text(
-            "Memory agrees if no more than {share:percent} plus {fixed:size} are missing, which firmware and kernel "
-            "keep. Sizes in Ceph agree within {drive:percent}; Ceph adds separate database drives to them.",
+            "Memory matches if it is short by no more than {share:percent} plus {fixed:size}, reserved by firmware "
+            "and kernel. Ceph sizes match within {drive:percent}; Ceph includes separate DB drives in them.",
             share=rules("built.memory_share"),
             fixed=int(rules("built.memory_fixed")),
             drive=rules("built.drive_share"),
@@ -98,7 +98,7 @@ def _files(path: Path) -> list[Path]:
         return [path]
     found = sorted(one for one in path.glob("[!.]*") if one.suffix.casefold() in (".json", ".txt"))
     if not found:
-        raise FileFault(path.name, [Text("the folder holds no .json or .txt files")])
+        raise FileFault(path.name, [Text("the folder contains no .json or .txt files")])
     return found
 
 
@@ -111,10 +111,12 @@ def _read(files: Sequence[Path]) -> tuple[Cluster, list[Text]]:
         one = import_files([file]).cluster
         stated = {field.name: value for field in fields(one) if (value := getattr(one, field.name))}
         if not stated:
-            reason = Text("says nothing of nodes or of Ceph: save what “{command}” prints", command=RESOURCES)
+            reason = Text("contains no node or Ceph data: save the output of “{command}”", command=RESOURCES)
             raise FileFault(file.name, [reason])
         older = sorted({told[name] for name in stated if name in told and getattr(cluster, name) != stated[name]})
-        notes += (Text("Where {old} and {new} disagree, {new} counts.", old=old, new=file.name) for old in older)
+        notes += (
+            Text("Where {old} and {new} differ, {new} takes precedence.", old=old, new=file.name) for old in older
+        )
         told |= dict.fromkeys(stated.keys() - {"statuses"}, file.name)
         cluster = replace(replace(cluster, **stated), statuses=cluster.statuses + one.statuses)
     return cluster, notes
@@ -126,7 +128,10 @@ def _of_site(offer: Offer, site: str | None) -> Design | Extension:
     designs = {one.site: one.design for one in offer.design.per_site}
     if site is None or site not in designs:
         raise InputFault(
-            Text("Each site is a cluster of its own. Name the site of these files: {sites}", sites=", ".join(designs))
+            Text(
+                "Each site is a separate cluster. Specify the site these files belong to: {sites}",
+                sites=", ".join(designs),
+            )
         )
     return designs[site]
 
@@ -134,10 +139,10 @@ def _of_site(offer: Offer, site: str | None) -> Design | Extension:
 def _doubts(sized: Design | Extension, cluster: Cluster) -> Iterator[Text]:
     if names := ", ".join(one.file for one in cluster.statuses if whose(one, cluster) is None):
         yield Text(
-            "Not compared: {names}. A status needs the list of nodes, and a file that is named after its node.",
+            "Not compared: {names}. A status file requires the node list and must be named after its node.",
             names=names,
         )
     if cluster.nodes and (hosts := {one.host for one in cluster.osds} - {one.name for one in cluster.nodes}):
-        yield Text("OSDs lie on hosts that are no nodes of this cluster: {names}", names=", ".join(sorted(hosts)))
+        yield Text("OSDs found on hosts that are not nodes of this cluster: {names}", names=", ".join(sorted(hosts)))
     if isinstance(sized, Extension):
-        yield Text("Of an extension, the nodes and their OSDs are compared; pools and storage entries are not.")
+        yield Text("For an extension, the nodes and their OSDs are compared; pools and storage entries are not.")

@@ -183,18 +183,18 @@ def _store(storage: Storage, nodes: int, node: Node, cluster: Cluster) -> Point:
     ]
     seen = (joined(words) if words else _NONE, sum(one.size for one in fitting) >= wanted)
     sold = Text("{kind}, at least {size:size}", kind=plugin or Text("shared storage"), size=wanted)
-    return _point(Text("Storage for VMs"), sold, RESOURCES, seen if cluster.stores and node.memory_bytes else None)
+    return _point(Text("VM storage"), sold, RESOURCES, seen if cluster.stores and node.memory_bytes else None)
 
 
 def _ceph(nodes: Sequence[_Sold], cluster: Cluster, rules: Rulebook) -> Iterator[Point]:
     raw, more = sum(sum(one.osds) for one in nodes), sum(one.databases for one in nodes)
     found = cluster.raw[-1] if cluster.raw else sum({one.id: one.drive.size for one in cluster.osds}.values())
     seen = (_size(found), _near(found, raw, more, rules)) if cluster.raw or cluster.osds else None
-    yield _point(Text("Raw capacity of Ceph"), _size(raw), HEALTH, seen)
+    yield _point(Text("Ceph raw capacity"), _size(raw), HEALTH, seen)
     seen = next(
         ((_plain(", ".join((one.status, *one.checks))), one.status == "HEALTH_OK") for one in cluster.health), None
     )
-    yield _point(Text("Health of Ceph"), _plain("HEALTH_OK"), HEALTH, seen)
+    yield _point(Text("Ceph health"), _plain("HEALTH_OK"), HEALTH, seen)
 
 
 def _ceph_design(design: Design, cluster: Cluster) -> Iterator[Point]:
@@ -208,5 +208,5 @@ def _ceph_design(design: Design, cluster: Cluster) -> Iterator[Point]:
         found = Text("erasure coding") if pool.erasure else copies.filled(size=pool.size, least=pool.min_size)
         yield _point(Text("Pool {name}", name=pool.name), sold, POOLS, (found, found == sold))
     if len(pools) < (len(storage.pools) or 1):
-        subject = Text("A further pool for VMs") if pools else Text("Pool for VMs")
+        subject = Text("Additional VM pool") if pools else Text("VM pool")
         yield _point(subject, sold, POOLS, (_NONE, False) if cluster.pools else None)

@@ -45,9 +45,9 @@ class Machines:
         if any(place == _OFFSITE for place, _ in self._backups()):
             places[_OFFSITE] = PLACES["site"]
         if design.quorum.tie_breaker and design.quorum.qdevice:
-            places[_WITNESS] = Text("Third location")
+            places[_WITNESS] = Text("Third site")
         self.entries = Entries(changes, places)
-        self._word = self.entries.value("name", GENERAL, Text("Beginning of all names"), "word", "pve")
+        self._word = self.entries.value("name", GENERAL, Text("Name prefix"), "word", "pve")
         self._others: Counter[str] = Counter()
         self.all: list[Machine] = []
 

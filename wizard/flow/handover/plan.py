@@ -23,7 +23,8 @@ from wizard.model.project import Project
 from wizard.model.text import Language, Text
 
 NO_HANDOVER: Final = Text(
-    "There are no hand-over files for an extension: names, addresses and cabling of the existing servers are not known."
+    "Handover files are not available for an extension: the names, addresses and cabling of the existing servers are "
+    "unknown."
 )
 _LOCAL: Final = {
     "de": ("de", "Europe/Berlin"),
@@ -74,12 +75,12 @@ def _general(entries: Entries, project: Project, gateway: str) -> None:
     domain = entries.value("domain", GENERAL, Text("DNS domain"), "domain", "example.internal")
     entries.value("dns", GENERAL, Text("DNS server"), "address", gateway)
     entries.value("ntp", GENERAL, Text("Time server"), "domain", gateway)
-    entries.value("mailto", GENERAL, Text("Address for notifications"), "mail", f"root@{domain}")
+    entries.value("mailto", GENERAL, Text("Notification address"), "mail", f"root@{domain}")
     usual = (project.customer.country or usual_country()).lower()
     keyboard, zone = _LOCAL.get(entries.value("country", GENERAL, Text("Country"), "country", usual), ("en-us", "UTC"))
     entries.value("keyboard", GENERAL, Text("Keyboard"), "keyboard", keyboard)
     entries.value("timezone", GENERAL, Text("Time zone"), "zone", zone)
-    entries.value("realm", GENERAL, Text("Directory for logins"), "realm", "none")
+    entries.value("realm", GENERAL, Text("Login directory service"), "realm", "none")
     entries.value("first-id", GENERAL, Text("First VM ID"), "id", "100")
 
 
@@ -130,7 +131,9 @@ def write_handover(plan: Plan, folder: Path, language: Language) -> tuple[Path, 
     files = {folder / name: content for name, content in contents(plan, language).items()}
     runbook = folder / "runbook.md"
     if runbook.is_file() and not _is_same_offer(runbook.read_bytes(), files[runbook], plan.offer):
-        reason = Text("{folder} holds the hand-over of another offer. Choose an empty folder.", folder=str(folder))
+        reason = Text(
+            "{folder} contains the handover files for another offer. Choose an empty folder.", folder=str(folder)
+        )
         raise InputFault(reason)
     write_reproducible(files, None)
     return tuple(files)
@@ -152,4 +155,4 @@ def remarks(plan: Plan, folder: Path) -> Iterator[Text]:
         yield Text("this design has no entry “{key}”", key=cleaned(key, 80))
     for kind, present in (("machines", plan.machines), ("clusters", plan.installations)):
         for path in sorted({*folder.glob(f"{kind}/*")} - {folder / kind / one.name for one in present}):
-            yield Text("{path} is left from an earlier plan; do not hand it over", path=str(path))
+            yield Text("{path} is left over from an earlier plan; do not hand it over", path=str(path))

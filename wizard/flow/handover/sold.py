@@ -52,7 +52,9 @@ def sold(project: Project, sizer: Sizer, on: date) -> Sold:
         goods = tuple(
             Delivered(one.position, one.text, one.quantity) for one in offer.lines if one.counted and one.goods
         )
-        return Sold(offer, Text("the present design; no offer is sent or accepted"), goods, tuple(_by_hand(offer)))
+        return Sold(
+            offer, Text("the current design; no offer has been sent or accepted"), goods, tuple(_by_hand(offer))
+        )
     offer = _again(sent, sizer)
     others = {one.key for one in offer.lines if not one.goods}
     goods = tuple(
@@ -83,8 +85,8 @@ def _again(sent: Revision, sizer: Sizer) -> Offer:
                 return replace(offer, vendor=(sent.particulars or offer.particulars).vendor)
     raise InputFault(
         Text(
-            "The catalogue in use does not lead to the nodes of revision {label}. Use the catalogue of {day}, or "
-            "send what was delivered as a new revision and mark it as accepted.",
+            "The current catalogue does not reproduce the nodes of revision {label}. Use the catalogue of {day}, or "
+            "send the delivered configuration as a new revision and mark it as accepted.",
             label=sent.label,
             day=sent.date,
         )
@@ -109,7 +111,7 @@ def _by_hand(offer: Offer) -> Iterator[Text]:
     for key, line in zip(line_keys(offer.sized.bill), offer.sized.bill, strict=True):
         if line.group == "nodes" and counted.get(key, 0) != line.quantity:
             yield Text(
-                "{part}: the offer has {sold:number}, the design {sized}. The comparison is with the design.",
+                "{part}: the offer has {sold:number}, the design {sized}. The comparison uses the design.",
                 part=line.text,
                 sold=counted.get(key, 0),
                 sized=line.quantity,

@@ -22,7 +22,7 @@ def corrected(inventory: Inventory) -> tuple[Inventory, list[Text]]:
     use, warnings = storage_use(inventory.cluster), []
     further = count(Fraction(max(0, use.least - first), len(guests) * GIB)) * GIB if guests else 0
     if further:
-        text = Text("the storage holds {held:size}, more than the first disks: {each:size} are added to each VM")
+        text = Text("the storage contains {held:size}, more than the VMs’ first disks: {each:size} is added to each VM")
         warnings.append(text.filled(held=use.least, each=further))
     used = use.of_guests(first)
     changes: dict[str, dict[str, object]] = {one.key: {} for one in guests}
@@ -36,7 +36,7 @@ def corrected(inventory: Inventory) -> tuple[Inventory, list[Text]]:
     for one in unlimited:
         changes[one.key] |= _sized_by_cpu_use(one)
     if unlimited:
-        text = Text("containers without a CPU limit, sized by their use at one moment: {count}; check their vCPUs")
+        text = Text("containers without a CPU limit, sized on a single usage sample: {count}; check their vCPUs")
         warnings.append(text.filled(count=len(unlimited)))
     every = tuple(one.model_copy(update=changes[one.key]) if one.key in changes else one for one in inventory.guests)
     return inventory.model_copy(update={"guests": every}), warnings

@@ -37,28 +37,30 @@ def what_happens(paths: Sequence[Path], *, at_start: bool, guests: int = 0) -> D
     only = kinds[paths[0]] if len(paths) == 1 else None
     name = paths[0].name[:_NAMED] if paths else ""
     if only == "project":
-        words = Text("{name}. You are asked about unsaved changes first.", name=name)
+        words = Text("{name}. You will be asked about unsaved changes first.", name=name)
         return Dropped("project", Text("Open this project"), words)
     if only == "offer":
         words = Text("{name} contains the project it was created from. The PDF itself is not changed.", name=name)
         return Dropped("project", Text("Open the project in this PDF"), words)
     if only == "prices":
-        words = Text("{name} is compared with the catalogue row by row. Nothing is saved until you confirm.", name=name)
-        return Dropped("prices", Text("Read this price list"), words)
+        words = Text(
+            "{name} will be compared with the catalogue row by row. Nothing is saved until you confirm.", name=name
+        )
+        return Dropped("prices", Text("Import this price list"), words)
     if only == "requirements" and at_start:
-        words = Text("{name} is a buyer’s requirement list. It is answered from the design of a project.", name=name)
+        words = Text("{name} is a buyer’s requirements list. It is answered from a project’s design.", name=name)
         return Dropped("tender", Text("Open the project first"), words, fits=False)
     if only == "requirements":
-        words = Text("{name} is answered from the design of this project. The file itself is not changed.", name=name)
-        return Dropped("tender", Text("Answer this requirement list"), words)
+        words = Text("{name} will be answered from this project’s design. The file itself is not changed.", name=name)
+        return Dropped("tender", Text("Answer this requirements list"), words)
     if paths and "inventory" in kinds.values() and not {"project", "offer"} & set(kinds.values()):
         return Dropped("inventory", *_inventory(len(paths), name, guests, at_start=at_start))
     return Dropped(
         "inventory",
-        Text("This cannot be read"),
+        Text("This cannot be imported"),
         Text(
-            "You can drop {formats}, a project, the PDF of an offer, a supplier’s price list or a buyer’s "
-            "requirement list (xlsx, csv). Drop projects, price lists and requirement lists one at a time.",
+            "You can drop {formats}, a project, an offer PDF, a supplier’s price list or a buyer’s requirements list "
+            "(xlsx, csv). Drop projects, price lists and requirements lists one at a time.",
             formats=understood(),
         ),
         fits=False,
@@ -66,14 +68,15 @@ def what_happens(paths: Sequence[Path], *, at_start: bool, guests: int = 0) -> D
 
 
 def _inventory(count: int, name: str, guests: int, *, at_start: bool) -> tuple[Text, Text]:
-    title = Text("Read this inventory") if count == 1 else Text("Read {n:file|files} as one inventory", n=count)
+    title = Text("Import this inventory") if count == 1 else Text("Import {n:file|files} as one inventory", n=count)
     if at_start:
         return title, Text("Starts a new project with the VMs from {name}.", name=name)
     if guests:
         question = Text(
-            "You are asked whether the VMs from {name} replace the {n:number} in this project or are added to them.",
+            "You will be asked whether the VMs from {name} should replace the {n:number} in this project or be added "
+            "to them.",
             name=name,
             n=guests,
         )
         return title, question
-    return title, Text("The VMs from {name} are added to this project. You can undo this.", name=name)
+    return title, Text("The VMs from {name} will be added to this project. You can undo this.", name=name)

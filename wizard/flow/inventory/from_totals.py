@@ -44,7 +44,7 @@ def guests_assumed(project: Project) -> int | None:
 def _average_group(totals: Totals, listed: Sequence[GuestGroup], name: str) -> GuestGroup | None:
     """Return VMs of average size that complete the listed ones to the totals, rounded up; None if none are needed."""
     if not totals.guests:
-        raise InputFault(Text("Please enter at least the number."))
+        raise InputFault(Text("Enter at least the count."))
     guests = totals.guests - sum(group.count for group in listed)
     stated = {field: total for field in _STEPS if (total := getattr(totals, field)) is not None}
     rest = {field: total - _sum(listed, field) for field, total in stated.items()}

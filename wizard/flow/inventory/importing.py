@@ -32,7 +32,7 @@ _BASES: dict[Basis, tuple[Basis, ...]] = {
 BASES: Mapping[Basis, Text] = {
     "disk": Text("virtual disks"),
     "provisioned": Text("provisioned space"),
-    "used": Text("space in use"),
+    "used": Text("used space"),
 }
 
 
@@ -214,7 +214,7 @@ def _running(inventory: Inventory, basis: Basis, include_powered_off: bool, audi
         audit.add(
             "warning",
             Text(
-                "VMs left out because they are not running: {count}; their storage of {left:size} is left out as well",
+                "VMs excluded because they are not running: {count}; their {left:size} of storage is also excluded",
                 count=len(off),
                 left=left,
             ),
@@ -245,13 +245,13 @@ def _sizes(guests: Sequence[Guest], basis: Basis, memory_factor: int, audit: _Au
             origins[origin] += 1
         memory = guest.memory_bytes * memory_factor if guest.memory_bytes else None
         sizes.append(_Size(guest.name, guest.kind, guest.vcpus or None, memory, disk, guest))
-    audit.add("info", Text("storage is sized on: {basis}", basis=BASES[basis]))
+    audit.add("info", Text("storage sizing is based on: {basis}", basis=BASES[basis]))
     for origin, number in origins.items():
         if origin != basis:
             audit.add(
                 "warning",
                 Text(
-                    "VMs without a usable figure, sized on {other} instead: {count}",
+                    "VMs without a usable value, sized on {other} instead: {count}",
                     other=BASES[origin],
                     count=number,
                 ),
@@ -285,7 +285,7 @@ def _estimate(
         audit.add(
             "info",
             Text(
-                "VMs with unknown {what}: {count}; {value} each, as stated",
+                "VMs with unknown {what}: {count}; {value} each, as specified",
                 what=what,
                 count=unknown,
                 value=shown(answer),
@@ -294,13 +294,13 @@ def _estimate(
         return int(answer)
     known = [value for value in values if value is not None]
     if not known:
-        reason = Text("no VM states its {what}: ask for the figure and enter it", what=what)
+        reason = Text("no VM has a value for {what}: ask for the figure and enter it", what=what)
         raise UnstatedProblem(audit.where, reason, field)
     middle = median_low(known)
     audit.add(
         "warning",
         Text(
-            "VMs with unknown {what}: {count}; estimated as {value} each, the median of the others",
+            "VMs with unknown {what}: {count}; estimated at {value} each, the median of the others",
             what=what,
             count=unknown,
             value=shown(middle),
@@ -328,8 +328,8 @@ def _groups(sizes: Sequence[_Size], audit: _Audit) -> tuple[GuestGroup, ...]:
         audit.add(
             "info",
             Text(
-                "more than {most:different size|different sizes}: for VMs with equal vCPUs and memory the disk "
-                "space is averaged; its sum is exact",
+                "more than {most:different size|different sizes}: disk space is averaged across VMs with the same "
+                "vCPUs and memory; the total is exact",
                 most=MOST_GROUPS,
             ),
         )

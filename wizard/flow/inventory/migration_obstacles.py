@@ -16,8 +16,8 @@ _NAMES: Final[Mapping[ObstacleKind, Text]] = {
     "raw-mapping": Text("raw device mappings"),
     "shared-disk": Text("shared disks"),
     "snapshot": Text("snapshots"),
-    "old-system": Text("old systems"),
-    "passed-through": Text("devices of the host"),
+    "old-system": Text("legacy systems"),
+    "passed-through": Text("host devices"),
     "large-disks": Text("very large disks"),
     "suspended": Text("suspended"),
 }
@@ -31,7 +31,7 @@ def remarks(inventory: Inventory) -> Iterator[Text]:
     found = obstacles(inventory.guests)
     if found:
         counted = (Text("{what} ({n})", what=_NAMES[one.kind], n=len(one.guests)) for one in found)
-        yield Text("To do before the move: {what}", what=joined(counted))
+        yield Text("To do before migration: {what}", what=joined(counted))
 
 
 def obstacles(guests: Iterable[Guest]) -> tuple[Obstacle, ...]:

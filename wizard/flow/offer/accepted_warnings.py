@@ -2,9 +2,12 @@
 
 from __future__ import annotations
 
+import json
 import zlib
 from collections.abc import Iterable
+from functools import cache
 
+from wizard.assets import Assets, folder
 from wizard.flow.project.answers import answered
 from wizard.model.commercial import OfferTerms, SetAside
 from wizard.model.findings import Finding
@@ -20,7 +23,14 @@ def warning_key(finding: Finding) -> str:
 
 
 def _sentence(text: Text) -> str:
-    return text.template + "".join(_sentence(one) for one in dict(text.values).values() if isinstance(one, Text))
+    template = original_wordings().get(text.template, text.template)
+    return template + "".join(_sentence(one) for one in dict(text.values).values() if isinstance(one, Text))
+
+
+@cache
+def original_wordings() -> dict[str, str]:
+    """Return the first wording of each reworded sentence: stored keys are checksums of that wording."""
+    return dict(json.loads((folder(Assets.RESOURCES) / "warning_keys.json").read_bytes()))
 
 
 def reason_for(terms: OfferTerms, finding: Finding) -> str | None:

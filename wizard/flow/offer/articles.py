@@ -18,7 +18,10 @@ def article_remarks(mode: OfferMode, lines: Sequence[OfferLine]) -> Iterator[Rem
         if not line.priced or not line.quantity:
             continue
         if line.article.of_class:
-            text = Text("{position}: this is a class of products. Name the real one under “Order details” in the bill.")
+            text = Text(
+                "{position}: this is a generic product class. Specify the actual product under “Order details” in the "
+                "bill of materials."
+            )
             yield Remark("blocker", text.filled(position=line.position), line.key)
         yield from (Remark(level, text.filled(position=line.position), line.key) for text in _gaps(line))
 
@@ -26,11 +29,12 @@ def article_remarks(mode: OfferMode, lines: Sequence[OfferLine]) -> Iterator[Rem
 def _gaps(line: OfferLine) -> Iterator[Text]:
     article = line.article
     if line.goods and not (article.number or article.ean or article.of_class):
-        yield Text("{position}: the manufacturer’s number or EAN is missing.")
+        yield Text("{position}: the manufacturer part number or EAN is missing.")
     if article.lacks:
         yield Text(
-            "{position}: not stated: {things}. Tick what is included under “Order details”, and add the rest as items.",
+            "{position}: not specified: {things}. Tick what is included under “Order details”, and add the rest as "
+            "items.",
             things=joined([ACCESSORIES[one] for one in article.lacks]),
         )
     if article.machine and not (article.warranty.strip() or line.support.strip()):
-        yield Text("{position}: the warranty with its reaction time is missing.")
+        yield Text("{position}: the warranty and its response time are missing.")

@@ -147,8 +147,8 @@ def left_out(assessment: Assessment, offered: Design | Extension) -> Iterator[Re
         yield Remark(
             "note",
             Text(
-                "The customer’s files show no comparisons, no variants and no expansion, because for some parts only "
-                "the purchase price is known. Enter a markup or a margin for the whole offer."
+                "The customer’s files omit comparisons, variants and expansion because only the purchase price is "
+                "known for some parts. Enter a markup or a margin for the whole offer."
             ),
         )
 

@@ -22,14 +22,14 @@ def check_hardware_edits(bill: Sequence[BillLine], terms: OfferTerms) -> Iterato
             continue
         if sold < line.quantity:
             text = Text(
-                "{part}: the offer includes {sold:number}, but the design needs {sized}. Restore the item, or change "
-                "the requirements.",
+                "{part}: the offer includes {sold:number}, but the design requires {sized}. Restore the item, or "
+                "change the requirements.",
                 sized=line.quantity,
             )
         else:
             text = Text(
-                "{part}: the offer includes {sold:number}, but the design takes at most {limit}, spares included. "
-                "Change the requirements, or add further spares as a separate item.",
+                "{part}: the offer includes {sold:number}, but the design allows at most {limit}, including spares. "
+                "Change the requirements, or add extra spares as a separate item.",
                 limit=line.quantity + (line.surplus_limit or 0),
             )
         yield Remark("blocker", text.filled(part=line.text, sold=sold), edit.key)

@@ -26,15 +26,15 @@ def kept_assumptions(offer: Offer) -> Iterator[Text]:
         return
     costs, watts, until = offer.project.offer.costs, kept_watts(offer), offer.extension.lasts_until
     if watts is None:
-        yield Text("The power draw of the servers that stay is unknown; their energy is not included.")
+        yield Text("The power draw of the retained servers is unknown; their energy costs are not included.")
     else:
-        yield Text("The servers that stay are included with {watts} W.", watts=watts)
+        yield Text("The retained servers are included at {watts} W.", watts=watts)
     if costs.kept_support_net is None:
-        yield Text("What their support costs is unknown and not included.")
-    yield Text("Their replacement and the subscriptions that they have are not included.")
+        yield Text("Their support costs are unknown and not included.")
+    yield Text("Their replacement and their existing subscriptions are not included.")
     if until is not None and (until.year - costs.years, until.month) < (offer.date.year, offer.date.month):
         yield Text(
-            "From {month} on the growth needs more than is offered; what that costs is not in this comparison.",
+            "From {month}, growth exceeds the capacity offered; the resulting cost is not included in this comparison.",
             month=f"{until:%m/%Y}",
         )
     if offer.lacking is not None:

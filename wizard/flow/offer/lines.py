@@ -183,7 +183,7 @@ def _dropped(sent: SentPosition, group: str, label: str) -> Priced:
         unit_net=ZERO,
         net=ZERO,
         vat_percent=ZERO,
-        because=Text("dropped since revision {label}", label=label),
+        because=Text("removed since revision {label}", label=label),
         dropped=True,
     )
     return Priced(line, None, None, None, NO_EDIT)

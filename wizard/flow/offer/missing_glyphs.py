@@ -18,8 +18,8 @@ _CUSTOMER_FIELDS: Final = {
     "address": Text("Postal address"),
     "delivery_address": Text("Delivery address"),
     "number": Text("Customer number"),
-    "reference": Text("Customer’s reference"),
-    "tax_number": Text("Customer’s VAT ID"),
+    "reference": Text("Customer reference"),
+    "tax_number": Text("Customer VAT ID"),
 }
 
 
@@ -32,8 +32,8 @@ def check_glyphs(offer: Offer) -> Iterator[Remark]:
 
         if missing := unprintable(text):
             message = Text(
-                "{field}: no installed font has the characters {characters}, so the PDF shows boxes. Install a "
-                "TrueType font that has them and restart Rackwright, or change the text.",
+                "{field}: no installed font contains the characters {characters}, so the PDF shows boxes instead. "
+                "Install a TrueType font that contains them and restart Rackwright, or change the text.",
                 field=field,
                 characters=" ".join(missing[:_EXAMPLES]),
             )
@@ -51,7 +51,7 @@ def _printed_texts(offer: Offer) -> Iterator[tuple[Text, str]]:
     yield Text("Sites"), "".join(site.name for site in project.sites)
     yield Text("VM names"), "".join(group.name for group in project.workload.groups)
     yield Text("Existing servers"), "".join(server.name for server in project.existing.servers)
-    yield Text("Your answers to the tender"), "".join(answer.model_dump_json() for answer in project.tender)
+    yield Text("Your tender responses"), "".join(answer.model_dump_json() for answer in project.tender)
     for line in offer.lines:
         if line.own or line.edited:
             yield Text("Item {position}", position=line.position), f"{line.text}{line.note}"

@@ -33,18 +33,18 @@ from wizard.persistence.faults import faults_of
 
 SERVICES: tuple[tuple[OfferGroup, UnitWord, Text], ...] = (
     ("services", "day", Text("Installation and commissioning")),
-    ("services", "day", Text("Migration of the VMs")),
+    ("services", "day", Text("VM migration")),
     ("services", "day", Text("Acceptance tests: failover, restore, throughput")),
-    ("training", "day", Text("Training of the administrators")),
+    ("training", "day", Text("Administrator training")),
     ("training", "lump", Text("Documentation")),
-    ("support", "month", Text("Operating support")),
+    ("support", "month", Text("Operational support")),
 )
 """Services that most offers have; days and rates are the vendor's."""
 NEW_WORDS: Mapping[PositionKind, Text] = {
     "normal": Text("New item"),
     "optional": Text("New option"),
     "alternative": Text("New alternative"),
-    "on-demand": Text("New item on demand"),
+    "on-demand": Text("New on-demand item"),
     "lump-sum": Text("New lump sum"),
     "text": Text("New text"),
     "subtotal": Text("Subtotal"),
@@ -72,7 +72,7 @@ def change_position(project: Project, line: OfferLine, **changes: Any) -> Projec
     if line.own:
         return _change_own(project, line.key, changes)
     if line.group == KEPT and any(value is not None for name, value in changes.items() if name not in WORDING):
-        raise InputFault(Text("What stays is not sold: only its text, note and support can be changed."))
+        raise InputFault(Text("Retained equipment is not sold: only its text, note and support can be changed."))
     edits = {edit.key: edit for edit in project.offer.edits}
     if "quantity" in changes:
         quantity = changes["quantity"]
@@ -95,7 +95,7 @@ def _sized_quantity(line: OfferLine, known: SizedEdit | None) -> int | None:
 
 def _change_own(project: Project, id: str, changes: dict[str, Any]) -> Project:
     if "id" in changes:
-        raise InputFault(Text("offer.positions: an id cannot be changed"))
+        raise InputFault(Text("offer.positions: an ID cannot be changed"))
     positions = [
         _changed(own, changes, f"offer.positions.{id}") if own.id == id else own for own in project.offer.positions
     ]

@@ -48,16 +48,14 @@ def paper_remarks(terms: OfferTerms, lines: Sequence[Priced], words: Iterable[st
     if terms.self_assessment:
         return
     if not terms.vendor.strip():
-        yield Remark(
-            "blocker", Text("Your company is missing: enter it with the terms of the offer, or in the branding.")
-        )
+        yield Remark("blocker", Text("Your company name is missing: enter it in the offer terms or in the branding."))
     written = [*words, *(f"{one.line.text} {one.line.note}" for one in lines if one.line.own or one.line.edited)]
     if any(example in _letters(text) for text in written for example in _examples()):
         yield Remark(
             "blocker",
             Text(
-                "The terms are still the example ones: replace them by your own, in the "
-                "branding or where they stand in the bill."
+                "The example terms are still in use: replace them with your own, in the branding or where they appear "
+                "in the bill of materials."
             ),
         )
 
@@ -82,11 +80,15 @@ def customer_remarks(
     firm = terms.mode != "indication"
     level: RemarkLevel = "blocker" if firm else "note"
     if firm and assessment.catalogue_indicative:
-        yield Remark("blocker", Text("These are indicative prices: a binding offer needs the vendor's own price list."))
+        yield Remark(
+            "blocker", Text("These prices are indicative: a binding offer requires the vendor’s own price list.")
+        )
     for one in lines:
         line = one.line
         if line.priced and line.on_request:
-            asked = Text("{position}: price on request. Enter the price in the bill.", position=line.position)
+            asked = Text(
+                "{position}: price on request. Enter the price in the bill of materials.", position=line.position
+            )
             yield Remark(level, asked, line.key)
         if not line.quoted:
             continue
@@ -95,13 +97,13 @@ def customer_remarks(
         if line.price_estimated and firm:
             yield Remark(
                 "blocker",
-                Text("{position}: the price is an estimate; nobody has quoted it.", position=line.position),
+                Text("{position}: the price is an estimate, not a quoted price.", position=line.position),
                 line.key,
             )
         elif line.price_indicative and firm:
             yield Remark("blocker", Text("{position}: the price is indicative.", position=line.position), line.key)
         if not line.unit_net:
-            missing = Text("{position}: there is no price.", position=line.position)
+            missing = Text("{position}: the price is missing.", position=line.position)
             yield Remark(level if terms.mode == "tender" or line.own else "note", missing, line.key)
     yield from article_remarks(terms.mode, [one.line for one in lines])
     short = holds.first is not None and holds.until < holds.wanted
@@ -109,13 +111,13 @@ def customer_remarks(
         yield Remark(
             "blocker",
             Text(
-                "{position}: the price expires before the end of the binding period, and no reason is given.",
+                "{position}: the price expires before the bid validity period ends, and no reason is given.",
                 position=holds.first.line.position,
             ),
             holds.first.line.key,
         )
     if terms.mode == "tender" and terms.binding_until is None:
-        yield Remark("note", Text("The end of the binding period is missing."))
+        yield Remark("note", Text("The bid validity date is missing."))
 
 
 def sizing_remarks(terms: OfferTerms, keys: Iterable[str], lines: Sequence[Priced]) -> Iterator[Remark]:
@@ -130,7 +132,7 @@ def sizing_remarks(terms: OfferTerms, keys: Iterable[str], lines: Sequence[Price
                 edit.key,
             )
         elif edit.removed:
-            yield Remark("note", Text("{key}: removed by hand.", key=edit.key), edit.key)
+            yield Remark("note", Text("{key}: removed manually.", key=edit.key), edit.key)
     for own in terms.positions:
         if own.base is not None and own.base not in by_key:
             yield Remark(
@@ -150,14 +152,15 @@ def _quantity_remark(one: Priced) -> Iterator[Remark]:
     then = getattr(one.edit, "sized_quantity", None)
     if then is None or then == now:
         words = Text(
-            "{position}: quantity set to {hand:number} by hand; the sizing needs {now}.",
+            "{position}: quantity manually set to {hand:number}; the sizing requires {now}.",
             position=line.position,
             hand=set_by_hand,
             now=now,
         )
     else:
         words = Text(
-            "{position}: quantity set to {hand:number} by hand. The sizing needed {then} then and needs {now} now.",
+            "{position}: quantity manually set to {hand:number}. The sizing required {then} at the time and now "
+            "requires {now}.",
             position=line.position,
             hand=set_by_hand,
             then=then,
@@ -172,7 +175,7 @@ def cost_remarks(terms: OfferTerms, lines: Sequence[Priced], costs: Costing, hol
         yield Remark(
             "note",
             Text(
-                "{position}: the offer is valid longer than this price. Reason: {reason}",
+                "{position}: the offer is valid for longer than this price. Reason: {reason}",
                 position=holds.first.line.position,
                 reason=terms.validity_reason,
             ),
@@ -182,7 +185,7 @@ def cost_remarks(terms: OfferTerms, lines: Sequence[Priced], costs: Costing, hol
             yield Remark(
                 "blocker",
                 Text(
-                    "{position}: only the purchase price is known. State a markup or a margin.",
+                    "{position}: only the purchase price is known. Enter a markup or a margin.",
                     position=one.line.position,
                 ),
                 one.line.key,
@@ -224,12 +227,12 @@ def in_silence(remarks: Iterable[Remark], *, at_cost: bool) -> Iterator[Remark]:
     if at_cost:
         yield Remark(
             "blocker",
-            Text("Selling prices are missing: enter a markup or a margin in the calculation (internal view)."),
+            Text("Selling prices are missing: enter a markup or a margin under Costing (internal view)."),
         )
     elif any(remark.level == "blocker" for remark in remarks):
         yield Remark(
             "blocker",
-            Text("The calculation lacks a reason: the internal view shows which one, and you enter it there."),
+            Text("A reason is missing from the costing: open the internal view to see which one and enter it."),
         )
 
 

@@ -92,7 +92,7 @@ def _positions(mending: Mending, language: Language) -> Iterator[OwnPosition]:
                 valid_until=min((one.price_valid_until for one in lines if one.price_valid_until), default=None),
                 priced_for=basis,
             )
-            note = Text("Yearly part of the option above.").render(language)
+            note = Text("Annual portion of the option above.").render(language)
 
 
 def _net(offer: Offer, per: _Per) -> Decimal:
@@ -126,13 +126,13 @@ def option_remarks(offer: Offer) -> Iterator[Remark]:
             continue
         if bases[line.key].bill != _digest(offer):
             text = Text(
-                "{position}: design or prices have changed since this option was priced. Price it again under "
-                "“Warnings”, or remove it from the bill."
+                "{position}: the design or prices have changed since this option was priced. Reprice it under "
+                "“Warnings”, or remove it from the bill of materials."
             )
         elif offer.mode != "indication" and not bases[line.key].firm:
             text = Text(
-                "{position}: a part of this option lacks a firm price or a part number. Complete the catalogue and "
-                "price it again under “Warnings”, or remove it from the bill."
+                "{position}: a part in this option has no firm price or no part number. Complete the catalogue and "
+                "reprice it under “Warnings”, or remove it from the bill of materials."
             )
         else:
             continue

@@ -15,7 +15,7 @@ def survey_remarks(project: Project, cores: int, lines: Sequence[Priced]) -> Ite
     """Yield what the answers ask of an offer and it does not have yet."""
     trained = any(one.line.group == "training" and one.line.counted for one in lines)
     if lacks_linux(project) and not trained:
-        yield Remark("note", Text("Nobody at the customer knows Linux: include training in the offer."))
+        yield Remark("note", Text("The customer has no Linux skills: include training in the offer."))
     if cores and has_core_licences(project):
         yield from _licences(licensed_cores(project), cores)
 

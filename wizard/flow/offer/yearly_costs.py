@@ -45,9 +45,7 @@ def yearly_costs(offer: Offer, costs: RunningCosts, defaults: Mapping[str, objec
     factors = [(1 + rise / 100) ** year for year in range(costs.years)]
     rows = list(_rows(offer, factors, kwh * price, life))
     if offer.extension is not None and costs.kept_support_net:
-        rows.append(
-            CostRow("today", Text("Support of the servers that stay"), _rising(costs.kept_support_net, factors))
-        )
+        rows.append(CostRow("today", Text("Support for retained servers"), _rising(costs.kept_support_net, factors)))
     found = YearlyCosts(
         years=costs.years,
         rows=tuple(row for row in rows if row.total),
@@ -77,7 +75,7 @@ def _rows(offer: Offer, factors: list[Decimal], energy: Decimal, life: int) -> I
         yield CostRow(key, title, (first + _of(once, BOUGHT.get(key, ())), *later))
     yield CostRow("energy", Text("Energy"), _rising(energy, factors))
     again = tuple(_of(once, BOUGHT["hardware"]) if year and year % life == 0 else ZERO for year in years)
-    yield CostRow("replacement", Text("Replacement of the hardware"), again)
+    yield CostRow("replacement", Text("Hardware replacement"), again)
 
 
 def with_expansion(costs: YearlyCosts, found: Expansion, currency: str) -> YearlyCosts:
@@ -90,7 +88,7 @@ def with_expansion(costs: YearlyCosts, found: Expansion, currency: str) -> Yearl
         return costs
     if not found.parts:
         words = Text(
-            "From {month} on the growth needs more than is offered; what that costs is not in this comparison.",
+            "From {month}, growth exceeds the capacity offered; the resulting cost is not included in this comparison.",
             month=f"{found.until:%m/%Y}",
         )
         return replace(costs, assumptions=(*costs.assumptions, words))
@@ -98,8 +96,10 @@ def with_expansion(costs: YearlyCosts, found: Expansion, currency: str) -> Yearl
     factors = [(1 + costs.rise_percent / 100) ** year if year >= due else ZERO for year in range(costs.years)]
     amounts = list(_rising(found.sum("year"), factors))
     amounts[due] += found.sum("once")
-    words = Text("The growth needs an expansion in year {n}, which is in these costs at today's prices.", n=due + 1)
-    row = CostRow("expansion", Text("Expansion for the growth"), tuple(amounts))
+    words = Text(
+        "Growth requires an expansion in year {n}, which is included in these costs at current prices.", n=due + 1
+    )
+    row = CostRow("expansion", Text("Expansion for growth"), tuple(amounts))
     whole = replace(costs, rows=(*costs.rows, row), assumptions=(*costs.assumptions, words, *found.short))
     return _explained(whole, currency)
 
@@ -178,14 +178,17 @@ def _assumptions(
         else Text("Energy is assumed to cost {price} {currency} per kWh.", price=price, currency=currency)
     )
     yield words
-    yield Text("The server room, including cooling, draws {pue:number} times as much as the machines (PUE).", pue=pue)
+    yield Text(
+        "The server room, including cooling, draws {pue:number} times as much power as the equipment (PUE).", pue=pue
+    )
     rising = Text("Recurring costs rise by {rise:number} % a year.", rise=rise)
-    yield rising if rise else Text("Recurring costs stay the same.")
+    yield rising if rise else Text("Recurring costs remain constant.")
     if life < costs.years:
-        yield Text("The hardware is replaced after {life:year|years}, at today's price.", life=life)
+        yield Text("The hardware is replaced after {life:year|years}, at current prices.", life=life)
     if costs.today:
-        yield Text("The costs of the status quo are the customer's own figures.")
+        yield Text("The status quo costs are the customer’s own figures.")
         if costs.today_watts is None:
             yield Text(
-                "The power draw of the existing machines is unknown; their energy is not included in the comparison."
+                "The power draw of the existing hardware is unknown; its energy costs are not included in the "
+                "comparison."
             )

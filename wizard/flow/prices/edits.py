@@ -30,7 +30,7 @@ KINDS: Final[Mapping[str, Text]] = {
     "tape_drives": Text("Tape drives"),
     "tape_media": Text("Tape cartridges"),
     "arrays": Text("Storage systems"),
-    "array_drives": Text("Drives for storage systems"),
+    "array_drives": Text("Storage system drives"),
     "hosted_backups": Text("Hosted backup"),
 }
 """The lists of a catalogue, as a person calls them."""
@@ -70,11 +70,11 @@ def edited(catalogue: Catalogue, id: str, field: str, value: Any, on: date, lang
             catalogue, {id: with_fields(part, price=_price(part.price, field, value, on, language))}, on, language
         )
     if field in ("name", "id") and not str(value or "").strip():
-        raise InputFault(Text("a part needs a name"))
+        raise InputFault(Text("a part must have a name"))
     if field in ("number", "ean", "sold_as", "warranty"):
         value = str(value or "").strip()
     if field == "ean" and value and not (re.fullmatch(EAN, value) and checks_out(value)):
-        raise InputFault(Text("this is no EAN: check its digits"))
+        raise InputFault(Text("this is not a valid EAN: check the digits"))
     return _with(catalogue, {id: with_fields(priced(catalogue, part, None), **{field: value})}, on, language)
 
 
@@ -83,15 +83,15 @@ def _price(price: Price, field: str, value: Any, on: date, language: Language) -
     if field in _AMOUNTS and value is not None and value >= _LARGEST:
         raise InputFault(Text("this amount is too high for a price"))
     if field in _AMOUNTS or field == "discount_percent":
-        changes |= {"source": Text("entered by hand").render(language), "date": on, "confidence": "A"}
+        changes |= {"source": Text("entered manually").render(language), "date": on, "confidence": "A"}
         if price.valid_until < on:
             changes["valid_until"] = on + timedelta(days=VALID_DAYS)
         changes |= _consistent(price, field, value)
     made = _checked(price, changes)
     if made.valid_until < made.date:
-        raise InputFault(Text("a price cannot end before it begins"))
+        raise InputFault(Text("a price cannot expire before its start date"))
     if not made.source.strip():
-        raise InputFault(Text("a price needs a source"))
+        raise InputFault(Text("a price must have a source"))
     return made
 
 
@@ -126,7 +126,7 @@ def _with(catalogue: Catalogue, parts: Mapping[str, Part], on: date, language: L
 def _own(catalogue: Catalogue, groups: Mapping[str, tuple[Part, ...]], on: date, language: Language) -> Catalogue:
     if not catalogue.indicative:
         return catalogue.replaced(groups)
-    words = {"title": Text("Own catalogue"), "label": Text("Own prices as of {day}", day=on)}
+    words = {"title": Text("Custom catalogue"), "label": Text("Custom prices as of {day}", day=on)}
     return catalogue.replaced(groups, indicative=False, **{name: text.render(language) for name, text in words.items()})
 
 

@@ -101,9 +101,9 @@ def _lacks(taken: Iterable[Price]) -> Text | None:
     if not number:
         return None
     return Text(
-        "Prices without a selling price: {n}. The list says what these parts cost you, not what you ask for them. "
-        "State a markup for the list, or a markup or margin in the offer; until then no offer for a customer is "
-        "written with them.",
+        "Prices without a selling price: {n}. The list gives your cost for these parts, not your selling price. Enter "
+        "a markup for the list, or a markup or margin in the offer; until then they cannot be used in a customer "
+        "offer.",
         n=number,
     )
 
@@ -181,7 +181,7 @@ def _take(taking: _Taking, row: PriceRow, id: str | None) -> None:
         else:
             first = next(str(one.row) for one in taking.rows if one.id == id)
             taking.problem(
-                row, "duplicate", Text("is listed twice with different prices; row {row} was taken", row=first)
+                row, "duplicate", Text("is listed twice with different prices; row {row} was used", row=first)
             )
 
 
@@ -189,7 +189,7 @@ def _keep(taking: _Taking, row: PriceRow, part: Part, price: Price) -> None:
     taking.taken[part.id], taking.articles[part.id] = price, article_fields(part, row)
     taking.rows.append(TakenPrice(row.number, row.part or row.text, part.id, part.price.net, price.net))
     if is_another(part, row):
-        words = Text("replaces the product {number}: state again what it comes with", number=part.number or part.ean)
+        words = Text("replaces product {number}: re-enter what is included with it", number=part.number or part.ean)
         taking.problem(row, "contradiction", words, taken=True)
 
 
@@ -198,9 +198,9 @@ def _price(taking: _Taking, row: PriceRow, part: Part) -> Price | None:
     listed, purchase = row.list_net or None, _purchase(taking, row)
     selling = _selling(taking.prices.mapping, row, purchase)
     if selling is None:
-        words = Text("there is no price")
+        words = Text("the price is missing")
         if purchase:
-            words = Text("there is a purchase price, but no list price or selling price; a markup would make one")
+            words = Text("there is a purchase price but no list or selling price; a markup would provide one")
         taking.problem(row, "missing-price", words)
         return None
     days = taking.prices.mapping.valid_days or VALID_DAYS
@@ -264,7 +264,7 @@ def _selling(mapping: PriceMapping, row: PriceRow, purchase: Decimal | None) -> 
 
 def _day_problems(row: PriceRow, since: date, until: date, on: date) -> Iterator[Text]:
     if until < since:
-        yield Text("the price ends on {until} before it begins on {since}", until=until, since=since)
+        yield Text("the price expires on {until}, before its start date of {since}", until=until, since=since)
     elif until < on:
         yield Text("the price was valid until {until}", until=until)
     elif since > on:
@@ -278,7 +278,7 @@ def _amounts(price: Price) -> tuple[Decimal | None, ...]:
 def report_lines(report: PriceReport, language: Language) -> Iterator[str]:
     """Write a report on lines for a terminal."""
     yield Text(
-        "{file}: {rows:row|rows}, prices of {taken:part|parts} taken ({changed} changed), {untouched:part|parts} "
+        "{file}: {rows:row|rows}, prices imported for {taken:part|parts} ({changed} changed), {untouched:part|parts} "
         "not in the list",
         file=report.file,
         rows=report.rows,
@@ -291,7 +291,9 @@ def report_lines(report: PriceReport, language: Language) -> Iterator[str]:
             yield note.render(language)
     for problem in report.problems:
         words = Text("row {row}, {part}: {text}", row=str(problem.row), part=problem.part[:60], text=problem.text)
-        taken = Text("{words} (taken)", words=words) if problem.taken else Text("{words} (not taken)", words=words)
+        taken = (
+            Text("{words} (imported)", words=words) if problem.taken else Text("{words} (not imported)", words=words)
+        )
         yield taken.render(language)
 
 
@@ -336,5 +338,5 @@ def report_rows(report: PriceReport) -> tuple[ReportRow, ...]:
 
 def _became(taken: TakenPrice) -> Text:
     if taken.before == taken.after:
-        return Text("taken, as before")
-    return Text("taken, dearer") if taken.after > taken.before else Text("taken, cheaper")
+        return Text("imported, unchanged")
+    return Text("imported, price up") if taken.after > taken.before else Text("imported, price down")

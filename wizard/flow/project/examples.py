@@ -35,7 +35,7 @@ TEMPLATES: Final = (
     Template(
         "branch-shop",
         Text("Shop"),
-        Text("One server for tills, files and cameras; it is repaired when it breaks."),
+        Text("One server for tills, files and cameras; repaired if it fails."),
         (1,),
     ),
     Template(
@@ -44,14 +44,14 @@ TEMPLATES: Final = (
     Template(
         "small-company-ha",
         Text("Small company with HA"),
-        Text("Office servers on two nodes, at most 15 minutes of data lost."),
+        Text("Office servers on two nodes, with at most 15 minutes of data loss."),
         (2,),
         "witness",
     ),
     Template(
         "vmware-replacement",
         Text("VMware replacement"),
-        Text("100 VMs move to a cluster that loses no data in a failure."),
+        Text("100 VMs migrate to a cluster that loses no data in a failure."),
         (3,),
     ),
     Template(
@@ -61,7 +61,7 @@ TEMPLATES: Final = (
         (3,),
         "storage",
     ),
-    Template("data-centre", Text("Data centre"), Text("750 VMs; two nodes may fail at the same time."), (7,)),
+    Template("data-centre", Text("Data centre"), Text("750 VMs; tolerates two simultaneous node failures."), (7,)),
     Template(
         "two-sites",
         Text("Two sites"),
@@ -72,10 +72,12 @@ TEMPLATES: Final = (
     Template(
         "fleet",
         Text("Branch network"),
-        Text("Headquarters and six branches, each with a server of its own."),
+        Text("Headquarters and six branches, each with its own server."),
         (2, 1, 1, 1, 1, 1, 1),
     ),
-    Template("server-check", Text("Server check"), Text("Are three servers enough, and what makes them last?"), (3,)),
+    Template(
+        "server-check", Text("Server check"), Text("Are three servers enough, and what would extend their life?"), (3,)
+    ),
 )
 
 

@@ -21,7 +21,7 @@ def changes(before: Assessment, after: Assessment, more: Decimal | None = None) 
         return {}
     found = _figures(first.design, second.design)
     if first.id is not second.id:
-        found["topology"] = Text("before: {topology}", topology=TOPOLOGIES[first.id])
+        found["topology"] = Text("previously: {topology}", topology=TOPOLOGIES[first.id])
     if more is None:
         more = second.design.price.total_net - first.design.price.total_net
     if more and before.currency == after.currency:
@@ -107,7 +107,7 @@ def _use(needed: int, there: int, write: Callable[[int], Text]) -> Text | None:
     """What is bought says more than what is asked: the latter is shown where nothing else changed."""
     if there:
         return write(there)
-    return Text("{needed} needed", needed=write(needed)) if needed else None
+    return Text("{needed} required", needed=write(needed)) if needed else None
 
 
 def _cores(design: Design) -> tuple[int, int]:

@@ -108,7 +108,7 @@ def _figures(design: Design, figure: str) -> tuple[object, ...]:
 
 def limiting(storage: Storage) -> Text | None:
     """Say what limits the usable capacity, if something does."""
-    return Text("What limits the capacity: {limit}", limit=storage.limited_by) if str(storage.limited_by) else None
+    return Text("Capacity limited by: {limit}", limit=storage.limited_by) if str(storage.limited_by) else None
 
 
 def _sentence(judged: JudgedTopology, figure: str) -> Text | None:
@@ -116,7 +116,7 @@ def _sentence(judged: JudgedTopology, figure: str) -> Text | None:
     if design is None:
         return None
     if figure == "nodes":
-        return Text("The cheapest design with room for all VMs; candidates checked: {n}.", n=judged.candidates)
+        return Text("The lowest-cost design that fits all VMs; candidates checked: {n}.", n=judged.candidates)
     if figure == "cores":
         return design.compute.placement_after_failure
     if figure == "storage":

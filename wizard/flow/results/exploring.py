@@ -20,22 +20,22 @@ def exploration_lines(assessment: Assessment, language: Language) -> Iterator[st
     if found is None:
         return
     yield ""
-    yield Text("Other answers:").render(language)
+    yield Text("Alternatives:").render(language)
     for variant in found.variants:
         yield from (f"  {line}" for line in _variant_lines(variant, currency, language))
     if found.relaxation is not None:
         yield "  " + Text(
-            "Smallest relaxation that fits: {text}, {price}",
+            "Smallest compromise that works: {text}, {price}",
             text=found.relaxation.text,
             price=_price(found.relaxation.figures, currency),
         ).render(language)
     yield ""
-    yield Text("One requirement less:").render(language)
+    yield Text("With one requirement relaxed:").render(language)
     yield from (f"  {_relaxation_line(one, currency, language)}" for one in found.relaxations)
     if not found.moving:
         return
     yield ""
-    yield Text("What affects the price, with each value {share:percent} lower and higher:", share=found.share).render(
+    yield Text("Price sensitivity, with each value {share:percent} lower and higher:", share=found.share).render(
         language
     )
     yield from (f"  {_sensitivity_line(one, currency, language)}" for one in found.moving)
@@ -59,10 +59,10 @@ def _variant_lines(variant: Variant, currency: str, language: Language) -> Itera
             usable=away.usable_bytes,
             price=_change(away.total_net, currency),
         ).render(language)
-    yield from ("  " + Text("given up: {text}", text=text).render(language) for text in variant.given_up)
-    yield from ("  " + Text("gained: {text}", text=text).render(language) for text in variant.gained)
+    yield from ("  " + Text("trade-off: {text}", text=text).render(language) for text in variant.given_up)
+    yield from ("  " + Text("benefit: {text}", text=text).render(language) for text in variant.gained)
     if variant.lasts_until is not None:
-        yield "  " + Text("lasts until {day}", day=variant.lasts_until).render(language)
+        yield "  " + Text("sufficient until {day}", day=variant.lasts_until).render(language)
 
 
 def _relaxation_line(one: Relaxation, currency: str, language: Language) -> str:

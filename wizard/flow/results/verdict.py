@@ -38,8 +38,10 @@ def question(project: Project) -> Text:
     """Return what the verdict answers."""
     count = sum(one.count for one in project.existing.servers)
     if not count:
-        return Text("What becomes of your servers?")
-    return Text("Is your server enough?") if count == 1 else Text("Are your {n:server|servers} enough?", n=count)
+        return Text("What happens to your servers?")
+    return (
+        Text("Is your server sufficient?") if count == 1 else Text("Are your {n:server|servers} sufficient?", n=count)
+    )
 
 
 def in_short(assessment: Assessment) -> Text | None:
@@ -47,21 +49,21 @@ def in_short(assessment: Assessment) -> Text | None:
     standing = assessment.existing
     if standing is None or not standing.tried:
         return None
-    return Text("Are the servers enough as they are? {answer}", answer=standing.answer)
+    return Text("Are the servers sufficient as they are? {answer}", answer=standing.answer)
 
 
 def case(failures: int) -> Text:
     """Name the case in which so many servers are down."""
-    return Text("{n:server is|servers are} off", n=failures) if failures else Text("No failure")
+    return Text("{n:server|servers} down", n=failures) if failures else Text("No failure")
 
 
 def until(one: Lasting) -> Text:
     """Say until when a resource suffices."""
-    return Text("short today") if one.short_today else _month(one.until)
+    return Text("already insufficient") if one.short_today else _month(one.until)
 
 
 def _month(day: date | None) -> Text:
-    return Text("no end in sight") if day is None else Text("{day:month}", day=day)
+    return Text("no limit reached") if day is None else Text("{day:month}", day=day)
 
 
 def first(lasting: Iterable[Lasting]) -> Lasting | None:
@@ -83,7 +85,7 @@ def findings(assessment: Assessment) -> list[Finding]:
 def unpriced(bill: Sequence[BillLine]) -> Text | None:
     """Say what the sum of a bill lacks, if anything."""
     count = sum(line.on_request for line in bill)
-    return Text("Plus {n:item|items} with a price on request", n=count) if count else None
+    return Text("Plus {n:item|items} priced on request", n=count) if count else None
 
 
 def line_price(line: BillLine, currency: str) -> Text:
@@ -104,15 +106,15 @@ def choices(assessment: Assessment) -> list[Choice]:
     if design is not None and found:
         today = assessment.priced_on
         end = Text("at least {day:month}", day=date(today.year + growth_of(assessment)[1], today.month, 1))
-        lines = _lines(end, Text("begins anew"), design, Text("All VMs move to new servers"))
+        lines = _lines(end, Text("starts afresh"), design, Text("All VMs migrate to new servers"))
         chosen = assessment.extension is None
-        found.append(Choice(None, Text("Buy everything new"), design.price, design.bill, lines, chosen))
+        found.append(Choice(None, Text("Buy all new hardware"), design.price, design.bill, lines, chosen))
     return found
 
 
 def _extended(way: Extension) -> tuple[tuple[Text, Text], ...]:
     if not way.kept:
-        return ((Text("Work"), way.work),)
+        return ((Text("Effort"), way.work),)
     ends = [one.support_until for one in way.kept if one.support_until is not None]
     warranty = Text("until {day:month}", day=min(ends)) if ends else Text("unknown")
     return _lines(_month(way.lasts_until), warranty, way, way.work)
@@ -120,10 +122,10 @@ def _extended(way: Extension) -> tuple[tuple[Text, Text], ...]:
 
 def _lines(end: Text, warranty: Text, bought: Extension | Design, work: Text) -> tuple[tuple[Text, Text], ...]:
     return (
-        (Text("Enough until"), end),
+        (Text("Sufficient until"), end),
         (Text("Warranty"), warranty),
         (Text("Backup"), Text("not included") if bought.backup is None else Text("included")),
-        (Text("Work"), work),
+        (Text("Effort"), work),
     )
 
 

@@ -53,10 +53,10 @@ def expansion(
     assert design is not None
     found = _lasting(design, growth, years)
     if not growth:
-        return replace(found, text=Text("Without growth the capacity does not run out."))
+        return replace(found, text=Text("Without growth, the capacity does not run out."))
     months = None if found.first is None else found.first.months
     if months is None:
-        return replace(found, text=Text("The capacity lasts for at least {n:year|years}.", n=_FARTHEST))
+        return replace(found, text=Text("The capacity is sufficient for at least {n:year|years}.", n=_FARTHEST))
     found = replace(found, until=_later(offer.date, months))
     # Where the costs are compared for longer than it lasts, the step reaches the end of the comparison.
     compared = project.offer.costs.years
@@ -71,7 +71,7 @@ def expansion(
             best = min(steps, key=lambda one: (not one.parts, one.sum("once") + paid * one.sum("year")))
             return replace(best, short=short)
         words = Text(
-            "Adding parts does not make it last {years:year|years}; that takes a new design, which is not priced "
+            "Adding parts will not make it last {years:year|years}; that requires a new design, which is not priced "
             "here. {why}"
         )
         short = (words.filled(years=horizon, why=_why_not(ways)),)
@@ -116,7 +116,7 @@ def _months(runway: Runway, growth: Fraction, years: int) -> Calculation:
         "needed": (runway.needed, unit),
         "growth": (growth, "share"),
     }
-    title = Text("Months until used up: {resource}", resource=runway.text)
+    title = Text("Months until exhausted: {resource}", resource=runway.text)
     return calculated(f"expansion.{runway.key}_months", title, MONTHS_LEFT, "months", inputs)
 
 
@@ -154,22 +154,24 @@ def _step(found: Expansion, sold: Design, way: JudgedTopology, horizon: int, off
     grown = way.design
     assert grown is not None
     if offer.view == "customer" and any(line.at_cost for line in grown.bill):
-        return replace(found, text=Text("Not every part of the next step has a price yet."))
-    words = Text("For the design to last {years:year|years}, these parts are added, at today's prices:", years=horizon)
+        return replace(found, text=Text("Some parts for the next step are not priced yet."))
+    words = Text(
+        "For the design to last {years:year|years}, the following parts are added, at current prices:", years=horizon
+    )
     remarks = []
     before, after = (sum(one.count for one in each.nodes if one.role == "compute") for each in (sold, grown))
     if after > before:
         remarks.append(Text("The expansion takes it from {before} to {after:node|nodes}.", before=before, after=after))
     if sold.backup and grown.backup and (more := grown.backup.servers - sold.backup.servers) > 0:
         remarks.append(
-            Text("The backups grow too: the parts include {n:more backup server|more backup servers}.", n=more)
+            Text("Backups also grow: the parts include {n:additional backup server|additional backup servers}.", n=more)
         )
     if way.id is not offer.topology:
-        remarks.append(Text("It is then cabled as: {topology}.", topology=TOPOLOGIES[way.id]))
+        remarks.append(Text("It is then recabled as: {topology}.", topology=TOPOLOGIES[way.id]))
     if spare := [Text("{n} × {part}", n=one.quantity, part=one.text) for one in _more(sold.bill, grown.bill)]:
         remarks.append(Text("Left as spares after the expansion: {parts}.", parts=joined(spare)))
     else:
-        remarks.append(Text("Everything that is bought now stays in use."))
+        remarks.append(Text("Everything purchased now remains in use."))
     return replace(found, parts=tuple(_more(grown.bill, sold.bill)), text=words, remarks=tuple(remarks))
 
 

@@ -121,12 +121,12 @@ def _effect(cure: Cure, after: Offer) -> Text:
     """Say what it does, and its catch where it has one."""
     backup = after.sized.backup
     if cure.key == "offsite" and backup is not None and (copy := backup.offsite_copy) is not None:
-        text = Text("{effect} You provide a place for a second backup server, and a line of {mbps} Mbit/s.")
+        text = Text("{effect} You provide a location for a second backup server and a link of {mbps} Mbit/s.")
         if copy.mode == "hosted":
-            text = Text("{effect} A provider keeps the copy; you need a line of {mbps} Mbit/s.")
+            text = Text("{effect} A provider stores the copy; you need a link of {mbps} Mbit/s.")
         return text.filled(effect=cure.effect, mbps=copy.mbps_needed)
     if cure.key == "restore" and backup is not None:
-        text = Text("{effect} Restoring everything then takes {time:minutes}.")
+        text = Text("{effect} A full restore then takes {time:minutes}.")
         return text.filled(effect=cure.effect, time=backup.restore_all_minutes)
     if cure.key == "failover" and after.extension is None and (lost := after.design.recovery.rpo_minutes):
         return Text("{effect} Up to {n:minute|minutes} of work may be lost.", effect=cure.effect, n=count(lost))
@@ -145,7 +145,7 @@ def _parts(before: Offer, after: Offer) -> Text:
     for sign, text in ((1, Text("Added: {parts}.")), (-1, Text("No longer needed: {parts}."))):
         if parts := [Text("{n:number} × {part}", n=abs(n), part=part) for part, n in change.items() if sign * n > 0]:
             said.append(text.filled(parts=joined(parts, "; ")))
-    return joined(said, " ") if said else Text("It takes no other parts.")
+    return joined(said, " ") if said else Text("No additional parts are required.")
 
 
 def _as_offered(remedy: Remedy, offer: Offer) -> Remedy:

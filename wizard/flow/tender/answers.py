@@ -47,7 +47,7 @@ CLASSES: Mapping[RequirementClass, Text] = {
     "exclusion": Text("exclusion criterion"),
     "evaluated": Text("evaluation criterion"),
     "information": Text("information"),
-    "unknown": Text("class not known"),
+    "unknown": Text("class unknown"),
 }
 _TEXTS: tuple[RequirementField, ...] = ("comment", "value", "evidence")
 _SHOWN = 80
@@ -192,7 +192,7 @@ def blocking(found: tuple[Answer, ...]) -> Iterator[Text]:
             name = _name(one.requirement)
             if one.status is None and one.own:
                 yield Text(
-                    "Exclusion criterion {name}: your answer does not say whether it is met. Begin it with yes or no.",
+                    "Exclusion criterion {name}: your answer does not say whether it is met. Start it with yes or no.",
                     name=name,
                 )
             elif one.status is None:
@@ -203,11 +203,11 @@ def blocking(found: tuple[Answer, ...]) -> Iterator[Text]:
     if unclear:
         names = listed([_name(one) for one in unclear])
         if words := sorted({one.class_words for one in unclear if one.class_words}):
-            yield Text("Classes that are not known: {words} (requirement {names}).", words=listed(words), names=names)
+            yield Text("Unknown classes: {words} (requirement {names}).", words=listed(words), names=names)
         yield Text(
-            "Whether these are exclusion criteria is not known: requirement {names}. Name the column of the list that "
-            "says it: in the window under “Assign the columns of the list”, or with --map class=HEADING. If none "
-            "does, say that (--map class=): then each of them counts as an exclusion criterion.",
+            "It is unclear whether these are exclusion criteria: requirement {names}. Specify the column that "
+            "indicates this, either in the window under “Map columns” or with --map class=HEADING. If there is none, "
+            "specify that (--map class=): each of them then counts as an exclusion criterion.",
             names=names,
         )
 

@@ -232,18 +232,18 @@ def _missing(
         if lacking and one.requirement.klass in ("evaluated", "unknown"):
             name = one.requirement.id or str(one.requirement.row)
             yield Text("Requirement {name}: {status}", name=name, status=status_words(one))
-    yield from (Text("Buyer's file, {text}", text=reason) for reason in filled.refused)
+    yield from (Text("Buyer’s file, {text}", text=reason) for reason in filled.refused)
     if filled.recalculated:
         yield Text(
-            "{n:formula of the buyer's file depends on the answers and is|formulas of the buyer's file depend on the "
-            "answers and are} only computed when the file is opened: open it once, check the results and save it "
-            "before you hand it in.",
+            "{n:formula in the buyer’s file depends on the answers and is|formulas in the buyer’s file depend on the "
+            "answers and are} only calculated when the file is opened: open it, check the results and save it before "
+            "submitting.",
             n=filled.recalculated,
         )
     if not offer.vendor:
-        yield Text("The bidder's name is missing.")
+        yield Text("The bidder’s name is missing.")
     if offer.project.offer.binding_until is None:
-        yield Text("The end of the binding period is missing.")
+        yield Text("The bid validity date is missing.")
     yield from _against_rules(files)
     documents = portal_rules()["documents"]
     for name in documents.get(language.code, documents["en"]):
@@ -302,7 +302,7 @@ def checklist_lines(bundle: Bundle, language: Language) -> Iterator[str]:
         )
     )
     yield ""
-    yield say(Text("Prevents submission:"))
+    yield say(Text("Blocks submission:"))
     yield from (f"  [!] {text.render(language)}" for text in bundle.blockers)
     if not bundle.blockers:
         yield f"  {say(Text('nothing'))}"
@@ -310,14 +310,18 @@ def checklist_lines(bundle: Bundle, language: Language) -> Iterator[str]:
     yield say(Text("Still to do:"))
     yield from (f"  [ ] {text.render(language)}" for text in bundle.missing)
     yield ""
-    yield say(Text("Files (without own terms):"))
+    yield say(Text("Files (without your own terms):"))
     yield from (f"  {file.name}  {language.sold_size(len(file.content))}" for file in bundle.files)
     yield ""
     yield say(Text("Answers:"))
     for one in bundle.answers:
-        status = say(Text("{status} (own answer)", status=status_words(one)) if one.own else status_words(one))
+        status = say(Text("{status} (manual answer)", status=status_words(one)) if one.own else status_words(one))
         name, klass = one.requirement.id or str(one.requirement.row), CLASSES[one.requirement.klass].render(language)
         told = one.comment or one.value
         value = "" if told is None else told.render(language)
-        near = "" if one.status is not None or one.hint is None else say(Text("the design has: {hint}", hint=one.hint))
+        near = (
+            ""
+            if one.status is not None or one.hint is None
+            else say(Text("the design provides: {hint}", hint=one.hint))
+        )
         yield " · ".join(part for part in (f"  {name} ({klass}): {status}", value or near, one.evidence) if part)

@@ -42,7 +42,7 @@ def fill_list(path: Path, listed: RequirementList, found: tuple[Answer, ...], la
             for column, words in _cells(one, listed, lists, language):
                 if words is None:
                     name = one.requirement.id or str(one.requirement.row)
-                    refused.append(Text("{name}: the buyer's list has no matching choice for this answer", name=name))
+                    refused.append(Text("{name}: the buyer’s list has no matching option for this answer", name=name))
                 else:
                     cells[one.requirement.row, column] = words
         if in_workbook:

@@ -105,7 +105,9 @@ class Sheet:
         known = {index for columns in self.columns.values() for index in columns}
         if doubled := sorted({heading for heading in twice if self.headings.get(squash(heading)) in known}):
             self.notes.append(
-                Text("the heading {headings} occurs twice: the first column is read", headings=", ".join(doubled)[:200])
+                Text(
+                    "the heading {headings} appears twice: the first column is used", headings=", ".join(doubled)[:200]
+                )
             )
         self._marks: dict[int, str] = {}
         self._thousandths: dict[str, bool] = {}
@@ -190,7 +192,7 @@ class Sheet:
             return value
         heading = self.heading(field)[:60]
         note = Text(
-            "“{heading}”: {example} may contain a decimal mark or a thousands separator; read as thousands",
+            "“{heading}”: {example} may contain a decimal or a thousands separator; read as thousands",
             heading=heading,
             example=str(cell)[:30],
         )
@@ -227,7 +229,7 @@ class Sheet:
                 example = next(one for one in written if "." in one or "," in one)[:30]
                 self.notes.append(
                     Text(
-                        "“{heading}”: {example} may contain a decimal mark or a thousands separator; read as thousands",
+                        "“{heading}”: {example} may contain a decimal or a thousands separator; read as thousands",
                         heading=heading,
                         example=example,
                     )
@@ -235,7 +237,7 @@ class Sheet:
             elif any("." in one or "," in one for one in written):
                 self.notes.append(
                     Text(
-                        "“{heading}”: numbers are text; “{mark}” is read as the decimal mark",
+                        "“{heading}”: numbers are stored as text; “{mark}” is read as the decimal separator",
                         heading=heading,
                         mark=mark,
                     )

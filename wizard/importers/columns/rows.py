@@ -169,7 +169,9 @@ class Sums:
         """Say that rows of sums are no guests, and whether they fit the rows above them."""
         wrong = [one for one in self.compared if not one.fits]
         for heading in dict.fromkeys(one.heading for one in wrong):
-            text = Text("“{heading}”: the sum below the list differs from its rows, which are counted", heading=heading)
+            text = Text(
+                "“{heading}”: the total below the list does not match the rows; the rows are used", heading=heading
+            )
             audit.add("warning", sheet, text, [one.row for one in wrong if one.heading == heading])
         if self.rows and not wrong:
-            audit.add("info", sheet, Text("left out: sums below the rows; they fit"), self.rows)
+            audit.add("info", sheet, Text("skipped: totals below the rows; they match"), self.rows)

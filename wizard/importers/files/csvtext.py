@@ -120,7 +120,7 @@ def parse(content: bytes) -> tuple[Iterator[tuple[int, list[str | int | float | 
             records = _records(text[start:], sign, strict=False)
         except csv.Error as error:
             raise FileFault.inside(Text("cannot be read as a CSV table ({detail})", detail=str(error))) from error
-        note = Text("the quotation marks of the file do not match: rows may be missing or joined; export it again")
+        note = Text("the file has unmatched quotation marks: rows may be missing or merged; export it again")
     if text.startswith('"') and _in_one_column(records):
         return parse("\n".join(str(record[0]) if record else "" for record in records).encode(errors="replace"))
     # After the line of the delimiter the rest of that line is an empty record, so numbers fit in both cases.

@@ -37,5 +37,5 @@ def json_in(text: str, file: str) -> Any:
     if rest.startswith((",", "]", "}")):  # a part of something whose beginning was not copied
         raise FileFault(file, [DAMAGED])
     if BEGINNING.search(rest):
-        raise FileFault(file, [Text("holds the output of several commands: save each in a file of its own")])
+        raise FileFault(file, [Text("contains the output of several commands: save each to a separate file")])
     return found

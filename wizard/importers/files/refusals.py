@@ -11,20 +11,22 @@ from wizard.model.text import Text
 
 REFUSALS: Mapping[str, Text] = {
     "damaged": Text("the workbook is damaged or incomplete ({detail}): copy or export it again"),
-    "old": Text("is in the old format (.xls) and cannot be read: save it as .xlsx and import that"),
+    "old": Text("is in the legacy .xls format and cannot be read: save it as .xlsx and import that"),
     "parts": Text(
-        "the workbook consists of {entries:internal file|internal files}, more than any inventory has: export it again"
+        "the workbook contains {entries:internal file|internal files}, too many for an inventory: export it again"
     ),
     "binary": Text("is a binary workbook (.xlsb): save it as .xlsx and import that"),
     "open document": Text("is an OpenDocument file: save it as .xlsx and import that"),
-    "archive": Text("is a zip archive and not a workbook: unpack it and import the folder or the files in it"),
-    "locked": Text("is protected by a password: save it without one"),
-    "expanded": Text("is too large when unpacked ({expanded:size}): at most {limit:size} are read"),
-    "entities": Text("the workbook declares XML entities of its own and is not read for safety: export it again"),
-    "letters": Text("the workbook is not written in UTF-8: save it again as .xlsx"),
-    "sparse": Text(
-        "a sheet spreads its values over {cells:cell|cells}, at most {limit} are read: remove stray values far "
-        "from the table, or export again"
+    "archive": Text("is a zip archive, not a workbook: extract it and import the folder or its files"),
+    "locked": Text("is password-protected: save it without a password"),
+    "expanded": Text("is too large when uncompressed ({expanded:size}): the limit is {limit:size}"),
+    "entities": Text(
+        "the workbook declares custom XML entities and was rejected for security reasons: export it again"
     ),
-    "too much": Text("the sheets are too large: at most {cells:cell|cells} and {limit:size} of text are read"),
+    "letters": Text("the workbook is not UTF-8 encoded: save it again as .xlsx"),
+    "sparse": Text(
+        "a sheet spans {cells:cell|cells}, but the limit is {limit}: remove stray values far outside the table, or "
+        "export it again"
+    ),
+    "too much": Text("the sheets are too large: the limit is {cells:cell|cells} and {limit:size} of text"),
 }

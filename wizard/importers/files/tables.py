@@ -235,11 +235,12 @@ def _refusal(last: Mapping[str, Any], status: int) -> Text:
         return REFUSALS[last["refused"]].filled(**last["values"])
     if status == -_TOO_LONG:
         return Text(
-            "reading the workbook takes more than {seconds:second|seconds} of work", seconds=limits.CHILD_SECONDS
+            "reading the workbook takes more than {seconds:second|seconds} of processing time",
+            seconds=limits.CHILD_SECONDS,
         )
     return Text(
-        "the workbook cannot be read: it needs more than {limit:size} of memory, or the import crashes on it; "
-        "export it again, or as CSV",
+        "the workbook cannot be read: it needs more than {limit:size} of memory or crashes the import; export it "
+        "again, or use CSV",
         limit=limits.CHILD_MEMORY,
     )
 
@@ -269,9 +270,9 @@ def _with_hidden(found: Table, hidden: Iterable[int]) -> Table:
     if not rows:
         return found
     listed = ", ".join(map(str, rows[:_ROWS_SHOWN])) + (" …" if len(rows) > _ROWS_SHOWN else "")
-    note = Text("hidden or filtered rows, counted all the same: {count}; rows {rows}", count=len(rows), rows=listed)
+    note = Text("hidden or filtered rows, still counted: {count}; rows {rows}", count=len(rows), rows=listed)
     return replace(found, notes=(*found.notes, note))
 
 
 def _too_large(path: Path, limit: int) -> FileFault:
-    return FileFault(path.name, [Text("is too large: at most {limit:size} are read", limit=limit)])
+    return FileFault(path.name, [Text("is too large: the limit is {limit:size}", limit=limit)])

@@ -27,7 +27,9 @@ def _newest(found: list[Machine], source: Source, audit: Audit) -> None:
     repeated = len(found) - len(last)
     if repeated:
         found[:] = last.values()
-        text = Text("rows that repeat a VM for another time: {count}; its last row is read", count=repeated)
+        text = Text(
+            "rows that repeat a VM at another point in time: {count}; the last row for each VM is used", count=repeated
+        )
         audit.add("warning", "", text)
 
 
@@ -79,6 +81,6 @@ FORMAT = tool_format(
         written=_written,
         finish=_newest,
     ),
-    lacks=Text("the load in the view is not read: the sizing uses what the VMs were given"),
+    lacks=Text("the utilisation in the view is not imported: sizing uses the VMs’ allocated resources"),
     endings=("csv", "xlsx"),
 )

@@ -35,5 +35,5 @@ FORMAT = tool_format(
         numbered="Disk size",
         finish=_running,
     ),
-    lacks=Text("Azure Migrate's IOPS are not read: enter them where the storage is busy"),
+    lacks=Text("IOPS from Azure Migrate are not imported: enter them for I/O-intensive VMs"),
 )

@@ -114,7 +114,7 @@ def _said(found: Any) -> Iterator[Text]:
         yield _raw(stats["total_bytes"], stats["total_bytes"] - stats["total_avail_bytes"])
         if pools and all("stored" in pool for pool in pools):
             stored = sum(_whole(pool["stored"]) for pool in pools)
-            yield Text("the pools hold {stored:size} of data, without its copies", stored=stored)
+            yield Text("the pools store {stored:size} of data, excluding replicas", stored=stored)
 
 
 def _osds(nodes: Any) -> Iterator[Text]:
@@ -124,7 +124,7 @@ def _osds(nodes: Any) -> Iterator[Text]:
         classes.setdefault(str(osd.get("device_class") or "–")[:40], []).append(osd)
     for name, osds in classes.items():
         raw = _raw(*(KIB * sum(_whole(osd[field]) for osd in osds) for field in ("kb", "kb_used")))
-        yield Text("{n:OSD|OSDs} of the class {name}: {raw}", n=len(osds), name=name, raw=raw)
+        yield Text("{n:OSD|OSDs} of class {name}: {raw}", n=len(osds), name=name, raw=raw)
     if idle := sum(not _works(osd) for osds in classes.values() for osd in osds):
         yield Text("OSDs that are down or out, not counted as drives: {n}", n=idle)
 
@@ -132,7 +132,7 @@ def _osds(nodes: Any) -> Iterator[Text]:
 def _pools(pools: Any) -> Iterator[Text]:
     alike = Counter((pool.erasure, pool.size, pool.min_size) for pool in map(_pool, pools))
     for (erasure, size, least), number in alike.items():
-        coded = Text("pools with erasure coding, size {size} and min_size {least}: {n}")
+        coded = Text("erasure-coded pools with size {size} and min_size {least}: {n}")
         text = coded if erasure else Text("replicated pools with size {size} and min_size {least}: {n}")
         yield text.filled(size=size, least=least, n=number)
 
@@ -153,7 +153,7 @@ FORMAT = Format(
     match=match,
     read=read,
     lacks=Text(
-        "Ceph names no VMs: they come from the list of Proxmox VE. Its drives are judged with the "
-        "copies that the project asks for"
+        "Ceph does not list VMs: they come from the Proxmox VE list. Its drives are assessed with the number of "
+        "replicas the project requires"
     ),
 )

@@ -23,9 +23,7 @@ def _dynamic(found: list[Machine], source: Source, audit: Audit) -> None:
         else:
             machine.figures["memory"] = most
     if unset:
-        text = Text(
-            "VMs with dynamic memory and no limit: {count}; sized on the memory at their start", count=len(unset)
-        )
+        text = Text("VMs with dynamic memory and no limit: {count}; sized on their startup memory", count=len(unset))
         audit.add("warning", "", text, unset)
 
 
@@ -46,6 +44,6 @@ FORMAT = tool_format(
         units={"memory": "B", "most_memory": "B"},
         finish=_dynamic,
     ),
-    lacks=Text("Get-VM states no disks: enter their size"),
+    lacks=Text("Get-VM does not list disks: enter their size"),
     endings=("csv",),
 )

@@ -42,5 +42,5 @@ FORMAT = tool_format(
             },
         ),
     ),
-    lacks=Text("the IOPS that Live Optics measured are not read: enter them where the storage is busy"),
+    lacks=Text("IOPS measured by Live Optics are not imported: enter them for I/O-intensive VMs"),
 )

@@ -78,7 +78,7 @@ def _guess(one: ColumnMeaning) -> Text:
     if one.field in FIELDS:
         text = Text("“{heading}” is read as the {what}: {reason}", what=FIELDS[one.field])
     else:
-        text = Text("“{heading}” is not read: {reason}")
+        text = Text("“{heading}” is ignored: {reason}")
     return text.filled(heading=one.heading, reason=one.reason or "")
 
 
@@ -89,16 +89,16 @@ def _each_once(listed: Sequence[Listed], audit: Audit) -> None:
         own = {id(machine): (machine.name.casefold(), *sorted(machine.figures.items())) for machine in one.machines}
         repeated = [machine.row for machine in one.machines if own[id(machine)] in seen]
         if repeated:
-            text = Text("left out: rows that an earlier sheet has as well ({count})", count=len(repeated))
+            text = Text("skipped: rows already on an earlier sheet ({count})", count=len(repeated))
             audit.add("warning", one.name, text, repeated)
             one.machines = [machine for machine in one.machines if own[id(machine)] not in seen]
         seen.update(own.values())
 
 
 FORMAT = Format(
-    name=Text("tables of VMs with name, CPU, memory and disk"),
+    name=Text("VM tables with name, CPU, memory and disk"),
     endings=("xlsx", "csv", "txt"),
     match=match,
     read=read,
-    lacks=Text("a list measures no IOPS: enter them where the storage is busy"),
+    lacks=Text("a list has no measured IOPS: enter them for I/O-intensive VMs"),
 )

@@ -30,7 +30,7 @@ FORMAT = tool_format(
             (("MOID", "Size"), _PLACE | {"memory": ("Size",), "memory_use": _BUSIEST}),
         ),
     ),
-    lacks=Text("Nutanix Collector's IOPS are not read: enter them where the storage is busy"),
+    lacks=Text("IOPS from Nutanix Collector are not imported: enter them for I/O-intensive VMs"),
     endings=("xlsx",),
     sheets=frozenset({"vinfo", "vcpu", "vmemory", "vmlist", "vhosts"}),
 )

@@ -22,6 +22,6 @@ FORMAT = tool_format(
         },
         units={"memory": "GB", "provisioned": "GB", "used": "GB"},
     ),
-    lacks=Text("PowerCLI's list measures no IOPS: enter them where the storage is busy"),
+    lacks=Text("the PowerCLI list has no measured IOPS: enter them for I/O-intensive VMs"),
     endings=("csv",),
 )

@@ -65,7 +65,7 @@ def read(source: Source) -> Part:
     note_left_out(((one.row, one.excluded) for one in found), "", audit)
     _note_types(rows, audit)
     if any(one.figures.get("disk") for one in found):
-        audit.add("warning", "", Text("only the first disk of each VM is stated: add the others"))
+        audit.add("warning", "", Text("only the first disk of each VM is listed: add the others"))
     cluster = _cluster(rows, source.name)
     return Part(
         file=SourceFile(name=source.name, format=_NAME),
@@ -90,7 +90,7 @@ def _resources(source: Source) -> list[dict[str, Any]]:
 def _note_types(rows: list[dict[str, Any]], audit: Audit) -> None:
     unknown = [(number, row) for number, row in enumerate(rows, 1) if _text(row, "type") not in _TYPES]
     for guest, words in (
-        (False, Text("left out, because the type “{name}” is unknown")),
+        (False, Text("skipped because the type “{name}” is unknown")),
         (True, Text("counted as VMs, although the type “{name}” is unknown")),
     ):
         if types := {number: _text(row, "type") for number, row in unknown if (row.get("vmid") is not None) == guest}:
@@ -184,5 +184,5 @@ FORMAT = Format(
     endings=("json", "txt"),
     match=match,
     read=read,
-    lacks=Text("the lists of Proxmox VE measure no IOPS: enter them where the storage is busy"),
+    lacks=Text("Proxmox VE lists have no measured IOPS: enter them for I/O-intensive VMs"),
 )

@@ -21,6 +21,6 @@ FORMAT = tool_format(
         },
         units={"memory": "MB", "disk": "B"},
     ),
-    lacks=Text("SCVMM states no IOPS, and mostly no disks: enter what is missing"),
+    lacks=Text("SCVMM reports no IOPS and usually no disks: enter the missing values"),
     endings=("csv",),
 )

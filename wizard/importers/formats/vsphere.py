@@ -23,6 +23,6 @@ FORMAT = tool_format(
         },
         units={"memory": "MB", "provisioned": "GB", "used": "GB"},
     ),
-    lacks=Text("the list has vCPUs and memory only where the columns “CPUs” and “Memory Size” are shown"),
+    lacks=Text("the list includes vCPUs and memory only if the “CPUs” and “Memory Size” columns are shown"),
     endings=("csv",),
 )

@@ -75,7 +75,9 @@ def with_cluster(existing: Existing, cluster: Cluster, first_disks: int = 0) -> 
         found["replication"] = _REPLICATION.get(where) if nodes > 1 else None
     notes = [*_node_notes(servers, cluster), *_storage_notes(servers, cluster, where)]
     if where != "ceph" and servers != bare:
-        notes.append(Text("the drives behind local storage are not stated: a mirror of two of its size is assumed"))
+        notes.append(
+            Text("the drives behind local storage are not listed: a mirror of two drives of that size is assumed")
+        )
     return existing.model_copy(update={name: value for name, value in found.items() if value}), notes
 
 
@@ -250,26 +252,28 @@ def _with_drives(server: Server, cluster: Cluster, where: str) -> Server:
 def _node_notes(servers: Sequence[Server], cluster: Cluster) -> Iterator[Text]:
     online = {one.name for one in _online(cluster.nodes)}
     if names := _names({one.name for one in cluster.nodes} - online):
-        yield Text("nodes that are offline state no size, and are not judged: {names}", names=names)
+        yield Text("offline nodes report no size and are not assessed: {names}", names=names)
     if names := _names(one.name for one in servers if one.name in online and not one.cpu):
         yield Text(
-            "only the threads of {names} are stated; two to a core are assumed. For cores, processor and version, "
-            "import “pvesh get /nodes/NAME/status --output-format json” as well",
+            "only the thread count is known for {names}; two threads per core are assumed. For cores, processor and "
+            "version, also import “pvesh get /nodes/NAME/status --output-format json”",
             names=names,
         )
     used = {(one.cpu, one.cores) for one in servers}
     if names := _names(one.file for one in cluster.statuses if (one.server.cpu, one.server.cores) not in used):
-        yield Text("{names}: fits no node; put the name of the node into the name of the file", names=names)
+        yield Text("{names}: matches no node; include the node name in the file name", names=names)
     if len({one.level for one in _online(cluster.nodes)}) > 1:
-        yield Text("the nodes differ in their subscriptions; a cluster needs one level for all, so none is counted")
+        yield Text(
+            "the nodes have different subscriptions; all nodes in a cluster need the same level, so none is counted"
+        )
 
 
 def _storage_notes(servers: Sequence[Server], cluster: Cluster, where: str) -> Iterator[Text]:
     if names := _names({one.host for one in cluster.osds} - {one.name for one in servers}):
-        yield Text("the OSDs of {names} count only where the project has servers of these names", names=names)
+        yield Text("the OSDs of {names} are counted only if the project has servers with these names", names=names)
     if where == "ceph" and not cluster.osds:
-        yield Text("Ceph is taken to run on the nodes. For its drives, import “ceph osd df tree -f json” as well")
+        yield Text("Ceph is assumed to run on the nodes. For its drives, also import “ceph osd df tree -f json”")
     if names := _names(one.name for one in _shared(cluster, where)):
         yield Text(
-            "taken as existing storage: {names}; check how it is attached, and whether it is redundant", names=names
+            "imported as existing storage: {names}; check how it is attached and whether it is redundant", names=names
         )

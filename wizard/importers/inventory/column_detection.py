@@ -39,7 +39,7 @@ FIELDS: Final[Mapping[str, Text]] = {
     "vcpus": Text("vCPUs"),
     "memory": Text("memory"),
     "disk": Text("disk"),
-    "used": Text("space in use"),
+    "used": Text("used space"),
     "power": Text("power state"),
     "count": Text("number of VMs"),
 }
@@ -196,7 +196,7 @@ def _take_headings(columns: Columns, words: Words) -> None:
     for number, one in enumerate(meanings(headings, words)):
         unfit = one is not None and one.field in _SIZED and not columns.of(one.field) and columns.sample(number)
         if one is not None and unfit and number not in columns.found:
-            columns.take(number, "", Text("its cells state no {what}", what=FIELDS[one.field]), Sureness.LIKELY)
+            columns.take(number, "", Text("its cells contain no {what}", what=FIELDS[one.field]), Sureness.LIKELY)
 
 
 def _take_cells(columns: Columns) -> None:
@@ -271,7 +271,7 @@ def _doubt_cores(columns: Columns) -> None:
         if at in cores and several:
             columns.take(at, "vcpus", Text("may be per socket"), Sureness.LIKELY)
         elif header[at].startswith(("cpu", "pro")) and cores[0] not in columns.found:
-            columns.take(at, "vcpus", Text("may be the sockets"), Sureness.LIKELY)
+            columns.take(at, "vcpus", Text("may be the socket count"), Sureness.LIKELY)
 
 
 def _take_parts(columns: Columns) -> None:
@@ -288,7 +288,7 @@ def _take_parts(columns: Columns) -> None:
             _ask(columns, name, fitting)
         elif fitting:
             unit = bare(columns.table.header[fitting[0]])[1]
-            columns.take(fitting[0], name, Text("a word of its heading"), Sureness.LIKELY, unit)
+            columns.take(fitting[0], name, Text("keyword in the heading"), Sureness.LIKELY, unit)
 
 
 def _has_part(heading: str, name: str) -> bool:
@@ -309,7 +309,7 @@ def _take_name(columns: Columns) -> None:
     named = [at for at in texts or differing if _names(columns.table.header[at])]
     fitting = named or (texts if is_lettered(columns.table) else [])
     if len(fitting) == 1:
-        columns.take(fitting[0], "name", Text("each row has another one"), Sureness.LIKELY)
+        columns.take(fitting[0], "name", Text("unique in every row"), Sureness.LIKELY)
     elif texts:
         _ask(columns, "name", texts)
 
@@ -328,7 +328,7 @@ def _ask(columns: Columns, name: str, numbers: Sequence[int]) -> None:
         for at in numbers
         if (heading := columns.table.header[at].strip())
     )
-    question = Text("which column holds the {what} of a VM?", what=FIELDS[name])
+    question = Text("which column contains the {what} of a VM?", what=FIELDS[name])
     columns.questions.append(Question(name, question, choices))
 
 
@@ -350,6 +350,6 @@ def unit_question(name: str, heading: str, cells: Sequence[Cell]) -> Question:
     """Return the question in which unit the bare numbers of a column are."""
     units = ("GB", "MB") if name == "memory" else ("GB", "TB", "MB")
     question = Text(
-        "“{heading}”: in which unit are numbers such as {cells}?", heading=heading, cells=", ".join(map(str, cells[:3]))
+        "“{heading}”: what unit are values such as {cells} in?", heading=heading, cells=", ".join(map(str, cells[:3]))
     )
     return Question(name, question, tuple(Choice(f"{heading} {unit}", Text("{unit}", unit=unit)) for unit in units))

@@ -31,10 +31,10 @@ _CONTROLS: Final = dict.fromkeys((*range(32), 127), " ")
 _VCLS: Final = re.compile(r"vcls([-_ (]|$)", re.IGNORECASE)
 Power = Literal["on", "off", "suspended"]
 _LEFT_OUT: Final[Mapping[Reason, Text]] = {
-    "template": Text("left out: templates ({count})"),
-    "placeholder": Text("left out: placeholders of Site Recovery Manager ({count}); the VM is counted at its own site"),
-    "vcls": Text("left out: vCLS VMs ({count}); VMware's cluster services are not migrated"),
-    "ft_secondary": Text("left out: secondary VMs of Fault Tolerance ({count}); the primary ones are counted"),
+    "template": Text("excluded: templates ({count})"),
+    "placeholder": Text("excluded: Site Recovery Manager placeholders ({count}); the VM is counted at its own site"),
+    "vcls": Text("excluded: vCLS VMs ({count}); VMware cluster services are not migrated"),
+    "ft_secondary": Text("excluded: Fault Tolerance secondary VMs ({count}); the primary VMs are counted"),
 }
 
 
@@ -162,14 +162,14 @@ def _note_doubts(found: Listed, audit: Audit) -> None:
     """Name rows that are read as they stand, though they may be meant otherwise."""
     every = found.machines
     if rows := [one.row for one in every if not one.count]:
-        audit.add("info", found.name, Text("left out: rows whose number of VMs is 0"), rows)
+        audit.add("info", found.name, Text("skipped: rows with a VM count of 0"), rows)
     if rows := [one.row for one in every if 0 < (one.figures.get("memory") or 0) <= _LEAST_MEMORY]:
         text = Text("memory of {least:size} or less: check whether GB is meant", least=_LEAST_MEMORY)
         audit.add("warning", found.name, text, rows)
     last = {name: figure for name, figure in every[-1].figures.items() if figure} if len(every) > 2 else {}
     if len(last) > 1 and all(sum(one.figures.get(name) or 0 for one in every[:-1]) == last[name] for name in last):
         text = Text(
-            "“{name}” is as large as all others together: delete it if it is their sum", name=every[-1].name[:60]
+            "“{name}” is as large as all the others combined: delete it if it is their total", name=every[-1].name[:60]
         )
         audit.add("warning", found.name, text, [every[-1].row])
 
@@ -193,16 +193,16 @@ class _Left:
 
     def note(self, sheet: str, audit: Audit) -> None:
         for heading, rows in self.strange.items():
-            audit.add("warning", sheet, Text("“{heading}”: not a number, taken as unknown", heading=heading), rows)
+            audit.add("warning", sheet, Text("“{heading}”: not a number, treated as unknown", heading=heading), rows)
         if self.headings:
-            audit.add("info", sheet, Text("left out: repeated headings"), self.headings)
+            audit.add("info", sheet, Text("skipped: repeated headings"), self.headings)
         if self.unnamed:
-            text = Text("left out: rows without a name ({count})", count=len(self.unnamed))
+            text = Text("skipped: rows without a name ({count})", count=len(self.unnamed))
             audit.add("warning", sheet, text, self.unnamed)
         if self.disks:
             audit.add("warning", sheet, Text("a disk in a row without a name is added to the VM above it"), self.disks)
         if self.titles:
-            audit.add("warning", sheet, Text("left out: rows with a single cell, such as titles"), self.titles)
+            audit.add("warning", sheet, Text("skipped: rows with a single cell, such as titles"), self.titles)
 
 
 def _stated(

@@ -72,7 +72,7 @@ def has(table: Table, signs: Iterable[str]) -> bool:
 def columns_of(table: Table, tool: Tool, headings: Headings | None = None) -> Columns:
     """Return the columns of a table as its tool means them."""
     columns = Columns(table)
-    reason = Text("a heading of {tool}", tool=tool.name)
+    reason = Text("a heading used by {tool}", tool=tool.name)
     words = {name: tuple(map(squash, known)) for name, known in (headings or tool.columns).items()}
     for number, one in enumerate(meanings(table.header, words)):
         if one is not None:

@@ -173,8 +173,8 @@ def _each_guest_once(parts: Sequence[Part], notes: list[Note]) -> list[FoundGues
                 kept[place[0]] = found
         if repeated:
             text = Text(
-                "VMs that are in an earlier file too, counted once: {count} (from the newer export where both "
-                "are dated, otherwise from the first file); rows {rows}",
+                "VMs also found in an earlier file, counted once: {count} (from the newer export if both are dated, "
+                "otherwise from the first file); rows {rows}",
                 count=len(repeated),
                 rows=rows_text(repeated),
             )
@@ -200,7 +200,7 @@ def _note_gone(parts: Sequence[Part], notes: list[Note]) -> None:
         ]
         if gone:
             text = Text(
-                "VMs that the newer export no longer has, counted all the same: {count} ({names})",
+                "VMs missing from the newer export, still counted: {count} ({names})",
                 count=len(gone),
                 names=", ".join(found.guest.name[:60] for found in gone[:8]),
             )
@@ -219,7 +219,7 @@ def _note_same_names(guests: Sequence[FoundGuest], notes: list[Note]) -> None:
     doubled = sorted({found.guest.name for found in guests if names[found.guest.name.casefold()] > 1})
     if doubled:
         text = Text(
-            "names that several VMs have, all of them counted: {count} ({names})",
+            "names shared by several VMs, all counted: {count} ({names})",
             count=len(doubled),
             names=", ".join(name[:60] for name in doubled[:8]),
         )
@@ -236,9 +236,7 @@ def _each_host_once(parts: Sequence[Part], notes: list[Note]) -> tuple[FoundHost
         repeated += host.key in hosts
         hosts.setdefault(host.key, host)
     if repeated:
-        notes.append(
-            Note("info", Text("hosts that are listed more than once, counted once: {count}", count=repeated), "")
-        )
+        notes.append(Note("info", Text("hosts listed more than once, counted once: {count}", count=repeated), ""))
     return tuple(hosts.values())
 
 
@@ -274,7 +272,7 @@ def _hosts(hosts: Sequence[FoundHost] | None, notes: list[Note]) -> Hosts:
         unknown = values.count(None)
         if 0 < unknown < len(values):
             text = Text(
-                "hosts that do not state their {what}: {unknown} of {count}; the sum is that of the others",
+                "hosts that do not report their {what}: {unknown} of {count}; the total covers only the others",
                 unknown=unknown,
                 count=len(values),
                 what=_WHAT[name],

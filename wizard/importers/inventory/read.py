@@ -88,7 +88,7 @@ def format_of(source: Source) -> Format:
         found = ", ".join(name[:40] for name in source.sheets[:12]) or "–"
         raise FileFault(
             source.name,
-            [Text("has an unknown format: found {found}; expected are {formats}", found=found, formats=understood())],
+            [Text("has an unknown format: found {found}; expected {formats}", found=found, formats=understood())],
         )
     return known
 
@@ -169,11 +169,11 @@ def _folder(path: Path) -> list[Source]:
     files = sorted(file for file in path.iterdir() if file.is_file() and file.suffix.casefold() in _TABLES)
     files = [file for file in files if not file.name.startswith(("~$", "."))]
     if not files:
-        reason = Text("the folder holds no CSV files and no workbooks: choose the folder with the export")
+        reason = Text("the folder contains no CSV files or workbooks: choose the folder with the export")
         raise FileFault(path.name, [reason])
     if len(files) > limits.CSV_FILES:
         reason = Text(
-            "the folder holds {count:file|files}, more than any export has: choose one with a single export",
+            "the folder contains {count:file|files}, too many for an export: choose a folder with a single export",
             count=len(files),
         )
         raise FileFault(path.name, [reason])
@@ -182,7 +182,7 @@ def _folder(path: Path) -> list[Source]:
     if not known or len(known) == len(sources):
         return sources
     strange = ", ".join(source.name for source in sources if source not in known)
-    note = Text("files of the folder that are no inventory are left out: {files}", files=strange[:200])
+    note = Text("files in the folder that are not inventories were skipped: {files}", files=strange[:200])
     return [replace(known[0], notes=(note,)), *known[1:]]
 
 
@@ -190,7 +190,7 @@ def _csv(path: Path) -> tuple[str, Table]:
     """Return a CSV file as the sheet that it is."""
     if file_kind(path) == "workbook":
         raise FileFault(
-            path.name, [Text("has the name of a CSV file but is a workbook: rename it to .xlsx and import that")]
+            path.name, [Text("is named as a CSV file but is a workbook: rename it to .xlsx and import that")]
         )
     table = headed(tables.read_csv(path, path.name))
     sheet = csv_sheet(path.name, table.header)

@@ -57,7 +57,7 @@ def read_requirements(path: Path, given: Mapping[str, str] | None = None) -> Req
     _, found = open_requirements(path, given)
     if found is None:
         raise FileFault(
-            path.name, [Text("no sheet has a column with requirements and one for the answers; name them by hand")]
+            path.name, [Text("no sheet has both a requirements column and an answer column; specify them manually")]
         )
     return found
 
@@ -103,7 +103,7 @@ def _understood(
     every = [ColumnMeaning(heading.strip()) for heading in table.header]
     headed = head_of(table.header, {}).columns
     for at in head.marks.values():
-        every[at] = replace(every[at], field="answer", reason=Text("a cross under it"), sure=Sureness.CERTAIN)
+        every[at] = replace(every[at], field="answer", reason=Text("tick-box column"), sure=Sureness.CERTAIN)
     for field, at in columns.items():
         reason = BY_HEADING if headed.get(field) == at else AS_SAID if field in given else BY_CELLS
         every[at] = replace(every[at], field=field, reason=reason, sure=Sureness.CERTAIN)

@@ -28,15 +28,15 @@ def _guest_lines(guests: NodeGuests) -> list[str]:
     own = guests.own
     lines = (
         (own.run, tr("{n:VM|VMs}", n=own.run)),
-        (guests.taken, tr("+ {n} taken over", n=guests.taken)),
-        (own.restart, tr("{n} moved", n=own.restart)),
+        (guests.taken, tr("+ {n} failed over", n=guests.taken)),
+        (own.restart, tr("{n} migrated", n=own.restart)),
         (own.down, tr("{n} stopped", n=own.down)),
     )
     return [words for number, words in lines if number]
 
 
 def _purpose(device: Device) -> list[str]:
-    return {"witness": [tr("Breaks a tie")], "backup-server": [tr("Keeps backups")]}.get(device.what, [])
+    return {"witness": [tr("Tie-breaker")], "backup-server": [tr("Stores backups")]}.get(device.what, [])
 
 
 class DeviceButton(QAbstractButton):
@@ -72,7 +72,7 @@ class DeviceButton(QAbstractButton):
         self.dark = any(one in failure.dark for one in (key, *self.spot.owners))
         self.lines = _guest_lines(guests) if guests else [] if self.dark else _purpose(self._device)
         self._stopped = guests is not None and guests.own.down > 0
-        self.setAccessibleDescription(", ".join([tr("is off")] * self.dark + self.lines))
+        self.setAccessibleDescription(", ".join([tr("is down")] * self.dark + self.lines))
         taken = ", ".join(guests.taken_names[:20]) + " …" * (len(guests.taken_names) > 20) if guests else ""
         self.setToolTip(tip("\n".join(filter(None, (shown(self._device.title), *self.lines, taken)))))
         self.update()
@@ -144,7 +144,7 @@ class DeviceButton(QAbstractButton):
         weight = QFont.Weight.DemiBold if self.spot.kind in ("machine", "site") else QFont.Weight.Normal
         painter.setPen(theme.colour("on-off" if self.dark else "ink"))
         painter.setFont(theme.font(13 if machine else 12, weight))
-        off = f"{title} {tr('is off')}"
+        off = f"{title} {tr('is down')}"
         if self.dark and painter.fontMetrics().horizontalAdvance(off) <= place.width():
             title = off
         for words in (title, *self.lines[:1], ", ".join(self.lines[1:])):
@@ -162,7 +162,7 @@ class Board(ScrollArea):
     def __init__(self) -> None:
         super().__init__()
         self.setAccessibleName(tr("Devices"))
-        self.setAccessibleDescription(tr("Arrow keys choose a device, drive or cable; Space switches it off and on."))
+        self.setAccessibleDescription(tr("Arrow keys select a device, drive or cable; Space switches it off or on."))
         self.setAlignment(Qt.AlignmentFlag.AlignCenter)
         self._ground = QWidget()
         self.setWidget(self._ground)

@@ -35,7 +35,7 @@ class Consequences(ScrollPage):
     def __init__(self) -> None:
         super().__init__()
         self.setObjectName("consequences")
-        self.setAccessibleName(tr("Consequences"))
+        self.setAccessibleName(tr("Impact"))
         self.setFixedWidth(_ANSWERS)
         inner = QWidget()
         column, head = QVBoxLayout(inner), QHBoxLayout()

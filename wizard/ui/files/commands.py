@@ -257,7 +257,7 @@ class Files(QObject):
 
         def show(answer: MachineList | FileFault) -> None:
             if isinstance(answer, FileFault):
-                dialog.refuse(tr("The list cannot be read like that: it needs a name and a size of each VM."))
+                dialog.refuse(tr("The list cannot be imported like this: each VM needs a name and a size."))
             else:
                 dialog.show_found(answer)
 
@@ -278,7 +278,7 @@ class Files(QObject):
             found.remember()
 
     def _count_again(self, imported: Imported, found: MachineList, reading: Reading) -> None:
-        title = tr("The inventory cannot be evaluated this way.")
+        title = tr("The inventory cannot be evaluated with these settings.")
         self._count(found, reading, title, None, lambda: imported.others(self._session.project.workload.groups))
 
     def _count(
@@ -320,7 +320,7 @@ class Files(QObject):
     def _ask_unstated(self, problem: UnstatedProblem) -> int | None:
         """Ask what each guest has of something that the files do not state; None where nobody knows."""
         entry: Entry = NumberEntry(whole=True) if problem.field == "vcpus" else GUEST_SIZE
-        question = tr("Roughly how much does each VM have? You can change it later, row by row.")
+        question = tr("Roughly how much does each VM have? You can change this later for each row.")
         lines = [*problem.lines_in(i18n.current()), question]
         while (text := self._dialogs.figure(self._window, lines)) is not None:
             try:

@@ -48,7 +48,7 @@ class Dialogs:
     def open_project(self, parent: QWidget) -> Path | None:
         """Ask for a project file."""
         kinds = f"{tr('Projects')} (*{PROJECT_SUFFIX} *.json *.pdf);;{tr('All files')} (*)"
-        name, _ = QFileDialog.getOpenFileName(parent, tr("Open a project"), "", kinds)
+        name, _ = QFileDialog.getOpenFileName(parent, tr("Open project"), "", kinds)
         return Path(name) if name else None
 
     def save_project(self, parent: QWidget, proposal: str) -> Path | None:
@@ -57,7 +57,7 @@ class Dialogs:
         # What lies there is compared before it is replaced: a question here would be the second.
         name, _ = QFileDialog.getSaveFileName(
             parent,
-            tr("Save the project"),
+            tr("Save project"),
             proposal + PROJECT_SUFFIX,
             kinds,
             options=QFileDialog.Option.DontConfirmOverwrite,
@@ -70,7 +70,7 @@ class Dialogs:
 
         endings = " ".join(f"*.{ending}" for ending in inventory_endings())
         kinds = f"{tr('Inventories')} ({endings});;{tr('All files')} (*)"
-        names, _ = QFileDialog.getOpenFileNames(parent, tr("Import an inventory"), "", kinds)
+        names, _ = QFileDialog.getOpenFileNames(parent, tr("Import inventory"), "", kinds)
         return [Path(name) for name in names]
 
     def folder(self, parent: QWidget, title: str) -> Path | None:
@@ -86,13 +86,13 @@ class Dialogs:
 
     def catalogue(self, parent: QWidget) -> Path | None:
         """Ask for a catalogue."""
-        name, _ = QFileDialog.getOpenFileName(parent, tr("Open a catalogue"), "", f"{tr('Catalogues')} (*.json)")
+        name, _ = QFileDialog.getOpenFileName(parent, tr("Open catalogue"), "", f"{tr('Catalogues')} (*.json)")
         return Path(name) if name else None
 
     def save_catalogue(self, parent: QWidget, proposal: str) -> Path | None:
         """Ask where to keep a catalogue."""
         kinds = f"{tr('Catalogues')} (*.json)"
-        name, _ = QFileDialog.getSaveFileName(parent, tr("Save the catalogue"), proposal, kinds)
+        name, _ = QFileDialog.getSaveFileName(parent, tr("Save catalogue"), proposal, kinds)
         return Path(name) if name else None
 
     def file(self, parent: QWidget, title: str, endings: str) -> Path | None:
@@ -105,7 +105,7 @@ class Dialogs:
         box = QInputDialog(parent)
         dress(box)
         box.setWindowTitle(tr("Signature"))
-        box.setLabelText(tr("Passphrase for {name}. You are asked for it each time; it is not stored.", name=name))
+        box.setLabelText(tr("Passphrase for {name}. It is not stored, so you will be asked each time.", name=name))
         box.setTextEchoMode(QLineEdit.EchoMode.Password)
         return box.textValue() if box.exec() else None
 
@@ -113,7 +113,7 @@ class Dialogs:
         """Ask for a figure that an inventory does not state."""
         box = QInputDialog(parent)
         dress(box)
-        box.setWindowTitle(tr("Import an inventory"))
+        box.setWindowTitle(tr("Import inventory"))
         box.setLabelText("\n".join(lines))
         return box.textValue() if box.exec() else None
 
@@ -133,7 +133,7 @@ class Dialogs:
 
     def send(self, parent: QWidget, sending: Sending) -> Path | None:
         """Ask once before an offer is frozen; return the folder of its files, or None where it is not to be."""
-        title = tr("Folder for the files")
+        title = tr("Output folder")
         box = SendDialog(sending, lambda above: self.folder(above, title), parent)
         return box.folder if box.exec() else None
 
@@ -147,7 +147,7 @@ class Dialogs:
         box = _box(parent)
         box.setIcon(QMessageBox.Icon.Question)
         box.setWindowTitle(tr("Unsaved changes"))
-        box.setText(words or tr("The project has changes that are not saved."))
+        box.setText(words or tr("The project has unsaved changes."))
         if unreadable:
             lost = tr("These entries are not valid yet and cannot be saved. Choose “Cancel” to correct them:")
             box.setInformativeText("\n".join([lost, *unreadable[:5]]))
@@ -166,16 +166,16 @@ class Dialogs:
         box = _box(parent)
         box.setIcon(QMessageBox.Icon.Question)
         name = other.path.name
-        title = tr("{name} exists.", name=name)
+        title = tr("{name} already exists.", name=name)
         if known:
-            title = tr("{name} was saved elsewhere since it was opened here.", name=name)
+            title = tr("{name} has been saved elsewhere since you opened it.", name=name)
         box.setWindowTitle(title)
         box.setText(title)
         lines = [shown(fact) for fact in other.facts]
-        box.setInformativeText("\n".join([*lines, "", tr("Both versions are kept as files, whatever you choose.")]))
+        box.setInformativeText("\n".join([*lines, "", tr("Both versions are kept as files, whichever you choose.")]))
         choices = {box.addButton(tr("Keep both"), QMessageBox.ButtonRole.AcceptRole): Counts.BOTH}
         if other.project is not None:
-            choices[box.addButton(tr("Use the other one"), QMessageBox.ButtonRole.AcceptRole)] = Counts.THEIRS
+            choices[box.addButton(tr("Use the other version"), QMessageBox.ButtonRole.AcceptRole)] = Counts.THEIRS
         choices[box.addButton(tr("Save mine"), QMessageBox.ButtonRole.AcceptRole)] = Counts.MINE
         cancel = box.addButton(tr("Cancel"), QMessageBox.ButtonRole.RejectRole)
         box.setDefaultButton(next(iter(choices)))

@@ -42,7 +42,7 @@ Picked = Literal["certificate", "template", "columns"]
 _KINDS: Final[dict[Picked, tuple[Text, str]]] = {
     "certificate": (Text("Certificate with private key (PKCS#12)"), "*.p12 *.pfx"),
     "template": (Text("Your Excel template"), "*.xlsx"),
-    "columns": (Text("CSV for your ERP"), "*.csv"),
+    "columns": (Text("CSV for your ERP system"), "*.csv"),
 }
 
 
@@ -71,7 +71,7 @@ class Exports(QObject):
     def export(self) -> None:
         """Ask for a folder and write the files there: of the offer, or in everyday words the report for oneself."""
         plain = self._session.plain
-        title = tr("Folder for the report") if plain else tr("Folder for the files")
+        title = tr("Report folder") if plain else tr("Output folder")
         if not self._can_offer() or (folder := self._dialogs.folder(self._window, title)) is None:
             return
         if plain:
@@ -131,7 +131,7 @@ class Exports(QObject):
     def write_again(self, revision: Revision) -> None:
         """Write the files of a sent revision once more, as they went out."""
         path, again = self._session.path, self._session.services.write_again
-        title = tr("Folder for the files of revision {label}", label=revision.label)
+        title = tr("Output folder for revision {label}", label=revision.label)
         if path is not None and (folder := self._dialogs.folder(self._window, title)) is not None:
             title = tr("The files of revision {label} are not available.", label=revision.label)
             self._files.ask(title, tr("Writing …"), lambda: again(path, revision, folder), self._done, reading=False)
@@ -156,14 +156,14 @@ class Exports(QObject):
 
         def happens(folder: Path) -> list[str]:
             return [
-                tr("{n:file is|files are} written into {folder}.", n=number, folder=str(folder)),
+                tr("{n:file|files} will be written to {folder}.", n=number, folder=str(folder)),
                 tr(
-                    "The project is saved as {path}; copies of the files are kept beside it.",
+                    "The project will be saved as {path}, with copies of the files next to it.",
                     path=str(self._project_file(folder)),
                 ),
                 tr("The offer’s content, number and date are then final. This cannot be undone."),
-                tr("Nothing is mailed: you hand the files to the customer yourself."),
-                *([tr("The passphrase of the signature is asked for first.")] if order.certificate else []),
+                tr("Nothing is emailed: you send the files to the customer yourself."),
+                *([tr("You will be asked for the signing passphrase first.")] if order.certificate else []),
             ]
 
         path = self._session.path
@@ -205,7 +205,7 @@ class Exports(QObject):
         path = self._save_copy(tr("without names"), write)
         if path is not None:
             names = {"copy": path.name, "key": _key_of(path).name}
-            self.copy_saved.emit(tr("Give away {copy}, and keep {key}: it says which name is whose.", **names))
+            self.copy_saved.emit(tr("Share {copy} and keep {key}: it maps the pseudonyms to the real names.", **names))
 
     def _save_copy(self, name: str, write: Callable[[Path], object]) -> Path | None:
         """Ask for a file beside that of the project, and write it; None where it was not written."""
@@ -216,11 +216,11 @@ class Exports(QObject):
         path = path if path.suffix else path.with_name(path.name + PROJECT_SUFFIX)
         title = tr("{name} cannot be saved.", name=path.name)
         if session.path is not None and path.absolute() == session.path.absolute():
-            self._dialogs.faults(self._window, title, (tr("It holds your project: choose another file."),))
+            self._dialogs.faults(self._window, title, (tr("It contains your project: choose another file."),))
             return None
-        lines = [tr("The file that is there now is kept beside it.")]
+        lines = [tr("The existing file will be kept next to it.")]
         if path.exists() and not self._dialogs.confirm(
-            self._window, tr("{name} exists.", name=path.name), lines, tr("Replace")
+            self._window, tr("{name} already exists.", name=path.name), lines, tr("Replace")
         ):
             return None
 
@@ -258,11 +258,11 @@ class Exports(QObject):
         session = self._session
         if offered(session.assessment) is None:
             if session.plain:
-                title = tr("No report yet: there has to be a suggestion first.")
+                title = tr("No report yet: a recommendation is needed first.")
                 self._dialogs.faults(self._window, title, ())
                 return False
             reason = session.why_not() or tr("No topology meets every requirement.")
-            self._dialogs.faults(self._window, tr("No offer is possible yet."), (reason,))
+            self._dialogs.faults(self._window, tr("An offer cannot be created yet."), (reason,))
             return False
         return True
 
@@ -341,7 +341,7 @@ class Exports(QObject):
             # Something was typed while the files were written: it belongs to the next revision.
             number = changed(now.offer, number=frozen.offer.number)
             later = now.model_copy(update={"offer": number, "revisions": frozen.revisions})
-            session.change(later, Text("Changes while the files were written"))
+            session.change(later, Text("Changes made while the files were being written"))
         self._done(paths)
 
     def _on_replaced(self) -> None:

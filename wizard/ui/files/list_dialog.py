@@ -43,11 +43,7 @@ class ListDialog(QDialog):
         column = QVBoxLayout(self)
         column.setContentsMargins(28, 24, 28, 24)
         column.setSpacing(14)
-        title = (
-            tr("Is your list understood correctly?")
-            if self._with_columns
-            else tr("Add to what is there, or replace it?")
-        )
+        title = tr("Has your list been read correctly?") if self._with_columns else tr("Add or replace?")
         self.setWindowTitle(title)
         column.addWidget(label(title, "title", wrap=True))
         column.addWidget(label(found.name[:200] or tr("From the clipboard"), "lead", wrap=True))
@@ -122,7 +118,7 @@ class ListDialog(QDialog):
             words = shown(question.text)
             self._ask(f"question-{number}", words[:1].upper() + words[1:], answers)
         if self._there:
-            words = tr("The project already has {n:VM|VMs}. What becomes of them?", n=self._there)
+            words = tr("The project already has {n:VM|VMs}. What do you want to do with them?", n=self._there)
             answers = [(tr("Add to them"), self._on_add), (tr("Replace them"), self._on_replace)]
             made = self._ask("question-guests", words, answers, open_yet=self.replaces is None)
             for one, means in zip(made, (False, True), strict=True):
@@ -169,15 +165,17 @@ class ListDialog(QDialog):
         tables = () if self.found.inventory is None else self.found.tables
         compared = [(table, one) for table in tables for one in table.sums]
         wrong = [_difference(table, one) for table, one in compared if not one.fits]
-        self._proof.setText("\n".join(wrong[:3]) or (tr("The sum row of your list says the same.") if compared else ""))
+        self._proof.setText(
+            "\n".join(wrong[:3]) or (tr("This matches the totals row in your list.") if compared else "")
+        )
         set_property(self._proof, "level", "warning" if wrong else "")
         machines = self.found.machines
         if self._again:
-            words = tr("Read it like this")
+            words = tr("Import as shown")
         elif not machines:
-            words = tr("Add the VMs")
+            words = tr("Add VMs")
         elif self.replaces:
-            words = tr("Replace {there:number} by {n:VM|VMs}", there=self._there, n=machines)
+            words = tr("Replace {there:number} with {n:VM|VMs}", there=self._there, n=machines)
         else:
             words = tr("Add {n:VM|VMs}", n=machines)
         self.take_button.setText(words)
@@ -235,7 +233,7 @@ def _difference(table: Understood, one: SumCompared) -> str:
     write = language.number if field == "vcpus" else language.size
     stated, counted = write(one.stated), write(one.counted)
     return tr(
-        "“{heading}”: the sum row says {stated}, the rows add up to {counted}.",
+        "“{heading}”: the totals row shows {stated}, but the rows add up to {counted}.",
         heading=one.heading,
         stated=stated,
         counted=counted,

@@ -88,7 +88,9 @@ class Saving(QObject):
             session.mark_unsaved()
             self.notice.emit(tr("{name} no longer exists. Save the project, or it will be lost.", name=path.name))
         elif there != session.version:
-            self.notice.emit(tr("{name} was saved elsewhere. Saving here asks which version counts.", name=path.name))
+            self.notice.emit(
+                tr("{name} was saved elsewhere. When you save, you will be asked which version to use.", name=path.name)
+            )
         self._watch()
 
     # --- writing -----------------------------------------------------------------------------------------------------
@@ -142,7 +144,7 @@ class Saving(QObject):
         return self._write(name, "") and self._tell(name)
 
     def _tell(self, name: Path) -> bool:
-        self.notice.emit(tr("Both versions are kept; the other one as {name}.", name=name.name))
+        self.notice.emit(tr("Both versions were kept; the other one is saved as {name}.", name=name.name))
         return True
 
     def _other(self, path: Path) -> OtherVersion:

@@ -28,8 +28,11 @@ def about(services: Services) -> Iterator[str]:
     yield ""
     yield from _prices(services)
     yield ""
-    yield tr("A newer version is where you got this one. Install it over this one: settings and projects stay.")
-    yield tr("The program never connects to the Internet, not even to look for a newer version.")
+    yield tr(
+        "Get newer versions from the same source as this one. Install over this version: settings and projects are "
+        "kept."
+    )
+    yield tr("The program never connects to the Internet, not even to check for updates.")
 
 
 def _prices(services: Services) -> Iterator[str]:
@@ -42,5 +45,5 @@ def _prices(services: Services) -> Iterator[str]:
     days = [part.price.date for part in catalogue.parts.values()]
     if days:
         age = max((services.today() - max(days)).days, 0)
-        yield tr("Newest price: {day}, {n:day|days} old", day=max(days), n=age)
-    yield tr("A newer price list is read in “Prices and parts”.")
+        yield tr("Latest price: {day}, {n:day|days} old", day=max(days), n=age)
+    yield tr("Import a newer price list under “Prices and parts”.")

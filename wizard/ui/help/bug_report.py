@@ -29,14 +29,14 @@ class ReportDialog(QDialog):
         self.text.setAccessibleName(tr("Report"))
         self.text.setObjectName("report")
         words = QLabel(
-            tr("This is an error in the program. Your project has been kept. You can carry on, or save it now."), self
+            tr("An internal error occurred. Your project has been kept. You can continue, or save it now."), self
         )
         words.setWordWrap(True)
         earlier = QLabel(tr("Earlier reports are in {path}", path=str(log_path())), self)
         earlier.setWordWrap(True)
         earlier.setTextInteractionFlags(Qt.TextInteractionFlag.TextSelectableByMouse)
         buttons = QDialogButtonBox(QDialogButtonBox.StandardButton.Close, self)
-        self.copy_button = buttons.addButton(tr("Copy the report"), QDialogButtonBox.ButtonRole.ActionRole)
+        self.copy_button = buttons.addButton(tr("Copy report"), QDialogButtonBox.ButtonRole.ActionRole)
         buttons.button(QDialogButtonBox.StandardButton.Close).setText(tr("Close"))
         self.copy_button.clicked.connect(self._on_copy)
         buttons.rejected.connect(self.reject)

@@ -30,7 +30,7 @@ PAGES: Final = {
     "workload": Text("Workload"),
     "sites": Text("Sites"),
     "availability": Text("Availability"),
-    "storage": Text("What is there"),
+    "storage": Text("Existing hardware"),
     "backup": Text("Backup"),
     "budget": Text("Budget"),
     "recommendation": Text("Recommendation"),
@@ -40,8 +40,8 @@ PAGES: Final = {
     "branding": Text("Branding"),
     "tender": Text("Tender"),
     "handover": Text("Hand-over"),
-    "plain": Text("Plain questions"),
-    "files": Text("Files and safety"),
+    "plain": Text("Guided mode"),
+    "files": Text("Files and security"),
     "keys": Text("Keyboard"),
     "glossary": Text("Glossary"),
 }
@@ -83,7 +83,7 @@ class Guide(QDialog):
         self.search = Line()
         self.search.setObjectName("search-guide")
         self.search.setPlaceholderText(tr("Search"))
-        self.search.setAccessibleName(tr("Search in the guide"))
+        self.search.setAccessibleName(tr("Search the guide"))
         self.search.setClearButtonEnabled(True)
         self.search.setFixedWidth(_LIST_WIDTH)
         self.search.textChanged.connect(self._on_typed)
@@ -95,7 +95,7 @@ class Guide(QDialog):
 
     def _pages(self) -> QListWidget:
         self.list = QListWidget()
-        self.list.setAccessibleName(tr("Pages of the guide"))
+        self.list.setAccessibleName(tr("Guide pages"))
         self.list.setFixedWidth(_LIST_WIDTH)
         self.list.setWordWrap(True)
         self.list.ensurePolished()
@@ -125,7 +125,7 @@ class Guide(QDialog):
             entry = QListWidgetItem(place.heading if place.heading == title else f"{place.heading}\n{title}", self.list)
             entry.setData(Qt.ItemDataRole.UserRole, place)
         if not self.list.count():
-            QListWidgetItem(tr("Nothing found"), self.list).setFlags(Qt.ItemFlag.NoItemFlags)
+            QListWidgetItem(tr("No results"), self.list).setFlags(Qt.ItemFlag.NoItemFlags)
         self.list.blockSignals(False)
 
     def _choose(self, page: str) -> None:
@@ -228,7 +228,7 @@ class Guide(QDialog):
         rows = [f"| {words} | {keys} |" for words, keys in self._actions.shortcuts()]
         rows += [f"| {shown(words)} | {i18n.keys(*names)} |" for words, names in _TABLE_KEYS]
         head = f"# {tr('Keyboard')}\n\n{tr('Everything can be done without a mouse.')}\n\n"
-        return head + f"| {tr('Description')} | {tr('Keys')} |\n|---|---|\n" + "\n".join(rows)
+        return head + f"| {tr('Description')} | {tr('Shortcuts')} |\n|---|---|\n" + "\n".join(rows)
 
 
 def _heading(level: int) -> QTextCharFormat:
@@ -244,9 +244,9 @@ _TABLE_KEYS: Final = (
     (Text("In a table: paste cells"), ("Ctrl+V",)),
     (Text("In a table: copy cells"), ("Ctrl+C",)),
     (Text("In a table: fill down"), ("Ctrl+D",)),
-    (Text("In a table: delete the rows"), ("Del",)),
+    (Text("In a table: delete rows"), ("Del",)),
     (Text("Next field, previous field"), ("Tab", "Shift+Tab")),
-    (Text("In the list of steps: move, open"), ("Up", "Down", "Return")),
+    (Text("In the step list: move, open"), ("Up", "Down", "Return")),
     (Text("In a tool: save and use"), ("Ctrl+S",)),
     (Text("In a tool: undo, redo"), ("Ctrl+Z", "Ctrl+Y")),
     (Text("In prices and parts: search for a part"), ("Ctrl+F",)),

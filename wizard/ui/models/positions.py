@@ -41,10 +41,10 @@ def columns() -> tuple[Column, ...]:
         Column("position", Text("Item"), TextEntry(), 72),
         Column("text", Text("Description"), TextEntry(optional=True), 116),
         Column("quantity", Text("Quantity"), NumberEntry(), 68, numeric=True),
-        Column("unit_net", Text("Each, net"), MoneyEntry(), 98, numeric=True),
-        Column("net", Text("Sum, net"), MoneyEntry(), 98, numeric=True),
+        Column("unit_net", Text("Net unit price"), MoneyEntry(), 98, numeric=True),
+        Column("net", Text("Net sum"), MoneyEntry(), 98, numeric=True),
         Column("discount_percent", Text("Discount %"), NumberEntry("%"), 86, numeric=True),
-        Column("kind", Text("Counted"), TextEntry(), 80, options=_kinds),
+        Column("kind", Text("Item type"), TextEntry(), 80, options=_kinds),
     )
 
 

@@ -25,7 +25,7 @@ def _sums(offer: Offer, voice: Voice) -> Iterator[Sum]:
     """Yield what stands below the bill."""
     for number, one in enumerate(offer.discounts):
         less = one.once_net + offer.years * one.per_year_net
-        words = tr("Discount of {percent:number} % on the offer, whole term", percent=one.percent)
+        words = tr("Overall discount of {percent:number} %, full term", percent=one.percent)
         yield Sum(f"discount-{number}", words, voice.money(-less))
     yield Sum("0", tr("One-off, net"), voice.money(offer.once_net))
     yield Sum("1", tr("Per year, net"), voice.money(offer.per_year_net))
@@ -66,12 +66,13 @@ def _group(group: BillGroup, voice: Voice) -> Sum:
 class BillTab(Tab):
     """Positions, sums, and what the prices are worth."""
 
-    title = Text("Bill")
+    title = Text("Bill of materials")
 
     def cards(self) -> Iterator[QWidget]:
         """Make the positions with their sums."""
         card = Card(
-            tr("Bill"), tr("Edit text, quantity, price and discount directly in the table; the sizing does not change.")
+            tr("Bill of materials"),
+            tr("Edit text, quantity, price and discount directly in the table; the sizing does not change."),
         )
         # Who changes a price during a call reads the sum where he is, and not below all positions.
         self.chief_name, self.chief = label("", "quiet"), label("", "figure")
@@ -98,15 +99,11 @@ class BillTab(Tab):
         self.chief.setText(voice.money(offer.total_net))
         self.groups.show_sums(_group(group, voice) for group in offer.groups)
         self.totals.show_sums(_sums(offer, voice))
-        remarks = (
-            [tr("The prices supplied with the program are indicative.")]
-            if offer.assessment.catalogue_indicative
-            else []
-        )
+        remarks = [tr("The bundled prices are indicative.")] if offer.assessment.catalogue_indicative else []
         if offer.lacking is not None:
             remarks.insert(0, voice.say(offer.lacking))
         if offer.project.offer.package_price:
-            remarks.append(tr("The customer’s files show a package price, and none of these prices."))
+            remarks.append(tr("The customer’s files show a package price instead of these prices."))
         if offer.stale:
             remarks.append(tr("At least one price has expired."))
         if offer.estimated:

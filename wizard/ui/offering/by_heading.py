@@ -18,7 +18,7 @@ class ByHeading(Fold):
     def __init__(self, session: Session, words: str, view: View, *, name: str) -> None:
         super().__init__(words, name=name)
         self._model = HeadingsModel(session, view)
-        self.table = EditedView(session, tr("Sections of the offer"), self._model, stretch=0)
+        self.table = EditedView(session, tr("Offer sections"), self._model, stretch=0)
         self.body.addWidget(self.table)
         # They are seen while the table is folded away, too.
         self.column.addWidget(Refusals(session, self._model.path))

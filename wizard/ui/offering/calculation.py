@@ -40,8 +40,8 @@ def _instead(name: str, other: str) -> Place:
 def _sums(costing: Costing, voice: Voice) -> tuple[Sum, ...]:
     percent = costing.margin_percent
     return (
-        Sum("cost", tr("Purchase, net"), voice.money(costing.cost_net)),
-        Sum("sold", tr("Sold for, net"), voice.money(costing.net)),
+        Sum("cost", tr("Cost, net"), voice.money(costing.cost_net)),
+        Sum("sold", tr("Revenue, net"), voice.money(costing.net)),
         Sum("margin", tr("Margin, net"), voice.money(costing.margin_net), chief=True),
         Sum("share", tr("Margin on the selling price"), "–" if percent is None else f"{voice.number(percent)} %"),
         Sum("unknown", tr("Items without a known purchase price"), str(costing.unknown)),
@@ -51,7 +51,7 @@ def _sums(costing: Costing, voice: Voice) -> tuple[Sum, ...]:
 class CalculationTab(Tab):
     """Markup or margin with its floor, and the cost of each position."""
 
-    title = Text("Calculation")
+    title = Text("Costing")
 
     def cards(self) -> Iterator[QWidget]:
         """Make how prices come about, and what they earn."""
@@ -63,7 +63,8 @@ class CalculationTab(Tab):
         card = Card(
             tr("Pricing"),
             tr(
-                "From the purchase price, if it is known and no selling price is given. The customer does not see this."
+                "Based on the purchase price, if it is known and no selling price is set. The customer does not see "
+                "this."
             ),
         )
         grid, session = Grid(), self.session
@@ -83,9 +84,7 @@ class CalculationTab(Tab):
         return card
 
     def _earning_card(self) -> Card:
-        card = Card(
-            tr("Cost and margin"), tr("Over the whole term, after all discounts; only items with a known cost.")
-        )
+        card = Card(tr("Cost and margin"), tr("Over the full term, after all discounts; only items with a known cost."))
         self._figures = Sums("costing")
         card.add(self._figures)
         self.warning = Notice()
@@ -107,13 +106,13 @@ class CalculationTab(Tab):
             return f"{share}\n{tr('below minimum')}" if one.below_floor else share
 
         def what(one: LineCost) -> str:
-            return said(one.text) if one.counted else f"{said(one.text)}\n{tr('not in the sum')}"
+            return said(one.text) if one.counted else f"{said(one.text)}\n{tr('not in the total')}"
 
         return (
             Column(Text("Item"), lambda one: one.position, 80),
             Column(Text("Description"), what, 150),
             Column(Text("Cost, net"), lambda one: money(one.cost_net), 100, numeric=True),
-            Column(Text("Sum, net"), lambda one: money(one.net), 100, numeric=True),
+            Column(Text("Net sum"), lambda one: money(one.net), 100, numeric=True),
             Column(Text("Margin, net"), lambda one: money(one.margin_net), 100, numeric=True),
             Column(Text("Margin %"), percent, 104, numeric=True),
         )
@@ -133,8 +132,6 @@ class CalculationTab(Tab):
         below = [one.position for one in costing.lines if one.below_floor and one.counted]
         self.warning.setVisible(bool(below))
         if below:
-            floor = (
-                tr("without a margin") if costing.floor_percent is None else f"{voice.number(costing.floor_percent)} %"
-            )
+            floor = tr("no margin") if costing.floor_percent is None else f"{voice.number(costing.floor_percent)} %"
             words = ", ".join(below)
             self.warning.tell("warning", tr("Items below the minimum margin ({floor})", floor=floor), words)

@@ -24,7 +24,7 @@ from wizard.ui.widgets.fields.search import SearchCombo
 _PARTS: Final[tuple[tuple[str, Text, Entry, int], ...]] = (
     ("code", Text("Code"), CodeEntry(), 90),
     ("rate", Text("Rate"), DecimalEntry(large=True), 110),
-    ("date", Text("Date of the rate"), DateEntry(), 120),
+    ("date", Text("Rate date"), DateEntry(), 120),
 )
 
 
@@ -33,8 +33,8 @@ class CurrencyField(Field):
 
     def __init__(self, session: Session) -> None:
         hint = Text(
-            "For example CHF, 0.9345 and the date of the rate. The rate says how much one unit of the catalogue’s "
-            "currency is worth."
+            "For example CHF, 0.9345 and the date of the rate. The rate is the value of one unit of the catalogue "
+            "currency."
         )
         super().__init__(session, "offer.currency", Text("Other currency"), hint)
         holder = QWidget()

@@ -57,7 +57,7 @@ class FilesTab(Tab):
 
     def cards(self) -> Iterator[QWidget]:
         """Make what is written, and what was sent."""
-        card = Card(tr("Files"), tr("From the same figures as on this page, in the language of the offer."))
+        card = Card(tr("Files"), tr("Uses the figures on this page, in the language of the offer."))
         card.add(self._choices())
         card.add(self._kinds())
         card.add(self._chapters())
@@ -86,7 +86,7 @@ class FilesTab(Tab):
         rows = (
             (tr("Document"), self.edition),
             (tr("PDF"), self.attach),
-            (tr("CSV for your ERP"), self.columns),
+            (tr("CSV for your ERP system"), self.columns),
         )
         for name, combo in rows:
             grid.add(Labelled(name, combo))
@@ -112,7 +112,8 @@ class FilesTab(Tab):
     def _chapters(self) -> Fold:
         fold = self.chapter_fold = Fold(tr("Chapters"), name="files-chapters")
         words = tr(
-            "Remembered for this kind of reader. The first two pages, bill, warnings and terms are always in it."
+            "Remembered for this audience. The first two pages, bill of materials, warnings and terms are always "
+            "included."
         )
         fold.body.addWidget(label(words, "quiet", wrap=True))
         grid = QGridLayout()
@@ -124,14 +125,14 @@ class FilesTab(Tab):
             box.toggled.connect(self._on_chapter)
             grid.addWidget(box, *divmod(number, 2))
         fold.body.addLayout(grid)
-        self.usual_button = button(tr("Back to the usual chapters"), "link", name="chapters-usual")
+        self.usual_button = button(tr("Restore default chapters"), "link", name="chapters-usual")
         self.usual_button.clicked.connect(self._on_usual)
         fold.body.addWidget(self.usual_button, 0, Qt.AlignmentFlag.AlignLeft)
         return fold
 
     def _more(self) -> Fold:
         fold = Fold(tr("Variants, signature, Excel template"), name="files-more")
-        self.explore = QCheckBox(tr("Variants, relaxed requirements and what affects the price"))
+        self.explore = QCheckBox(tr("Variants, relaxed requirements and price sensitivity"))
         self.explore.setAccessibleName(self.explore.text())
         self.explore.setObjectName("order-explore")
         self.explore.toggled.connect(lambda on: self._order(explore=on))
@@ -145,7 +146,7 @@ class FilesTab(Tab):
         self.progress_box = QWidget()
         row = QHBoxLayout(self.progress_box)
         row.setContentsMargins(0, 0, 0, 0)
-        self.progress = Progress(tr("Progress of the export"))
+        self.progress = Progress(tr("Export progress"))
         self.progress.setObjectName("export-progress")
         self.cancel_button = button(tr("Cancel"), "link", name="export-cancel")
         self.cancel_button.clicked.connect(self.cancel_requested)
@@ -188,7 +189,7 @@ class FilesTab(Tab):
         names.setdefault(now, Path(now).name)
         if [self.columns.itemData(row) for row in range(self.columns.count())] != [*names, None]:
             self.columns.clear()
-            for name, words in (*names.items(), (None, tr("Your own columns …"))):
+            for name, words in (*names.items(), (None, tr("Custom columns …"))):
                 self.columns.addItem(words, name)
         self.columns.setCurrentIndex(list(names).index(now))
 
@@ -209,7 +210,7 @@ class FilesTab(Tab):
         check(self.explore, order.explore)
         self.export_button.setEnabled(bool(order.kinds))
         clear(self._picks)
-        signing = "" if can_sign() else tr("needs the extra [sign]")
+        signing = "" if can_sign() else tr("requires the [sign] extra")
         self._pick(0, "certificate", tr("Signature"), order.certificate, signing)
         self._pick(1, "template", tr("Excel template"), order.template)
 

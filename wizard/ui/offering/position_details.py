@@ -45,7 +45,7 @@ class PositionDetails(QWidget):
         self._line, self._offer = line, offer or self._offer
         self.setVisible(line is not None and not line.dropped)
         if line is not None:
-            self.fold.say(tr("More about item {n}", n=line.position))
+            self.fold.say(tr("Details of item {n}", n=line.position))
         self._show()
 
     def _show(self) -> None:
@@ -77,7 +77,7 @@ class PositionDetails(QWidget):
         yield self._typed(line, "note", Text("Note below the description"), TextEntry(optional=True))
         if line.own:
             yield self._choice(line, "unit", Text("Unit"), tuple(UNITS_OF_SALE.items()))
-            yield self._choice(line, "per", Text("Paid"), _PER)
+            yield self._choice(line, "per", Text("Billing"), _PER)
         if not line.priced:
             return
         yield self._typed(
@@ -90,7 +90,7 @@ class PositionDetails(QWidget):
         yield self._typed(line, "vat_percent", Text("VAT"), DecimalEntry(), "%", vat)
         yield self._typed(line, "support", Text("Support"), TextEntry(optional=True), "", line.support)
         years = "" if line.support_years is None else str(line.support_years)
-        yield self._typed(line, "support_years", Text("Years of support"), NumberEntry(whole=True), tr("years"), years)
+        yield self._typed(line, "support_years", Text("Support term"), NumberEntry(whole=True), tr("years"), years)
         yield self._typed(line, "lead_weeks", Text("Lead time"), NumberEntry(whole=True), tr("weeks"))
         until = DateEntry().write(line.price_valid_until, language)
         yield self._typed(line, "valid_until", Text("Price valid until"), DateEntry(), "", until)
@@ -103,8 +103,8 @@ class PositionDetails(QWidget):
             ("margin_percent", Text("Margin on the selling price"), "markup_percent"),
         ):
             yield self._typed(line, name, title, DecimalEntry(), "%", other=other)
-        yield self._typed(line, "price_source", Text("Source of the price"), TextEntry(optional=True))
-        yield self._typed(line, "price_date", Text("Date of the price"), DateEntry())
+        yield self._typed(line, "price_source", Text("Price source"), TextEntry(optional=True))
+        yield self._typed(line, "price_date", Text("Price date"), DateEntry())
 
     def _place(self, line: OfferLine, name: str, other: str = "") -> Place:
         def read(project: Project) -> Any:

@@ -37,7 +37,7 @@ class Positions(QWidget):
         self._session = session
         self._wanted: str | None = None
         self.model = PositionsModel(session)
-        self.view = EditedView(session, tr("Bill"), self.model, stretch=_TEXT)
+        self.view = EditedView(session, tr("Bill of materials"), self.model, stretch=_TEXT)
         self.view.selectionModel().currentChanged.connect(self._on_current)
         self.details = PositionDetails(session)
         column = QVBoxLayout(self)
@@ -58,7 +58,7 @@ class Positions(QWidget):
         for made in (self.add_button, self.remove_button, self.reset_button):
             row.addWidget(made)
         row.addStretch(1)
-        hint = tr("Real products, their numbers, accessories and warranty; kept for every later offer")
+        hint = tr("Actual products, part numbers, accessories and warranty; saved for all future offers")
         self.products_button = button(tr("Order details …"), name="order-details", hint=hint)
         self.products_button.clicked.connect(self._session.products_wanted)
         row.addWidget(self.products_button)
@@ -73,7 +73,7 @@ class Positions(QWidget):
         for kind, words in POSITION_KINDS.items():
             menu.addAction(shown(words)).setData(kind)
         self._accessories = {
-            one: menu.addAction(tr("For this machine: {thing}", thing=words)) for one, words in ACCESSORIES.items()
+            one: menu.addAction(tr("For this device: {thing}", thing=words)) for one, words in ACCESSORIES.items()
         }
         for one, action in self._accessories.items():
             action.setData(one)

@@ -32,15 +32,15 @@ class RemarkList(QWidget):
         against = (*blocking, *by_reason(remark for remark in offer.remarks if remark.level == "blocker"))
         notes = by_reason(remark for remark in offer.remarks if remark.level == "note")
         if against:
-            self._say(tr("Prevents sending:"), "label")
+            self._say(tr("Blocks sending:"), "label")
         for text in against:
             self._say(f"✕ {shown(text)}", level="blocker")
         if notes:
-            self._say(tr("Good to know:"), "label")
+            self._say(tr("For information:"), "label")
         for text in notes:
             self._say(f"• {shown(text)}")
         if not against:
-            self._say(tr("✓ Nothing prevents sending."), level="good")
+            self._say(tr("✓ Ready to send."), level="good")
 
     def _say(self, words: str, role: str = "", level: str = "") -> None:
         made = label(words, role, wrap=True)

@@ -39,9 +39,9 @@ from wizard.ui.widgets.tables.table import RowsTable
 
 _FIELDS: Final[tuple[tuple[str, Text, Entry, str], ...]] = (
     ("kwh_price", Text("Price per kWh"), DecimalEntry(), "price"),
-    ("pue", Text("PUE of the room"), DecimalEntry(), ""),
-    ("rise_percent", Text("Price increase per year"), DecimalEntry(), "%"),
-    ("life_years", Text("Hardware is replaced after"), NumberEntry("years", whole=True), "years"),
+    ("pue", Text("Server room PUE"), DecimalEntry(), ""),
+    ("rise_percent", Text("Annual price increase"), DecimalEntry(), "%"),
+    ("life_years", Text("Replace hardware after"), NumberEntry("years", whole=True), "years"),
 )
 
 
@@ -85,12 +85,10 @@ class RunningTab(Tab):
         yield self.result
 
     def _input_card(self) -> Card:
-        card = Card(
-            tr("Basis of the calculation"), tr("Leave empty what you do not know: the grey value is then used.")
-        )
+        card = Card(tr("Calculation basis"), tr("Leave unknown values empty: the grey value is then used."))
         grid, session, language = Grid(), self.session, i18n.current()
         years = LineField(
-            session, "offer.costs.years", Text("Years compared"), NumberEntry("years", whole=True), unit=tr("years")
+            session, "offer.costs.years", Text("Comparison period"), NumberEntry("years", whole=True), unit=tr("years")
         )
         self.field(grid, years)
         defaults = running_defaults()
@@ -109,7 +107,7 @@ class RunningTab(Tab):
             self.fields[name] = field
         card.add(grid)
         self.kept = Grid()
-        words, unknown = Text("Support of the servers that stay"), tr("unknown: not included")
+        words, unknown = Text("Support for retained servers"), tr("unknown: not included")
         support = LineField(
             session, "offer.costs.kept_support_net", words, MoneyEntry(), unit=tr("per year"), empty=unknown
         )
@@ -121,8 +119,8 @@ class RunningTab(Tab):
         card = Card(
             tr("Status quo"),
             tr(
-                "The customer’s own figures: licences, support, energy, hosting, a replacement that is due. "
-                "Without them there is no comparison."
+                "The customer’s own figures: licences, support, energy, hosting and any replacement due. Without "
+                "them, no comparison is possible."
             ),
         )
         columns = (
@@ -134,7 +132,7 @@ class RunningTab(Tab):
         self.today = RowsTable(
             self.session,
             "offer.costs.today",
-            Text("Costs of the status quo"),
+            Text("Status quo costs"),
             columns,
             lambda: CostItem(name=tr("Licences and support")),
             pastes=True,
@@ -144,7 +142,7 @@ class RunningTab(Tab):
         watts = LineField(
             self.session,
             "offer.costs.today_watts",
-            Text("Power draw of the existing machines"),
+            Text("Power draw of existing hardware"),
             NumberEntry(whole=True),
             unit="W",
             empty=tr("unknown: not included"),
@@ -156,7 +154,7 @@ class RunningTab(Tab):
     def _result_card(self) -> Card:
         card = Card(tr("Comparison"))
         self.table: RecordsTable[_Line] | None = None
-        self.picture = Drawing(tr("Cumulative costs at the end of each year, net"))
+        self.picture = Drawing(tr("Cumulative net costs at the end of each year"))
         self.words = label("", "caption", wrap=True)
         card.add(self.picture)
         card.add(self.words)
@@ -228,11 +226,11 @@ class RunningTab(Tab):
             return Title(Text("Year {n}", n=number + 1), lambda one: money(one.amounts[number]), 95, numeric=True)
 
         titles: tuple[Title[_Line], ...] = (
-            Title(Text("Kind of cost"), lambda one: one.name, 150),
+            Title(Text("Cost type"), lambda one: one.name, 150),
             *(year(number) for number in range(years)),
             Title(Text("Total"), lambda one: money(one.total), 98, numeric=True),
         )
-        self.table = RecordsTable(tr("Costs over the years"), titles, stretch=0, most_rows=30, wrap=True, least=_NAMED)
+        self.table = RecordsTable(tr("Multi-year costs"), titles, stretch=0, most_rows=30, wrap=True, least=_NAMED)
         self.table.setObjectName("running-costs")
         self.table.horizontalHeader().setMinimumSectionSize(_LEAST)
         self.result.body.insertWidget(1, self.table)
@@ -250,7 +248,7 @@ def _lines(costs: YearlyCosts) -> list[_Line]:
         return _Line(name, tuple(costs.in_year(rows, year) for year in years))
 
     lines = [_Line(said(row.text), row.amounts) for row in costs.rows]
-    lines.append(total(tr("Sum of the offer"), costs.rows))
+    lines.append(total(tr("Offer total"), costs.rows))
     if costs.today:
         lines += [_Line(said(row.text), row.amounts) for row in costs.today]
         lines.append(total(tr("Total, status quo"), costs.today))

@@ -42,7 +42,7 @@ class SendDialog(QDialog):
         column.setSpacing(12)
         column.addWidget(label(sending.title, "heading", wrap=True))
         column.addWidget(label("\n".join(sending.lines[:20]), "small", wrap=True))
-        column.addWidget(label(tr("What happens now"), "label"))
+        column.addWidget(label(tr("What happens next"), "label"))
         self.happens = label("", "small", wrap=True)
         self.happens.setObjectName("send-happens")
         column.addWidget(self.happens)
@@ -67,11 +67,7 @@ class SendDialog(QDialog):
 
     def _show(self) -> None:
         known = self.folder is not None
-        lines = (
-            [tr("Choose the folder for the files first.")]
-            if self.folder is None
-            else self._sending.happens(self.folder)
-        )
+        lines = [tr("Choose an output folder first.")] if self.folder is None else self._sending.happens(self.folder)
         self.happens.setText("\n".join(f"• {line}" for line in lines))
         self.folder_button.setText(tr("Choose another folder …") if known else tr("Choose a folder …"))
         self.freeze_button.setEnabled(known)

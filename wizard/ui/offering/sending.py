@@ -44,7 +44,7 @@ class SendingCard(Card):
     def __init__(self, session: Session) -> None:
         super().__init__(
             tr("Revisions"),
-            tr("Freeze a revision when you send it: its number, date and files can then no longer be changed."),
+            tr("Freeze a revision when you send it: its number, date and files can no longer be changed after that."),
         )
         self._session = session
         self._about: object = None
@@ -77,7 +77,7 @@ class SendingCard(Card):
         self.revisions.setObjectName("revisions")
         self.revisions.selectionModel().currentChanged.connect(self._show_sent)
         self.add(self.revisions)
-        name, place = Text("Customer’s answer to the selected revision"), Place(self._outcome, self._decided)
+        name, place = Text("Customer’s response to the selected revision"), Place(self._outcome, self._decided)
         self.outcome = ChoiceField(self._session, "revisions.outcome", name, _OUTCOMES, place=place)
         self.add(self.outcome)
         self.add(self._kept())
@@ -165,7 +165,7 @@ class SendingCard(Card):
         if wanted is None:
             session.changes_worker.cancel()
             return
-        self.changes_head.setText(tr("Working out changes since revision {label} …", label=project.revisions[-1].label))
+        self.changes_head.setText(tr("Calculating changes since revision {label} …", label=project.revisions[-1].label))
         services, on = session.services, session.services.today()
         session.changes_worker.ask(lambda: services.changes(project, on))
 
@@ -207,7 +207,7 @@ class SendingCard(Card):
         self.outcome.refresh()
         names = ", ".join(file.name for file in revision.files)
         self.kept.setText(names or tr("No files were kept when revision {label} was sent.", label=revision.label))
-        self.again_button.setText(tr("Write revision {label} again …", label=revision.label))
+        self.again_button.setText(tr("Export revision {label} again …", label=revision.label))
         self.again_button.setVisible(bool(names))
         self.sent.say(tr("Revision {label} as sent", label=revision.label))
         if not self.sent.is_open:
@@ -225,7 +225,7 @@ class SendingCard(Card):
         )
 
 
-_OUTCOMES: Final = ((None, Text("no answer yet")), ("accepted", STATES["accepted"]), ("declined", STATES["declined"]))
+_OUTCOMES: Final = ((None, Text("no response yet")), ("accepted", STATES["accepted"]), ("declined", STATES["declined"]))
 
 
 def _revisions(today: Callable[[], date]) -> tuple[Title[Revision], ...]:
@@ -234,9 +234,9 @@ def _revisions(today: Callable[[], date]) -> tuple[Title[Revision], ...]:
 
     return (
         Title(Text("Revision"), lambda one: one.label, 72),
-        Title(Text("Day"), lambda one: i18n.current().day_in_figures(one.date), 92),
+        Title(Text("Date"), lambda one: i18n.current().day_in_figures(one.date), 92),
         Title(Text("Number"), lambda one: one.number, 150),
-        Title(Text("State"), state, 150),
+        Title(Text("Status"), state, 150),
         Title(
             Text("Total, net"), lambda one: f"{i18n.current().money(one.total_net)} {one.currency}", 150, numeric=True
         ),
@@ -252,13 +252,13 @@ def _positions() -> tuple[Title[SentPosition], ...]:
         return "" if one.kind in ("text", "subtotal") else i18n.current().number(one.quantity)
 
     def what(one: SentPosition) -> str:
-        kind = "" if one.counted else tr("not in the sum: {kind}", kind=POSITION_KINDS[one.kind])
+        kind = "" if one.counted else tr("not in the total: {kind}", kind=POSITION_KINDS[one.kind])
         return "\n".join(part for part in (one.text, tr("per year") if one.per == "year" else "", kind) if part)
 
     return (
         Title(Text("Item"), lambda one: one.number, 80),
         Title(Text("Description"), what, 200),
         Title(Text("Quantity"), quantity, 70, numeric=True),
-        Title(Text("Each, net"), lambda one: money(one, "unit_net"), 104, numeric=True),
-        Title(Text("Sum, net"), lambda one: money(one, "net"), 104, numeric=True),
+        Title(Text("Net unit price"), lambda one: money(one, "unit_net"), 104, numeric=True),
+        Title(Text("Net sum"), lambda one: money(one, "net"), 104, numeric=True),
     )

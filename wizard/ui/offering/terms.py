@@ -41,7 +41,7 @@ class TermsTab(Tab):
 
     def _cover_card(self) -> Card:
         card, grid, session = Card(tr("Cover")), Grid(), self.session
-        self.field(grid, ChoiceField(session, "offer.mode", Text("Kind of offer"), tuple(OFFER_MODES.items())))
+        self.field(grid, ChoiceField(session, "offer.mode", Text("Offer type"), tuple(OFFER_MODES.items())))
         self.field(grid, language_field(session))
         number = LineField(
             session, "offer.number", Text("Offer number"), TextEntry(optional=True), empty=tr("assigned automatically")
@@ -50,23 +50,23 @@ class TermsTab(Tab):
         self.self_assessment = CheckField(
             session,
             "offer.self_assessment",
-            Text("Self-assessment of the customer"),
-            Text("Only a budget indication is possible. Untick this to make it your own offer."),
+            Text("Customer self-assessment"),
+            Text("Only a budgetary quote is possible. Untick this to make it your own offer."),
         )
         self.field(grid, self.self_assessment, span=2)
         budget = CheckField(
             session,
             "offer.show_budget",
-            Text("Speak of the customer’s budget"),
-            Text("The offer then says what the budget is and what is missing. A bid never does."),
+            Text("Mention the customer’s budget"),
+            Text("The offer then states the budget and any shortfall. A bid never does."),
         )
         self.field(grid, budget, span=2)
         card.add(grid)
         return card
 
     def _particulars_card(self) -> Card:
-        hint = tr("Enter these once under “Branding” in the Tools menu. What you type here is for this offer only.")
-        card, grid, session = Card(tr("Address and conditions"), hint), Grid(), self.session
+        hint = tr("Enter these once under “Branding” in the Tools menu. Entries here apply to this offer only.")
+        card, grid, session = Card(tr("Address and terms"), hint), Grid(), self.session
         self._particulars: list[LineField | AddressField] = [
             LineField(session, "offer.vendor", Text("Your company"), TextEntry()),
             *(LineField(session, f"offer.contact.{part}", name, TextEntry()) for part, name in CONTACT.items()),
@@ -90,22 +90,22 @@ class TermsTab(Tab):
             Text("Valid for"),
             NumberEntry(whole=True),
             unit=tr("days"),
-            empty=tr("as usual: {answer}", answer=offer_defaults()["valid_days"]),
-            hint=Text("No longer than the first price to expire, unless you give a reason."),
+            empty=tr("default: {answer}", answer=offer_defaults()["valid_days"]),
+            hint=Text("Limited by the first price to expire, unless you give a reason."),
         )
         self.field(grid, valid)
         self.binding = LineField(
             session,
             "offer.binding_until",
-            Text("End of the binding period"),
+            Text("Bid valid until"),
             DateEntry(),
-            hint=Text("For tenders: applies instead of the number of days."),
+            hint=Text("For tenders: overrides the number of days."),
         )
         self.field(grid, self.binding)
         reason = LineField(
             session,
             "offer.validity_reason",
-            Text("Reason for a longer validity"),
+            Text("Reason for longer validity"),
             TextEntry(),
             hint=Text("Internal only; the customer does not see it."),
         )
@@ -119,11 +119,11 @@ class TermsTab(Tab):
     def _discount_card(self) -> Card:
         card, grid, session = Card(tr("Discounts")), Grid(), self.session
         self.field(
-            grid, LineField(session, "offer.discount_percent", Text("Discount on the offer"), DecimalEntry(), unit="%")
+            grid, LineField(session, "offer.discount_percent", Text("Overall discount"), DecimalEntry(), unit="%")
         )
         shows = Text("Show list price and discount per line")
         self.field(grid, CheckField(session, "offer.show_discounts", shows), span=2)
-        package = Text("The customer sees the sums, and no price of a single item.")
+        package = Text("The customer sees only totals, not item prices.")
         self.field(grid, CheckField(session, "offer.package_price", Text("Package price"), package), span=2)
         card.add(grid)
         self.headings = ByHeading(
@@ -141,14 +141,14 @@ class TermsTab(Tab):
             Text("Other VAT rate"),
             DecimalEntry(),
             unit="%",
-            empty=tr("rate of the country"),
+            empty=tr("country’s rate"),
         )
         self.field(grid, self.vat)
-        owed = Text("The recipient owes the VAT (reverse charge)")
+        owed = Text("The recipient is liable for VAT (reverse charge)")
         self.field(grid, CheckField(session, "offer.reverse_charge", owed), span=2)
         self.field(grid, CurrencyField(session), span=2)
         card.add(grid)
-        rounding = tr("Prices, lines, discounts and the VAT per rate are each rounded half up to cents.")
+        rounding = tr("Prices, line totals, discounts and VAT per rate are each rounded half up to the nearest cent.")
         card.add(label(rounding, "caption", wrap=True))
         return card
 
@@ -173,6 +173,6 @@ class TermsTab(Tab):
         if offer.validity_limited_by is not None:
             first = next((one for one in offer.lines if offer.validity_limited_by in (one.part, one.key)), None)
             place = "" if first is None else first.position
-            words = tr("Valid until {day}: the price of item {n} expires then.", day=until, n=place)
+            words = tr("Valid until {day}, when the price of item {n} expires.", day=until, n=place)
         self.until.setText(words)
         self.headings.show_offer(shown)

@@ -40,12 +40,12 @@ class RemedyRow(QWidget):
         self._price, self._effect = label("", "amount", wrap=True), label("", wrap=True)
         self._price.setAlignment(Qt.AlignmentFlag.AlignRight)
         self._state, self._parts = label("", "caption", wrap=True), label("", "caption", wrap=True)
-        self._option, self._renew = button("", name=f"option-{key}"), button(tr("Price again"), name=f"renew-{key}")
+        self._option, self._renew = button("", name=f"option-{key}"), button(tr("Reprice"), name=f"renew-{key}")
         self._take = button(tr("Include"), name=f"take-{key}")
         self._option.clicked.connect(self._on_option)
         self._renew.clicked.connect(self._offer)
         self._take.clicked.connect(self._on_take)
-        parts = Fold(tr("What changes in the bill"), name=f"parts-{key}")
+        parts = Fold(tr("Changes to the bill of materials"), name=f"parts-{key}")
         parts.body.addWidget(self._parts)
         column, head, foot = QVBoxLayout(self), QHBoxLayout(), QHBoxLayout()
         column.setContentsMargins(0, 0, 0, 0)
@@ -72,7 +72,7 @@ class RemedyRow(QWidget):
         self._parts.setText(said(remedy.parts))
         keys = {line.key for line in option_lines(offer, remedy.key)}
         against = [said(one.text) for one in offer.remarks if one.key in keys and one.level == "blocker"]
-        offered = tr("The customer can tick it: item {n}.", n=", ".join(remedy.positions))
+        offered = tr("The customer can select it: item {n}.", n=", ".join(remedy.positions))
         self._state.setText(f"✕ {against[0]}" if against else offered)
         self._state.setVisible(bool(remedy.positions))
         self._option.setText(tr("Remove option") if remedy.positions else tr("Offer as option"))
@@ -108,15 +108,15 @@ class WarningRow(Notice):
         self._reason = LineField(
             session,
             f"offer.set_aside.{key}",
-            Text("Why it is accepted"),
+            Text("Reason for accepting"),
             TextEntry(optional=True),
-            hint=Text("The customer reads this. Without a reason it is a warning again."),
+            hint=Text("The customer sees this. Without a reason, it reverts to a warning."),
             place=Place(
                 lambda project: reason_for(project.offer, finding),
                 lambda project, reason: set_aside(project, finding, reason or ""),
             ),
         )
-        fold = Fold(tr("Set aside with a reason"), name=f"aside-{finding.rule}")
+        fold = Fold(tr("Accept with a reason"), name=f"aside-{finding.rule}")
         fold.button.setAccessibleDescription(said(finding.text))
         fold.body.addWidget(self._reason)
         self.body.addWidget(fold)
@@ -128,9 +128,9 @@ class WarningRow(Notice):
         level, heading = Level.WARNING, said(LEVELS[Level.WARNING])
         remedies = [said(one.remedy.title) for one in mendings if self.finding in one.remedy.mends]
         if self._reason.value() is not None:
-            level, heading = Level.ADVICE, tr("Accepted knowingly")
+            level, heading = Level.ADVICE, tr("Accepted risks")
         elif remedies:
-            heading = tr("Warning. Remedy: {remedies}", remedies=" / ".join(remedies))
+            heading = tr("Warning. Fix: {remedies}", remedies=" / ".join(remedies))
         self.tell(level, heading, said(self.finding.text), terms=[self.finding.text])
 
 
@@ -146,7 +146,7 @@ class WarningsTab(Tab):
         self._remedies: dict[str, RemedyRow] = {}
         self._warnings: list[WarningRow] = []
         self._remedy_rows, self._warning_rows = QVBoxLayout(), QVBoxLayout()
-        card = Card(tr("Remedies"))
+        card = Card(tr("Fixes"))
         self._status = label("", "caption", wrap=True)
         card.add(self._status)
         card.body.addLayout(self._remedy_rows)
@@ -181,7 +181,7 @@ class WarningsTab(Tab):
         if (project, offer) != self._about:
             self._about = (project, offer)
             if not self._mendings:
-                self._status.setText(tr("Working out the prices …"))
+                self._status.setText(tr("Calculating prices …"))
             session.remedies_worker.ask(lambda: mendings(project, offer.topology, session.services.size, offer.date))
 
     def _on_answered(self, answer: Answer) -> None:
@@ -191,9 +191,9 @@ class WarningsTab(Tab):
         if answer.fault is not None:
             self._status.setText(" ".join(fault_lines(answer.fault, i18n.current())))
         elif self._mendings:
-            self._status.setText(tr("Net prices after all discounts, each worked out without the other remedies."))
+            self._status.setText(tr("Net prices after all discounts, each calculated without the other fixes."))
         else:
-            self._status.setText(tr("There is no remedy that can be priced with this catalogue and this bill."))
+            self._status.setText(tr("No fix can be priced with this catalogue and bill of materials."))
         if [one.remedy.key for one in self._mendings] != list(self._remedies):
             clear(self._remedy_rows)
             self._remedies = {one.remedy.key: RemedyRow(self.session, one) for one in self._mendings}

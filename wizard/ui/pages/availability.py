@@ -16,11 +16,11 @@ from wizard.ui.widgets.fields.default_field import DefaultField
 from wizard.ui.widgets.fields.form import CheckField, ChoiceField, Grid, LineField, Option
 
 _HA: tuple[Option, ...] = (
-    (None, Text("as usual: yes")),
+    (None, Text("default: yes")),
     (True, Text("yes: VMs restart on another node")),
     (False, Text("no: a failed node is repaired first")),
 )
-_SITE_LOSS: tuple[Option, ...] = ((None, Text("as usual: no")), (False, Text("no")), (True, Text("yes")))
+_SITE_LOSS: tuple[Option, ...] = ((None, Text("default: no")), (False, Text("no")), (True, Text("yes")))
 
 
 class AvailabilityPage(Page):
@@ -29,8 +29,8 @@ class AvailabilityPage(Page):
     def __init__(self, session: Session) -> None:
         super().__init__(
             session,
-            Text("What may fail?"),
-            Text("Each answer decides which topologies qualify. Empty fields take the usual value."),
+            Text("Which failures must be tolerated?"),
+            Text("Each answer determines which topologies qualify. Empty fields use the default."),
         )
 
     def cards(self) -> Iterator[QWidget]:
@@ -47,7 +47,7 @@ class AvailabilityPage(Page):
             "availability.survive_site_loss",
             Text("Survive the loss of a site"),
             _SITE_LOSS,
-            Text("Needs two data sites and a witness at a third."),
+            Text("Requires two data sites and a witness at a third."),
         )
         self.field(grid, site_loss)
         nodes = DefaultField(
@@ -55,18 +55,18 @@ class AvailabilityPage(Page):
             "availability.node_failures",
             Text("Node failures"),
             whole,
-            hint=Text("How many nodes may fail at the same time."),
+            hint=Text("How many nodes can fail at the same time."),
         )
         disks = DefaultField(
             session,
             "availability.disk_failures",
             Text("Drive failures"),
             whole,
-            hint=Text("How many drives per node may fail without a restore. Only 0 allows a single drive."),
+            hint=Text("How many drives per node can fail without requiring a restore. Only 0 allows a single drive."),
         )
         self.field(grid, nodes)
         self.field(grid, disks)
-        hint = Text("The nodes stand in several racks, and all of one may fail.")
+        hint = Text("The nodes are spread across several racks; one whole rack can fail.")
         self.field(
             grid, CheckField(session, "availability.survive_rack_loss", Text("Survive the loss of a rack"), hint)
         )
@@ -87,7 +87,7 @@ class AvailabilityPage(Page):
         down = LineField(
             session,
             "availability.rto_minutes",
-            Text("Time until VMs run again (RTO)"),
+            Text("VM recovery time (RTO)"),
             minutes,
             unit=tr("minutes"),
             hint=Text("Empty: no requirement."),
@@ -96,10 +96,10 @@ class AvailabilityPage(Page):
         rebuild = LineField(
             session,
             "preferences.rebuild_hours",
-            Text("Rebuild of a lost node"),
+            Text("Rebuild of a failed node"),
             NumberEntry("h"),
             unit=tr("hours"),
-            hint=Text("Time until Ceph has restored all copies. Empty: no requirement."),
+            hint=Text("Time for Ceph to rebuild all replicas. Empty: no requirement."),
             empty=tr("no requirement"),
         )
         for field in (lost, down, rebuild):

@@ -17,12 +17,12 @@ from wizard.ui.widgets.base import Card
 from wizard.ui.widgets.fields.default_field import DefaultField
 from wizard.ui.widgets.fields.form import CheckField, ChoiceField, Field, Grid, LineField, Option
 
-_WANTED: tuple[Option, ...] = ((None, Text("as usual: with new servers yes")), (True, Text("yes")), (False, Text("no")))
-_OFFSITE: tuple[Option, ...] = ((None, Text("as usual: none")), *OFFSITE.items())
+_WANTED: tuple[Option, ...] = ((None, Text("default: yes with new servers")), (True, Text("yes")), (False, Text("no")))
+_OFFSITE: tuple[Option, ...] = ((None, Text("default: none")), *OFFSITE.items())
 _SYNC: tuple[Option, ...] = (
-    (None, Text("as usual: the other server fetches it")),
-    ("pull", Text("the other server fetches it")),
-    ("push", Text("this server sends it")),
+    (None, Text("default: the remote server pulls it")),
+    ("pull", Text("the remote server pulls it")),
+    ("push", Text("this server pushes it")),
 )
 
 
@@ -49,16 +49,16 @@ class BackupPage(Page):
         change = DefaultField(
             session,
             "backup.daily_change_percent",
-            Text("Change per day"),
+            Text("Daily change rate"),
             NumberEntry("%"),
             unit="%",
-            hint=Text("Share of the data that changes from one day to the next."),
+            hint=Text("Percentage of the data that changes each day."),
         )
-        offsite = ChoiceField(session, "backup.offsite", Text("Second copy elsewhere"), _OFFSITE)
-        self.field(grid, ChoiceField(session, "backup.wanted", Text("Backups wanted"), _WANTED))
-        hint = Text("Saves a machine for the third vote, where one is needed.")
+        offsite = ChoiceField(session, "backup.offsite", Text("Second copy off site"), _OFFSITE)
+        self.field(grid, ChoiceField(session, "backup.wanted", Text("Include backups"), _WANTED))
+        hint = Text("Avoids a separate machine for the third vote, where one is needed.")
         qdevice = CheckField(session, "backup.qdevice", Text("QDevice on the backup server"), hint)
-        hint = Text("Fast ports in each node, and switches where needed: restores take less time.")
+        hint = Text("Fast ports in each node, and switches where needed, for faster restores.")
         network = CheckField(session, "backup.own_network", Text("Separate backup network"), hint)
         for field in (change, offsite, qdevice, network):
             self.field(grid, field)
@@ -67,9 +67,7 @@ class BackupPage(Page):
         return card
 
     def _keep_card(self) -> Card:
-        card = Card(
-            tr("Kept backups"), tr("How many backups to keep for each period. Empty fields show the usual numbers.")
-        )
+        card = Card(tr("Retention"), tr("How many backups to keep for each period. Empty fields show the defaults."))
         grid, session = Grid(3), self.session
         names = {
             "last": Text("Last"),
@@ -87,7 +85,7 @@ class BackupPage(Page):
         return card
 
     def _copies_card(self) -> Card:
-        card = Card(tr("Further copies"), tr("Three copies on two kinds of media, one of them at another place."))
+        card = Card(tr("Additional copies"), tr("Three copies on two types of media, one of them off site."))
         grid = Grid()
         for field in (*self._line_fields(), *self._media_fields()):
             self.field(grid, field)
@@ -101,7 +99,7 @@ class BackupPage(Page):
         yield LineField(
             session,
             "backup.offsite_mbps",
-            Text("Line to another place"),
+            Text("Off-site link"),
             NumberEntry("Mbit/s"),
             unit="Mbit/s",
             empty=tr("unknown"),
@@ -109,26 +107,26 @@ class BackupPage(Page):
         yield DefaultField(
             session,
             "backup.offsite_window_hours",
-            Text("Time for the copy"),
+            Text("Sync window"),
             NumberEntry("h"),
             unit=tr("hours"),
-            hint=Text("How many hours a day the copy may use the line."),
+            hint=Text("How many hours a day the copy may use the link."),
         )
-        yield ChoiceField(session, "backup.sync", Text("Who starts the copy"), _SYNC)
-        yield DefaultField(session, "backup.streams", Text("VMs backed up at once"), NumberEntry(whole=True))
+        yield ChoiceField(session, "backup.sync", Text("Sync direction"), _SYNC)
+        yield DefaultField(session, "backup.streams", Text("Concurrent VM backups"), NumberEntry(whole=True))
 
     def _media_fields(self) -> Iterator[Field]:
         """Make what is asked of other media, and of what they hold."""
         session, whole = self.session, NumberEntry(whole=True)
         yield CheckField(session, "backup.tape", Text("Tape"), Text("A copy on tape, kept offline."))
-        yield DefaultField(session, "backup.tape_sets", Text("Sets of tapes"), whole)
+        yield DefaultField(session, "backup.tape_sets", Text("Tape sets"), whole)
         yield CheckField(
             session, "backup.removable", Text("Removable disks"), Text("Sets in rotation; one is always off site.")
         )
-        yield DefaultField(session, "backup.removable_sets", Text("Sets of disks"), whole)
-        yield CheckField(session, "backup.s3", Text("Object store"), Text("At a provider, at extra cost."))
+        yield DefaultField(session, "backup.removable_sets", Text("Disk sets"), whole)
+        yield CheckField(session, "backup.s3", Text("Object store"), Text("Hosted by a provider, at extra cost."))
         yield CheckField(
-            session, "backup.encrypted", Text("Encrypted by the nodes"), Text("Without the key nothing can be read.")
+            session, "backup.encrypted", Text("Encrypted by the nodes"), Text("Nothing can be read without the key.")
         )
         yield LineField(
             session,
@@ -139,12 +137,12 @@ class BackupPage(Page):
         )
 
     def _companions_card(self) -> Card:
-        card, grid, session = Card(tr("Around the cluster")), Grid(), self.session
+        card, grid, session = Card(tr("Cluster environment")), Grid(), self.session
         air_gap = CheckField(
             session,
             "air_gapped",
             Text("Machines without Internet access"),
-            Text("Updates and keys are brought in on removable media."),
+            Text("Updates and keys are transferred on removable media."),
         )
         self.field(grid, air_gap)
         self.field(grid, LineField(session, "mail_gateways", Text("Mail gateways"), NumberEntry(whole=True)))

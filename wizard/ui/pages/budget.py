@@ -19,7 +19,7 @@ from wizard.ui.widgets.fields.rules import RulesCard
 from wizard.ui.widgets.fields.search import SearchField
 
 _SUBSCRIPTIONS: tuple[Option, ...] = (
-    (None, Text("as usual: Basic, without the Internet Standard")),
+    (None, Text("default: Basic (Standard if offline)")),
     ("community", Text("Community")),
     ("basic", Text("Basic")),
     ("standard", Text("Standard")),
@@ -34,7 +34,7 @@ class BudgetPage(Page):
     def __init__(self, session: Session) -> None:
         super().__init__(
             session,
-            Text("What may it cost?"),
+            Text("What is the budget?"),
             Text("Excluding VAT, including the subscriptions for all years. Empty: no limit."),
         )
 
@@ -55,7 +55,7 @@ class BudgetPage(Page):
         years = DefaultField(
             session,
             "budget.subscription_years",
-            Text("Years of subscription"),
+            Text("Subscription term"),
             NumberEntry("years", whole=True),
             unit=tr("years"),
         )
@@ -66,12 +66,14 @@ class BudgetPage(Page):
     def _currency(self) -> SearchField:
         """Return the field of the currency; a budget can only be compared with prices in the same one."""
         priced = self.session.services.currency()
-        hint = Text("The currency of the catalogue prices. A different one can be set in the terms of the offer.")
+        hint = Text("The currency of the catalogue prices. You can set a different one in the offer terms.")
         known = ({priced: priced},)
         return SearchField(self.session, "budget.currency", Text("Currency"), known, letters=3, hint=hint)
 
     def _pins_card(self) -> Card:
-        card = Card(tr("Fixed parts"), tr("Parts chosen here are fixed. If no design fits them, you see why."))
+        card = Card(
+            tr("Fixed parts"), tr("Parts selected here are fixed. If no design fits them, the reason is shown.")
+        )
         grid = Grid()
         for field in part_fields(self.session):
             self.field(grid, field)
@@ -79,14 +81,16 @@ class BudgetPage(Page):
         return card
 
     def _preferences_card(self) -> Card:
-        card = Card(tr("Preferences"), tr("Each of these narrows the search. Leave them open for the cheapest design."))
+        card = Card(
+            tr("Preferences"), tr("Each of these narrows the search. Leave them unset for the lowest-cost design.")
+        )
         grid, session = Grid(), self.session
         pinned = ChoiceField(
             session,
             "preferences.topology",
             Text("Topology"),
             TOPOLOGY_OPTIONS,
-            Text("A chosen topology is offered even where another would be cheaper."),
+            Text("The selected topology is offered even if another would be cheaper."),
         )
         most = LineField(
             session,
@@ -94,10 +98,10 @@ class BudgetPage(Page):
             Text("Maximum nodes per site"),
             NumberEntry(whole=True),
             empty=tr("no limit"),
-            hint=Text("For example, if space in the rack is limited."),
+            hint=Text("For example, if rack space is limited."),
         )
         self.field(grid, pinned)
-        self.field(grid, ChoiceField(session, "preferences.cpu_vendor", Text("Processor vendor"), _VENDORS))
+        self.field(grid, ChoiceField(session, "preferences.cpu_vendor", Text("Processor manufacturer"), _VENDORS))
         self.field(grid, most)
         card.add(grid)
         return card

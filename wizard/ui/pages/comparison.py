@@ -112,5 +112,5 @@ def _reasons(judged: JudgedTopology, voice: Voice) -> str:
     lines = [shown(judged.ranking)] if judged.ranking else []
     lines += [shown(reason.text) for reason in judged.reasons]
     if judged.missing_net:
-        lines.append(tr("{missing} more than the budget", missing=voice.money(judged.missing_net)))
+        lines.append(tr("{missing} over budget", missing=voice.money(judged.missing_net)))
     return "\n".join(lines)

@@ -39,7 +39,7 @@ class CustomerPage(Page):
     def _project_card(self) -> Card:
         card, grid = Card(tr("Project")), Grid()
         title = LineField(
-            self.session, "title", Text("Title"), TextEntry(), hint=Text("What this offer is about, in a few words.")
+            self.session, "title", Text("Title"), TextEntry(), hint=Text("A short description of this offer.")
         )
         self.field(grid, title, span=2)
         card.add(grid)
@@ -50,19 +50,23 @@ class CustomerPage(Page):
         self.field(grid, LineField(session, "customer.name", Text("Customer"), TextEntry()))
         self.field(grid, LineField(session, "customer.contact", Text("Contact"), TextEntry()))
         self.field(grid, country_field(session, Text("Determines the VAT rate. Type a few letters to search.")))
-        language_hint = Text("Independent of the language of the program.")
+        language_hint = Text("Independent of the interface language.")
         self.field(grid, language_field(session, language_hint))
         card.add(grid)
         return card
 
     def _order_card(self) -> Card:
-        card, grid, session = Card(tr("For the order"), tr("What stays empty is not printed.")), Grid(), self.session
+        card, grid, session = (
+            Card(tr("Ordering information"), tr("Empty fields are not printed.")),
+            Grid(),
+            self.session,
+        )
         self.field(grid, AddressField(session, "customer.address", Text("Postal address")))
         self.field(
-            grid, AddressField(session, "customer.delivery_address", Text("Delivery address"), tr("if it differs"))
+            grid, AddressField(session, "customer.delivery_address", Text("Delivery address"), tr("if different"))
         )
         self.field(grid, LineField(session, "customer.number", Text("Customer number"), TextEntry()))
-        self.field(grid, LineField(session, "customer.reference", Text("Customer’s reference"), TextEntry()))
-        self.field(grid, LineField(session, "customer.tax_number", Text("Customer’s VAT ID"), TextEntry()))
+        self.field(grid, LineField(session, "customer.reference", Text("Customer reference"), TextEntry()))
+        self.field(grid, LineField(session, "customer.tax_number", Text("Customer VAT ID"), TextEntry()))
         card.add(grid)
         return card

@@ -39,7 +39,7 @@ class HandOverPage(Page):
         super().__init__(
             session,
             Text("How do you get an offer?"),
-            Text("There are two ways: an IT partner makes it from your answers, or you make it yourself now."),
+            Text("There are two ways: an IT partner prepares it from your answers, or you create it yourself now."),
         )
         self._writing = False
         self._answers: tuple[tuple[Project, Path], ...] = ()
@@ -60,14 +60,14 @@ class HandOverPage(Page):
         yield self.questions
 
     def _file_card(self) -> Card:
-        card = Card(tr("A partner makes the offer"))
+        card = Card(tr("A partner prepares the offer"))
         words = tr(
-            "Save your answers as a file and send it to your partner, who continues from there. It contains "
-            "your answers, what is assumed where you did not know, your company’s name and your contact "
-            "person, but no prices, no passwords and no data from your servers."
+            "Save your answers to a file and send it to your partner, who takes it from there. It contains your "
+            "answers, the assumptions made where you did not know, your company name and your contact person, but no "
+            "prices, passwords or data from your servers."
         )
         card.add(label(words, wrap=True))
-        save = button(tr("Save the answers …"), "primary", name="hand-over")
+        save = button(tr("Save answers …"), "primary", name="hand-over")
         save.clicked.connect(self.save_requested)
         card.body.addWidget(save, 0, Qt.AlignmentFlag.AlignLeft)
         self.saved = Written("answers")
@@ -77,29 +77,29 @@ class HandOverPage(Page):
         return card
 
     def _offer_card(self) -> Card:
-        card = Card(tr("You make the offer yourself"))
+        card = Card(tr("You create the offer yourself"))
         words = tr(
-            "For those who sell or plan servers themselves: with every part, its price and your terms, ready to "
-            "print. Your answers stay, and “Plain questions” at the top leads back here."
+            "For those who sell or plan servers: lists every part, its price and your terms, ready to print. Your "
+            "answers are kept, and “Guided mode” at the top brings you back here."
         )
         card.add(label(words, wrap=True))
-        make = button(tr("Make the offer now"), "primary", name="make-offer")
+        make = button(tr("Create the offer now"), "primary", name="make-offer")
         make.clicked.connect(self.offer_requested)
         card.body.addWidget(make, 0, Qt.AlignmentFlag.AlignLeft)
         card.body.addStretch(1)
         return card
 
     def _report_card(self) -> Card:
-        card = Card(tr("For yourself: a report"))
+        card = Card(tr("A report for you"))
         words = tr(
-            "What we suggest, what it means for your work and roughly what it costs: a PDF to keep, to print "
-            "or to show to your boss. It is not an offer and is not binding."
+            "Our recommendation, what it means for your work and roughly what it costs: a PDF to keep, print or show "
+            "to your manager. It is not an offer and is not binding."
         )
         card.add(label(words, wrap=True))
-        self.report_button = button(tr("Write the report …"), name="report")
+        self.report_button = button(tr("Create report …"), name="report")
         self.report_button.clicked.connect(self.report_requested)
         card.body.addWidget(self.report_button, 0, Qt.AlignmentFlag.AlignLeft)
-        self.why_none = label(tr("No report yet: there has to be a suggestion first."), "quiet", wrap=True)
+        self.why_none = label(tr("No report yet: a recommendation is needed first."), "quiet", wrap=True)
         card.add(self.why_none)
         self.reported = Written("report")
         self.reported.folder_requested.connect(self.folder_requested)
@@ -116,7 +116,7 @@ class HandOverPage(Page):
 
     def show_written(self, paths: tuple[Path, ...] | None) -> None:
         """Show where the report is; nothing once another project is open."""
-        then = tr("Nobody has checked it yet: your partner does that before anything is ordered.")
+        then = tr("It has not been reviewed yet: your partner will do that before anything is ordered.")
         self.reported.tell(tr("The report is ready."), *(paths or ()), then=then)
 
     def show_answers(self, path: Path) -> None:
@@ -142,11 +142,11 @@ class HandOverPage(Page):
         if path is None:
             self.saved.tell("")
         elif self.session.dirty and not apart:
-            then = tr("The changes are not in the file yet: save again before you send it.")
-            self.saved.tell(tr("You have changed answers since."), path, then=then, level="warning")
+            then = tr("Your changes are not in the file yet: save it again before sending.")
+            self.saved.tell(tr("Your answers have changed since then."), path, then=then, level="warning")
         else:
-            then = tr("Now send this file to your partner, for example by e-mail.")
-            self.saved.tell(tr("Your answers are saved."), path, then=then)
+            then = tr("Now send this file to your partner, for example by email.")
+            self.saved.tell(tr("Your answers have been saved."), path, then=then)
 
     def _on_state(self) -> None:
         if self.live:

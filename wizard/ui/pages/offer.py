@@ -96,7 +96,7 @@ class OfferPage(Page):
         for _, words in _VIEWS:
             self.view_choice.addItem(shown(words))
         self.view_choice.setSizeAdjustPolicy(Combo.SizeAdjustPolicy.AdjustToContents)
-        self.view_choice.setAccessibleName(tr("View of the offer"))
+        self.view_choice.setAccessibleName(tr("Offer view"))
         self.view_choice.activated.connect(self._on_view)
         self.title_row.addWidget(self.view_choice)
 

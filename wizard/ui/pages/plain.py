@@ -28,21 +28,21 @@ from wizard.ui.widgets.survey.question import ProgramRow, QuestionCard
 
 _HEADS: Final = {
     StepId.CUSTOMER: (
-        Text("Who are you?"),
+        Text("Tell us about yourself"),
         Text("Your IT partner uses these answers for the offer. Nothing is sent from this computer automatically."),
     ),
-    StepId.WORKLOAD: (Text("What runs today?"), Text("Choose what you use and about how large it is.")),
+    StepId.WORKLOAD: (Text("What do you run today?"), Text("Select what you use and roughly how large it is.")),
     StepId.SITES: (
         Text("Where are the servers?"),
-        Text("Most companies work at one place. A second one is for the worst case."),
+        Text("Most companies operate from one location. A second one covers the worst case."),
     ),
     StepId.AVAILABILITY: (
-        Text("What happens if something breaks?"),
-        Text("The shorter the interruption, the more machines it takes."),
+        Text("What happens if something fails?"),
+        Text("The shorter the downtime, the more hardware is needed."),
     ),
-    StepId.STORAGE: (Text("What is there already?"), Text("What can be kept need not be bought.")),
-    StepId.BACKUP: (Text("How do you get lost data back?"), Text("Backups help when something was deleted.")),
-    StepId.BUDGET: (Text("What may it cost, and when must it run?"), Text("Your answers are not binding.")),
+    StepId.STORAGE: (Text("What do you already have?"), Text("Anything you can keep does not need to be bought.")),
+    StepId.BACKUP: (Text("How do you recover lost data?"), Text("Backups help when something has been deleted.")),
+    StepId.BUDGET: (Text("What is your budget and deadline?"), Text("Your answers are not binding.")),
 }
 
 
@@ -75,7 +75,7 @@ class PlainPage(Page):
     def _names_card(self) -> Card:
         card, grid = Card(tr("You")), Grid()
         for path, name in (
-            ("customer.name", Text("What is your company called?")),
+            ("customer.name", Text("What is your company’s name?")),
             ("customer.contact", Text("Who should we contact?")),
         ):
             self.field(grid, LineField(self.session, path, name, TextEntry()))
@@ -93,7 +93,7 @@ class PlainPage(Page):
             self.follow(row)
         card.body.addLayout(grid)
         buttons = QHBoxLayout()
-        self.unknown_button = button(tr("I don’t know: assume what is usual"), name="usual-programs")
+        self.unknown_button = button(tr("I don’t know: assume a typical setup"), name="usual-programs")
         self.unknown_button.clicked.connect(self._on_usual)
         self.import_button = button(tr("I have a list …"), name="import")
         self.import_button.setToolTip(tr("From RVTools, another tool or Excel"))
@@ -108,11 +108,14 @@ class PlainPage(Page):
 
     def _totals_card(self) -> Card:
         hint = tr(
-            "Count every Windows or Linux server that runs, not the machines they run on: one machine with 14 "
-            "virtual servers counts as 14."
+            "Count every running Windows or Linux server, not the machines they run on: one machine with 14 virtual "
+            "servers counts as 14."
         )
         card = Card(tr("Or just the totals"), hint)
-        names = {"guests": Text("How many servers run, virtual ones too?"), "disk": Text("How much data do they hold?")}
+        names = {
+            "guests": Text("How many servers, including virtual ones?"),
+            "disk": Text("How much data do they store?"),
+        }
         totals = TotalsEntry(self.session, names)
         card.add(totals)
         self.follow(totals)
@@ -131,7 +134,7 @@ class PlainPage(Page):
     def _on_usual(self) -> None:
         project, language = self.session.project, i18n.current()
         self.session.change(
-            keep_totals(project, with_usual_programs(project, language), language), Text("Usual programs")
+            keep_totals(project, with_usual_programs(project, language), language), Text("Common applications")
         )
 
 

@@ -31,18 +31,20 @@ class PlainResultPage(ResultPage):
     """What is suggested."""
 
     def __init__(self, session: Session) -> None:
-        super().__init__(session, Text("What we suggest"), Text("A first, non-binding estimate. It is not an offer."))
+        super().__init__(
+            session, Text("Our recommendation"), Text("A first, non-binding estimate. It is not an offer.")
+        )
         self.keep_readable()
 
     def cards(self) -> Iterator[QWidget]:
         """Make the suggestion, and what it costs."""
-        self.card = Card(tr("In short"))
+        self.card = Card(tr("In brief"))
         drill = button(tr("What happens when something fails?"), name="drill")
         drill.clicked.connect(lambda: self.session.drill_wanted.emit(None))
         self.card.head.addWidget(drill)
         self._words = QVBoxLayout()
         self._words.setSpacing(6)
-        self.picture = Drawing(tr("Picture of the topology"))
+        self.picture = Drawing(tr("Topology diagram"))
         self.picture.setFixedWidth(_PICTURE)
         row = QHBoxLayout()
         row.setSpacing(2 * GAP)
@@ -61,7 +63,7 @@ class PlainResultPage(ResultPage):
         self.card.body.addLayout(row)
         self.missing = Missing(self.session)
         self.missing.step_chosen.connect(self.step_requested)
-        self.price_card = Card(tr("Roughly what it costs"))
+        self.price_card = Card(tr("Estimated price"))
         self.price = label("", "price")
         self.price.setObjectName("price-band")
         self.price_words = label("", "quiet", wrap=True)
@@ -90,9 +92,9 @@ class PlainResultPage(ResultPage):
         for card in (self.card, self.price_card):
             card.setVisible(design is not None)
         if best is None or design is None:
-            reason = why_none(self.session, tr("Enter what runs today. The suggestion then appears here."))
+            reason = why_none(self.session, tr("Enter what you run today, and the recommendation will appear here."))
             if assessment is not None:
-                reason = tr("No suggestion meets all of these wishes. Your partner can say where to compromise.")
+                reason = tr("No design meets all of these requirements. Your partner can advise where to compromise.")
             self.missing.tell(reason)
             return
         self._words.addWidget(label(shown(sentence(best.id)), "name", wrap=True))
@@ -114,8 +116,7 @@ class PlainResultPage(ResultPage):
         years = tr("{n:year|years}", n=price.years)
         self.price_words.setText(
             tr(
-                "Servers, network, backup and the yearly software fees over {years}, excluding VAT and "
-                "installation work.",
+                "Servers, network, backup and annual software fees over {years}, excluding VAT and installation.",
                 years=years,
             )
         )

@@ -102,7 +102,7 @@ class RecommendationPage(ResultPage):
 
     def _capacity_card(self) -> Card:
         card = Card(tr("Storage, from raw to usable"))
-        self.capacity = Drawing(tr("Picture of the capacity"))
+        self.capacity = Drawing(tr("Capacity diagram"))
         self.limit = label("", "caption", wrap=True)
         card.add(self.capacity)
         card.add(self.limit)
@@ -126,7 +126,7 @@ class RecommendationPage(ResultPage):
         return card
 
     def _calculations_card(self) -> Card:
-        card = Card(tr("Why these figures?"), tr("Choose a figure to see its formula, its inputs and its source."))
+        card = Card(tr("Why these figures?"), tr("Select a figure to see its formula, inputs and source."))
         fields = (
             Field[Calculation](Text("Figure"), _title),
             Field[Calculation](Text("Result"), self._result, 190, numeric=True),

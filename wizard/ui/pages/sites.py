@@ -26,7 +26,7 @@ from wizard.ui.widgets.tables.table import RowsTable
 def _roles(project: Project) -> list[Option]:
     return [
         ("data", tr("data: runs VMs")),
-        ("witness", tr("witness: only a vote")),
+        ("witness", tr("witness: vote only")),
         ("branch", tr("branch office")),
     ]
 
@@ -64,7 +64,7 @@ def _link_columns() -> tuple[Column, ...]:
     return (
         Column("from", Text("From"), TextEntry(), 160, options=_names, get=_end(0), put=_put_end(0), field="between"),
         Column("to", Text("To"), TextEntry(), 160, options=_names, get=_end(1), put=_put_end(1), field="between"),
-        Column("rtt_ms", Text("Round trip, ms"), NumberEntry("ms"), 130, numeric=True),
+        Column("rtt_ms", Text("Latency, ms"), NumberEntry("ms"), 130, numeric=True),
         Column("gbps", Text("Bandwidth, Gbit/s"), NumberEntry("Gbit/s"), 150, numeric=True),
     )
 
@@ -75,8 +75,11 @@ class SitesPage(Page):
     def __init__(self, session: Session) -> None:
         super().__init__(
             session,
-            Text("Where does it run?"),
-            Text("A single site needs no entry. With several sites, the round-trip times decide what is possible."),
+            Text("Where will it run?"),
+            Text(
+                "No entry is needed for a single site. With several sites, the round-trip times determine what is "
+                "possible."
+            ),
         )
 
     def cards(self) -> Iterator[QWidget]:
@@ -92,7 +95,7 @@ class SitesPage(Page):
             repeats=False,
             implied=(Site(name=tr("Site {n}", n=1)),),
         )
-        self.sites.empty.setText(tr("One site. If there are several, add the second one here."))
+        self.sites.empty.setText(tr("One site. If there are more, add the second one here."))
         self.links = RowsTable(session, "site_links", Text("Links"), _link_columns(), self._new_link, repeats=False)
         self.links.empty.setText(tr("No links yet. With two or more sites, add the links between them."))
         hint = tr("Leave unknown values empty: an unknown round-trip time is not zero.")
@@ -105,7 +108,7 @@ class SitesPage(Page):
                 yield self._map_card()
 
     def _map_card(self) -> Card:
-        self.map_card = Card(tr("Map of the sites"))
+        self.map_card = Card(tr("Site map"))
         self.map = Drawing(tr("Sites and links"))
         self.map_card.add(self.map)
         return self.map_card

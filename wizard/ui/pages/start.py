@@ -98,8 +98,8 @@ class StartPage(ScrollPage):
         self.assessment_tile = Tile(
             tr("Self-assessment"),
             tr(
-                "For everybody: questions in everyday words, ten minutes. You can always answer “I don’t "
-                "know”. At the end a partner gets your answers, or you create the offer yourself."
+                "For everyone: ten minutes of questions in plain language. You can always answer “I don’t know”. At "
+                "the end, send your answers to a partner or create the offer yourself."
             ),
             name="self-assessment",
             role="tile-strong",
@@ -107,15 +107,15 @@ class StartPage(ScrollPage):
         self.import_tile = Tile(
             tr("From an inventory"),
             tr(
-                "For experts: drop a list of your VMs here, or click to choose it: from RVTools, another tool or "
-                "Excel. A project file can be dropped too."
+                "For experts: drop a VM list from RVTools, another tool or Excel here, or click to browse. You can "
+                "also drop a project file."
             ),
             name="start-import",
             role="tile-drop",
         )
         self.empty_tile = Tile(
             tr("Empty project"),
-            tr("For experts: nine steps in the terms of the trade, up to the offer."),
+            tr("For experts: nine steps in technical terms, ending with the offer."),
             name="template-empty",
         )
         self.assessment_tile.clicked.connect(self.assessment_chosen)
@@ -125,7 +125,7 @@ class StartPage(ScrollPage):
             first.addWidget(tile, 0, column)
             first.setColumnStretch(column, 2 if column < 2 else 1)
         card.body.addLayout(first)
-        card.add(label(tr("Or, also for experts, start from an example and replace its invented figures:"), "caption"))
+        card.add(label(tr("Or, also for experts, start from an example and replace its sample figures:"), "caption"))
         grid = QGridLayout()
         grid.setSpacing(10)
         self.tiles: list[Tile] = []
@@ -215,14 +215,14 @@ class StartPage(ScrollPage):
         words.setSpacing(2)
         words.addWidget(label(tr("Not closed properly: {name}", name=name[:80]), "label", wrap=True))
         kept = tr(
-            "The program closed before this was saved. Last autosave: {day}, {time}.",
+            "The program closed before this project was saved. Last autosave: {day}, {time}.",
             day=day(at.date()),
             time=f"{at:%H:%M:%S}",
         )
         words.addWidget(label(kept, wrap=True))
         row.addLayout(words, 1)
         for text, role, signal, key in (
-            (tr("Carry on with it"), "primary", self.recover_chosen, "recover"),
+            (tr("Continue working"), "primary", self.recover_chosen, "recover"),
             (tr("Discard"), "", self.discard_chosen, "discard"),
         ):
             made = button(text, role, name=key)
@@ -236,11 +236,11 @@ class StartPage(ScrollPage):
         from wizard.ui.state.services import fault_lines
         from wizard.ui.widgets.notice import Notice
 
-        heading = tr("Work that was not saved cannot be opened: {name}", name=fault.path.name)
+        heading = tr("Unsaved work cannot be opened: {name}", name=fault.path.name)
         reasons = "\n".join(fault_lines(fault, i18n.current(), heading)[:3])
-        said = tr("Another version of Rackwright wrote this copy, or it is damaged. It stays where it is.")
+        said = tr("This copy was written by another version of Rackwright or is damaged. It has been left in place.")
         card = Notice("warning", heading, f"{said}\n{reasons}", str(fault.path))
-        folder = button(tr("Open the folder"), name="unreadable-folder")
+        folder = button(tr("Open folder"), name="unreadable-folder")
         folder.clicked.connect(lambda: self.folder_chosen.emit(fault.path.parent))
         card.body.addWidget(folder, 0, Qt.AlignmentFlag.AlignLeft)
         return card

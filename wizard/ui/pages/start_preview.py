@@ -59,7 +59,7 @@ class Preview(QWidget):
             lines = fault_lines(answer.fault, i18n.current(), path.name) if answer.fault else (str(answer.report),)
             self._column.addWidget(label(tr("This file cannot be opened."), "label", wrap=True))
             self._column.addWidget(label("\n".join(lines[:3]), "error", wrap=True))
-            forget = button(tr("Remove from the list"), name="forget")
+            forget = button(tr("Remove from list"), name="forget")
             forget.clicked.connect(self._on_forget)
             self._column.addSpacing(6)
             self._column.addWidget(forget, 0, Qt.AlignmentFlag.AlignLeft)

@@ -22,9 +22,9 @@ from wizard.ui.widgets.tables.table import RowsTable
 
 _KINDS = ("nfs", "cifs", "iscsi", "fc", "sas", "ceph", "plugin", "sas-enclosure")
 _ARRAYS = (
-    (None, Text("as usual: the cheapest")),
+    (None, Text("default: the cheapest")),
     *((kind, STORAGES[kind]) for kind in ("iscsi", "fc", "sas", "nfs")),
-    ("none", Text("buy none")),
+    ("none", Text("do not buy one")),
 )
 
 
@@ -41,7 +41,7 @@ def _columns() -> tuple[Column, ...]:
         Column("kind", Text("Access"), TextEntry(), 200, options=_kinds),
         Column("usable", Text("Usable"), SizeEntry(), 100, numeric=True),
         Column("other_data", Text("Other data"), SizeEntry(), 110, numeric=True),
-        Column("redundant", Text("Two controllers"), TextEntry(), 130, options=_yes_no),
+        Column("redundant", Text("Dual controller"), TextEntry(), 130, options=_yes_no),
         Column("snapshots", Text("Snapshots"), TextEntry(), 110, options=_yes_no),
         Column("live_migration", Text("Live migration"), TextEntry(), 120, options=_yes_no),
     )
@@ -57,10 +57,10 @@ class StoragePage(Page):
     def __init__(self, session: Session) -> None:
         super().__init__(
             session,
-            Text("What is there already?"),
+            Text("What do you already have?"),
             Text(
-                "Equipment that stays in use. If in doubt, leave it at “unknown”: whatever is missing is then "
-                "added to the bill."
+                "Equipment that remains in use. If in doubt, leave it as “unknown”: anything missing is then added to "
+                "the bill of materials."
             ),
         )
 
@@ -70,11 +70,11 @@ class StoragePage(Page):
         self.follow(servers)
         yield servers
         self.table = RowsTable(self.session, "existing.storage", Text("Existing storage"), _columns(), _template)
-        self.table.empty.setText(tr("No existing storage yet. Add a row for each array or share that stays in use."))
+        self.table.empty.setText(tr("No existing storage yet. Add a row for each array or share that remains in use."))
         card = Card(tr("Existing storage"))
         card.add(self.table)
         self.follow(self.table)
-        grid, hint = Grid(), Text("For topologies with shared storage, where no existing one is enough.")
+        grid, hint = Grid(), Text("For topologies with shared storage, if no existing system is sufficient.")
         self.field(grid, ChoiceField(self.session, "preferences.array", Text("New storage system"), _ARRAYS, hint))
         card.add(grid)
         yield card
@@ -85,10 +85,10 @@ class StoragePage(Page):
         speed = LineField(
             session,
             "existing.switch_gbps",
-            Text("Speed of the switches"),
+            Text("Switch speed"),
             NumberEntry("Gbit/s"),
             unit="Gbit/s",
-            hint=Text("Per port. Empty: unknown; new switches are then added to the bill where needed."),
+            hint=Text("Per port. Empty: unknown; new switches are then added to the bill of materials where needed."),
             empty=unknown_hint(),
         )
         quorum = ChoiceField(
@@ -96,11 +96,11 @@ class StoragePage(Page):
             "existing.quorum_host",
             Text("Quorum host"),
             YES_NO_UNKNOWN,
-            Text("A machine outside the cluster that can run the QDevice. With two nodes, it gives the third vote."),
+            Text("A machine outside the cluster that can run the QDevice. With two nodes, it provides the third vote."),
         )
         self.field(grid, speed)
         self.field(grid, quorum)
-        name, hint = Text("Separate management network"), Text("Web interface and SSH get ports that no VM uses.")
+        name, hint = Text("Separate management network"), Text("The web interface and SSH get ports that no VM uses.")
         self.field(grid, CheckField(session, "preferences.management_network", name, hint))
         card.add(grid)
         return card

@@ -54,9 +54,9 @@ class VariantCard(Card):
         for part in (self.title, self.price, self.figures, self.words):
             self.add(part)
         self.body.addStretch(1)
-        hint = tr("Use this design; Undo takes it back")
-        self.take = button(tr("Take this one"), name=f"take-{kind}", hint=hint)
-        self.take.setAccessibleName(tr("Take this one: {name}", name=heading))
+        hint = tr("Use this design; you can undo this")
+        self.take = button(tr("Select"), name=f"take-{kind}", hint=hint)
+        self.take.setAccessibleName(tr("Select: {name}", name=heading))
         self.body.addWidget(self.take, 0, Qt.AlignmentFlag.AlignLeft)
         self._chosen, self._heading = chosen, heading
         self.take.setVisible(not chosen)
@@ -65,7 +65,7 @@ class VariantCard(Card):
         """Keep the place of a design that is being looked for."""
         for part in (self.price, self.figures, self.change, self.words):
             part.setText("")
-        self.title.setText(tr("Being worked out …"))
+        self.title.setText(tr("Calculating …"))
         self.take.hide()
         self._name(self.title.text())
 
@@ -134,14 +134,14 @@ class Variants(QWidget):
         row = QHBoxLayout(self.progress_box)
         row.setContentsMargins(0, 0, 0, 0)
         self.progress_words = label("", "caption")
-        self.progress = Progress(tr("Other answers are tried"))
+        self.progress = Progress(tr("Evaluating alternatives"))
         self.stop_button = button(tr("Cancel"), "link", name="explore-stop")
         self.stop_button.clicked.connect(self._explorer.cancel)
         # The row is as high without it.
         kept = self.stop_button.sizePolicy()
         kept.setRetainSizeWhenHidden(True)
         self.stop_button.setSizePolicy(kept)
-        self.again_button = button(tr("Try other answers"), "link", name="explore-again")
+        self.again_button = button(tr("Evaluate alternatives"), "link", name="explore-again")
         self.again_button.clicked.connect(self._explorer.again)
         row.addWidget(self.progress_words)
         row.addWidget(self.progress, 1)
@@ -158,11 +158,11 @@ class Variants(QWidget):
             part.setVisible(running)
         self.again_button.setVisible(not running and explorer.given_up)
         self.progress_words.setText(
-            tr("Trying other answers: {n}", n=explorer.tried)
+            tr("Evaluating alternatives: {n}", n=explorer.tried)
             if running
-            else tr("Other answers were not tried.")
+            else tr("Alternatives were not evaluated.")
             if explorer.given_up
-            else tr("Other answers that were tried: {n}", n=explorer.tried)
+            else tr("Alternatives evaluated: {n}", n=explorer.tried)
         )
         self.progress.setMaximum(max(USUAL, explorer.tried))
         self.progress.setValue(explorer.tried)
@@ -177,7 +177,7 @@ class Variants(QWidget):
         if own is not None:
             words = [shown(assessment.best.ranking)] if assessment.best else []
             if found is not None and found.lasts_until is not None:
-                words.append(tr("Lasts until {day}.", day=i18n.day(found.lasts_until)))
+                words.append(tr("Sufficient until {day}.", day=i18n.day(found.lasts_until)))
             self.own.show_figures(own, words, voice)
         for card, kind in ((self.economy, "economy"), (self.growth, "growth")):
             variant = next((one for one in found.variants if one.kind == kind), None) if found else None
@@ -192,7 +192,7 @@ class Variants(QWidget):
         short = assessment.best is None or assessment.best.verdict is Verdict.OVER_BUDGET
         self._show_relaxation(found.relaxation if found else None, voice)
         if found is None and short and not self._explorer.given_up:
-            self.relaxation.tell("warning", tr("The smallest change that makes it fit"), tr("Being worked out …"))
+            self.relaxation.tell("warning", tr("Smallest change that makes a design possible"), tr("Calculating …"))
             self.relaxation.show()
 
     def _on_take(self) -> None:
@@ -204,17 +204,17 @@ class Variants(QWidget):
         self.relaxation.setVisible(one is not None and one.figures is not None)
         if one is not None and one.figures is not None:
             price = voice.money(one.figures.total_net)
-            text = tr("{text}: a design is then possible, at {price}.", text=shown(one.text), price=price)
+            text = tr("{text}: this makes a design possible, at {price}.", text=shown(one.text), price=price)
             lost = "\n".join(shown(text) for text in one.consequences)
             terms = (one.text, *one.consequences)
-            self.relaxation.tell("warning", tr("The smallest change that makes it fit"), text, lost, terms)
+            self.relaxation.tell("warning", tr("Smallest change that makes a design possible"), text, lost, terms)
 
 
 def _words(variant: Variant) -> list[str]:
-    words = [tr("Given up: {text}", text=shown(text)) for text in variant.given_up]
-    words += [tr("Gained: {text}", text=shown(text)) for text in variant.gained]
+    words = [tr("Trade-off: {text}", text=shown(text)) for text in variant.given_up]
+    words += [tr("Benefit: {text}", text=shown(text)) for text in variant.gained]
     if variant.lasts_until is not None:
-        words.append(tr("Lasts until {day}.", day=i18n.day(variant.lasts_until)))
+        words.append(tr("Sufficient until {day}.", day=i18n.day(variant.lasts_until)))
     return words
 
 
@@ -222,10 +222,10 @@ class Levers(Card):
     """What moves the price, as bars to both sides; and what each requirement costs."""
 
     def __init__(self) -> None:
-        super().__init__(tr("What affects the price"))
+        super().__init__(tr("Price drivers"))
         self.hint = label("", "caption", wrap=True)
-        self.picture = Drawing(tr("Bars to both sides of the recommended price"))
-        self.relaxed_head = label(tr("One requirement less"), "label")
+        self.picture = Drawing(tr("Bars on either side of the recommended price"))
+        self.relaxed_head = label(tr("Relaxing one requirement"), "label")
         self._grid = QGridLayout()
         self._grid.setHorizontalSpacing(16)
         self._grid.setVerticalSpacing(6)

@@ -72,7 +72,7 @@ class VerdictView(QWidget):
         self._until.add(self._dates)
         self._until.add(self._chart)
         self._ways = Ways(session)
-        self._bought, self._bill = Card(tr("What is bought")), QVBoxLayout()
+        self._bought, self._bill = Card(tr("Items to buy")), QVBoxLayout()
         self._bought.body.addLayout(self._bill)
         self._found, self._findings = Fold("", name="server-findings"), Findings()
         self._found.body.addWidget(self._findings)
@@ -102,7 +102,7 @@ class VerdictView(QWidget):
         self._show_tried(standing)
         yield
         found = still_open(project.offer, findings(assessment))
-        self._found.say(tr("Warnings and advice on these servers: {n}", n=len(found)))
+        self._found.say(tr("Warnings and advice for these servers: {n}", n=len(found)))
         self._found.setVisible(bool(found))
         if self._keeps != project.existing.keep_nodes:
             # Who buys everything new need not read them on the way to the design.
@@ -128,8 +128,8 @@ class VerdictView(QWidget):
         for one in sorted(standing.tried, key=lambda one: (one.id is not standing.topology, bool(one.reasons))):
             name = shown(TOPOLOGIES[one.id])
             if one.id is standing.topology:
-                name = tr("{topology}: the verdict is for this one", topology=name)
+                name = tr("{topology}: the result applies to this one", topology=name)
             card.add(label(name, "label", wrap=True))
             words = " ".join(shown(reason.text) for reason in one.reasons)
-            card.add(label(words or tr("The servers are enough."), "quiet", wrap=True))
+            card.add(label(words or tr("The servers are sufficient."), "quiet", wrap=True))
         self._tried.body.addWidget(card)

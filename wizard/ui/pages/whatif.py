@@ -22,7 +22,7 @@ class WhatIf(Card):
     def __init__(self, session: Session) -> None:
         super().__init__(
             tr("What if?"),
-            tr("Choose something, and see at once how the design and its price change. Undo takes it back."),
+            tr("Make a choice to see immediately how the design and price change. You can undo it."),
         )
         self._session = session
         self.fields: list[Field] = [

@@ -70,8 +70,8 @@ def _columns() -> tuple[Column, ...]:
         Column("storage", Text("Storage"), TextEntry(), 100, options=_media),
         Column("kind", Text("Kind"), TextEntry(), 88, options=_kinds),
         Column("ha", Text("HA"), TextEntry(), 92, options=_ha),
-        Column("apart", Text("Apart"), TextEntry(optional=True), 92),
-        Column("migratable", Text("Movable"), TextEntry(), 102, options=_yes_no),
+        Column("apart", Text("Anti-affinity"), TextEntry(optional=True), 92),
+        Column("migratable", Text("Migratable"), TextEntry(), 102, options=_yes_no),
         Column("site", Text("Site"), TextEntry(), 96, options=_sites, wanted=_has_sites),
     )
     return tuple(replace(column, known=GUESTS.get(column.key, ())) for column in columns)
@@ -133,7 +133,7 @@ class WorkloadPage(Page):
     def __init__(self, session: Session) -> None:
         super().__init__(
             session,
-            Text("What has to run?"),
+            Text("What needs to run?"),
             Text(
                 "VMs and containers of the same size share one row. Paste rows from a spreadsheet, or import an "
                 "inventory."
@@ -172,7 +172,7 @@ class WorkloadPage(Page):
         return card
 
     def _sums_card(self) -> Card:
-        hint = tr("No list? Enter totals for all VMs. Empty fields take the usual size per VM.")
+        hint = tr("No list? Enter totals for all VMs. Empty fields use the default size per VM.")
         self.sums_card = Card(tr("Only totals are known"), hint)
         sums = TotalsEntry(self.session)
         self.sums_card.add(sums)
@@ -199,12 +199,12 @@ class WorkloadPage(Page):
             Text("Growth per year"),
             NumberEntry("%"),
             unit="%",
-            hint=Text("Added every year to what there is by then."),
+            hint=Text("Compounded annually."),
         )
         years = DefaultField(
             session,
             "workload.years",
-            Text("Planned for"),
+            Text("Planning period"),
             NumberEntry("years", whole=True),
             unit=tr("years"),
             hint=Text("Sized for the demand at the end of this period."),
@@ -212,9 +212,9 @@ class WorkloadPage(Page):
         density = DefaultField(
             session,
             "workload.vcpus_per_core",
-            Text("vCPU per core"),
+            Text("vCPUs per core"),
             NumberEntry(),
-            hint=Text("How many vCPU share a physical core."),
+            hint=Text("How many vCPUs share a physical core."),
         )
         for field in (growth, years, density):
             self.field(grid, field)

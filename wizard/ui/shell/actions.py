@@ -85,8 +85,8 @@ class Actions(QObject):
             "save": tr("Save"),
             "save_as": tr("Save as …"),
             "nameless": tr("Save without names …"),
-            "copy_new": tr("Copy as a new offer"),
-            "copy_variant": tr("Copy as a variant"),
+            "copy_new": tr("Copy as new offer"),
+            "copy_variant": tr("Copy as variant"),
             "import": tr("Import inventory …"),
             "export": tr("Export"),
             "undo": tr("Undo"),
@@ -97,10 +97,10 @@ class Actions(QObject):
             "quit": tr("Quit"),
         }
         words |= {"prices": tr("Prices and parts …"), "branding": tr("Branding …"), "tender": tr("Tender …")}
-        words["handover"] = tr("Hand-over …")
+        words["handover"] = tr("Handover …")
         words |= {"print": tr("Print …"), "find": tr("Find …"), "fullscreen": tr("Full screen"), "menu": tr("Menu")}
         words |= {"help": tr("User guide"), "keys": tr("Keyboard"), "about": tr("About Rackwright")}
-        words["plain"] = tr("Expert mode") if self.plain else tr("Plain questions")
+        words["plain"] = tr("Expert mode") if self.plain else tr("Guided mode")
         for name, text in words.items():
             self._all[name].setText(text)
             self._hint(self._all[name], text)

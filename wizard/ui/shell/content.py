@@ -75,8 +75,10 @@ class Content(QWidget):
         """Say as long as it is so that the prices are not those which were chosen."""
         from wizard.ui.widgets.notice import Notice
 
-        heading = tr("Your catalogue is not there: {path}", path=str(path))
-        notice = Notice("warning", heading, tr("Until it is back, parts and prices are those of the bundled example."))
+        heading = tr("Your catalogue was not found: {path}", path=str(path))
+        notice = Notice(
+            "warning", heading, tr("Until it is available again, the bundled example parts and prices are used.")
+        )
         choose = QToolButton()
         choose.setDefaultAction(self._actions["prices"])
         notice.body.addWidget(choose, 0, Qt.AlignmentFlag.AlignLeft)

@@ -51,7 +51,7 @@ _FIGURES: Final = {
     "storage": Text("Storage"),
     "ports": Text("Ports per node"),
     "recovery": Text("Recovery"),
-    "power": Text("Power, typical"),
+    "power": Text("Typical power"),
 }
 
 
@@ -107,7 +107,7 @@ class Panel(ScrollArea):
         self.before = label("", "change", wrap=True)
         self.before.setObjectName("panel-before")
         self.message = label("", "quiet", wrap=True)
-        self.picture = Drawing(tr("Picture of the topology"))
+        self.picture = Drawing(tr("Topology diagram"))
         framed = QWidget()
         frame = QVBoxLayout(framed)
         frame.setContentsMargins(INSET, 0, INSET, 0)
@@ -201,7 +201,7 @@ class Panel(ScrollArea):
         voice = Voice(i18n.current(), assessment.currency)
         kept, added = (sum(one.count for one in servers) for servers in (way.kept, way.added))
         self._show_only({"nodes", *(one.resource for one in way.lasting)} if kept else ())
-        self.figures["nodes"].show_figure(str(kept + added), tr("{n:stays|stay}", n=kept))
+        self.figures["nodes"].show_figure(str(kept + added), tr("{n:retained|retained}", n=kept))
         for key, name in RESOURCES.items():
             if (scarcest := first(one for one in way.lasting if one.resource == key)) is not None:
                 self.figures[key].name.setText(shown(_FIGURES[key] if scarcest.failures else name))
@@ -224,7 +224,7 @@ class Panel(ScrollArea):
             self.message.setText(shown(assessment.recommendation))
         else:
             on_its_way = first_is_awaited(self._session)
-            self.topology.setText(tr("Being worked out …") if on_its_way else tr("No result yet"))
+            self.topology.setText(tr("Calculating …") if on_its_way else tr("No result yet"))
             words = tr("Enter VMs or import an inventory: the result appears here as you type.")
             self.message.setText("" if on_its_way else why_none(self._session, words))
         self.message.setVisible(bool(self.message.text()))
@@ -250,7 +250,7 @@ class Panel(ScrollArea):
         self._show_use("storage", storage.needed_bytes, storage.usable_bytes, voice.size)
         self.figures["ports"].show_figure(voice.number(design.ports_per_node), _ports(design))
         rpo = design.recovery.rpo_minutes
-        lost = tr("no data lost") if rpo == 0 else tr("data lost: {rpo}", rpo=voice.minutes(rpo))
+        lost = tr("no data loss") if rpo == 0 else tr("data loss: {rpo}", rpo=voice.minutes(rpo))
         self.figures["recovery"].show_figure(voice.minutes(design.recovery.rto_minutes), lost)
         self.figures["recovery"].setToolTip(tip(shown(design.recovery.text)))
         heat = tr("{heat:number} BTU/h, {units} U", heat=power.heat_btu_per_hour, units=power.rack_units)
@@ -369,10 +369,10 @@ def price_over(years: int) -> str:
 def against_budget(total: Decimal, budget: Decimal | None, voice: Voice) -> str:
     """Say how far a price is from the budget."""
     if budget is None:
-        return tr("no budget given")
+        return tr("no budget set")
     if total > budget:
         missing = voice.money(total - budget)
-        return tr("{missing} more than the budget of {budget}", missing=missing, budget=voice.money(budget))
+        return tr("{missing} over the budget of {budget}", missing=missing, budget=voice.money(budget))
     return tr("within the budget of {budget}", budget=voice.money(budget))
 
 

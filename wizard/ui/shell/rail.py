@@ -49,7 +49,7 @@ class StepButton(QAbstractButton):
         self.state, self.note, self.current = state, note, current
         title = shown(self.step.plain if plain else self.step.title)
         self.title = title
-        words = {"done": tr("done"), "question": tr("question open"), "wrong": tr("needs attention"), "open": ""}[state]
+        words = {"done": tr("done"), "question": tr("open question"), "wrong": tr("needs attention"), "open": ""}[state]
         parts = [
             tr("Step {n}: {title}", n=self.number, title=title),
             tr("current step") if current else "",

@@ -93,7 +93,7 @@ class TopBar(QWidget):
         project, path = self._session.project, self._session.path
         parts = [project.title or tr("New project"), project.customer.name, path.name if path else ""]
         words = " · ".join(" ".join(part.split()) for part in parts if part.strip())
-        self.title.setText(words + (tr(" (changed)") if self._session.dirty else ""))
+        self.title.setText(words + (tr(" (modified)") if self._session.dirty else ""))
         self.title.setToolTip(tip("\n".join([self.title.text(), *([str(path)] if path else [])])))
 
     def _button(self, action: QAction, role: str) -> QToolButton:
@@ -174,7 +174,7 @@ class TopBar(QWidget):
         # As wide as either of its words.
         words, measure = self._plain.text(), self._plain.fontMetrics().horizontalAdvance
         room = self._plain.sizeHint().width() - measure(words)
-        self._plain.setMinimumWidth(room + max(measure(tr("Expert mode")), measure(tr("Plain questions"))))
+        self._plain.setMinimumWidth(room + max(measure(tr("Expert mode")), measure(tr("Guided mode"))))
 
     def _help_menu(self) -> QMenu:
         menu = QMenu(self)

@@ -322,8 +322,8 @@ class Session(Undoable[Project, str], QObject):
         if bought is None or total in (None, bought.price.total_net):
             return None
         return Text(
-            "Designs are compared by their machines and subscriptions: {sized:money} {currency}. With your own "
-            "items, quantities and discounts, the offer comes to {offered:money} {currency}.",
+            "Designs are compared on hardware and subscriptions: {sized:money} {currency}. With your own items, "
+            "quantities and discounts, the offer comes to {offered:money} {currency}.",
             sized=bought.price.total_net,
             offered=total,
             currency=bought.price.currency,

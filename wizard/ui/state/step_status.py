@@ -29,7 +29,7 @@ def problems(session: Session, step: Step) -> list[Problem]:
         own = []
     if session.plain and step.id is StepId.RECOMMENDATION and own:
         # A range is named there, and no amount to the cent.
-        own = [Problem(own[0].field, Text("Not all wishes can be met"))]
+        own = [Problem(own[0].field, Text("Some requirements not met"))]
     found += own if session.plain else own + open_problems(session.project, step.id)
     if not any(problem.blocking for problem in own):
         found += [

@@ -38,7 +38,7 @@ class DrivesEntry:
         kinds = {_KINDS.get(word.casefold()) for word in _WORDS.findall(words)} - {None}
         size = SizeEntry().parse(_WORDS.sub("", words).strip(), language)
         if size is None or len(kinds) > 1:
-            raise InputFault(Text("write it as 8 × 3.84 TB SSD + 2 × 12 TB HDD"))
+            raise InputFault(Text("use the format 8 × 3.84 TB SSD + 2 × 12 TB HDD"))
         return ServerDrives.model_validate({"count": count, "size": size, "kind": next(iter(kinds), None)})
 
     def write(self, value: tuple[ServerDrives, ...], language: Language) -> str:
@@ -56,7 +56,7 @@ class PortsEntry:
     def _one(self, count: int, words: str, language: Language) -> ServerPorts:
         gbps = NumberEntry().parse(_SPEED.sub("", words), language)
         if gbps is None:
-            raise InputFault(Text("write it as 2 × 25 + 2 × 1"))
+            raise InputFault(Text("use the format 2 × 25 + 2 × 1"))
         return ServerPorts.model_validate({"count": count, "gbps": gbps})
 
     def write(self, value: tuple[ServerPorts, ...], language: Language) -> str:

@@ -54,7 +54,7 @@ def only(found: Sequence[_Value], text: str, write: Callable[[_Value], str]) -> 
         first, second = map(write, found)
         raise InputFault(
             Text(
-                "“{text}” can be {first} or {second}: write one of them",
+                "“{text}” could mean {first} or {second}: enter one of them",
                 text=text.strip()[:40],
                 first=first,
                 second=second,
@@ -121,7 +121,7 @@ class NamedEntry:
             several = ", ".join(self.names[known] for known in begun[:_MOST_NAMES])
             raise InputFault(Text("“{text}” could be {names} …", text=typed, names=several))
         if len(typed) < self.letters:
-            raise InputFault(Text("a code has {n:letter|letters}", n=self.letters))
+            raise InputFault(Text("a code must have {n:letter|letters}", n=self.letters))
         raise InputFault(Text("“{text}” is not in the list", text=typed[:40]))
 
     def code(self, text: str) -> str | None:
@@ -177,7 +177,7 @@ class MoneyEntry:
         if abs(number) >= _LARGEST:
             raise InputFault(Text("“{text}” is too large for an amount", text=text.strip()[:40]))
         if (number * 100).denominator != 1:
-            raise InputFault(Text("“{text}” has more than two decimals", text=text.strip()[:40]))
+            raise InputFault(Text("“{text}” has more than two decimal places", text=text.strip()[:40]))
         return (Decimal(number.numerator) / Decimal(number.denominator)).quantize(Decimal("0.01"))
 
     def write(self, value: Decimal | None, language: Language) -> str:
@@ -219,7 +219,7 @@ class DateEntry:
         if not found:
             raise InputFault(
                 Text(
-                    "“{text}” is not a date: write it as {example}",
+                    "“{text}” is not a valid date: use the format {example}",
                     text=text.strip()[:40],
                     example=language.day_in_figures(date(2026, 12, 31)),
                 )
@@ -247,7 +247,9 @@ class SizeEntry:
             return None
         found = sizes(text, binary=self.binary, bare=self.bare)
         if not found:
-            raise InputFault(Text("“{text}” is not a size: write a number and a unit, such as 16 GiB", text=text[:40]))
+            raise InputFault(
+                Text("“{text}” is not a valid size: enter a number and a unit, such as 16 GiB", text=text[:40])
+            )
         return only(found, text, lambda value: self.write(value, language))
 
     def write(self, value: int | None, language: Language) -> str:
@@ -282,18 +284,18 @@ def explain(error: ValidationError) -> str:
         case "string_too_long":
             return tr("at most {limit:character|characters}", limit=limits["max_length"])
         case "decimal_max_places":
-            return tr("at most {limit:decimal|decimals}", limit=limits["decimal_places"])
+            return tr("at most {limit:decimal place|decimal places}", limit=limits["decimal_places"])
         case "decimal_max_digits" | "decimal_whole_digits":
             return tr("too many digits")
         case "missing" | "string_too_short" | "int_type" | "is_instance_of" | "fraction_type" | "decimal_type":
-            return tr("an answer is needed here")
+            return tr("a value is required")
         case "string_pattern_mismatch":
-            return tr("only capital letters, such as AT or EUR")
+            return tr("capital letters only, such as AT or EUR")
     for words, said in (
-        ("same name", tr("this name is taken already")),
-        ("two decimals", tr("at most {limit:decimal|decimals}", limit=2)),
-        ("self-assessment", tr("a self-assessment can only be an indication")),
-        ("a markup and a margin", tr("a markup and a margin at once: give one of them")),
+        ("same name", tr("this name is already in use")),
+        ("two decimals", tr("at most {limit:decimal place|decimal places}", limit=2)),
+        ("self-assessment", tr("a self-assessment can only be a budgetary quote")),
+        ("a markup and a margin", tr("enter either a markup or a margin, not both")),
     ):
         if first["type"] == "value_error" and words in first["msg"]:
             return said

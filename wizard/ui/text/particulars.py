@@ -10,10 +10,10 @@ from wizard.model.text import Text
 
 ADDRESS: Final = Text("Your address")
 TAX_NUMBER: Final = Text("Your VAT ID or tax number")
-CONTACT: Final = {"name": Text("Your contact person"), "phone": Text("Phone"), "email": Text("E-mail")}
+CONTACT: Final = {"name": Text("Your contact person"), "phone": Text("Phone"), "email": Text("Email")}
 CONDITIONS: Final[Mapping[Condition, tuple[Text, Text]]] = {
-    "delivery": (Text("Delivery time"), Text("For example: 4 weeks after the order")),
-    "payment": (Text("Payment terms"), Text("For example: 14 days after the invoice, net")),
-    "warranty": (Text("Warranty"), Text("For example: 5 years, technician the next business day")),
+    "delivery": (Text("Delivery time"), Text("For example: 4 weeks from order")),
+    "payment": (Text("Payment terms"), Text("For example: 14 days net from invoice date")),
+    "warranty": (Text("Warranty"), Text("For example: 5 years, next business day on site")),
 }
 """Name and hint."""

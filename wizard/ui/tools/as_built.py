@@ -24,7 +24,7 @@ from wizard.ui.widgets.tables.records import RecordsTable
 _SIGNS: Final = {"differs": "✕", "unseen": "?", "agrees": "✓"}
 _FIELDS: Final[tuple[Field[Point], ...]] = (
     Field(Text("Result"), lambda one: f"{_SIGNS[one.result]} {shown(RESULTS[one.result])}", 150),
-    Field(Text("Point"), lambda one: shown(one.title), 290),
+    Field(Text("Check item"), lambda one: shown(one.title), 290),
     Field(Text("As sold"), lambda one: shown(one.sold), 230),
     Field(Text("As built"), lambda one: shown(one.found)),
 )
@@ -42,8 +42,8 @@ class AsBuilt(QWidget):
         self._compared: dict[str, tuple[list[Path], Protocol]] = {}
         self._awaited: list[Path] = []
         self.invitation = Invitation(
-            tr("Drop the files of the finished cluster here, or open them."),
-            tr("Run these on a node: the second once for each node, the last three only with Ceph."),
+            tr("Drop the files from the installed cluster here, or open them."),
+            tr("Run these on a node: the second once per node, the last three only with Ceph."),
         )
         self.commands = label("\n".join(f"{command} > {name}.json" for command, name in _COMMANDS.items()))
         self.commands.setTextInteractionFlags(Qt.TextInteractionFlag.TextSelectableByMouse)
@@ -61,9 +61,9 @@ class AsBuilt(QWidget):
         self.site.setAccessibleName(tr("Site"))
         self.site.activated.connect(self._on_site)
         self.summary = label("", "label", wrap=True)
-        self.forget_button = button(tr("Remove the files"), name="forget-built")
+        self.forget_button = button(tr("Remove files"), name="forget-built")
         self.forget_button.clicked.connect(self.forget)
-        self.open_button = button(tr("Open the cluster’s files …"), name="open-built")
+        self.open_button = button(tr("Open cluster files …"), name="open-built")
         self.open_button.clicked.connect(lambda: self.take(self._tool.dialogs.inventories(self)))
         row = QHBoxLayout()
         for part in (self.site, self.summary, self.forget_button, self.open_button):
@@ -71,7 +71,7 @@ class AsBuilt(QWidget):
         return row
 
     def _results(self) -> QWidget:
-        self.table = RecordsTable[Point](tr("As built against as sold"), _FIELDS, stretch=3, most_rows=400, wrap=True)
+        self.table = RecordsTable[Point](tr("As-built versus as-sold"), _FIELDS, stretch=3, most_rows=400, wrap=True)
         self.notes, self.small_print = label("", wrap=True), label("", "caption", wrap=True)
         self.notes.setProperty("level", "warning")
         inner = QWidget()

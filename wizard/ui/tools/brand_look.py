@@ -27,9 +27,9 @@ from wizard.ui.widgets.fields.labelled import Labelled
 
 _COLOUR: Final = re.compile(r"#[0-9A-Fa-f]{6}", re.ASCII)
 _COLOUR_NAMES: Final[Mapping[BrandColour, Text]] = {
-    "accent": Text("Colour of headings, lines and charts"),
-    "ink": Text("Colour of the text"),
-    "quiet": Text("Colour of captions and labels"),
+    "accent": Text("Heading, line and chart colour"),
+    "ink": Text("Text colour"),
+    "quiet": Text("Caption and label colour"),
 }
 _LINES, _LONGEST = 6, 200
 _THUMB: Final = (150, 44)
@@ -68,7 +68,7 @@ class ColourField(QWidget):
         """Take what was typed; a text that is no colour stays in its line."""
         plain = text.strip()
         if plain and not _COLOUR.fullmatch(plain):
-            self._editor.refuse(self.role, text, tr("write a colour as {example}", example="#0B6B63"))
+            self._editor.refuse(self.role, text, tr("enter a colour such as {example}", example="#0B6B63"))
         else:
             self._editor.put(self.role, plain.upper() or None, self._name)
 
@@ -88,9 +88,9 @@ class ColourField(QWidget):
         found = contrast(colour)
         figures = {"found": _figure(found), "least": _figure(LEAST_CONTRAST)}
         if found < LEAST_CONTRAST:
-            self.field.say(tr("Too light: its contrast on white is {found}, WCAG AA asks for {least}.", **figures))
+            self.field.say(tr("Too light: the contrast on white is {found}; WCAG AA requires {least}.", **figures))
         else:
-            self.field.hint(tr("Contrast on white {found}: WCAG AA is met.", **figures))
+            self.field.hint(tr("Contrast on white {found}: meets WCAG AA.", **figures))
 
 
 class FileField(QWidget):
@@ -123,7 +123,7 @@ class FileField(QWidget):
 
     def show_file(self, file: BrandFile | None, *, drawn: bool = False) -> None:
         """Show which file it is, and a logo itself."""
-        self.file.setText(tr("not chosen") if file is None else Path(file.name).name[:30])
+        self.file.setText(tr("not selected") if file is None else Path(file.name).name[:30])
         self.remove.setVisible(file is not None)
         picture = QPixmap()
         if file is not None and drawn and len(file.content) < _DRAWN_BYTES:
@@ -163,15 +163,13 @@ class LookCard(Card):
         self.company = Line()
         self.company.setObjectName("brand-name")
         self.company.textEdited.connect(self._on_company)
-        self.company_field = Labelled(
-            tr("Company"), self.company, tr("Placeholder in texts: {name}", name="{{ vendor }}")
-        )
+        self.company_field = Labelled(tr("Company"), self.company, tr("Text placeholder: {name}", name="{{ vendor }}"))
         self.letterhead = Editor()
         self.letterhead.setObjectName("letterhead")
         self.letterhead.setFixedHeight(88)
         self.letterhead.textChanged.connect(self._on_letterhead)
         self.letterhead_field = Labelled(
-            tr("Company details"), self.letterhead, tr("Up to six lines at the foot of the first page.")
+            tr("Company details"), self.letterhead, tr("Up to six lines in the footer of the first page.")
         )
         for field in (self.company_field, self.letterhead_field):
             self.add(field)

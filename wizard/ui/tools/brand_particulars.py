@@ -24,7 +24,7 @@ class ParticularsCard(Card):
     """The conditions are worded for each language."""
 
     def __init__(self, editor: BrandEditor, languages: Mapping[str, str]) -> None:
-        super().__init__(tr("Address and conditions"), tr("For every offer whose own terms say nothing else."))
+        super().__init__(tr("Address and terms"), tr("Applies to every offer, unless its own terms specify otherwise."))
         self._editor = editor
         self.lines: dict[str, Line] = {}
         self.address, self.language = address_editor(), Combo()
@@ -40,7 +40,7 @@ class ParticularsCard(Card):
         for part, name in CONTACT.items():
             self._line(f"contact.{part}", name, partial(self._with_contact, part))
         yield
-        self.add(Labelled(tr("Language of the conditions"), self.language))
+        self.add(Labelled(tr("Language of the terms"), self.language))
         for subject, (name, hint) in CONDITIONS.items():
             self._line(subject, name, partial(self._with_condition, subject), hint)
         self.language.currentIndexChanged.connect(self.refresh)

@@ -38,7 +38,7 @@ class TextsCard(Card):
             tr("Texts and terms"),
             tr(
                 "An empty line starts a new paragraph, “## ” a heading, “- ” a bullet point. Placeholders are "
-                "replaced by values of the offer. Tender bids leave out the terms."
+                "replaced with values from the offer. Tender bids omit the terms."
             ),
         )
         self._brand_editor, self._speech = editor, speech
@@ -53,7 +53,7 @@ class TextsCard(Card):
             self.value.addItem("{{ " + name + " }}", name)
         for combo, name, object_name in (
             (self.place, tr("Text"), "text-place"),
-            (self.language, tr("Language of the text"), "text-language"),
+            (self.language, tr("Text language"), "text-language"),
             (self.value, tr("Placeholder"), "text-value"),
         ):
             combo.setAccessibleName(name)

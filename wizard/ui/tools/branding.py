@@ -88,9 +88,9 @@ class BrandingTool(EditingTool):
         self.place = label("", "caption", wrap=True)
         self.place.setObjectName("brand-place")
         self.example_button = button(tr("Start from the example"), name="brand-example")
-        self.open_button = button(tr("Open a branding …"), name="open-brand")
+        self.open_button = button(tr("Open branding …"), name="open-brand")
         self.plain_button = button(
-            tr("Without branding"), name="no-brand", hint=tr("Offers in the plain standard design; your files are kept")
+            tr("Use no branding"), name="no-brand", hint=tr("Offers use the plain default style; your files are kept")
         )
         row = QHBoxLayout()
         row.addWidget(self.place, 1)
@@ -112,8 +112,8 @@ class BrandingTool(EditingTool):
         return area
 
     def _footer(self) -> QHBoxLayout:
-        self.use_button = button(tr("Use as default look"), "primary", name="use-brand")
-        self.save_as_button = button(tr("Save in a folder …"), name="save-brand-as")
+        self.use_button = button(tr("Use as default"), "primary", name="use-brand")
+        self.save_as_button = button(tr("Save to folder …"), name="save-brand-as")
         self.save_as_button.clicked.connect(self._on_save_as)
         return self.footer(self.use_button, self.save_as_button)
 
@@ -155,7 +155,7 @@ class BrandingTool(EditingTool):
         self.place.setText(
             tr("In use: {path}", path=str(path))
             if path is not None
-            else tr("No branding is in use: documents have the plain standard design.")
+            else tr("No branding is in use: documents use the plain default style.")
         )
         self.plain_button.setVisible(path is not None)
         sound = not self.problems and not self.editor.refused
@@ -178,7 +178,7 @@ class BrandingTool(EditingTool):
             offer = make_offer()
             return offer, desk.problems(brand, offer, languages)
 
-        self._trying.run("", tr("The pages cannot be drawn."), work, partial(self._on_tried, brand))
+        self._trying.run("", tr("The pages cannot be rendered."), work, partial(self._on_tried, brand))
 
     def _offer_maker(self) -> Callable[[], Offer]:
         """Return what makes the offer of the project, or of the bundled example: that takes a sizing."""
@@ -207,7 +207,7 @@ class BrandingTool(EditingTool):
         desk = self._desk
         self._reading.run(
             tr("Reading …"),
-            tr("The branding in use cannot be read."),
+            tr("The current branding cannot be read."),
             lambda: (desk.current(), desk.path),
             lambda found: self._on_read(*found),
             lambda: self._on_read(Brand(), None),
@@ -218,10 +218,10 @@ class BrandingTool(EditingTool):
         self.ready()
 
     def _on_example(self) -> None:
-        self.editor.take(self._desk.example(), Text("Example taken"))
+        self.editor.take(self._desk.example(), Text("Example loaded"))
 
     def _choose(self) -> None:
-        path = self.dialogs.folder(self, tr("Folder of a branding (brand.toml)"))
+        path = self.dialogs.folder(self, tr("Branding folder (brand.toml)"))
         if path is None:
             return
         desk = self._desk
@@ -236,7 +236,7 @@ class BrandingTool(EditingTool):
         desk = self._desk
         self._keeping.run(
             tr("Writing …"),
-            tr("The choice cannot be saved."),
+            tr("The selection cannot be saved."),
             lambda: desk.use(None),
             lambda _: self._on_plain(),
             self.not_kept,
@@ -244,7 +244,7 @@ class BrandingTool(EditingTool):
 
     def _on_plain(self) -> None:
         self.editor.open(Brand(), None)
-        self.done_keeping(tr("Documents now have the plain standard design."))
+        self.done_keeping(tr("Documents now use the plain default style."))
 
     def _on_pick(self, field: ColourField, colour: str) -> None:
         picked = self.dialogs.colour(self, colour)
@@ -272,7 +272,7 @@ class BrandingTool(EditingTool):
         self._write(None, use=True)
 
     def _on_save_as(self) -> None:
-        path = self.dialogs.folder(self, tr("Folder for the branding"))
+        path = self.dialogs.folder(self, tr("Branding folder"))
         if path is not None:
             self._write(path, use=False)
 
@@ -286,7 +286,7 @@ class BrandingTool(EditingTool):
         def kept(folder: Path) -> None:
             if use:
                 self.editor.mark_kept(folder)
-                self.done_keeping(tr("In use now: {path}", path=str(folder)))
+                self.done_keeping(tr("Now in use: {path}", path=str(folder)))
             else:
                 self.status.setText(tr("Created: {names}", names=str(folder)))
 

@@ -32,7 +32,7 @@ class ColumnsForm(QWidget):
         self._tables.meant.connect(self.mean)
         column = QVBoxLayout(self)
         column.setContentsMargins(0, 0, 0, 0)
-        words = tr("Correct what is wrong; your choice applies to the next list with these headings, too.")
+        words = tr("Correct any errors; your choices also apply to the next list with these headings.")
         column.addWidget(label(words, "caption", wrap=True))
         column.addWidget(self._tables)
 

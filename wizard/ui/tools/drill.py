@@ -126,7 +126,7 @@ class DrillTool(Tool):
         if assessment.extension is not None and self._topology is None:
             self._refuse(shown(NO_DRILL))
         elif topology is None or (design := assessment.judged(topology).design) is None:
-            self._refuse(tr("There is no design to play failures on."))
+            self._refuse(tr("There is no design to simulate failures on."))
         else:
             self._playing.run(
                 "",

@@ -75,7 +75,7 @@ class HandoverTool(Tool):
         row = QHBoxLayout()
         self.tabs = [
             button(tr("Names and addresses"), "tab", name="tab-names"),
-            button(tr("As built against as sold"), "tab", name="tab-built"),
+            button(tr("As-built versus as-sold"), "tab", name="tab-built"),
         ]
         for number, made in enumerate(self.tabs):
             made.setCheckable(True)
@@ -100,8 +100,8 @@ class HandoverTool(Tool):
 
     def _footer(self) -> QHBoxLayout:
         self.status = label("", "caption", wrap=True)
-        self.write_button = button(tr("Create the hand-over folder …"), "primary", name="write-handover")
-        self.protocol_button = button(tr("Create the protocol …"), "primary", name="write-protocol")
+        self.write_button = button(tr("Create handover folder …"), "primary", name="write-handover")
+        self.protocol_button = button(tr("Create acceptance report …"), "primary", name="write-protocol")
         self.close_button = button(tr("Close"), name="close-handover")
         row = QHBoxLayout()
         row.addWidget(self.status, 1)
@@ -167,7 +167,8 @@ class HandoverTool(Tool):
     def _show_plan(self, plan: Plan) -> None:
         self.view.show_records(plan.entries)
         hint = tr(
-            "All is proposed from the first two rows. Type over any value; an empty cell brings the proposal back."
+            "All values are suggested from the first two rows. Overwrite any value; clear a cell to restore the "
+            "suggestion."
         )
         if plan.unused:
             hint += " " + tr("Kept, but not part of this design: {n:change|changes}.", n=len(plan.unused))
@@ -175,7 +176,7 @@ class HandoverTool(Tool):
         lines = [f"{shown(one.group)}, {shown(one.label)}: {shown(one.fault)}" for one in plan.entries if one.fault]
         if len(lines) > _MOST_FAULTS:
             lines[_MOST_FAULTS:] = [tr("and {n} more", n=len(lines) - _MOST_FAULTS)]
-        self.faults.tell("blocker", tr("Mend this before the folder is created"), "\n".join(lines))
+        self.faults.tell("blocker", tr("Fix this before creating the folder"), "\n".join(lines))
         self.faults.setVisible(bool(lines))
 
     def _refresh(self) -> None:
@@ -190,7 +191,7 @@ class HandoverTool(Tool):
     # --- writing ----------------------------------------------------------------------------------------------------
 
     def _write_folder(self) -> None:
-        folder = self.dialogs.folder(self, tr("Folder for the hand-over"))
+        folder = self.dialogs.folder(self, tr("Handover folder"))
         if folder is None or self._sold is None:
             return
         offer, project, services = self._sold.offer, self.session.project, self.session.services
@@ -206,7 +207,7 @@ class HandoverTool(Tool):
         self.session.keep_offer_number(offer.number)
 
     def _write_protocol(self) -> None:
-        folder = self.dialogs.folder(self, tr("Folder for the protocol"))
+        folder = self.dialogs.folder(self, tr("Acceptance report folder"))
         if folder is None or self.built.protocol is None:
             return
         services = self.session.services

@@ -66,4 +66,4 @@ class EntriesModel(EditedModel[Entry]):
             return shown(column.value(record))
         if record.fault is not None:
             return f"✕ {shown(record.fault)}"
-        return tr("changed; proposed: {value}", value=record.proposed) if record.own else ", ".join(record.choices)
+        return tr("changed; suggested: {value}", value=record.proposed) if record.own else ", ".join(record.choices)

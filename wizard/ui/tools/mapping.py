@@ -28,12 +28,12 @@ FIELDS: Final[dict[PriceField, Text]] = {
     "maker": Text("Manufacturer"),
     "text": Text("Description"),
     "list": Text("List price"),
-    "discount": Text("Discount in percent"),
+    "discount": Text("Discount (%)"),
     "purchase": Text("Purchase price, net"),
     "selling": Text("Selling price, net"),
-    "price_unit": Text("Pieces for that price"),
-    "currency": Text("Currency of the row"),
-    "date": Text("Date of the price"),
+    "price_unit": Text("Units per price"),
+    "currency": Text("Row currency"),
+    "date": Text("Price date"),
     "valid_until": Text("Price valid until"),
 }
 _FIGURES: Final = frozenset({"list", "discount", "purchase", "selling", "price_unit"})
@@ -119,17 +119,17 @@ class MappingForm(QWidget):
 
 
 _TERMS: Final[tuple[tuple[str, Text, Text, Entry], ...]] = (
-    ("currency", Text("Currency"), Text("if the list gives none"), CodeEntry()),
+    ("currency", Text("Currency"), Text("if not in the list"), CodeEntry()),
     (
         "valid_days",
         Text("Valid for (days)"),
-        Text("if the list gives none; usually {n}", n=VALID_DAYS),
+        Text("if not in the list; default {n}", n=VALID_DAYS),
         NumberEntry(whole=True),
     ),
     (
         "markup_percent",
         Text("Markup on the purchase price, %"),
-        Text("gives the selling price if the list has none"),
+        Text("sets the selling price if the list has none"),
         MoneyEntry(),
     ),
 )

@@ -38,7 +38,7 @@ _STATES: Final = (
     Text("estimated"),
     Text("expired"),
     Text("not available"),
-    Text("own part"),
+    Text("custom part"),
     Text("In this offer"),
 )
 """What the table can be narrowed to: everything, the parts with one of the remarks, or those of the offer."""
@@ -102,7 +102,7 @@ class PartsPage(QWidget):
     def _kinds(self) -> QListWidget:
         self.kinds = QListWidget()
         self.kinds.setObjectName("kinds")
-        self.kinds.setAccessibleName(tr("Kinds of parts"))
+        self.kinds.setAccessibleName(tr("Part types"))
         self.kinds.setFixedWidth(212)
         # Before its first polish a list lays its rows out too low.
         self.kinds.ensurePolished()
@@ -116,13 +116,13 @@ class PartsPage(QWidget):
     def _head(self) -> QHBoxLayout:
         self.search = Line()
         self.search.setObjectName("search-parts")
-        self.search.setPlaceholderText(tr("Search: name, number, vendor, source …"))
+        self.search.setPlaceholderText(tr("Search: name, number, manufacturer, source …"))
         self.search.setAccessibleName(tr("Search"))
         self.search.setClearButtonEnabled(True)
         self.search.textChanged.connect(self._show)
         self.states = Combo()
         self.states.setObjectName("states")
-        self.states.setAccessibleName(tr("Which parts"))
+        self.states.setAccessibleName(tr("Parts to show"))
         for words in _STATES:
             self.states.addItem(shown(words))
         self.states.setMinimumWidth(150)
@@ -135,9 +135,9 @@ class PartsPage(QWidget):
         return head
 
     def _buttons(self) -> QHBoxLayout:
-        self.copy_button = button(tr("Copy the part"), name="copy-part", hint=tr("Add a copy below the selected part"))
+        self.copy_button = button(tr("Copy part"), name="copy-part", hint=tr("Add a copy below the selected part"))
         self.remove_button = button(
-            tr("Remove own part"), name="remove-part", hint=tr("Bundled parts can be set to not available")
+            tr("Remove custom part"), name="remove-part", hint=tr("Bundled parts can be marked as not available")
         )
         self.copy_button.clicked.connect(self._on_copy)
         self.remove_button.clicked.connect(self._on_remove)
@@ -156,7 +156,7 @@ class PartsPage(QWidget):
         for row in range(self.kinds.count()):
             entry = self.kinds.item(row)
             kind = entry.data(Qt.ItemDataRole.UserRole)
-            name, count = (shown(KINDS[kind]), len(groups[kind])) if kind else (tr("All kinds"), self._all())
+            name, count = (shown(KINDS[kind]), len(groups[kind])) if kind else (tr("All types"), self._all())
             entry.setText(tr("{name} ({n})", name=name, n=count))
         self._fit_names()
         self._show()

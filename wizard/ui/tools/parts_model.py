@@ -24,7 +24,7 @@ _MISSING: Final = "missing"
 _SHOWN: Final = Qt.ItemFlag.ItemIsSelectable | Qt.ItemFlag.ItemIsEnabled | Qt.ItemFlag.ItemNeverHasChildren
 _EDITABLE: Final = _SHOWN | Qt.ItemFlag.ItemIsEditable
 CONFIDENCE: Final = {
-    "A": Text("seen at a dealer"),
+    "A": Text("seen at a reseller"),
     "B": Text("from a third party"),
     "C": Text("estimated"),
 }
@@ -42,22 +42,22 @@ def _availabilities(project: Project) -> list[Option]:
 def columns() -> tuple[Column, ...]:
     """Return the columns; what is wrong with a price is only shown."""
     return (
-        Column("vendor", Text("Vendor"), TextEntry(), 88),
+        Column("vendor", Text("Manufacturer"), TextEntry(), 88),
         Column("name", Text("Part"), TextEntry(), 218),
-        Column("list_net", Text("List, net"), MoneyEntry(), 92, numeric=True),
+        Column("list_net", Text("Net list price"), MoneyEntry(), 92, numeric=True),
         Column("discount_percent", Text("Discount %"), MoneyEntry(), 86, numeric=True),
-        Column("purchase_net", Text("Purchase, net"), MoneyEntry(), 106, numeric=True),
-        Column("net", Text("Selling, net"), MoneyEntry(), 108, numeric=True),
+        Column("purchase_net", Text("Cost, net"), MoneyEntry(), 106, numeric=True),
+        Column("net", Text("Net selling price"), MoneyEntry(), 108, numeric=True),
         Column(_STATE, Text("Remark"), TextEntry(), 172),
         Column("valid_until", Text("Valid until"), DateEntry(), 100),
         Column("available", Text("Orderable"), TextEntry(), 90, options=_availabilities),
-        Column("source", Text("Source of the price"), TextEntry(), 220),
-        Column("date", Text("Priced on"), DateEntry(), 92),
+        Column("source", Text("Price source"), TextEntry(), 220),
+        Column("date", Text("Price date"), DateEntry(), 92),
         Column("confidence", Text("Confidence"), TextEntry(), 128, options=_confidences),
-        Column("sold_as", Text("Real product"), TextEntry(), 190),
+        Column("sold_as", Text("Actual product"), TextEntry(), 190),
         Column("number", Text("Manufacturer’s number"), TextEntry(), 160),
         Column("ean", Text("EAN"), TextEntry(), 126),
-        Column("warranty", Text("Warranty, reaction time"), TextEntry(), 170),
+        Column("warranty", Text("Warranty, response time"), TextEntry(), 170),
         Column(_MISSING, Text("Still missing"), TextEntry(), 260),
         Column("note", Text("Note"), TextEntry(), 260),
     )
@@ -67,7 +67,7 @@ def remarks(part: Part, on: date, *, indicative: bool, own: bool) -> list[str]:
     """Return what is to be said of a part and its price, in the words of the window."""
     price = part.price
     said = {
-        tr("own part"): own,
+        tr("custom part"): own,
         tr("not available"): not part.available,
         tr("expired"): price.stale(on),
         tr("indicative"): indicative or price.indicative,

@@ -63,8 +63,8 @@ class PriceListPage(ScrollArea):
         self._column.addWidget(self.report)
         yield
         self.invitation = Invitation(
-            tr("Drop a supplier’s list here (CSV or xlsx), or choose it."),
-            tr("You see what happens to every row. Nothing is saved until you confirm."),
+            tr("Drop a supplier’s price list here (CSV or xlsx), or browse for it."),
+            tr("You can review the result for every row. Nothing is saved until you confirm."),
         )
         self._column.addWidget(self.invitation, 1)
         self._column.addStretch(0)
@@ -150,7 +150,7 @@ class PriceListPage(ScrollArea):
 
     def _refuse(self, words: str) -> None:
         self._made = None
-        self.fault.tell("warning", tr("No row can be taken yet"), words)
+        self.fault.tell("warning", tr("No rows can be imported yet"), words)
         self._show(refused=True)
 
     def _on_tried(self, answer: tuple[Catalogue, PriceReport, Searched]) -> None:
@@ -184,6 +184,6 @@ class PriceListPage(ScrollArea):
 def _missing(mapping: PriceMapping) -> str:
     """Return which column has to be named first."""
     if NAMING.isdisjoint(mapping.columns):
-        return tr("Choose the column with the part number.")
+        return tr("Select the part number column.")
     prices: tuple[Any, ...] = ("list", "purchase", "selling")
-    return "" if any(field in mapping.columns for field in prices) else tr("Choose a column with a price.")
+    return "" if any(field in mapping.columns for field in prices) else tr("Select a price column.")

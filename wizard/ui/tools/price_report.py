@@ -23,14 +23,14 @@ from wizard.ui.widgets.fields.form import Line
 from wizard.ui.widgets.tables.records import RecordsTable
 
 _KINDS: Final[dict[RowKind, Text]] = {
-    "taken": Text("Taken"),
+    "taken": Text("Imported"),
     "unknown-part": Text("Unknown part"),
     "missing-price": Text("Price missing"),
-    "unreadable": Text("Cannot be read"),
+    "unreadable": Text("Unreadable"),
     "currency": Text("Other currency"),
-    "duplicate": Text("Listed twice"),
+    "duplicate": Text("Duplicate row"),
     "date": Text("Date"),
-    "contradiction": Text("Contradiction"),
+    "contradiction": Text("Conflict"),
 }
 _MOST_NOTES: Final = 4
 
@@ -68,7 +68,7 @@ class ReportTable(QWidget):
         self.summary = label("", "label", wrap=True)
         self.summary.setObjectName("report-summary")
         self.notes = label("", "caption", wrap=True)
-        self.table: RecordsTable[ReportRow] = RecordsTable(tr("Rows of the list"), self._fields(), stretch=6)
+        self.table: RecordsTable[ReportRow] = RecordsTable(tr("List rows"), self._fields(), stretch=6)
         self.table.setObjectName("report-rows")
         self.table.selectionModel().currentRowChanged.connect(self._on_row)
         # What the narrow cells of the current row hold, in full.
@@ -88,7 +88,7 @@ class ReportTable(QWidget):
             Field(Text("Before"), lambda row: _money(row.before), 92, numeric=True),
             Field(Text("After"), lambda row: _money(row.after), 100, numeric=True),
             Field(Text("Result"), lambda row: shown(_KINDS[row.kind]), 126),
-            Field(Text("Why"), lambda row: shown(row.text), 220),
+            Field(Text("Reason"), lambda row: shown(row.text), 220),
         ]
 
     def _filters(self) -> QWidget:
@@ -97,12 +97,12 @@ class ReportTable(QWidget):
         row.setContentsMargins(0, 0, 0, 0)
         self.kind = Combo()
         self.kind.setObjectName("report-kind")
-        self.kind.setAccessibleName(tr("Which rows"))
+        self.kind.setAccessibleName(tr("Rows to show"))
         self.kind.setMinimumWidth(210)
         self.kind.currentIndexChanged.connect(self._show)
         self.search = Line()
         self.search.setObjectName("report-search")
-        self.search.setPlaceholderText(tr("Filter: rows that contain …"))
+        self.search.setPlaceholderText(tr("Filter: rows containing …"))
         self.search.setAccessibleName(tr("Filter"))
         self.search.setClearButtonEnabled(True)
         self.search.textChanged.connect(self._show)
@@ -133,7 +133,7 @@ class ReportTable(QWidget):
         """Show what became of a list."""
         self._rows, self._names = rows, _names(catalogue)
         words = tr(
-            "{taken:number} of {rows:row|rows} taken, {changed:price changes|prices change}, {untouched:part "
+            "{taken:number} of {rows:row|rows} imported, {changed:price changes|prices change}, {untouched:part "
             "is|parts are} not in the list",
             taken=report.taken,
             rows=report.rows,

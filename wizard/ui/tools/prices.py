@@ -73,10 +73,10 @@ class PricesTool(EditingTool):
         self.place.setObjectName("catalogue-place")
         words.addWidget(self.label)
         words.addWidget(self.place)
-        self.open_button = button(tr("Another catalogue …"), name="open-catalogue")
+        self.open_button = button(tr("Open another catalogue …"), name="open-catalogue")
         self.open_button.clicked.connect(self._on_open)
         self.bundled_button = button(
-            tr("Back to the bundled one"), name="use-bundled", hint=tr("Your own catalogue stays in its file")
+            tr("Use bundled catalogue"), name="use-bundled", hint=tr("Your own catalogue file is kept")
         )
         self.bundled_button.clicked.connect(self._on_bundled)
         row = QHBoxLayout()
@@ -169,7 +169,7 @@ class PricesTool(EditingTool):
             tr("In use: {path}. Net prices in {currency}.", path=str(editor.path), currency=catalogue.currency)
             if own
             else tr(
-                "In use: the bundled catalogue. Net prices in {currency}. What you change is kept as a copy.",
+                "In use: the bundled catalogue. Net prices in {currency}. Your changes are saved to a copy.",
                 currency=catalogue.currency,
             )
         )
@@ -221,10 +221,10 @@ class PricesTool(EditingTool):
     def _on_used(self, catalogue: Catalogue, path: Path | None) -> None:
         self.editor.open(catalogue, path)
         self._judge_again()
-        self.done_keeping(tr("In use now. The project is being recalculated."))
+        self.done_keeping(tr("Now in use. The project is being recalculated."))
 
     def _on_take(self, catalogue: Catalogue, mapping: PriceMapping, name: str) -> None:
-        self.editor.take(catalogue, Text("Prices of {name}", name=name[:60]))
+        self.editor.take(catalogue, Text("Prices from {name}", name=name[:60]))
         self.keep(mapping=mapping)
 
     def keep(self, *_: object, path: Path | None = None, mapping: PriceMapping | None = None) -> None:
@@ -242,7 +242,7 @@ class PricesTool(EditingTool):
     def _on_kept(self, path: Path) -> None:
         self.editor.mark_kept(path)
         self._judge_again()
-        self.done_keeping(tr("In use now. The project is being recalculated."))
+        self.done_keeping(tr("Now in use. The project is being recalculated."))
 
     def _on_save_as(self) -> None:
         path = self.dialogs.save_catalogue(self, str(self.editor.path or self.session.services.prices.proposal))

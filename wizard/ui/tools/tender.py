@@ -38,12 +38,12 @@ _ANSWERS: Final = (5, 6)
 """Explanation and evidence, which are as long as what is asked."""
 _FIELDS: Final[dict[RequirementField, Text]] = {
     "text": Text("Requirement"),
-    "id": Text("Number of the requirement"),
+    "id": Text("Requirement number"),
     "class": Text("Class"),
     "weight": Text("Weight"),
     "answer": Text("Your answer"),
     "comment": Text("Your explanation"),
-    "value": Text("Your figure"),
+    "value": Text("Your value"),
     "evidence": Text("Your evidence"),
 }
 _QUIET_MS: Final = 900
@@ -82,7 +82,7 @@ class TenderTool(Tool):
         yield
         self.invitation = Invitation(
             tr("Drop the buyer’s list here, or open it."),
-            tr("Answers are proposed from the project, with evidence; you correct and complete them."),
+            tr("Answers are suggested from the project, with evidence, for you to correct and complete."),
         )
         self.add(self.invitation, 1)
         self.add(self._tabs())
@@ -113,7 +113,7 @@ class TenderTool(Tool):
         self.counts.setObjectName("tender-counts")
         words.addWidget(self.place)
         words.addWidget(self.counts)
-        self.open_button = button(tr("Open the buyer’s list …"), name="open-list")
+        self.open_button = button(tr("Open buyer’s list …"), name="open-list")
         self.open_button.clicked.connect(self._on_open)
         row = QHBoxLayout()
         row.addLayout(words, 1)
@@ -121,7 +121,7 @@ class TenderTool(Tool):
         return row
 
     def _columns(self) -> Fold:
-        self.columns_fold = Fold(tr("Assign the columns of the list"), name="tender-columns")
+        self.columns_fold = Fold(tr("Map columns"), name="tender-columns")
         self.form = ColumnsForm(Meanings(_FIELDS, figures=("weight",)))
         self.form.changed.connect(self._on_columns)
         self.columns_fold.body.addWidget(self.form)
@@ -131,7 +131,7 @@ class TenderTool(Tool):
         none.clicked.connect(lambda: self.form.mean("", "class"))
         row = QHBoxLayout(self.classless)
         row.setContentsMargins(0, 0, 0, 0)
-        words = tr("Which column says whether a requirement is an exclusion criterion? Choose “Class” above it.")
+        words = tr("Which column shows whether a requirement is an exclusion criterion? Select “Class” above it.")
         row.addWidget(label(words, "label", wrap=True), 1)
         row.addWidget(none)
         self.columns_fold.body.addWidget(self.classless)
@@ -172,7 +172,7 @@ class TenderTool(Tool):
         return self.pages
 
     def _progress_row(self) -> QWidget:
-        self.progress = Progress(tr("Progress of the bid"))
+        self.progress = Progress(tr("Bid progress"))
         self.progress.setObjectName("tender-progress")
         self.progress.hide()
         return self.progress
@@ -180,9 +180,9 @@ class TenderTool(Tool):
     def _footer(self) -> QHBoxLayout:
         self.status = label("", "caption", wrap=True)
         self.status.setObjectName("tender-status")
-        self.draft_button = button(tr("Create a draft …"), name="write-draft")
+        self.draft_button = button(tr("Create draft …"), name="write-draft")
         self.draft_button.clicked.connect(partial(self.write, draft=True))
-        self.write_button = button(tr("Create the bid …"), "primary", name="write-bid")
+        self.write_button = button(tr("Create bid …"), "primary", name="write-bid")
         self.write_button.clicked.connect(partial(self.write, draft=False))
         self.close_button = button(tr("Close"), name="close-tender")
         self.close_button.clicked.connect(self.reject)
@@ -205,7 +205,7 @@ class TenderTool(Tool):
         self._read(path.name, lambda: desk.open(path))
 
     def _on_open(self) -> None:
-        path = self.dialogs.file(self, tr("Open the buyer’s list"), _LISTS)
+        path = self.dialogs.file(self, tr("Open buyer’s list"), _LISTS)
         if path is not None:
             self.read(path)
 
@@ -296,7 +296,7 @@ class TenderTool(Tool):
             made.setEnabled(bool(answers) and not self._writing.busy)
         if against:
             self.write_button.setEnabled(False)
-        self.tabs[1].setText(tr("Checklist ({n:obstacle|obstacles})", n=len(against)) if against else tr("Checklist"))
+        self.tabs[1].setText(tr("Checklist ({n:blocker|blockers})", n=len(against)) if against else tr("Checklist"))
         for number, made in enumerate(self.tabs):
             check(made, number == self.pages.currentIndex())
         yield
@@ -314,18 +314,20 @@ class TenderTool(Tool):
             part.setVisible(opened is not None)
         if opened is None:
             self.place.setText(tr("No list is open yet."))
-            self.counts.setText(tr("Open or drop the buyer’s requirement list: workbook or CSV. It is never changed."))
+            self.counts.setText(
+                tr("Open or drop the buyer’s requirements list (workbook or CSV). It is never modified.")
+            )
             return
         self.place.setText(opened.path.name)
         if opened.listed is None:
-            self.counts.setText(tr("Choose the column with the requirements and the column for the answers."))
+            self.counts.setText(tr("Select the requirements column and the answer column."))
             return
         more = ", ".join(other.sheet for other in opened.listed.others)
         open_ = sum(one.status is None and not one.own for one in answers)
         blocked = sum(one.blocks for one in answers)
         self.counts.setText(
             tr(
-                "Sheet {sheet}. Requirements: {n}; without an answer: {open}; open exclusion criteria: {blocked}.",
+                "Sheet {sheet}. Requirements: {n}; unanswered: {open}; open exclusion criteria: {blocked}.",
                 sheet=opened.listed.sheet or "1",
                 n=len(answers),
                 open=open_,
@@ -340,7 +342,7 @@ class TenderTool(Tool):
         if isinstance(answer, Answer):
             words = " ".join(answer.requirement.full_text.split())[:1000]
             if answer.status is None and answer.hint is not None:
-                words += "\n" + tr("The design has: {hint}", hint=answer.hint)
+                words += "\n" + tr("The design provides: {hint}", hint=answer.hint)
             self.words.setText(words)
 
     # --- writing ----------------------------------------------------------------------------------------------------
@@ -348,7 +350,7 @@ class TenderTool(Tool):
     def write(self, *, draft: bool) -> None:
         """Write the bid, or a draft of it, into a folder."""
         opened, session = self.opened, self.session
-        folder = self.dialogs.folder(self, tr("Folder for the bid")) if opened is not None else None
+        folder = self.dialogs.folder(self, tr("Bid folder")) if opened is not None else None
         if opened is None or folder is None:
             return
         self._quiet.stop()

@@ -23,7 +23,7 @@ EDITED: Final = ("status", "value", "comment", "evidence")
 
 
 def _statuses(project: Project) -> list[Option]:
-    known: list[Option] = [(None, tr("as proposed"))]
+    known: list[Option] = [(None, tr("as suggested"))]
     return known + [(status, shown(words)) for status, words in STATUS_WORDS.items()]
 
 

@@ -68,11 +68,11 @@ class Checklist(ScrollArea):
 
 def _lines(bundle: Bundle | None, blockers: Sequence[Text]) -> list[_Line]:
     against = bundle.blockers if bundle is not None else blockers
-    lines = [(tr("Prevents submission:"), "heading", "")]
+    lines = [(tr("Blocks submission:"), "heading", "")]
     lines += [(f"✕ {shown(text)}", "", "blocker") for text in against] or [(tr("✓ nothing"), "", "good")]
     if bundle is None:
-        return [*lines, (tr("Working out what is still to do …"), "caption", "")]
+        return [*lines, (tr("Checking what is left to do …"), "caption", "")]
     lines.append((tr("Still to do:"), "heading", ""))
     lines += [(f"☐ {shown(text)}", "", "") for text in bundle.missing]
-    lines.append((tr("Files (without own terms):"), "heading", ""))
+    lines.append((tr("Files (without your own terms):"), "heading", ""))
     return lines + [(f"{file.name} · {len(file.content) // 1024 + 1} KiB", "", "") for file in bundle.files]

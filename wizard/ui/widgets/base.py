@@ -228,7 +228,7 @@ class FirstUse(QFrame):
         row = QHBoxLayout(self)
         row.setContentsMargins(14, 10, 14, 10)
         row.addWidget(label(shown(text), wrap=True), 1)
-        done = button(tr("Understood"), name="understood")
+        done = button(tr("Got it"), name="understood")
         done.clicked.connect(self._on_read)
         row.addWidget(done, 0, Qt.AlignmentFlag.AlignTop)
 

@@ -75,8 +75,8 @@ class TermButton(QToolButton):
         """Explain the terms of other texts."""
         self.terms = terms_of(*texts)[:_MOST]
         names = ", ".join(term.name(i18n.current()) for term in self.terms)
-        self.setAccessibleName(tr("What it means: {names}", names=names))
-        self.setToolTip(tr("What it means: {names}", names=names))
+        self.setAccessibleName(tr("Definitions: {names}", names=names))
+        self.setToolTip(tr("Definitions: {names}", names=names))
         if self.parentWidget() is not None or not self.terms:  # without a parent it would be a window of its own
             self.setVisible(bool(self.terms))
 

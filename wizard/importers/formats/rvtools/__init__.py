@@ -100,7 +100,7 @@ def read(source: Source) -> Part:
     sheets = {name: _sheet(_as_said(source, name), name) for name in _FIELDS if name in source.tables}
     vinfo = sheets["vinfo"]
     if not vinfo.has("name"):
-        raise FileFault(source.name, [Text("the sheet vInfo has no heading for the names of the VMs: export it again")])
+        raise FileFault(source.name, [Text("the vInfo sheet has no heading for VM names: export it again")])
     with stage(0, 0.3):
         records, unnamed = rows.read_rows(vinfo, audit)
     note_left_out(((record.row, record.excluded) for record in records), "vInfo", audit)
@@ -162,7 +162,7 @@ def _in_mebibytes(table: Table) -> Table:
         rows.append((number, cells))
     header = tuple(f"{converted[at][0]}mib" if at in converted else text for at, text in enumerate(table.header))
     listed = ", ".join(table.header[at].strip() for at in converted)
-    note = Text("{headings}: read in the unit that the heading names", headings=listed[:200])
+    note = Text("{headings}: read in the unit given in the heading", headings=listed[:200])
     return replace(table, header=header, rows=tuple(rows), notes=(*table.notes, note))
 
 
@@ -248,7 +248,7 @@ FORMAT = Format(
     endings=("xlsx", "csv"),
     match=match,
     read=read,
-    lacks=Text("RVTools measures no IOPS: enter them where the storage is busy"),
+    lacks=Text("RVTools does not measure IOPS: enter them for I/O-intensive VMs"),
     sheets=frozenset(_FIELDS),
     reads=reads,
     csv_sheet=csv_sheet,

@@ -24,7 +24,7 @@ _CHECKS: tuple[_Check, ...] = (
     ("warning", Text("VMs with an unknown power state: {count}"), lambda one: one.power is None),
     (
         "warning",
-        Text("suspended VMs: {count}; resume and shut them down before moving"),
+        Text("suspended VMs: {count}; resume and shut them down before migration"),
         lambda one: one.power == "suspended",
     ),
     ("info", Text("powered-off VMs: {count}"), lambda one: one.power == "off"),
@@ -32,17 +32,17 @@ _CHECKS: tuple[_Check, ...] = (
     ("warning", Text("VMs with an unknown amount of memory: {count}"), lambda one: one.memory is None),
     (
         "warning",
-        Text("VMs that claim more than 100 TiB: {count}; their disks are used instead where they are known"),
+        Text("VMs reporting more than 100 TiB: {count}; their disk sizes are used instead where known"),
         lambda one: max(one.provisioned or 0, one.used or 0) > LARGEST_PLAUSIBLE,
     ),
     (
         "warning",
-        Text("VMs that use more than they were provisioned: {count}"),
+        Text("VMs using more than their provisioned space: {count}"),
         lambda one: one.provisioned is not None and one.used is not None and one.used > one.provisioned,
     ),
     (
         "warning",
-        Text("VMs that state no storage (empty or zero): {count}; it is taken as unknown, not as zero"),
+        Text("VMs reporting no storage (empty or zero): {count}; treated as unknown, not as zero"),
         lambda one: not (one.provisioned or one.used or one.total_disk or one.disk_rows or one.disk_repeated),
     ),
     (
@@ -59,7 +59,7 @@ def note_doubts(sized: list[Record], audit: Audit) -> None:
         if rows := [record.row for record in sized if applies(record)]:
             audit.add(level, "vInfo", text.filled(count=len(rows)), rows)
     if _is_small(sized):
-        text = Text("the memory of half of the VMs is below 512 MiB: is the column in GiB? It was read as MiB")
+        text = Text("half of the VMs have less than 512 MiB of memory: is the column in GiB? It was read as MiB")
         audit.add("warning", "vInfo", text)
 
 

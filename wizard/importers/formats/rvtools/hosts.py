@@ -52,9 +52,9 @@ def read_hosts(sheet: Sheet, adapters: Sheet | None, audit: Audit) -> tuple[Foun
 _NOTES = {
     "maintenance": Text("hosts in maintenance mode, counted: {count}"),
     "product": Text(
-        "hosts that state other cores than their sockets have together: {count}; the stated cores are used"
+        "hosts whose core count does not match the total for their sockets: {count}; the reported core count is used"
     ),
-    "bytes": Text("hosts that state their memory in bytes: {count}; it was converted"),
+    "bytes": Text("hosts reporting memory in bytes: {count}; the values were converted"),
 }
 
 
@@ -102,5 +102,5 @@ def note_missing_hosts(sheet: Sheet, sized: Iterable[Record], audit: Audit) -> N
         if record.host and record.host.casefold() not in names and short_name(record.host).casefold() not in short
     ]
     if strangers:
-        text = Text("VMs on hosts that vHost does not list, counted: {count}", count=len(strangers))
+        text = Text("VMs on hosts not listed in vHost, counted: {count}", count=len(strangers))
         audit.add("warning", "vInfo", text, strangers)

@@ -131,7 +131,7 @@ def read_rows(sheet: Sheet, audit: Audit) -> tuple[list[Record], int]:
             unnamed.append(row.number)
     sums.note("vInfo", audit)
     if unnamed:
-        audit.add("warning", "vInfo", Text("left out: rows without a name ({count})", count=len(unnamed)), unnamed)
+        audit.add("warning", "vInfo", Text("skipped: rows without a name ({count})", count=len(unnamed)), unnamed)
     _note_cells(sheet, audit)
     return _without_repeats(records, audit), len(unnamed)
 
@@ -191,10 +191,10 @@ def _note_cells(sheet: Sheet, audit: Audit) -> None:
     for name in ("vcpus", "memory", "provisioned", "used", "total_disk"):
         heading = sheet.heading(name)
         if rows := sheet.unreadable(name):
-            audit.add("warning", "vInfo", Text("“{heading}”: not a number, taken as unknown", heading=heading), rows)
+            audit.add("warning", "vInfo", Text("“{heading}”: not a number, treated as unknown", heading=heading), rows)
         if wrong := sheet.rows_with(sheet.numbers(name), partial(_implausible, name)):
             text = Text(
-                "“{heading}”: impossible value (zero, negative or far too large), taken as unknown", heading=heading
+                "“{heading}”: invalid value (zero, negative or far too large), treated as unknown", heading=heading
             )
             audit.add("warning", "vInfo", text, wrong)
     for name in ("template", "placeholder"):
@@ -221,15 +221,13 @@ def _without_repeats(records: list[Record], audit: Audit) -> list[Record]:
         if kept.setdefault(identity, record) is not record:
             repeats.append(record.row)
     if repeats:
-        audit.add(
-            "warning", "vInfo", Text("left out: rows that repeat an earlier one ({count})", count=len(repeats)), repeats
-        )
+        audit.add("warning", "vInfo", Text("skipped: duplicate rows ({count})", count=len(repeats)), repeats)
     uses = Counter((record.vcenter, record.uuid) for record in kept.values() if record.uuid)
     shared = [record for record in kept.values() if uses[record.vcenter, record.uuid] > 1]
     for record in shared:
         record.uuid = ""
     if shared:
-        text = Text("VMs that share a UUID with another one, all of them counted: {count}", count=len(shared))
+        text = Text("VMs with a duplicate UUID, all counted: {count}", count=len(shared))
         audit.add("warning", "vInfo", text, (record.row for record in shared))
     return list(kept.values())
 
@@ -315,7 +313,7 @@ def _recognise_gib(records: list[Record], stated: dict[int, int | None], audit: 
         for record in records:
             record.memory = record.memory * 1024 if record.memory else None
         audit.add(
-            "warning", "vInfo", Text("the memory is in GiB, as a comparison with vMemory shows; it was converted")
+            "warning", "vInfo", Text("a comparison with vMemory shows that memory is in GiB; the values were converted")
         )
 
 

@@ -73,19 +73,21 @@ def add_disks(sheet: Sheet, records: list[Record], audit: Audit) -> None:
 
 
 _DISK_NOTES = {
-    "repeated": Text("rows that name a disk already counted: {count} ({amount:size}); a shared disk is counted once"),
-    "same_path": Text("disks with the path of another VM's disk, though not shared: {count}; all are counted"),
+    "repeated": Text(
+        "rows referring to a disk already counted: {count} ({amount:size}); a shared disk is counted once"
+    ),
+    "same_path": Text("disks with the same path as another VM’s disk, but not shared: {count}; all are counted"),
     "physical": Text(
-        "raw device mappings in physical mode, LUNs of an array: {count} ({amount:size}); they are counted,"
-        " decide whether they move"
+        "raw device mappings in physical mode (array LUNs): {count} ({amount:size}); they are counted, so decide "
+        "whether to migrate them"
     ),
-    "virtual": Text("raw device mappings in virtual mode: {count} ({amount:size}); they are counted like disks"),
+    "virtual": Text("raw device mappings in virtual mode: {count} ({amount:size}); they are counted as disks"),
     "independent": Text(
-        "independent disks: {count} ({amount:size}); snapshots do not include them, check their backup"
+        "independent disks: {count} ({amount:size}); snapshots exclude them, so check how they are backed up"
     ),
-    "left_out": Text("disks of rows that are left out: {count} ({amount:size}); templates have to be moved as well"),
+    "left_out": Text("disks in excluded rows: {count} ({amount:size}); templates must also be migrated"),
     "unknown": Text("disks without a readable capacity, not counted: {count}"),
-    "stranger": Text("rows that match no VM of vInfo, or several, not counted: {count}"),
+    "stranger": Text("rows matching no VM or several VMs in vInfo, not counted: {count}"),
 }
 _DISK_LEVELS: dict[str, Level] = {"virtual": "info", "independent": "info", "left_out": "info"}
 
@@ -148,7 +150,7 @@ def add_partitions(sheet: Sheet, records: list[Record], audit: Audit) -> None:
         if consumed is not None:
             record.consumed = (record.consumed or 0) + consumed
     if repeated:
-        text = Text("rows that show a file system a second time, not counted: {count}", count=len(repeated))
+        text = Text("duplicate file system rows, not counted: {count}", count=len(repeated))
         audit.add("info", "vPartition", text, repeated)
 
 
@@ -173,15 +175,15 @@ def used_bytes(record: Record) -> int | None:
 
 
 _STAND_INS: dict[Text, Callable[[Record], bool]] = {
-    Text("VMs whose disks vInfo does not state: {count}; the rows of vDisk are added up"): lambda one: (
+    Text("VMs without disk data in vInfo: {count}; the vDisk rows are added up"): lambda one: (
         not one.total_disk and bool(one.disk_rows)
     ),
     Text(
-        "VMs without stated disks: {count}; the file systems of vPartition are used instead, which is the minimum"
+        "VMs without disk data: {count}; the file systems in vPartition are used instead, which gives a minimum"
     ): lambda one: not one.total_disk and not one.disk_rows and not one.provisioned and bool(one.partitions),
     Text(
-        "VMs without stated space in use: {count}; what their file systems in vPartition hold ({amount:size}) is "
-        "used instead"
+        "VMs without a value for used space: {count}; the file system usage in vPartition ({amount:size}) is used "
+        "instead"
     ): lambda one: not one.used and bool(one.consumed),
 }
 
@@ -197,7 +199,7 @@ def note_storage(sized: list[Record], audit: Audit) -> None:
     rows = sum((one.disk_rows or 0) + one.disk_repeated for one in both)
     if abs(total - rows) * 100 > total:
         text = Text(
-            "the disks add up to {rows:size} and vInfo states {total:size}; vInfo is used", rows=rows, total=total
+            "the disks add up to {rows:size} but vInfo reports {total:size}; vInfo is used", rows=rows, total=total
         )
         audit.add("warning", "vDisk", text)
 
@@ -216,27 +218,29 @@ def note_snapshots(sheet: Sheet, records: list[Record], audit: Audit) -> None:
         audit.add(
             "warning",
             "vSnapshot",
-            Text("snapshots hold {size:size}; no space is planned for them: remove them before moving", size=size),
+            Text("snapshots occupy {size:size}; no space is planned for them: remove them before migration", size=size),
         )
 
 
 def note_datastores(sheet: Sheet, sized: list[Record], audit: Audit) -> None:
     """Warn where the guests' figures contain copies or share blocks."""
     if any((sheet.text(row, "type") or "").casefold() == "vsan" for row in sheet):
-        text = Text("there are vSAN datastores: Provisioned and In Use contain the copies that vSAN keeps")
+        text = Text("vSAN datastores found: Provisioned and In Use include vSAN’s replicas")
         audit.add("warning", "vDatastore", text)
     # Not taken as existing storage: every new design would then stand on an array that may be due to go.
     arrays = (row for row in sheet if (sheet.text(row, "type") or "").casefold().startswith(("vmfs", "nfs")))
     if shared := sum(mib(sheet.number(row, "size")) or 0 for row in arrays if (sheet.number(row, "hosts") or 0) > 1):
         text = Text(
-            "the hosts share datastores of {size:size}: enter them as existing storage if they stay", size=shared
+            "the hosts share {size:size} of datastores: enter them as existing storage if they will be kept",
+            size=shared,
         )
         audit.add("info", "vDatastore", text)
     held = [size for row in sheet if (size := mib(sheet.number(row, "used"))) is not None]
     used = sum(record.used or 0 for record in sized)
     if held and sum(held) and used > sum(held):
         text = Text(
-            "the VMs claim {used:size} in use, the datastores hold {held:size}: linked clones share a base",
+            "the VMs report {used:size} in use, but the datastores contain {held:size}: linked clones share a base "
+            "disk",
             used=used,
             held=sum(held),
         )

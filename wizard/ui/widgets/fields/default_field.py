@@ -17,5 +17,5 @@ class DefaultField(LineField):
         """Show the answer, or what is usual in this project."""
         value = defaults(self.session.project, self.session.services.rulebook()).get(self.path, "0")
         written = tr("a restore from backup") if value == "restore" else i18n.current().number(Fraction(value))
-        self.edit.setPlaceholderText(tr("as usual: {answer}", answer=written))
+        self.edit.setPlaceholderText(tr("default: {answer}", answer=written))
         super().refresh()

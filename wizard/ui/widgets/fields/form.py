@@ -328,7 +328,7 @@ def language_field(session: Session, hint: Text | None = None) -> ChoiceField:
     """Return the question for the language of the offer; one without a name here is called as it calls itself."""
     names = {"en": Text("English"), "de": Text("German")}
     options = [(code, names.get(code, Text.of(name))) for code, name in session.services.languages.items()]
-    return ChoiceField(session, "customer.language", Text("Language of the offer"), options, hint)
+    return ChoiceField(session, "customer.language", Text("Offer language"), options, hint)
 
 
 class CheckField(Field):

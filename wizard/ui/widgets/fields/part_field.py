@@ -73,7 +73,7 @@ class PartField(Field):
         """Show the part that is asked for."""
         self.say("")
         pinned = self.value()
-        self.combo.setItemText(0, tr("cheapest choice") if pinned is None else self._names.get(pinned, pinned))
+        self.combo.setItemText(0, tr("cheapest option") if pinned is None else self._names.get(pinned, pinned))
         self.automatic.setVisible(pinned is not None)
 
     def open_list(self, typed: str = "") -> None:

@@ -67,7 +67,7 @@ class PartList(QFrame):
         self._done = False
         self._voice = Voice(i18n.current(), "EUR")
         self.line = Line()
-        self.line.setPlaceholderText(tr("Search: part of the name, or a figure such as 64"))
+        self.line.setPlaceholderText(tr("Search: part of the name, or a number such as 64"))
         self.line.setAccessibleName(tr("Search"))
         self.line.textChanged.connect(self._search)
         self.line.installEventFilter(self)
@@ -111,7 +111,7 @@ class PartList(QFrame):
         return (
             Field[Part](Text("Part"), _name),
             *(Field[Part](title, partial(self._fact, write), width, numeric=True) for title, width, write in facts),
-            Field[Part](Text("Each, net"), lambda part: self._voice.money(part.price.net), 118, numeric=True),
+            Field[Part](Text("Net unit price"), lambda part: self._voice.money(part.price.net), 118, numeric=True),
             Field[Part](Text("Not possible here"), self._why),
         )
 
@@ -161,7 +161,7 @@ class PartList(QFrame):
     def _on_row(self, current: QModelIndex, before: QModelIndex | None = None) -> None:
         part = cast("Part | None", current.data(RECORD_ROLE))
         why = "" if part is None else self._why(part)
-        looking = "" if self._done else tr("Checking which of them fit …")
+        looking = "" if self._done else tr("Checking compatibility …")
         self.said.setText(why or looking or ("" if part else tr("not found")))
 
     # --- choosing ---------------------------------------------------------------------------------------------------
@@ -217,7 +217,7 @@ _FACTS: Final[dict[type[Part], tuple[_Fact, ...]]] = {
     ),
     Drive: (
         (Text("Size"), 90, lambda part, voice: voice.language.sold_size(part.bytes)),
-        (Text("Writes a day"), 96, lambda part, voice: "" if part.dwpd is None else voice.number(part.dwpd)),
+        (Text("DWPD"), 96, lambda part, voice: "" if part.dwpd is None else voice.number(part.dwpd)),
     ),
 }
 """What a part is known by beside its name: title, width, and how it is written."""

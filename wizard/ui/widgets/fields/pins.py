@@ -22,8 +22,8 @@ def part_fields(session: Session) -> list[Field]:
     whole = NumberEntry(whole=True)
     fields: list[Field] = [PartField(session, kind, name) for kind, name in _PARTS.items()]
     for path, name in (
-        ("preferences.nodes_per_site", Text("Nodes per site, exactly")),
-        ("preferences.copies", Text("Copies")),
+        ("preferences.nodes_per_site", Text("Exact nodes per site")),
+        ("preferences.copies", Text("Replicas")),
     ):
-        fields.append(LineField(session, path, name, whole, empty=tr("cheapest choice")))
+        fields.append(LineField(session, path, name, whole, empty=tr("cheapest option")))
     return fields

@@ -30,7 +30,7 @@ class RulesCard(Card):
     def __init__(self, session: Session, rules: Rulebook, only: tuple[str, ...] = ()) -> None:
         super().__init__(
             tr("Planning rules"),
-            tr("Planning values that you can change for this project. The offer lists each change."),
+            tr("Planning values that you can change for this project. The offer lists every change."),
         )
         self._session, self._only = session, only
         self._rules = {rule.id: rule for rule in rules.values() if rule.kind is RuleKind.PRACTICE}
@@ -86,9 +86,9 @@ class RulesCard(Card):
             line.setFixedWidth(120)
             line.textEdited.connect(self._on_edited)
             unit = "" if rule.unit in ("share", "factor", "bytes") else Voice(i18n.current(), "").unit(rule.unit)
-            usual = tr("usual: {value} {unit}", value=self._write(rule), unit=unit)
-            back = button(tr("As usual"), "link")
-            back.setAccessibleName(tr("As usual: {rule}", rule=self._say(rule)))
+            usual = tr("default: {value} {unit}", value=self._write(rule), unit=unit)
+            back = button(tr("Use default"), "link")
+            back.setAccessibleName(tr("Use default: {rule}", rule=self._say(rule)))
             back.setProperty("rule", id)
             back.clicked.connect(self._on_back)
             parts: tuple[QWidget, ...] = (words, line, label(usual, "caption"), back)
@@ -140,7 +140,7 @@ class RulesCard(Card):
         try:
             value: Fraction | int | None = self._entry(id).parse(text, i18n.current())
             if value is None:
-                raise InputFault(Text("an answer is needed here"))
+                raise InputFault(Text("a value is required"))
         except InputFault as error:
             name = Text("{name}", name=self._say(self._rules[id])[:60])
             self._session.keep_draft(f"rules.{id}", Draft(text, refusal(error), name))

@@ -139,5 +139,5 @@ class SearchField(LineField):
 def country_field(session: Session, hint: Text) -> SearchField:
     """Return the field of the customer's country: those come first whose rate of VAT is known."""
     known, others = countries(vat_countries())
-    usual = tr("as usual: {answer}", answer=known[usual_country()])
+    usual = tr("default: {answer}", answer=known[usual_country()])
     return SearchField(session, "customer.country", Text("Country"), (known, others), letters=2, hint=hint, empty=usual)

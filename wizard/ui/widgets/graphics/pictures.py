@@ -29,9 +29,9 @@ class Pictures(QWidget):
         self._row.addStretch(1)
         self._row.addWidget(self._percent)
         for text, name, words, action in (
-            ("−", "zoom-out", tr("Smaller (−)"), lambda: self.view.scale_by(1 / STEP)),
-            ("+", "zoom-in", tr("Larger (+)"), lambda: self.view.scale_by(STEP)),
-            (tr("Whole"), "zoom-fit", tr("Show everything (0)"), self.view.fit),
+            ("−", "zoom-out", tr("Zoom out (−)"), lambda: self.view.scale_by(1 / STEP)),
+            ("+", "zoom-in", tr("Zoom in (+)"), lambda: self.view.scale_by(STEP)),
+            (tr("Fit"), "zoom-fit", tr("Fit to view (0)"), self.view.fit),
         ):
             made = button(text, "flat", name=name, hint=words)
             made.setAccessibleName(text if text.isalpha() else words)
@@ -39,7 +39,7 @@ class Pictures(QWidget):
             self._row.addWidget(made)
         column.addWidget(self.view)
         self.words = label("", "caption", wrap=True)
-        self.words.setAccessibleName(tr("What is chosen in the drawing"))
+        self.words.setAccessibleName(tr("Selection in the diagram"))
         self.view.pointed = self._say
         column.addWidget(self.words)
         self._say("")

@@ -57,7 +57,7 @@ class Preview(QWidget):
         self.area = ScrollArea()
         self.area.setWidgetResizable(True)
         self.area.setFrameShape(QFrame.Shape.NoFrame)
-        self.area.setAccessibleName(tr("Pages of the PDF"))
+        self.area.setAccessibleName(tr("PDF pages"))
         self.area.setFocusPolicy(Qt.FocusPolicy.StrongFocus)
         inner = QWidget()
         inner.setObjectName("page")
@@ -86,8 +86,8 @@ class Preview(QWidget):
         self.status.setObjectName("preview-status")
         row.addWidget(self.status, 1)
         for text, name, words, factor in (
-            ("−", "preview-smaller", tr("Smaller pages"), 1 / _STEP),
-            ("+", "preview-larger", tr("Larger pages"), _STEP),
+            ("−", "preview-smaller", tr("Zoom out"), 1 / _STEP),
+            ("+", "preview-larger", tr("Zoom in"), _STEP),
         ):
             made = button(text, "flat", name=name, hint=words)
             made.setAccessibleName(words)
@@ -117,7 +117,7 @@ class Preview(QWidget):
             self._at = 0
             self.status.setText(tr("The pages appear here."))
             return
-        self.status.setText(tr("Pages are being drawn …"))
+        self.status.setText(tr("Rendering pages …"))
         self._timer.start()
 
     def _begin(self, *, again: bool = False) -> None:
@@ -134,7 +134,7 @@ class Preview(QWidget):
 
     def _on_answered(self, answer: Answer) -> None:
         if answer.report is not None:
-            self.status.setText(tr("The pages cannot be drawn."))
+            self.status.setText(tr("The pages cannot be rendered."))
             self._session.bug_found.emit(answer.report)
         elif answer.fault is not None:
             self.status.setText(" ".join(fault_lines(answer.fault, i18n.current())))

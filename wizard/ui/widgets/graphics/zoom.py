@@ -41,7 +41,7 @@ _MOVES: Final = {Qt.Key.Key_Left: (1, 0), Qt.Key.Key_Right: (-1, 0), Qt.Key.Key_
 
 def hint() -> str:
     """Return how a drawing is used."""
-    return tr("Arrow keys: from device to device. Plus, minus: zoom. Shift and arrows: move. 0: everything.")
+    return tr("Arrow keys: move between devices. Plus, minus: zoom. Shift and arrows: pan. 0: fit to view.")
 
 
 class ZoomView(QWidget):

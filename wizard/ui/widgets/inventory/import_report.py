@@ -59,7 +59,7 @@ class ImportReport(QWidget):
         names = ", ".join(file.name for file in inventory.files)
         self._column.addWidget(Notice("advice", tr("Imported: {names}", names=names), "\n".join(_read(inventory))))
         if any(table.columns for table in inventory.tables):
-            columns = button(tr("What the columns mean"), "link", name="show-columns")
+            columns = button(tr("Column mapping"), "link", name="show-columns")
             columns.clicked.connect(partial(self.columns_requested.emit, imported))
             self._column.addWidget(columns, 0, Qt.AlignmentFlag.AlignLeft)
         self._column.addWidget(self._switches(imported))
@@ -69,9 +69,7 @@ class ImportReport(QWidget):
             line.setProperty("level", _LEVELS.get(entry.level, "advice"))
             self._column.addWidget(line)
         if len(remarks) > _MOST_REMARKS and not self._all:
-            more = button(
-                tr("{n:more remark|more remarks}", n=len(remarks) - _MOST_REMARKS), "link", name="more-remarks"
-            )
+            more = button(tr("{n:more note|more notes}", n=len(remarks) - _MOST_REMARKS), "link", name="more-remarks")
             more.clicked.connect(self._on_more)
             row = QHBoxLayout()
             row.addWidget(more)
@@ -86,7 +84,9 @@ class ImportReport(QWidget):
         totals, reading = imported.inventory.totals, imported.reading
         off = (totals.powered_off or 0) + (totals.suspended or 0)
         self.off = QCheckBox(
-            tr("Include the VM that is off") if off == 1 else tr("Include the {n:VM that is|VMs that are} off", n=off)
+            tr("Include the powered-off VM")
+            if off == 1
+            else tr("Include the {n:powered-off VM|powered-off VMs}", n=off)
         )
         if not off:
             self.off.hide()
@@ -140,22 +140,22 @@ def _read(inventory: Inventory) -> list[str]:
         (
             out.placeholder,
             Text(
-                "{n:placeholder of a recovery site: it runs|placeholders of a recovery site: they run} elsewhere",
+                "{n:recovery site placeholder: it runs|recovery site placeholders: they run} elsewhere",
                 n=out.placeholder,
             ),
         ),
-        (out.vcls, Text("{n:service VM|service VMs} of vSphere (vCLS): Proxmox has none", n=out.vcls)),
+        (out.vcls, Text("{n:vSphere service VM|vSphere service VMs} (vCLS): Proxmox has none", n=out.vcls)),
         (
             out.ft_secondary,
             Text(
-                "{n:second copy of Fault Tolerance: it is not a separate VM|second copies of Fault Tolerance: "
-                "they are not separate VMs}",
+                "{n:Fault Tolerance secondary: it is not a separate VM|Fault Tolerance secondaries: they are not "
+                "separate VMs}",
                 n=out.ft_secondary,
             ),
         ),
         (out.unnamed, Text("{n:row|rows} without a name", n=out.unnamed)),
     ]
-    lines += [tr("Left out: {reason}.", reason=words) for count, words in left_out if count]
+    lines += [tr("Excluded: {reason}.", reason=words) for count, words in left_out if count]
     return [line for line in lines if line]
 
 

@@ -37,8 +37,8 @@ _MACHINES: Final = {
     "vcpus": Text("vCPU"),
     "memory": Text("Memory"),
     "disk": Text("Disk"),
-    "used": Text("Space in use"),
-    "power": Text("On or off"),
+    "used": Text("Used space"),
+    "power": Text("Power state"),
     "count": Text("Number of VMs"),
     "os": Text("Operating system"),
     "cluster": Text("Cluster"),
@@ -49,12 +49,12 @@ _MACHINES: Final = {
     "iops": Text("IOPS"),
     "sockets": Text("Sockets"),
     "cores_per_socket": Text("Cores per socket"),
-    "memory_used": Text("Memory in use"),
+    "memory_used": Text("Used memory"),
     "write_percent": Text("Writes, %"),
     "kind": Text("Kind"),
     "ha": Text("HA"),
-    "apart": Text("Apart"),
-    "migratable": Text("Movable"),
+    "apart": Text("Anti-affinity"),
+    "migratable": Text("Migratable"),
 }
 _UNITS: Final = {"memory": ("GB", "MB"), "disk": ("GB", "TB", "MB"), "used": ("GB", "TB", "MB")}
 MACHINES: Final = Meanings(
@@ -180,7 +180,7 @@ class ReadColumns(QWidget):
         combo.setMinimumWidth(max(_WIDTH, written.horizontalAdvance(combo.currentText()) + _ARROW))
 
     def _words(self, name: str, unit: str) -> str:
-        words = shown(self._meanings.names.get(name, Text("{name}", name=name))) if name else tr("Left out")
+        words = shown(self._meanings.names.get(name, Text("{name}", name=name))) if name else tr("Ignored")
         return f"{words}, {unit}" if unit else words
 
     def _add_column(self, place: int, at: int) -> None:
@@ -190,7 +190,7 @@ class ReadColumns(QWidget):
         for name in (*(self._meanings.offered or self._meanings.names), ""):
             for unit in _UNITS.get(name, ("",)):
                 combo.addItem(self._words(name, unit), (name, unit))
-        combo.setPlaceholderText(tr("Not known yet"))
+        combo.setPlaceholderText(tr("Not assigned yet"))
         # A column without a heading cannot be spoken of.
         combo.setEnabled(bool(heading))
         combo.activated.connect(partial(self._on_chosen, combo, heading))

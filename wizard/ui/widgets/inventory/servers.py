@@ -25,9 +25,9 @@ _WHOLE: Final = NumberEntry(whole=True)
 _WORDS: Final = TextEntry(optional=True)
 _MORE: Final[tuple[tuple[str, Text, Entry], ...]] = (
     ("cpu", Text("Processor"), _WORDS),
-    ("sockets", Text("Sockets in use"), _WHOLE),
+    ("sockets", Text("Populated sockets"), _WHOLE),
     ("threads", Text("Threads per server"), _WHOLE),
-    ("memory_type", Text("Type of memory"), _WORDS),
+    ("memory_type", Text("Memory type"), _WORDS),
     ("free_memory_slots", Text("Free memory slots"), _WHOLE),
     ("free_bays", Text("Free drive bays"), _WHOLE),
     ("free_pcie_slots", Text("Free PCIe slots"), _WHOLE),
@@ -38,7 +38,7 @@ _TOPOLOGIES: Final = (
     *((id, name) for id, name in TOPOLOGIES.items() if id is not Topology.FLEET),
 )
 _REPLICATION: Final = (
-    (None, Text("as in the topology")),
+    (None, Text("as per topology")),
     ("assumed", Text("assumed, not checked")),
     ("none", Text("no replicas")),
 )
@@ -77,18 +77,21 @@ class ServersCard(Card):
     """Servers, and whether they stay. In everyday words only what stands on an invoice is asked."""
 
     def __init__(self, session: Session) -> None:
-        hint = tr("One row for equal servers. Name the model, such as PowerEdge R740: what is left empty is looked up.")
+        hint = tr(
+            "One row per group of identical servers. Enter the model, such as PowerEdge R740: empty fields are looked "
+            "up."
+        )
         super().__init__(tr("Existing servers"), hint)
         self._session = session
         self.table = RowsTable(session, _PATH, Text("Existing servers"), _COLUMNS, _template)
-        self.table.empty.setText(tr("Add them to see whether they are enough, and until when."))
+        self.table.empty.setText(tr("Add them to see whether they are sufficient, and for how long."))
         self.table.view.selectionModel().currentRowChanged.connect(self._show_row)
         self._details: dict[str, Field] = {}
         self._which = label("", "heading", wrap=True)
         self._of_row = [self._which, self._usual(), *(() if session.plain else (self._more(),)), rule()]
         kept = Text("If no servers are entered, only the backup server is bought.")
-        keep = CheckField(session, "existing.keep_nodes", Text("Keep the servers, buy only what is missing"), kept)
-        self._backup = CheckField(session, "backup.wanted", Text("Buy a backup server too"), place=_BACKUP)
+        keep = CheckField(session, "existing.keep_nodes", Text("Keep the servers; buy only what is missing"), kept)
+        self._backup = CheckField(session, "backup.wanted", Text("Also buy a backup server"), place=_BACKUP)
         self._fields: list[Field] = [keep, self._backup]
         self._of_all = Grid()
         for field in () if session.plain else self._cluster_fields():
@@ -98,13 +101,16 @@ class ServersCard(Card):
             self.add(part)
 
     def _detail(self, key: str, name: Text, entry: Entry, hint: Text | None = None) -> Field:
-        empty = tr("none is counted") if key == "drives" else unknown_hint()
+        empty = tr("none counted") if key == "drives" else unknown_hint()
         self._details[key] = LineField(self._session, f"{_PATH}.{key}", name, entry, hint=hint, empty=empty)
         return self._details[key]
 
     def _usual(self) -> Grid:
         grid = Grid()
-        drives, ports = Text("Such as 8 × 3.84 TB SSD + 2 × 12 TB HDD"), Text("In Gbit/s, such as 2 × 25 + 2 × 1")
+        drives, ports = (
+            Text("For example: 8 × 3.84 TB SSD + 2 × 12 TB HDD"),
+            Text("In Gbit/s, for example 2 × 25 + 2 × 1"),
+        )
         grid.add(self._detail("drives", Text("Data drives per server"), DrivesEntry(), drives))
         grid.add(self._detail("ports", Text("Network ports per server"), PortsEntry(), ports))
         grid.add(self._detail("year", Text("Year of purchase"), _WHOLE))
@@ -120,11 +126,11 @@ class ServersCard(Card):
 
     def _cluster_fields(self) -> Iterator[Field]:
         session = self._session
-        yield ChoiceField(session, "existing.topology", Text("They run as"), _TOPOLOGIES)
-        yield ChoiceField(session, "existing.replication", Text("Replicas of local disks"), _REPLICATION)
+        yield ChoiceField(session, "existing.topology", Text("Current topology"), _TOPOLOGIES)
+        yield ChoiceField(session, "existing.replication", Text("Local disk replicas"), _REPLICATION)
         yield LineField(session, "existing.retire", Text("Oldest servers to retire"), _WHOLE)
-        yield LineField(session, "existing.version", Text("Version of Proxmox VE"), _WORDS, empty=unknown_hint())
-        yield ChoiceField(session, "existing.subscription", Text("Present subscription"), _SUBSCRIPTIONS)
+        yield LineField(session, "existing.version", Text("Proxmox VE version"), _WORDS, empty=unknown_hint())
+        yield ChoiceField(session, "existing.subscription", Text("Current subscription"), _SUBSCRIPTIONS)
 
     def refresh(self) -> None:
         """Show the servers of the project."""
@@ -144,7 +150,7 @@ class ServersCard(Card):
             part.setVisible(bool(servers))
         row = min(max(self.table.view.currentIndex().row(), 0), len(servers) - 1)
         if servers:
-            self._which.setText(tr("More about row {n}", n=row + 1))
+            self._which.setText(tr("Details of row {n}", n=row + 1))
             for key, field in self._details.items():
                 field.path = f"{_PATH}.{row}.{key}"
                 field.refresh()

@@ -92,5 +92,5 @@ class TotalsEntry(QWidget):
             for key in self._drafts():
                 session.drop_draft(f"{TOTALS_PATH}.{key}")
         self._displayed = project.workload.groups, self._drafts()
-        session.change(project, Text("Totals taken"), TOTALS_PATH)
+        session.change(project, Text("Totals applied"), TOTALS_PATH)
         self.refresh()

@@ -14,8 +14,8 @@ from wizard.ui.widgets.fields.default_field import DefaultField
 from wizard.ui.widgets.fields.form import ChoiceField, Grid, Option
 
 _WAYS: Final[tuple[Option, ...]] = (
-    ("allocated", Text("what the VMs were given")),
-    ("measured", Text("what the VMs use, with a reserve")),
+    ("allocated", Text("allocated resources")),
+    ("measured", Text("measured usage plus headroom")),
 )
 
 
@@ -23,18 +23,18 @@ class UseCard(Card):
     """Shown where somebody has measured what the guests use."""
 
     def __init__(self, session: Session) -> None:
-        super().__init__(tr("Measured use"))
+        super().__init__(tr("Measured usage"))
         self._session = session
         self.setObjectName("measured-use")
         self.words = label("", wrap=True)
-        self.size_by = ChoiceField(session, "workload.size_by", Text("Sized by"), _WAYS)
+        self.size_by = ChoiceField(session, "workload.size_by", Text("Sizing basis"), _WAYS)
         self.reserve = DefaultField(
             session,
             "workload.reserve_percent",
-            Text("Reserve on measured use"),
+            Text("Headroom on measured usage"),
             NumberEntry("%"),
             unit="%",
-            hint=Text("For seasons, busy hours and whatever was not measured."),
+            hint=Text("For seasonal peaks, busy hours and anything not measured."),
         )
         grid = Grid(2)
         grid.add(self.size_by)

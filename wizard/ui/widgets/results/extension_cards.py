@@ -43,7 +43,7 @@ class WayCard(Card):
         self.body.addSpacing(6)
         self.body.addStretch(1)
         # It stays when it is chosen, and so does the keyboard.
-        self.take = button(tr("Take this one"))
+        self.take = button(tr("Select"))
         self.take.clicked.connect(self._on_take)
         self.body.addWidget(self.take, 0, Qt.AlignmentFlag.AlignLeft)
 
@@ -53,13 +53,13 @@ class WayCard(Card):
         set_property(self, "chosen", choice.chosen)
         self.title.setText(title)
         self.price.setText(roughly(price) if self._session.plain and price.total_net else voice.money(price.total_net))
-        terms = tr("Over {n:year|years}, without VAT", n=price.years), shown(unpriced(choice.bill))
+        terms = tr("Over {n:year|years}, excl. VAT", n=price.years), shown(unpriced(choice.bill))
         self._terms.setText("\n".join(filter(None, terms)))
         clear(self._lines)
         for name, words in choice.lines:
             self._add_line(shown(name), shown(words))
         self.take.setObjectName(f"take-{choice.way or 'new'}")
-        self.take.setText(f"✓ {tr('Chosen')}" if choice.chosen else tr("Take this one"))
+        self.take.setText(f"✓ {tr('Selected')}" if choice.chosen else tr("Select"))
         self.take.setAccessibleName(f"{self.take.text().removeprefix('✓ ')}: {title}, {self.price.text()}")
         lines = (f"{shown(name)}: {shown(words)}" for name, words in choice.lines)
         self.take.setAccessibleDescription(". ".join(filter(None, (*terms, *lines))))

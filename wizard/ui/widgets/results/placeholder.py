@@ -18,7 +18,7 @@ def first_is_awaited(session: Session) -> bool:
 
 def why_none(session: Session, otherwise: str) -> str:
     """Return why there is no result: a fault, that it is on its way, or else what has to be done for one."""
-    return session.why_not() or (tr("Being worked out …") if first_is_awaited(session) else otherwise)
+    return session.why_not() or (tr("Calculating …") if first_is_awaited(session) else otherwise)
 
 
 class Missing(Card):

@@ -28,7 +28,7 @@ class Dates(Card):
     """A row for each resource, a column for each case. Every date opens its calculation."""
 
     def __init__(self) -> None:
-        super().__init__(tr("Enough until"))
+        super().__init__(tr("Sufficient until"))
         self._grid = QGridLayout()
         self._grid.setVerticalSpacing(8)
         self.body.addLayout(self._grid)
@@ -93,7 +93,7 @@ class Chart(Card):
     def __init__(self) -> None:
         super().__init__()
         self._title = label("", "heading", wrap=True)
-        self.drawing = Drawing(tr("Chart of what runs out first"))
+        self.drawing = Drawing(tr("Chart showing which resource runs out first"))
         self.add(self._title)
         self.add(self.drawing)
         self.body.addStretch(1)

@@ -53,12 +53,12 @@ class ConcessionList(QWidget):
         today = services.today()
         self.limit.setText(
             tr(
-                "You named {limit:number} {currency} as the limit. That is probably not enough.",
+                "You set a limit of {limit:number} {currency}. That is probably not enough.",
                 limit=limit,
                 currency=assessment.currency,
             )
         )
-        self.words.setText(tr("We are looking for what you could do without …"))
+        self.words.setText(tr("Looking for things you could do without …"))
         self._rows.clear()
         self._session.concessions_worker.ask(
             lambda: concessions_within(project, lambda other: services.size(other, today))
@@ -82,21 +82,21 @@ class ConcessionList(QWidget):
         )
         if not alone:
             words = tr("“{option}”", option=concession.option.text)
-        name = tr("Change the answer: {question}", question=concession.question.text)
+        name = tr("Change answer: {question}", question=concession.question.text)
         self._rows.add_link(concession.question, words, tr("Change"), name)
 
 
 def _said(found: Concessions) -> str:
     """Say what would help, above the answers that would."""
     if not found.concessions:
-        return tr("What you have answered costs at least this much. A higher limit is needed, or fewer programs.")
+        return tr("Based on your answers, this is the minimum cost. You need a higher limit or fewer applications.")
     if not found.together:
-        return tr("With one of these answers it could be enough:")
+        return tr("It could be enough with one of these answers:")
     if found.least is None:
-        return tr("No single answer is enough. With these {n} together it could be:", n=len(found.concessions))
+        return tr("No single change is enough, but these {n} together could be:", n=len(found.concessions))
     return tr(
-        "The limit is too low for what runs at your place. With these answers it costs least, {low:number} to "
-        "{high:number} {currency}:",
+        "The limit is too low for what you run. These answers give the lowest cost, {low:number} to {high:number} "
+        "{currency}:",
         low=found.least.low,
         high=found.least.high,
         currency=found.concessions[0].currency,

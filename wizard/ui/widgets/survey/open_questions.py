@@ -38,10 +38,10 @@ class OpenQuestions(Card):
         if found or passed:
             self._rows.add_head(tr("Open questions"))
         if plain and (found or passed):
-            words = tr("For these, the usual answers are assumed. With your own answers the estimate fits you better.")
+            words = tr("Default answers are assumed for these. Your own answers will make the estimate more accurate.")
             self._rows.add_head(words, "caption")
         for question, option in found:
-            self._add(question, tr("not known; assumed: {option}", option=option.text))
+            self._add(question, tr("unknown; assumed: {option}", option=option.text))
         for question in passed:
             self._add(question, tr("not answered yet"))
         if remarks:
@@ -51,6 +51,6 @@ class OpenQuestions(Card):
 
     def _add(self, question: Question, words: str) -> None:
         name = tr("Answer: {question}", question=question.text)
-        said = self._rows.add_link(question, words, tr("Answer it"), name)
+        said = self._rows.add_link(question, words, tr("Answer now"), name)
         # It is the partner who has to ask.
         said.setProperty("level", "" if self._session.plain else "warning")

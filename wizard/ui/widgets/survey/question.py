@@ -45,7 +45,7 @@ class QuestionCard(Card):
     """
 
     def __init__(self, session: Session, question: Question) -> None:
-        why = tr("{why} Several answers are possible.", why=question.why) if question.several else shown(question.why)
+        why = tr("{why} Select all that apply.", why=question.why) if question.several else shown(question.why)
         super().__init__(shown(question.text), why)
         self._session, self.question = session, question
         self.setObjectName(f"question-{question.id}")
@@ -64,7 +64,9 @@ class QuestionCard(Card):
                 made.clicked.connect(self._on_chosen)
             self.buttons.append(made)
         self.body.addLayout(_arranged(self.buttons))
-        self._own = label(tr("Expert mode has a different answer. It applies until you choose one here."), "caption")
+        self._own = label(
+            tr("A different answer is set in expert mode. It applies until you choose one here."), "caption"
+        )
         self.add(self._own)
 
     def refresh(self) -> None:
@@ -139,7 +141,7 @@ class ProgramRow(QWidget):
         self.combo.setObjectName(f"program-{program.id}")
         self.combo.setAccessibleName(shown(program.text))
         self._sizes: list[str | None] = [None, *program.sizes]
-        self.combo.addItem(tr("we do not use it"))
+        self.combo.addItem(tr("not used"))
         for text, _ in program.sizes.values():
             self.combo.addItem(shown(text))
         self.combo.activated.connect(self._on_activated)

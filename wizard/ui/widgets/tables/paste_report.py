@@ -28,7 +28,7 @@ class PasteReport(QWidget):
         self.setObjectName("paste-report")
         self.words = label("", wrap=True)
         self.missing = label("", "error", wrap=True)
-        self.columns = button(tr("What the columns mean"), "link", name="pasted-columns")
+        self.columns = button(tr("Column mapping"), "link", name="pasted-columns")
         self.columns.clicked.connect(lambda: self.columns_requested.emit(self._added))
         column = QVBoxLayout(self)
         column.setContentsMargins(0, 0, 0, 0)
@@ -56,7 +56,7 @@ class PasteReport(QWidget):
     def _lacks(self, added: Added) -> list[str]:
         """Say what was not taken, and what every row has because the table does not say it."""
         left = ", ".join(" ".join(heading.split())[:_NAMED] for heading in added.taken.left_out)
-        lines = [tr("Not taken: {names}", names=left)] if left else []
+        lines = [tr("Not imported: {names}", names=left)] if left else []
         if not added.taken.cells or added.start >= len(self._model.rows):
             return lines
         row = self._model.rows[added.start]
@@ -67,5 +67,5 @@ class PasteReport(QWidget):
             if column.key in needed and column.key not in added.taken.fields
         ]
         if assumed:
-            lines.append(tr("Not in the table, and assumed for every row: {values}", values=", ".join(assumed)))
+            lines.append(tr("Not in the table, so assumed for every row: {values}", values=", ".join(assumed)))
         return lines

@@ -36,7 +36,7 @@ class RowFilter(QWidget):
         row = QHBoxLayout(self)
         row.setContentsMargins(0, 0, 0, 0)
         self.line = Line()
-        self.line.setPlaceholderText(tr("Filter: rows that contain …"))
+        self.line.setPlaceholderText(tr("Filter: rows containing …"))
         self.line.setAccessibleName(tr("Filter"))
         self.line.setClearButtonEnabled(True)
         self.line.textChanged.connect(self.apply)

@@ -1,0 +1,60 @@
+"""Files written by earlier releases open without loss."""
+
+import json
+from datetime import date
+from pathlib import Path
+
+import pytest
+
+from installer.translate import said
+from wizard.flow.offer.accepted_warnings import accepted, original_wordings
+from wizard.flow.sizing import bundled_sizer
+from wizard.persistence.catalogues import read_catalogue
+from wizard.persistence.projects import plain_project, read_layout, read_project
+from wizard.persistence.recovery import read_recovery
+from wizard.persistence.sent_files import write_again
+from wizard.persistence.settings import read_settings
+
+RELEASES = Path(__file__).parents[1] / "data" / "releases"
+
+
+def contains(now, stored):
+    """Return whether JSON data has every stored value; it may have more fields."""
+    if isinstance(stored, dict):
+        return all(key in now and contains(now[key], value) for key, value in stored.items())
+    if isinstance(stored, list):
+        return len(now) == len(stored) and all(map(contains, now, stored))
+    return now == stored
+
+
+@pytest.mark.parametrize("release", ["0f5372f", "76cffc3"])
+def test_stored_files_open(release, monkeypatch):
+    folder = RELEASES / release
+    stored, project = json.loads((folder / "sent.rackwright").read_bytes()), read_project(folder / "sent.rackwright")
+    assert contains(plain_project(project), stored)
+    assert read_recovery(folder / "recovery.json").project.workload == project.workload
+    catalogue = json.loads((folder / "catalogue.json").read_bytes())
+    ids = {part["id"] for parts in catalogue.values() if isinstance(parts, list) for part in parts}
+    assert set(read_catalogue(folder / "catalogue.json").parts) == ids
+    monkeypatch.setenv("RACKWRIGHT_CONFIG", str(folder))
+    assert (read_settings().language, read_settings().theme) == ("de", "dark")
+
+
+def test_a_layout_opens():
+    assert len(read_layout(RELEASES / "76cffc3" / "layout.json").hosts) == 3
+
+
+def test_sent_files_are_written_again(tmp_path):
+    path = RELEASES / "76cffc3" / "sent.rackwright"
+    (written,) = write_again(path, read_project(path).revisions[0], tmp_path)
+    assert written.read_bytes() == next(path.parent.glob("sent-offers/*/*.csv")).read_bytes()
+
+
+def test_accepted_warnings_stay_accepted():
+    project = read_project(RELEASES / "76cffc3" / "sent.rackwright")
+    findings = bundled_sizer().size(project, date(2026, 11, 22)).best.design.findings
+    assert len(accepted(project.offer, findings)) == len(project.offer.set_aside) > 3
+
+
+def test_original_wordings_belong_to_current_sentences():
+    assert not original_wordings().keys() - said().keys()
