@@ -5,11 +5,11 @@
     python3 installer/bootstrap.py test         runs every check of the project, without a display
     python3 installer/bootstrap.py benchmark    measures, and prints the figures
 
-The first run makes ``.venv`` from the locked requirements; later runs see that nothing changed and go straight on.
-Everything that goes wrong is said in one sentence. The output of pip and apt is in ``build/bootstrap.log``.
+The first run creates ``.venv`` from the locked requirements; later runs skip this if nothing changed. Every error is
+reported in one sentence. The output of pip and apt goes to ``build/bootstrap.log``.
 
-This file runs before anything is installed: standard library only, and readable by an old Python that has to be
-told that it is too old (hence the annotations import).
+This file runs before anything is installed: it uses only the standard library, and must parse on an old Python in order
+to report that it is too old (hence the annotations import).
 """
 
 from __future__ import annotations
@@ -38,7 +38,7 @@ RUNTIME_LOCK = "requirements.lock"
 DEV_LOCK = "requirements-dev.lock"  # contains all of RUNTIME_LOCK
 OLDEST, NEWEST = (3, 11), (3, 15)  # as in pyproject.toml; a test compares them
 
-# What Qt's offscreen and xcb platforms load from the system, and the Debian package of each.
+# System libraries that Qt's offscreen and xcb platforms load, each with its Debian package.
 QT_LIBRARIES = {
     "libGL.so.1": "libgl1",
     "libEGL.so.1": "libegl1",
@@ -53,7 +53,7 @@ QT_LIBRARIES = {
     "libxcb-xkb.so.1": "libxcb-xkb1",
     "libxkbcommon-x11.so.0": "libxkbcommon-x11-0",
 }
-# What only some tests use: its command or file, and the Debian package of each.
+# Tools needed only by some tests: the command or file to look for, and its Debian package.
 TEST_TOOLS = {
     "LibreOffice Calc": ("localc", "libreoffice-calc"),
     "poppler": ("pdftotext", "poppler-utils"),
@@ -70,19 +70,19 @@ TEST_TOOLS = {
 
 
 class SetupError(Exception):
-    """What stops the set-up, as a sentence for the person at the keyboard."""
+    """A set-up failure, with a one-sentence message for the user."""
 
 
 class Need(NamedTuple):
-    """Something of the operating system that is missing."""
+    """A missing operating system dependency."""
 
     name: str
-    package: str  # of Debian; empty where no package of Debian helps
-    required: bool  # without it nothing goes on; otherwise something is left out
+    package: str  # Debian package name; empty if no Debian package provides it
+    required: bool  # if False, set-up continues and something is skipped
 
 
 def say(text: str) -> None:
-    """Print at once, so that the line stands before the output of the programs that follow."""
+    """Print and flush a status line, so that it precedes the output of subsequent commands."""
     print(f"bootstrap: {text}", flush=True)
 
 
@@ -90,7 +90,7 @@ def say(text: str) -> None:
 
 
 def python_fault(version: tuple[int, int]) -> str | None:
-    """Return what is wrong with this version of Python, or None."""
+    """Return an error message if this Python version is unsupported, otherwise None."""
     found, oldest, newest = (".".join(map(str, each)) for each in (version, OLDEST, NEWEST))
     if version < OLDEST:
         return f"Python {found} is too old: Rackwright needs {oldest} to {newest}."
@@ -100,22 +100,22 @@ def python_fault(version: tuple[int, int]) -> str | None:
 
 
 def has_display() -> bool:
-    """Tell whether a window can be opened. Windows and macOS always have a desktop."""
+    """Return whether a window can be opened. Windows and macOS always have a desktop."""
     return not sys.platform.startswith("linux") or any(os.environ.get(n) for n in ("DISPLAY", "WAYLAND_DISPLAY"))
 
 
 def in_ci() -> bool:
-    """Tell whether nothing may be skipped."""
+    """Return whether this is a CI run, in which nothing may be skipped."""
     return os.environ.get("CI", "").lower() == "true"
 
 
 def may_install() -> bool:
-    """Tell whether Debian packages can be installed without asking anybody."""
+    """Return whether Debian packages can be installed without prompting."""
     return hasattr(os, "geteuid") and os.geteuid() == 0 and shutil.which("apt-get") is not None
 
 
 def missing_venv() -> list[Need]:
-    """Debian splits ``ensurepip`` off into python3-venv; without it no environment can be made."""
+    """Return the missing ``venv`` support, if any; Debian ships ``ensurepip`` separately in python3-venv."""
     if all(find_spec(module) for module in ("venv", "ensurepip")):
         return []
     package = "python3-venv" if sys.base_prefix == "/usr" else ""
@@ -123,7 +123,7 @@ def missing_venv() -> list[Need]:
 
 
 def known_libraries() -> str | None:
-    """Return the list of the dynamic linker, or None where this system keeps none."""
+    """Return the dynamic linker's library list, or None if this system has none."""
     # /sbin is not on the PATH of an ordinary Debian user.
     ldconfig = shutil.which("ldconfig", path=os.pathsep.join((os.environ.get("PATH", ""), "/usr/sbin", "/sbin")))
     if ldconfig is None or not sys.platform.startswith("linux"):
@@ -141,7 +141,7 @@ def missing_libraries(*, required: bool) -> list[Need]:
 
 
 def missing_tools() -> list[Need]:
-    """Return the outside programs that some tests need and that are not here."""
+    """Return the missing external programs that some tests need."""
     return [
         Need(name, package, required=in_ci())
         for name, (probe, package) in TEST_TOOLS.items()
@@ -150,13 +150,13 @@ def missing_tools() -> list[Need]:
 
 
 def missing_needs(*, testing: bool) -> list[Need]:
-    """Return all that the operating system lacks for this command."""
+    """Return all missing system dependencies for this command."""
     libraries = missing_libraries(required=testing or has_display())
     return missing_venv() + libraries + (missing_tools() if testing else [])
 
 
 def debian_names(packages: list[str]) -> list[str]:
-    """Since Debian 13 GLib is called libglib2.0-0t64."""
+    """Adapt package names to this Debian release: since Debian 13, GLib is libglib2.0-0t64."""
     if "libglib2.0-0" not in packages or shutil.which("apt-cache") is None:
         return packages
     shown = subprocess.run(["apt-cache", "show", "libglib2.0-0t64"], capture_output=True, check=False)
@@ -170,10 +170,10 @@ def apt_command(packages: list[str]) -> list[str]:
 
 
 def apt_install(packages: list[str]) -> None:
-    """Install Debian packages, waiting for another apt, and finishing one that was killed in the middle."""
+    """Install Debian packages, waiting for a running apt and completing an interrupted one."""
     say(f"installing system packages: {' '.join(packages)}")
     os.environ["DEBIAN_FRONTEND"] = "noninteractive"
-    with suppress(SetupError):  # the lists that are here may do
+    with suppress(SetupError):  # the existing package lists may suffice
         logged("Refreshing the list of Debian packages", ["apt-get", "update"])
     command = [*apt_command(packages), "-o", "DPkg::Lock::Timeout=300"]
     try:
@@ -184,7 +184,7 @@ def apt_install(packages: list[str]) -> None:
 
 
 def remedy(needs: list[Need]) -> str:
-    """Return the one command, or the advice, that supplies what is missing."""
+    """Return the command or advice that installs the missing dependencies."""
     if shutil.which("apt-get") and all(need.package for need in needs):
         sudo = [] if may_install() else ["sudo"]
         return " ".join(sudo + apt_command([need.package for need in needs]))
@@ -194,13 +194,13 @@ def remedy(needs: list[Need]) -> str:
 
 
 def supply_needs(*, testing: bool) -> None:
-    """Install what the system lacks where that is allowed; otherwise say how."""
+    """Install missing system dependencies if permitted; otherwise explain how."""
     needs = missing_needs(testing=testing)
     packages = [need.package for need in needs if need.package]
     if packages and may_install():
         try:
             apt_install(packages)
-        except SetupError as fault:  # what is merely optional must not stop the rest
+        except SetupError as fault:  # an optional dependency must not stop the set-up
             say(str(fault))
         needs = missing_needs(testing=testing)
     if not needs:
@@ -215,24 +215,24 @@ def supply_needs(*, testing: bool) -> None:
 
 
 def venv_program(name: str) -> Path:
-    """Return a program of the environment; Windows has another layout."""
+    """Return the path of a program in the environment, whose layout differs on Windows."""
     return VENV / "Scripts" / f"{name}.exe" if os.name == "nt" else VENV / "bin" / name
 
 
 def digest(path: Path) -> str:
-    """Return a fingerprint of a file's text; git may have changed its line ends."""
+    """Return the SHA-256 of a text file, ignoring line endings, which git may have changed."""
     return hashlib.sha256(path.read_bytes().replace(b"\r\n", b"\n")).hexdigest()
 
 
 def wanted_stamp(lock: str) -> dict[str, str]:
-    """Return what the stamp says when the environment is complete for this lock file."""
+    """Return the stamp of an environment that is complete for this lock file."""
     locks = (RUNTIME_LOCK, DEV_LOCK) if lock == DEV_LOCK else (RUNTIME_LOCK,)
     place = {"python": "{}.{}".format(*sys.version_info), "root": str(ROOT)}
     return {**place, **{name: digest(ROOT / name) for name in (*locks, "pyproject.toml")}}
 
 
 def read_stamp() -> dict[str, str]:
-    """Return what the last finished set-up wrote; nothing if it never finished."""
+    """Return the stamp of the last completed set-up, or an empty one."""
     try:
         stamp = json.loads(STAMP.read_text(encoding="utf-8"))
     except (OSError, ValueError):
@@ -241,14 +241,14 @@ def read_stamp() -> dict[str, str]:
 
 
 def write_stamp(stamp: dict[str, str]) -> None:
-    """Say that the set-up is complete: the last thing that it does."""
+    """Record that the set-up is complete; always its last step."""
     draft = STAMP.with_suffix(".new")
     draft.write_text(json.dumps(stamp, indent=1), encoding="utf-8")
-    draft.replace(STAMP)  # in one step: a kill leaves no half-written stamp
+    draft.replace(STAMP)  # atomic: a kill leaves no half-written stamp
 
 
 def venv_is_whole(lock_stamp: dict[str, str]) -> bool:
-    """Tell whether the environment was finished once, belongs to this Python and this folder, and runs."""
+    """Return whether the environment was completed, matches this Python and folder, and runs."""
     stamp = read_stamp()
     if any(stamp.get(key) != lock_stamp[key] for key in ("python", "root")):
         return False
@@ -260,23 +260,23 @@ def venv_is_whole(lock_stamp: dict[str, str]) -> bool:
 
 
 def make_venv() -> None:
-    """Make the environment afresh; what a killed run left behind cannot be trusted."""
+    """Create the environment from scratch; the remains of a killed run cannot be trusted."""
     if VENV.exists():
         say("the environment in .venv is unfinished or of another Python: making it afresh")
         shutil.rmtree(VENV)
-    # Started from inside an environment, this must use the Python that the environment was made of.
+    # When run inside a virtual environment, use its base interpreter.
     python = getattr(sys, "_base_executable", sys.executable)
     logged("Making the environment .venv", [python, "-m", "venv", str(VENV)])
 
 
 def pip(what: str, *arguments: str) -> None:
-    """Run the pip of the environment; the user's own Python settings stay out of it."""
+    """Run the environment's ``pip install``, isolated from the user's Python settings."""
     options = ["--disable-pip-version-check", "--no-input"]
     logged(what, [str(venv_program("python")), "-I", "-m", "pip", "install", *options, *arguments])
 
 
 def set_up(lock: str) -> None:
-    """Bring the environment to the state of the lock file; nothing to do is the usual case."""
+    """Bring the environment in line with the lock file; usually there is nothing to do."""
     wanted = wanted_stamp(lock)
     whole = venv_is_whole(wanted)
     stamp = read_stamp() if whole else {}
@@ -296,7 +296,7 @@ def set_up(lock: str) -> None:
 
 
 def logged(what: str, command: list[str]) -> None:
-    """Run a program with its output in the log; name it, and its own last word, if it fails."""
+    """Run a command with its output in the log; on failure, raise with its most relevant error line."""
     LOG.parent.mkdir(parents=True, exist_ok=True)
     with LOG.open("a", encoding="utf-8") as log:
         log.write(f"\n$ {' '.join(command)}\n")
@@ -312,7 +312,7 @@ def logged(what: str, command: list[str]) -> None:
 
 
 def last_word(output: str) -> str:
-    """Return the line of a program's output that says best why it failed."""
+    """Return the line of a command's output that best explains its failure."""
     if any(sign in output.lower() for sign in ("connection broken", "could not resolve", "temporary failure")):
         return "the network could not be reached"
     lines = [line.strip() for line in output.splitlines() if line.strip()]
@@ -324,7 +324,7 @@ def last_word(output: str) -> str:
 
 
 def start() -> int:
-    """Open the wizard, or size the example where there is no display."""
+    """Open the wizard, or size the example if there is no display."""
     supply_needs(testing=False)
     set_up(RUNTIME_LOCK)
     if has_display():
@@ -333,9 +333,9 @@ def start() -> int:
 
 
 def quote_example() -> int:
-    """Size the bundled example and say where the documents are."""
+    """Size the bundled example and print the paths of its documents."""
     say(f"no display here, so the example project {EXAMPLE.relative_to(ROOT)} is sized instead of opening the wizard")
-    shutil.rmtree(EXAMPLE_OUT, ignore_errors=True)  # or an older document would be shown as today's
+    shutil.rmtree(EXAMPLE_OUT, ignore_errors=True)  # otherwise an older document would be listed as new
     EXAMPLE_OUT.mkdir(parents=True)
     command = [str(venv_program("rackwright")), "quote", str(EXAMPLE), "--out", str(EXAMPLE_OUT)]
     status = subprocess.call(command, stdout=subprocess.DEVNULL)
@@ -350,9 +350,9 @@ def quote_example() -> int:
 
 
 def test_steps() -> dict[str, list[str]]:
-    """Return the checks by name; the last takes longest, and the others run beside it."""
+    """Return the checks by name; the last takes longest, and the others run in parallel with it."""
     ruff, pytest = str(venv_program("ruff")), [str(venv_program("python")), "-m", "pytest"]
-    # A file stays in one process, where its tests share what they made. Those that take longest come early by name.
+    # Each file stays in one process, where its tests share fixtures. The slowest files sort early by name.
     parallel = ["-n", "2", "--dist=loadfile", "--no-loadscope-reorder"]
     return {
         "lint": [ruff, "check", "."],
@@ -364,15 +364,15 @@ def test_steps() -> dict[str, list[str]]:
 
 
 def benchmark_command() -> list[str]:
-    """Return what measures: in one process, which should have the machine to itself."""
+    """Return the benchmark command: a single process, which should have the machine to itself."""
     quick = ["--benchmark-max-time=0.3", "--benchmark-min-rounds=3", "--benchmark-columns=min,median,rounds"]
     return [str(venv_program("python")), "-m", "pytest", "-s", *quick, "tests/benchmarks"]
 
 
 def run_step(name: str, command: list[str], *, whole: bool = False) -> bool:
-    """Run a program of the environment without a display; tell whether it ended well.
+    """Run a command of the environment without a display; return whether it succeeded.
 
-    With ``whole`` its output is printed at once when it has ended: another program prints meanwhile.
+    With ``buffered``, its output is printed only after it ends, because another command prints concurrently.
     """
     environment = {**os.environ, "QT_QPA_PLATFORM": "offscreen"}
     # The tests start Python many times: without compiled modules each start takes seconds.
@@ -398,15 +398,15 @@ def run_step(name: str, command: list[str], *, whole: bool = False) -> bool:
 
 
 def run_tests() -> int:
-    """Run every check, also after a failure, and name those that failed."""
+    """Run every check, continuing after failures, and list those that failed."""
     supply_needs(testing=True)
     set_up(DEV_LOCK)
     try:
         logged("Unpacking ifupdown2 and corosync", [sys.executable, str(ROOT / "installer" / "checkers.py")])
-    except SetupError as fault:  # the tests that need them say so
+    except SetupError as fault:  # the tests that need them report it
         say(str(fault))
     *others, longest = test_steps().items()
-    # One after the other beside the tests: alone, each would leave the other cores idle.
+    # Run the short checks in sequence alongside the tests: on its own, each would leave the other cores idle.
     beside = ThreadPoolExecutor(max_workers=1)
     try:
         answers = {name: beside.submit(run_step, name, command, whole=True) for name, command in others}
@@ -422,7 +422,7 @@ def run_tests() -> int:
 
 
 def run_benchmarks() -> int:
-    """Measure and print. No figure is judged: a failure means that something could not be measured."""
+    """Run the benchmarks and print the results. There are no thresholds: a failure means a measurement failed."""
     supply_needs(testing=True)
     set_up(DEV_LOCK)
     if not run_step("benchmarks", benchmark_command()):
@@ -438,7 +438,7 @@ COMMANDS = {
 
 
 def main(arguments: list[str] | None = None) -> int:
-    """Run one of the commands; whatever fails is said in a sentence."""
+    """Run one of the commands, reporting any failure in one sentence."""
     parser = argparse.ArgumentParser(description="Set up this checkout and use it.")
     meanings = "; ".join(f"{name}: {meaning}" for name, (_, meaning) in COMMANDS.items())
     parser.add_argument("command", choices=tuple(COMMANDS), help=meanings)

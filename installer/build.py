@@ -1,13 +1,13 @@
 #!/usr/bin/env python3
-"""Build what users install, on a Debian machine; what that needs is installed first.
+"""Build the distributable packages on a Debian machine, installing the build tools first.
 
     python3 installer/build.py windows    a setup for Windows, and the same program as a portable archive
     python3 installer/build.py deb        a package for Debian and its relatives
     python3 installer/build.py wheel      a package for pip
     python3 installer/build.py check      all of them, tried under Wine and in a fresh Debian 12 and 13
 
-The files are in ``dist``. The same commit gives the same bytes: everything inside is named by its hash in
-``requirements-packages.lock`` or ``installer/packages/windows-runtime.lock``, and carries the time of the commit.
+The output goes to ``dist``. Builds are reproducible: every input is pinned by hash in ``requirements-packages.lock`` or
+``installer/packages/windows-runtime.lock``, and every file has the commit's timestamp.
 """
 
 from __future__ import annotations
@@ -20,11 +20,11 @@ import sys
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parent.parent
-sys.path.insert(0, str(ROOT))  # started by its path, this file does not know the folder that it is in
+sys.path.insert(0, str(ROOT))  # when run as a script, the repository root is not on the path
 
 from installer import bootstrap  # noqa: E402
 
-# What each target uses of the system: a command, and the Debian package that has it.
+# System commands that each target needs, each with its Debian package.
 WINDOWS = {"makensis": "nsis", "x86_64-w64-mingw32-gcc": "gcc-mingw-w64-x86-64-win32", "zstd": "zstd"}
 TOOLS = {
     "windows": WINDOWS,
@@ -35,7 +35,7 @@ TOOLS = {
 
 
 def supply_tools(target: str) -> None:
-    """Install the programs that a target needs, or say how."""
+    """Install the programs that a target needs, or explain how."""
     needs = [bootstrap.Need(name, package, required=True) for name, package in TOOLS[target].items()]
     missing = [need for need in needs if shutil.which(need.name) is None]
     if missing and not bootstrap.may_install():
@@ -46,7 +46,7 @@ def supply_tools(target: str) -> None:
 
 
 def main(arguments: list[str] | None = None) -> int:
-    """Build one target; whatever fails is said in a sentence."""
+    """Build one target, reporting any failure in one sentence."""
     parser = argparse.ArgumentParser(description="Build what users install.")
     parser.add_argument("target", choices=tuple(TOOLS))
     target = parser.parse_args(arguments).target

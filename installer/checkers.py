@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
-"""Unpack Debian's ifupdown2 and corosync into ``build/checkers``: the tests let them judge the files of a hand-over.
+"""Unpack Debian's ifupdown2 and corosync into ``build/checkers``, to validate hand-over files in tests.
 
-They are never installed, since they would take over this machine's network. No script of a package runs.
+They are never installed, since they would take over this machine's network. No package script runs.
 """
 
 from __future__ import annotations
@@ -21,7 +21,7 @@ def _run(folder: Path, *command: str) -> str:
 
 
 def _download(folder: Path, *options: str) -> None:
-    """Fetch the packages, and the libraries of theirs that this machine lacks."""
+    """Download the packages and any of their libraries that this machine lacks."""
     apt = ("apt-get", "-o", "Acquire::Retries=3", *options)
     planned = _run(folder, *apt, "--simulate", "--no-install-recommends", "install", *PACKAGES)
     libraries = [line.split()[1] for line in planned.splitlines() if line.startswith("Inst lib")]
@@ -29,13 +29,13 @@ def _download(folder: Path, *options: str) -> None:
 
 
 def unpack() -> None:
-    """Make the folder, whole or not at all."""
+    """Create the checkers folder atomically."""
     HOME.parent.mkdir(exist_ok=True)
     with TemporaryDirectory(dir=HOME.parent) as name:
         folder = Path(name)
         try:
             _download(folder)
-        except subprocess.CalledProcessError:  # the machine's lists are old or gone: take lists of our own
+        except subprocess.CalledProcessError:  # the machine's package lists are stale or missing: use private ones
             (folder / "lists" / "partial").mkdir(parents=True)
             own = ("-o", f"Dir::State::Lists={folder / 'lists'}", "-o", f"Dir::Cache={folder}")
             _run(folder, "apt-get", *own, "update")

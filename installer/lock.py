@@ -1,8 +1,8 @@
 #!/usr/bin/env python3
-"""Write the lock files anew from ``pyproject.toml``; needs ``uv`` (``pip install uv``) and the network.
+"""Regenerate the lock files from ``pyproject.toml``; needs ``uv`` (``pip install uv``) and network access.
 
-Versions already locked stay unless ``--upgrade`` is given. The files hold hashes and no address, and hold for
-every supported Python and operating system at once.
+Locked versions are kept unless ``--upgrade`` is given. The files contain hashes but no index URL, and apply to every
+supported Python and operating system.
 """
 
 import subprocess
@@ -13,7 +13,7 @@ ROOT = Path(__file__).resolve().parent.parent
 COMPILE = ("uv", "pip", "compile", "--quiet", "--generate-hashes", "--universal", "--python-version", "3.11")
 # Wheels only, as bootstrap.py installs them; no header, which would quote the machine's own command line.
 PLAIN = ("--only-binary", ":all:", "--no-header", "--no-emit-index-url", "--no-emit-find-links")
-# The packages for users have everything in them, the extra for signatures too.
+# The distributable packages include everything, including the signature extra.
 PACKAGES = ("-c", "requirements.lock", "-c", "requirements-dev.lock", "--extra", "sign")
 LOCKS = {
     "requirements.lock": ("--group", "build"),

@@ -1,12 +1,12 @@
 #!/usr/bin/env python3
-"""Bring the languages in ``resources/locale`` in line with what the program says.
+"""Synchronise the translation files in ``resources/locale`` with the program's strings.
 
     python installer/translate.py        all of them
     python installer/translate.py fr     one; a language that is not there yet is begun
 
-Every sentence stands in a file under the place where it is said first: a module of the code, or a file of data. What is
-translated stays, what is new is left empty, what nobody says any more goes; a country holds only what is its own. Then
-the command lists what is still to be translated. Files beside it, such as ``mine.fr.json``, fill what is empty.
+Each string is listed under the section where it first occurs: a module or a data file. Existing translations are kept,
+new strings are left empty and unused ones are removed; a regional variant holds only its own differences. The command
+then lists the untranslated strings. Sibling files such as ``mine.fr.json`` fill in empty entries.
 """
 
 from __future__ import annotations
@@ -27,9 +27,9 @@ LOCALE = ROOT / "resources" / "locale"
 HEAD = "language"
 _SPEAKERS = ("Text", "tr")
 _ALIKE = frozenset(" .,:;()/+%×·–")
-"""Signs that most languages share: a sentence of them and of values needs no words."""
+"""Characters common to most languages: a string of only these and placeholders needs no translation."""
 _OF_NAMES = ("catalogue", "sources")
-"""Places of products and of titles, which are names unless a word in them is written small."""
+"""Sections of product names and titles, which need no translation unless they contain a lower-case word."""
 _SMALL = re.compile(r"\b[a-z]{3}")
 
 Words = Mapping[str, str]
@@ -37,7 +37,7 @@ Content = dict[str, dict[str, Any]]
 
 
 def main(arguments: list[str]) -> int:
-    """Write the files anew, and list what is to be translated."""
+    """Rewrite the translation files and list the untranslated strings."""
     sys.path.insert(0, str(ROOT))
     places = said()
     for tag in arguments or sorted(path.stem for path in LOCALE.glob("*.json") if "." not in path.stem):
@@ -56,16 +56,16 @@ def main(arguments: list[str]) -> int:
 
 
 def in_line(content: Mapping[str, Mapping[str, Any]], places: Words, *, whole: bool) -> Content:
-    """Return the content of a file with each sentence at its place.
+    """Return a translation file's content with each string in its section.
 
     Parameters
     ----------
     content
-        What the file holds: its head, and words by place.
+        The file's current content: its header, and translations by section.
     places
-        Every sentence with its place.
+        The section of every English string.
     whole
-        Whether it is to have every sentence, and not only those that a country says in its own way.
+        Whether to include every string, rather than only a regional variant's differences.
     """
     known = {english: own for place, words in content.items() if place != HEAD for english, own in words.items() if own}
     renewed: Content = {HEAD: dict(content[HEAD])}
@@ -76,12 +76,12 @@ def in_line(content: Mapping[str, Mapping[str, Any]], places: Words, *, whole: b
 
 
 def written(content: Content) -> str:
-    """Return the text of a file."""
+    """Return the JSON text of a translation file."""
     return json.dumps(content, ensure_ascii=False, indent=2) + "\n"
 
 
 def said() -> dict[str, str]:
-    """Return every English sentence with the place where it is said first."""
+    """Return every English string with the section where it first occurs."""
     places: dict[str, str] = {}
     for path in sorted((ROOT / "wizard").rglob("*.py")):
         for sentence in literals(path):
@@ -93,12 +93,12 @@ def said() -> dict[str, str]:
 
 
 def literals(path: Path) -> Iterator[str]:
-    """Yield what a module gives to ``Text`` and ``tr``, in its order.
+    """Yield the strings that a module passes to ``Text`` and ``tr``, in source order.
 
     Raises
     ------
     SyntaxError
-        If something of it is no literal: it could not be translated.
+        If one is not a literal, because it could not be translated.
     """
     calls = [one for one in ast.walk(ast.parse(path.read_text(encoding="utf-8"))) if isinstance(one, ast.Call)]
     for call in sorted(calls, key=lambda one: (one.lineno, one.col_offset)):
@@ -118,7 +118,7 @@ def _branches(node: ast.expr) -> Iterator[ast.expr]:
 
 
 def _data() -> Iterator[tuple[str, Iterable[str]]]:
-    """Yield what files of data say, and the names of countries, which Qt knows in English."""
+    """Yield the strings of the data files by section, and Qt's English country names."""
     from wizard.persistence.catalogues import bundled_catalogue
     from wizard.ui.text.countries import english_names
 
@@ -137,7 +137,7 @@ def _data() -> Iterator[tuple[str, Iterable[str]]]:
 
 
 def _values(data: Any, *keys: str) -> Iterator[str]:
-    """Yield every text that stands under one of the keys, however deep."""
+    """Yield every string stored under one of ``keys``, at any depth."""
     if isinstance(data, Mapping):
         for key, value in data.items():
             if key in keys and isinstance(value, str):

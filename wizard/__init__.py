@@ -1,8 +1,8 @@
-"""Rackwright: from what a customer runs to a sized, explained and priced Proxmox infrastructure."""
+"""Rackwright: size, explain and price a Proxmox infrastructure for a customer's workload."""
 
 import os
 
-# Pydantic asks every package that is installed beside this program for plugins: none belongs to it, and it takes long.
+# Pydantic scans every installed package for plugins. This program uses none, and the scan is slow.
 os.environ.setdefault("PYDANTIC_DISABLE_PLUGINS", "__all__")
 
 __version__ = "0.1.0"

@@ -1,4 +1,4 @@
-"""``python -m wizard`` is ``rackwright``."""
+"""Run the ``rackwright`` command as ``python -m wizard``."""
 
 from wizard.cli import main
 

@@ -1,4 +1,4 @@
-"""Composition root of the desktop program: the only place where window, engine and edges meet."""
+"""Composition root of the desktop application: wires the window to the engine and to file I/O."""
 
 from __future__ import annotations
 
@@ -41,38 +41,38 @@ if TYPE_CHECKING:
     from wizard.process import Run
     from wizard.ui.state.services import Services
 
-# Importing this module is quick: the start page stands before the rest of the program is read.
+# Keep this module quick to import: the start page is shown before the rest of the program is imported.
 
 
 class _Memory:
-    """Recent files and choices in the settings file. What cannot be written is forgotten, without a word.
+    """Recent files and preferences, stored in the settings file. Write errors are ignored.
 
-    A disk may take a tenth of a second until it has kept them: the window does not wait for it.
+    Writing can take a tenth of a second, so it runs in a background thread.
     """
 
     def __init__(self) -> None:
         self._writing: Thread | None = None
 
     def paths(self) -> list[Path]:
-        """Return the recent files; some may be gone by now."""
+        """Return the recent files; some may no longer exist."""
         self._wait()
         return recent_files()
 
     def remember(self, path: Path) -> None:
-        """Put a file first."""
+        """Move a file to the top of the recent files."""
         self._change(lambda settings: settings.with_recent(path))
 
     def forget(self, path: Path) -> None:
-        """Leave a file away that is gone."""
+        """Remove a file from the recent files."""
         self._change(lambda settings: settings.without_recent(path))
 
     def get(self, name: str) -> str | None:
-        """Return a choice."""
+        """Return a preference, or None if it is not set."""
         self._wait()
         return remembered(name)
 
     def set(self, name: str, value: str) -> None:
-        """Remember a choice."""
+        """Store a preference."""
         self._change(lambda settings: settings.model_copy(update={name: value}))
 
     def _change(self, change: Callable[[Settings], Settings]) -> None:
@@ -93,19 +93,19 @@ class _Memory:
 
 
 class _Outset:
-    """What the start page needs."""
+    """The minimal services that the start page needs."""
 
     def __init__(self) -> None:
         self.recent = self.choices = _Memory()
         self.languages = LANGUAGES
 
     def whole(self) -> Services:
-        """Return the rest, with the same memory."""
+        """Return the full set of services, sharing this settings store."""
         return services(self.choices)
 
 
 def _own_sizer() -> Sizer:
-    # Catalogue and rulebook are read beside the window, by the first sizing.
+    # The first sizing loads the catalogue and rulebook, on the worker thread.
     from wizard.flow.sizing import own_sizer
 
     return own_sizer()
@@ -193,8 +193,8 @@ def _draft(inventory: Inventory, words: Language, reading: Reading) -> Draft:
 
 
 def services(memory: _Memory | None = None) -> Services:
-    """Join the window to the real engine and the real files: one list, longer than other functions, with all of it."""
-    # What is slow to import is imported when it is first used, so that the window stands early.
+    """Wire up the real engine and file I/O; deliberately one long list of all services."""
+    # Slow modules are imported on first use, so that the window appears early.
     from wizard.flow.prices.service import PriceDesk
     from wizard.flow.project.opening import open_project
     from wizard.flow.tender.service import TenderDesk
@@ -205,7 +205,7 @@ def services(memory: _Memory | None = None) -> Services:
     from wizard.process import OwnProcess
     from wizard.ui.state.services import Services
 
-    # One for each window, until the prices in use are others.
+    # These caches are per window; the sizer is reloaded when the active prices change.
     sizer, particulars, words = cache(_own_sizer), cache(own_particulars), cache(own_words)
 
     def branded() -> None:
@@ -263,7 +263,7 @@ def _first_language(chosen: str | None) -> Language:
 
 
 def main(path: str | None = None) -> int:
-    """Open the wizard, with a project if one is named; returns the exit status."""
+    """Run the application, optionally opening a project, and return the exit status."""
     app = QApplication.instance() or QApplication(sys.argv[:1])
     assert isinstance(app, QApplication)
     keep_pace()
@@ -286,7 +286,7 @@ def main(path: str | None = None) -> int:
     window.behaviour.open_in_place()
     window.show()
     if path is not None:
-        app.processEvents()  # the window is seen while the project is read
+        app.processEvents()  # show the window before loading the project
         QTimer.singleShot(0, window, lambda: window.open_path(Path(path)))
     try:
         return app.exec()

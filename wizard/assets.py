@@ -1,4 +1,4 @@
-"""Find the data that travels with the program: in a checkout, a wheel and a frozen build."""
+"""Locate bundled data files in a checkout, a wheel or a frozen build."""
 
 from enum import StrEnum
 from functools import cache
@@ -8,7 +8,7 @@ _PACKAGE = Path(__file__).resolve().parent
 
 
 class Assets(StrEnum):
-    """Folders that live at the top of the repository and inside the installed package."""
+    """Data folders, located at the repository root or inside the installed package."""
 
     RESOURCES = "resources"
     TEMPLATES = "templates"
@@ -16,7 +16,7 @@ class Assets(StrEnum):
 
 @cache
 def folder(kind: Assets) -> Path:
-    """Return the folder of ``kind``.
+    """Return the path of the data folder ``kind``.
 
     Raises
     ------

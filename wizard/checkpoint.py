@@ -1,8 +1,8 @@
-"""Checkpoints of long work: whoever asked for it may let it wait there, or end it.
+"""Cooperative checkpoints at which long-running work can be paused or cancelled.
 
-A loop over many things is one over ``with_checkpoints(things)``; one call over ten thousand of them, such as writing
-them as JSON at once, has none, so they are written one by one. Work beside the window waits at a checkpoint while the
-window has its turn (``ui/pace.py``): two threads that want the interpreter at once take twice as long.
+Long loops iterate over ``with_checkpoints(items)``. A single native call over ten thousand items, such as dumping them
+as JSON, has no checkpoint, so such items are processed one by one. Background work pauses at a checkpoint while the GUI
+thread is busy (``ui/runtime/responsiveness.py``): two threads that compete for the GIL take twice as long.
 """
 
 from __future__ import annotations
@@ -17,24 +17,24 @@ _AT_ONCE = 250
 
 
 def _do_nothing() -> None:
-    """Do nothing: outside of :func:`at_checkpoints` no one waits or ends the work."""
+    """Do nothing; the default when no checkpoint callback is installed."""
 
 
 _at_checkpoint: ContextVar[Callable[[], None]] = ContextVar("at_checkpoint", default=_do_nothing)
 
 
 def checkpoint() -> None:
-    """Call what was given to :func:`at_checkpoints`: it may wait there, or raise to end the work.
+    """Call the installed checkpoint callback, which may block, or raise to cancel the work.
 
-    Whatever takes longer than a person notices calls it every few milliseconds, where it holds nothing that an
-    exception would leave half done.
+    Work that takes noticeably long calls this every few milliseconds, at points where an exception leaves nothing half
+    done.
     """
     _at_checkpoint.get()()
 
 
 @contextmanager
 def at_checkpoints(say: Callable[[], None]) -> Iterator[None]:
-    """Call ``say`` at every checkpoint of the work inside; what it raises ends that work."""
+    """Call ``callback`` at every checkpoint inside the block; it cancels the work by raising."""
     before = _at_checkpoint.set(say)
     try:
         yield
@@ -51,5 +51,5 @@ def with_checkpoints(items: Iterable[T]) -> Iterator[T]:
 
 
 def some_at_once(items: tuple[T, ...]) -> Iterator[tuple[T, ...]]:
-    """Yield ``items`` in parts that native code is done with in a moment, with a checkpoint before each."""
+    """Yield ``items`` in batches small enough for a quick native call, with a checkpoint before each."""
     return with_checkpoints(items[start : start + _AT_ONCE] for start in range(0, len(items), _AT_ONCE))

@@ -1,4 +1,4 @@
-"""Work in a process of its own: while native code packs a file nobody else gets the interpreter, the window neither."""
+"""Run work in a second process: native code that compresses a file holds the GIL and would freeze the GUI."""
 
 from __future__ import annotations
 
@@ -26,34 +26,34 @@ if TYPE_CHECKING:
 T = TypeVar("T")
 Tell = Callable[[Any], None]
 FROZEN_SWITCH: Final = "--read-workbook"
-"""First argument of a program in one piece that is to be its own reader of workbooks."""
+"""First argument that makes a frozen build run as the workbook reader subprocess."""
 _LISTEN_SECONDS: Final = 0.02
-"""So often either side looks for what the other has to say."""
+"""Interval at which each process polls the pipe."""
 _PATIENCE_SECONDS: Final = 2.0
-"""So long stopped work may take to its next checkpoint; then its process is left to itself."""
+"""Time allowed for cancelled work to reach its next checkpoint; then its process is abandoned."""
 _STOP: Final = b"stop"
 
 
 class _Stopped(BaseException):
-    """Nobody awaits the answer any more: no error, and nothing that handles errors may take it for one."""
+    """The caller cancelled the work. A BaseException, so that error handlers do not catch it."""
 
 
 class Run(Protocol):
-    """Does some work, here or elsewhere: :func:`here`, or :meth:`OwnProcess.run`."""
+    """Runs a function, either in this process or in the worker process."""
 
     def __call__(self, work: Callable[..., T], tell: Tell | None = None) -> T:
-        """Return what ``work`` returns; it gets its way of telling as last argument if there is one."""
+        """Return the result of ``work``, which gets a progress callback as last argument if one is given."""
 
 
 def here(work: Callable[..., T], tell: Tell | None = None) -> T:
-    """Do the work in this process."""
+    """Run ``work`` in the current process."""
     return work() if tell is None else work(tell)
 
 
 class OwnProcess:
-    """A second process that does one thing after the other. It ends with this one.
+    """A child process that runs one task at a time and ends with its parent.
 
-    Where there can be no second process, or it was killed, the work is done in this one.
+    If it cannot be started or was killed, the task runs in the current process.
     """
 
     def __init__(self) -> None:
@@ -61,24 +61,24 @@ class OwnProcess:
         self._free = Lock()
 
     def begin(self, module: str) -> None:
-        """Begin the process now, and read there what the first work needs, so that it need not wait."""
+        """Start the process and import ``module`` in it, so that the first task need not wait."""
         self.run(partial(_read, module))
 
     def run(self, work: Callable[..., T], tell: Tell | None = None) -> T:
-        """Return what ``work`` returns there.
+        """Run ``work`` in the child process and return its result.
 
         Parameters
         ----------
         work
-            A function of a module, with its values (`functools.partial`): they are copied. A checkpoint that ends the
-            work here ends it there too, where it cleans up behind itself.
+            A module-level function with its arguments (`functools.partial`), which are pickled. Cancelling at a
+            checkpoint in this process also cancels the work in the child, where it cleans up.
         tell
-            Is told here what the work tells there; the work gets its way of telling as last argument.
+            Receives the progress reported in the child; ``work`` gets a callback as its last argument.
 
         Raises
         ------
         Exception
-            What the work raises, with the trace from there as a note.
+            Any exception raised by the work, with the child's traceback as a note.
         """
         with self._turn():
             try:
@@ -105,7 +105,7 @@ class OwnProcess:
         if self._line is None or self._line.closed:
             from multiprocessing import get_context
 
-            # The current folder may be the customer's: its modules stay out.
+            # The working directory may be the customer's: do not import modules from it.
             os.environ.setdefault("PYTHONSAFEPATH", "1")
             context = get_context("spawn")
             line, there = context.Pipe()
@@ -116,7 +116,7 @@ class OwnProcess:
 
 
 class _Copier(pickle.Pickler):
-    """Copies with checkpoints: large values take a while, in native code too."""
+    """Pickler with checkpoints: large values are slow to pickle, even in native code."""
 
     def reducer_override(self, value: Any) -> Any:
         checkpoint()
@@ -130,7 +130,7 @@ def _copied(value: Any) -> bytes:
 
 
 def _answer(line: Line, tell: Tell | None) -> tuple[str, Any]:
-    """Wait for the answer. If the work is ended here, wait until it has ended there."""
+    """Wait for the child's result. On cancellation, wait until the child has stopped too."""
     try:
         while True:
             while not line.poll(_LISTEN_SECONDS):
@@ -156,7 +156,7 @@ def _whole(kind: type[Exception], values: tuple[Any, ...], state: dict[str, Any]
     return error
 
 
-# --- there ------------------------------------------------------------------------------------------------------------
+# --- child process ----------------------------------------------------------------------------------------------
 
 
 def _read(module: str) -> None:
@@ -164,12 +164,12 @@ def _read(module: str) -> None:
 
 
 def _serve(line: Line) -> None:
-    """Do what is asked, until nobody is left to ask."""
+    """Run requested tasks until the parent closes the pipe."""
     signal.signal(signal.SIGINT, signal.SIG_IGN)
     with rare_collection(), suppress(EOFError, OSError):
         while True:
             asked = line.recv_bytes()
-            # What was to be stopped may have been done already.
+            # A stop request may arrive after its task has finished.
             if asked != _STOP:
                 line.send(_done(line, asked))
                 gc.collect()
@@ -192,25 +192,25 @@ def _done(line: Line, asked: bytes) -> tuple[str, Any]:
             return "done", work(lambda value: line.send(("told", value))) if tells else work()
     except _Stopped:
         return "stopped", None
-    except Exception as error:  # noqa: BLE001 - whatever went wrong is raised where the work was asked for
+    except Exception as error:  # noqa: BLE001 - every error is re-raised in the parent process
         return "raised", _parts(error)
 
 
 def _parts(error: Exception) -> tuple[type[Exception], tuple[Any, ...], dict[str, Any]]:
-    """Return what an exception is made of, with its trace: many cannot be copied whole."""
+    """Return an exception's type, arguments and state, with its traceback; many cannot be pickled whole."""
     note_trace(error)
     kind, values, *state = cast("tuple[Any, ...]", error.__reduce__())
     parts = kind, values, dict(*state)
     try:
         pickle.dumps(parts)
-    except Exception:  # noqa: BLE001 - what it holds decides for itself whether it can be copied
+    except Exception:  # noqa: BLE001 - pickling arbitrary objects can raise anything
         return RuntimeError, (), {"__notes__": error.__notes__}
     return parts
 
 
 @contextmanager
 def rare_collection() -> Iterator[None]:
-    """Look for unreachable objects rarely: a document is made of many objects, and nearly all of them are in use."""
+    """Raise the garbage collection threshold: building a document creates many objects, nearly all live."""
     before = gc.get_threshold()
     gc.set_threshold(100_000, *before[1:])
     try:

@@ -1,7 +1,7 @@
-"""How a fault of the program came about, for those who mend it. What the project holds is not in it.
+"""Format tracebacks for bug reports without leaking project data.
 
-An exception often quotes the value that it stumbled over: a customer's name, a purchase price. So its words are kept
-only where they can name nothing but code, and files of this computer are named without their folders.
+Exception messages often quote the offending value, such as a customer's name or a purchase price. A message is
+therefore kept only if it can refer to nothing but code, and file paths are shortened.
 """
 
 from __future__ import annotations
@@ -12,17 +12,17 @@ from pathlib import PurePath
 from typing import Final
 
 _NAMES_CODE: Final = (ArithmeticError, AttributeError, ImportError, NameError, NotImplementedError, TypeError)
-"""Exceptions that speak of names and types of the program."""
+"""Exceptions whose messages mention only identifiers and types."""
 _ELSEWHERE: Final = "In another process:\n"
 
 
 def trace_of(error: BaseException) -> str:
-    """Return the way to a fault and to those that led to it, the latest last."""
+    """Return the sanitised traceback of an exception and its causes, the most recent last."""
     return "\n\n".join("\n".join(_one(each)) for each in reversed(list(_chain(error))))
 
 
 def note_trace(error: BaseException) -> None:
-    """Put the way to a fault into the exception, which is raised again in another process."""
+    """Attach the sanitised traceback as a note, for re-raising the exception in another process."""
     error.add_note(_ELSEWHERE + trace_of(error))
 
 
@@ -45,7 +45,7 @@ def _one(error: BaseException) -> Iterator[str]:
 
 
 def _place(file: str) -> str:
-    """Return a file from the package on that it belongs to.
+    """Return a source path relative to its package.
 
     Examples
     --------

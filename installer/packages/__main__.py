@@ -1,4 +1,4 @@
-"""``installer/build.py`` starts this in the environment of the checkout."""
+"""Build one packaging target; run by ``installer/build.py`` in the checkout's environment."""
 
 from __future__ import annotations
 
@@ -31,7 +31,7 @@ TARGETS: dict[str, Callable[[], list[Path]]] = {
 
 
 def main(target: str) -> int:
-    """Build, and print each file with its hash, which a release names beside it."""
+    """Build a target and print each file with its hash, for the release notes."""
     os.environ["SOURCE_DATE_EPOCH"] = str(contents.moment())
     try:
         for path in TARGETS[target]():

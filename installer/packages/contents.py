@@ -1,4 +1,4 @@
-"""What the packages for users hold: the program and all that it needs, from files that the lock names by hash."""
+"""Contents of the distributable packages: the program and its dependencies, from wheels pinned by hash."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ WORK: Final = ROOT / "build" / "packages"
 DIST: Final = ROOT / "dist"
 
 LINUX: Final = tuple(f"manylinux_2_{minor}_x86_64" for minor in range(36, 4, -1))
-"""Down from the C library of the oldest Debian that the program runs on."""
+"""Platform tags, descending from the glibc version of the oldest supported Debian."""
 WINDOWS: Final = ("win_amd64",)
 
 _ENTRY: Final = re.compile(r"^(?P<name>[\w.-]+)==.*\n(?:[ \t].*\n)*", re.MULTILINE)
@@ -28,12 +28,12 @@ _HASH: Final = re.compile(r"--hash=sha256:(\w+)")
 _UNUSED: Final = re.compile(
     "|".join(
         (
-            # The program is made of widgets: Qt's other way to build windows, and its tools, are half of it.
+            # The program uses only Qt Widgets; QML and the developer tools are half of PySide6.
             r"^PySide6/.*(qml|quick|designer|help|sql|test|concurrent|uitools|labs|uic|shadertools|opengl32sw|compositor)",
             r"^PySide6/(Qt/)?(metatypes|typesystems|include|glue|doc|support|scripts|libexec|resources)/",
             r"^PySide6/(assistant|linguist|lrelease|lupdate|balsam\w*|qsb|rcc)(\.exe)?$",
             r"^PySide6/(Qt/)?translations/(?!qtbase_)",
-            # A newer one comes with Python.
+            # Python ships a newer C++ runtime.
             r"^(PySide6|shiboken6)/(concrt|msvcp|vc\w+)140\w*\.dll$",
             r"(^|/)(tests?|__pycache__)/|\.(pyi|lib|h|pxd|pyx)$|\.dist-info/(RECORD$|WHEEL$|sboms/)",
         )
@@ -43,19 +43,19 @@ _UNUSED: Final = re.compile(
 
 
 def locked() -> dict[str, str]:
-    """Return what the lock says of each package, for every system at once."""
-    # Its conditions only leave out what harms nobody; pip would judge them by the machine that builds.
+    """Return the lock file's entry for each package, without environment markers."""
+    # The markers only exclude harmless packages, and pip would evaluate them for the build machine.
     text = re.sub(r" ;[^\\\n]*", " ", LOCK.read_text(encoding="utf-8"))
     return {entry["name"]: entry[0] for entry in _ENTRY.finditer(text)}
 
 
 def program_packages() -> list[str]:
-    """Return the names of what the program needs while it runs."""
+    """Return the names of the runtime dependencies."""
     return list(locked())
 
 
 def fetched(names: Iterable[str], platforms: Sequence[str], python: str) -> list[Path]:
-    """Return the wheels of packages for a system and a Python such as 3.13; pip compares their hashes."""
+    """Download the wheels for a platform and a Python version such as 3.13; pip verifies their hashes."""
     options = ["--only-binary=:all:", "--python-version", python, *(f"--platform={each}" for each in platforms)]
     place, entries = WORK / "files" / f"{platforms[0]}-{python}", [locked()[name] for name in names]
     if len(_present(place, entries)) < len(entries):
@@ -68,20 +68,21 @@ def fetched(names: Iterable[str], platforms: Sequence[str], python: str) -> list
 
 
 def _present(place: Path, entries: Sequence[str]) -> list[Path]:
-    """Return the files of a folder whose hashes the lock names, in its order."""
+    """Return the files in a folder whose hashes are in the lock entries, in lock order."""
     files = {sha256(path.read_bytes()).hexdigest(): path for path in place.glob("*")}
     return [files[each] for entry in entries for each in _HASH.findall(entry) if each in files]
 
 
 def unpack(wheels: Iterable[Path], into: Path) -> None:
-    """Lay the content of wheels into one folder, without what the program never uses.
+    """Extract wheels into one folder, skipping files that the program never uses.
 
-    Wheels of one package for several Pythons may lie in one another: only their native modules differ, by name.
+    Wheels of one package for several Pythons can be overlaid: only their native modules differ, and those have distinct
+    names.
 
     Raises
     ------
     ValueError
-        If two of them have another content for one file.
+        If two wheels have different content for the same file.
     """
     for wheel in wheels:
         with zipfile.ZipFile(wheel) as archive:
@@ -97,7 +98,7 @@ def unpack(wheels: Iterable[Path], into: Path) -> None:
 
 
 def built_wheel() -> Path:
-    """Build the wheel of the program, and return it."""
+    """Build the program's wheel and return its path."""
     command = [sys.executable, "-m", "hatchling", "build", "--target", "wheel", "--directory", str(DIST)]
     logged("Building the wheel", command)
     return DIST / f"rackwright-{version()}-py3-none-any.whl"
@@ -111,14 +112,14 @@ def version() -> str:
 
 
 def moment() -> int:
-    """Return the time of the commit in seconds: what is packed carries it, so that it comes out the same again."""
+    """Return the commit time in seconds; packaged files use it, so that builds are reproducible."""
     command = ["git", "log", "-1", "--format=%ct"]
     said = subprocess.run(command, cwd=ROOT, capture_output=True, text=True, check=False)
     return int(said.stdout) if said.returncode == 0 and said.stdout.strip() else 1_600_000_000
 
 
 def settle(folder: Path) -> None:
-    """Give everything in a folder the time of the commit and the usual rights."""
+    """Give everything in a folder the commit time and standard permissions."""
     for path in (folder, *folder.rglob("*")):
         if not path.is_symlink():
             path.chmod(0o755 if path.is_dir() or path.stat().st_mode & 0o100 else 0o644)

@@ -1,7 +1,7 @@
-"""The package for Debian and its relatives: the program with its libraries, run by the Python of the system.
+"""Build the Debian package: the program and its libraries, run by the system Python.
 
-That Python gets its security fixes from Debian. The native modules are there for each version that the program takes,
-side by side, so one package fits Debian 12 and 13.
+That Python gets its security fixes from Debian. Native modules are included for every supported Python version, so one
+package fits Debian 12 and 13.
 """
 
 from __future__ import annotations
@@ -29,7 +29,7 @@ _CLEAN: Final = "#!/bin/sh\nset -e\npy3clean -p rackwright\n"
 
 
 def built() -> Path:
-    """Build the package, and return it."""
+    """Build the package and return its path."""
     root = laid_out()
     target = contents.DIST / f"rackwright_{contents.version()}_amd64.deb"
     contents.DIST.mkdir(exist_ok=True)
@@ -39,7 +39,7 @@ def built() -> Path:
 
 
 def laid_out() -> Path:
-    """Return a folder that holds everything as it will lie on the user's system."""
+    """Create and return a folder with all files as they will be installed."""
     root = contents.WORK / "deb"
     shutil.rmtree(root, ignore_errors=True)
     home, library = root / _HOME, root / _HOME / "lib" / "python3" / "site-packages"
@@ -47,7 +47,7 @@ def laid_out() -> Path:
     pythons = [f"{OLDEST[0]}.{minor}" for minor in range(OLDEST[1], NEWEST[1] + 1)]
     for python in pythons:
         contents.unpack(contents.fetched(contents.program_packages(), contents.LINUX, python), library)
-        # An environment of the system's Python, whichever of them that is.
+        # Make the environment work with any supported version of the system Python.
         (home / "lib" / f"python{python}").symlink_to("python3")
     contents.unpack([contents.built_wheel()], library)
     (home / "bin").mkdir()

@@ -1,4 +1,4 @@
-"""Try the packages as a user has them: install, make an offer, compare it with one made here, remove, look around."""
+"""Smoke-test the packages: install, create and compare an offer, uninstall, check for leftovers."""
 
 from __future__ import annotations
 
@@ -22,16 +22,16 @@ _FILES: Final = Path(__file__).parent / "files"
 _EXAMPLE: Final = contents.ROOT / "templates" / "examples" / "small-company-ha.json"
 _DAY: Final = ("--on", "2026-11-22")
 DEBIAN: Final = ("bookworm", "trixie")
-"""Debian 12 and 13, as their archive calls them."""
+"""The suite names of Debian 12 and 13."""
 _DESKTOP: Final = ("desktop-file-utils", "shared-mime-info", "libglib2.0-bin")
-"""What every desktop has, and finds the program of a file with."""
+"""Packages that every desktop has for associating files with programs."""
 _VIEWER: Final = "[Desktop Entry]\nType=Application\nName=Viewer\nExec=true %f\nMimeType=application/pdf;\n"
 _PATIENCE_SECONDS: Final = 120
-"""So long the end of a program may take on Windows, where it removes itself after it has returned."""
+"""Timeout for opening a project, and for the Windows uninstaller, which runs on after it returns."""
 
 
 def fingerprint(command: Sequence[str], project: str, environment: dict[str, str]) -> str:
-    """Return the fingerprint that a program prints of a project's sizing."""
+    """Size a project with ``command`` and return the fingerprint that it prints."""
     done = subprocess.run([*command, "size", project, *_DAY], env=environment, capture_output=True, check=False)
     found = re.search(rb"^Fingerprint: (\w{64})", done.stdout, re.MULTILINE)
     if found is None:
@@ -40,18 +40,18 @@ def fingerprint(command: Sequence[str], project: str, environment: dict[str, str
 
 
 def expected() -> str:
-    """Return the fingerprint that this checkout gives."""
+    """Return the example's fingerprint as computed by this checkout."""
     return fingerprint([sys.executable, "-m", "wizard"], str(_EXAMPLE), dict(os.environ))
 
 
 def demand(holds: object, what: str) -> None:
-    """Say in one sentence what a package did not do."""
+    """Raise a set-up error describing ``failure`` unless ``condition`` holds."""
     if not holds:
         raise SetupError(f"The packages were tried, and {what}.")
 
 
 def opened(settings: Path, project: str) -> bool:
-    """Tell whether the window has opened a project, which is first among its recent files then."""
+    """Wait for a project to appear in the recent files; return whether it did in time."""
     end = time.monotonic() + _PATIENCE_SECONDS
     while time.monotonic() < end:
         if settings.is_file() and project in settings.read_text(encoding="utf-8"):
@@ -61,13 +61,13 @@ def opened(settings: Path, project: str) -> bool:
 
 
 def held(*folders: Path) -> dict[Path, bytes]:
-    """Return what the files of some folders hold."""
+    """Return the content of every file in the given folders."""
     return {path: path.read_bytes() for one in folders for path in one.rglob("*") if path.is_file()}
 
 
 @contextmanager
 def screen() -> Iterator[str]:
-    """Yield the name of a screen of its own: only on one does Qt load what draws a user's window."""
+    """Yield the name of a private Xvfb display; Qt loads its real platform plugin only with a display."""
     command = ["Xvfb", "-displayfd", "1", "-noreset", "-nolisten", "tcp", "-screen", "0", "1500x960x24"]
     with subprocess.Popen(command, stdout=PIPE, stderr=DEVNULL, text=True) as server:
         try:
@@ -79,7 +79,7 @@ def screen() -> Iterator[str]:
 
 
 class Wine:
-    """A fresh Windows of its own."""
+    """A fresh, private Wine prefix."""
 
     def __init__(self, display: str) -> None:
         self.home = contents.WORK / "wine"
@@ -105,17 +105,17 @@ class Wine:
                 logged("Compiling what Wine lacks", compiler)
 
     def run(self, *command: str) -> int:
-        """Run a program there, and return how it ended."""
-        # Wine's programs cannot begin with the null device, so they get pipes.
+        """Run a program under Wine and return its exit status."""
+        # Wine programs cannot start with the null device as a standard stream, so they get pipes.
         done = subprocess.run(["wine", *command], env=self.environment, input=b"", capture_output=True, check=False)
         if done.returncode != 0:
             say(done.stderr.decode(errors="replace")[-500:])
         return done.returncode
 
     def double_click(self, project: Path, settings: Path) -> bool:
-        """Open a project with the program that the user's registry ties to its ending; tell whether it did.
+        """Open a project with the program registered for its extension; return whether it opened.
 
-        Wine's own desktop looks only for what is tied for all users.
+        Reads the user's registry directly, because Wine's shell only honours machine-wide associations.
         """
         kind = self._registered(project.suffix)
         program, _, rest = self._registered(rf"{kind}\shell\open\command").removeprefix('"').partition('"')
@@ -132,23 +132,23 @@ class Wine:
         return "" if found is None else found[1]
 
     def wait(self) -> None:
-        """Wait until everything there has ended."""
+        """Wait until all Wine processes have ended."""
         subprocess.run(["wineserver", "--wait"], env=self.environment, check=False)
 
     def end(self) -> None:
-        """End what still runs there, and remove it all."""
+        """Kill the remaining Wine processes and delete the prefix."""
         subprocess.run(["wineserver", "--kill"], env=self.environment, check=False)
         self.wait()
         shutil.rmtree(self.home)
 
     def files(self) -> set[str]:
-        """Return the user's files, without what Windows keeps for itself."""
+        """Return the paths in the user profiles, except temporary files."""
         users = self.home / "drive_c" / "users"
         return {str(path.relative_to(users)) for path in users.rglob("*") if "Temp" not in path.parts}
 
 
 def windows(setup: Path, portable: Path, display: str) -> None:
-    """Install the setup under Wine, use it, install it once more over itself, and remove it; then try the archive."""
+    """Under Wine, install, use, reinstall and uninstall the setup; then test the portable archive."""
     wine = Wine(display)
     try:
         _use(wine, setup)
@@ -243,7 +243,7 @@ def debian(package: Path, suite: str, display: str) -> None:
 
 
 def _double_click(root: Path, plain: dict[str, str]) -> None:
-    """Open a project, and look for the program under the PDF of an offer, as the desktop in a system does."""
+    """Check that a project opens on double click, and that "Open with" lists the program for a PDF."""
     inside = ["chroot", str(root)]
     entries = root / "usr/share/applications"
     found = [f"/{path.relative_to(root)}" for path in entries.glob("*rackwright*")]
@@ -256,7 +256,7 @@ def _double_click(root: Path, plain: dict[str, str]) -> None:
     demand("zz-rackwright-offer.desktop" in others, '"Open with" does not offer the program for a PDF')
     shutil.copyfile(_EXAMPLE, root / "srv/Mühle.rackwright")
     own = {**plain, "RACKWRIGHT_CONFIG": "/srv/settings", "HOME": "/srv"}
-    # The program goes on when this has returned, so it has no pipe that would be waited for.
+    # The program keeps running after this returns, so give it no pipe that would be waited on.
     subprocess.run(
         [*inside, "gio", "open", "/srv/Mühle.rackwright"], env=own, stdout=DEVNULL, stderr=DEVNULL, check=True
     )
@@ -265,12 +265,12 @@ def _double_click(root: Path, plain: dict[str, str]) -> None:
         demand(there, "a double click on a project did not open it")
     finally:
         for process in Path("/proc").glob("[0-9]*"):
-            with suppress(OSError):  # it may have ended by itself
+            with suppress(OSError):  # the process may already have exited
                 if (process / "root").readlink() == root:
                     os.kill(int(process.name), signal.SIGTERM)
 
 
 def _archive() -> str:
-    """Return the archive that this machine's own packages come from."""
+    """Return the Debian mirror that this machine uses."""
     command = ["apt-get", "indextargets", "--format", "$(SITE)", "Created-By: Packages", "Component: main"]
     return subprocess.run(command, capture_output=True, text=True, check=True).stdout.split()[0]

@@ -1,4 +1,4 @@
-"""The setup for Windows and its portable form: the program, its libraries and a Python, in one folder."""
+"""Build the Windows setup and portable archive: the program, its libraries and a Python in one folder."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ _ICON_SIZES: Final = (16, 24, 32, 48, 64, 256)
 
 
 def built() -> list[Path]:
-    """Build the setup and the portable archive, and return them."""
+    """Build the setup and the portable archive and return their paths."""
     program, version = laid_out(), contents.version()
     contents.DIST.mkdir(exist_ok=True)
     setup, portable = (contents.DIST / f"Rackwright-{version}-{kind}" for kind in ("setup.exe", "portable.zip"))
@@ -34,7 +34,7 @@ def built() -> list[Path]:
 
 
 def laid_out() -> Path:
-    """Return a folder that holds the program as it is installed on the user's system."""
+    """Create and return a folder with the program as it will be installed."""
     program = contents.WORK / "windows"
     shutil.rmtree(program, ignore_errors=True)
     program.mkdir(parents=True)
@@ -77,7 +77,7 @@ def _icon() -> bytes:
 
 
 def _compile_starters(program: Path) -> None:
-    """Compile the program's own name: ``.exe`` opens the window, ``.com`` is what a terminal finds first."""
+    """Compile the launchers: ``.exe`` opens the window; ``.com`` is the one a terminal finds first."""
     version = contents.version()
     resource = contents.WORK / "starter.o"
     numbers = ",".join([*version.split("."), "0", "0", "0"][:4])

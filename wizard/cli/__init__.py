@@ -1,6 +1,6 @@
-"""The command line: what the program does without a window.
+"""The command-line interface.
 
-Exit status: 0 done; 2 the input cannot be used, with one line per fault on standard error; 1 the program failed.
+Exit status: 0 on success; 2 for invalid input, with one line per fault on standard error; 1 for an internal error.
 """
 
 from __future__ import annotations
@@ -22,7 +22,7 @@ from wizard.model.text import Text
 from wizard.persistence.languages import LANGUAGES, language
 from wizard.process import FROZEN_SWITCH, rare_collection
 
-# Each command imports what it needs when it runs: one that is quick is quick as a whole.
+# Each command imports its dependencies when it runs, to keep start-up fast.
 
 
 def main(arguments: Sequence[str] | None = None) -> int:
@@ -31,14 +31,14 @@ def main(arguments: Sequence[str] | None = None) -> int:
     Parameters
     ----------
     arguments
-        Words after the program's name; those of the process if not given.
+        Command-line arguments after the program name; defaults to those of the process.
 
     Returns
     -------
     int
         Exit status.
     """
-    if getattr(sys, "frozen", False):  # a program in one piece is its own second process
+    if getattr(sys, "frozen", False):  # a frozen executable also serves as its own worker process
         from multiprocessing import freeze_support
 
         freeze_support()
@@ -53,7 +53,7 @@ def main(arguments: Sequence[str] | None = None) -> int:
     with rare_collection():
         status = _command(words)
         if arguments is None:
-            gc.freeze()  # the process ends here: to look for garbage first would take a tenth of a second
+            gc.freeze()  # the process is about to exit; a final collection would take a tenth of a second
     return status
 
 
@@ -67,7 +67,7 @@ def _command(words: list[str]) -> int:
 
 
 def _speak_utf8() -> None:
-    """Let every letter be printed, whatever the terminal's encoding can show."""
+    """Switch standard output to UTF-8, so that any character can be printed."""
     if isinstance(sys.stdout, io.TextIOWrapper):
         sys.stdout.reconfigure(encoding="utf-8", errors="replace", newline="\n")
 
@@ -95,7 +95,7 @@ def _run(command: Callable[[argparse.Namespace], int], options: argparse.Namespa
 
 
 def _select_catalogue(options: argparse.Namespace) -> None:
-    """Default ``--catalogue`` to the one in the settings, and say so on standard error."""
+    """Default ``--catalogue`` to the one in the settings, and report that on standard error."""
     if "catalogue" not in options or options.catalogue is not None or options.bundled_catalogue:
         return
     from wizard.persistence.settings import lost_catalogue, read_settings
@@ -200,14 +200,14 @@ def _examples(options: argparse.Namespace) -> int:
 
 
 def _parser(first: str) -> argparse.ArgumentParser:
-    """Return what reads the words; where the first is a command, it knows no other."""
+    """Build the argument parser; if the first argument is a command, only that command is added."""
     parser = argparse.ArgumentParser(
         prog="rackwright",
         description="Size, explain and price a Proxmox infrastructure. Without a command it opens the wizard.",
         epilog="Example: rackwright import RVTools.xlsx --out new.json, then rackwright quote new.json --out offer",
     )
     parser.add_argument("--version", action="version", version=f"rackwright {__version__}")
-    # What a command reads: a fault that names no other source is one of it.
+    # ``subject`` returns the command's input, to which faults without a source are attributed.
     parser.set_defaults(language="en", subject=attrgetter("command"))
     commands = parser.add_subparsers(dest="command", metavar="COMMAND", title="commands")
     for name, command in _COMMANDS.items():

@@ -1,4 +1,4 @@
-"""The command that writes the files for those who build a design, and compares what they built with it."""
+"""The ``handover`` command: write the installation files, or compare the built cluster with the design."""
 
 from __future__ import annotations
 
@@ -77,7 +77,7 @@ def _handover(options: argparse.Namespace) -> int:
 
 
 def _plan(project: Project, sizer: Sizer, options: argparse.Namespace, chosen: Language) -> Plan:
-    """Return the plan with what ``--set`` says, which is saved if all of it fits together."""
+    """Return the plan with the ``--set`` overrides applied, and save them if there are no conflicts."""
     from wizard.flow.handover.plan import plan_of, with_value
     from wizard.flow.handover.sold import sold
     from wizard.model.faults import InputFault, naming
@@ -87,7 +87,7 @@ def _plan(project: Project, sizer: Sizer, options: argparse.Namespace, chosen: L
     version, found = version_of(options.project), sold(project, sizer, options.on)
     plan = plan_of(found.offer, project.handover, sizer)
     if options.set:
-        project = read_project(options.project)  # no PDF or inventory is written over
+        project = read_project(options.project)  # only a project file may be overwritten, never a PDF or inventory
         for key, value in options.set:
             with naming(f"--set {key}"):
                 project = with_value(project, plan, key, value)

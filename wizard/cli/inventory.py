@@ -1,4 +1,4 @@
-"""The command that reads inventories and makes a project of them."""
+"""The ``import`` command: read inventories and create a project from them."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ _MOST_RESERVE = 1000
 
 
 def _with_answers(question: Question) -> Text:
-    """Return a question with what would answer it."""
+    """Return a question together with the ``--map`` arguments that answer it."""
     answers = ", ".join(f'--map "{question.field}={choice.answer}"' for choice in question.choices)
     return Text("{question} Specify it with {answers}", question=question.text, answers=answers)
 
@@ -46,7 +46,7 @@ def _import(options: argparse.Namespace) -> int:
             audit = _write_import(inventory, options, chosen)
             inventory = inventory.model_copy(update={"audit": (*inventory.audit, *audit)})
     finally:
-        # What was read is shown even where it does not suffice for a project.
+        # Show the inventory even if it is not sufficient for a project.
         _show_inventory(inventory, options, chosen)
     return 0
 

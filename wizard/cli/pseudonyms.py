@@ -1,4 +1,4 @@
-"""The command that replaces the names of a project by pseudonyms, and puts them back."""
+"""The ``names`` command: replace a project's names with pseudonyms, or restore them."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The command that writes an offer. It belongs to :mod:`wizard.cli`, which knows how it ends."""
+"""The ``quote`` command: write an offer. :mod:`wizard.cli` handles errors and the exit status."""
 
 from __future__ import annotations
 
@@ -43,7 +43,7 @@ def _add(commands: Any, common: Common) -> None:
 
 
 def _add_content(quote: argparse.ArgumentParser) -> None:
-    """Add what says which offer is written, and for whom."""
+    """Add the arguments that select the offer and its audience."""
     from wizard.model.project import Topology
 
     quote.add_argument(
@@ -62,7 +62,7 @@ def _add_content(quote: argparse.ArgumentParser) -> None:
 
 
 def _add_reader(quote: argparse.ArgumentParser) -> None:
-    """Add what says which chapters the document has."""
+    """Add the arguments that select the edition and its chapters."""
     from wizard.documents.offer.editions import CHAPTERS, EDITIONS
 
     quote.add_argument(
@@ -82,7 +82,7 @@ def _add_reader(quote: argparse.ArgumentParser) -> None:
 
 
 def _add_look(quote: argparse.ArgumentParser) -> None:
-    """Add what says which files are made of it, and how they look."""
+    """Add the arguments that select the output files and their format."""
     quote.add_argument(
         "--formats",
         type=_file_kinds,
@@ -165,7 +165,7 @@ def _remember(order: Order, project: Project) -> None:
 
 
 def _again(project: Project, options: argparse.Namespace) -> int:
-    """Write the files of a sent revision once more."""
+    """Write the files of a sent revision again."""
     from wizard.model.faults import InputFault
     from wizard.model.text import Text
     from wizard.persistence.sent_files import write_again
@@ -199,7 +199,7 @@ def _order(options: argparse.Namespace) -> Order:
 
 
 def _for_reader(order: Order, project: Project, options: argparse.Namespace) -> Order:
-    """Return the order with its chapters."""
+    """Return the order with its edition and chapters resolved."""
     from wizard.documents.offer.editions import READERS
     from wizard.flow.readers import chosen
     from wizard.model.faults import InputFault
@@ -213,7 +213,7 @@ def _for_reader(order: Order, project: Project, options: argparse.Namespace) -> 
 
 
 def _passphrase(path: Path) -> str:
-    """Return what opens a certificate, from the environment or by asking: it stands in no argument."""
+    """Read a certificate's passphrase from the environment or a prompt, never from an argument."""
     import os
     from getpass import getpass
 
@@ -229,7 +229,7 @@ def _sent(project: Project, offer: Offer, options: argparse.Namespace, chosen: L
     Raises
     ------
     InputFault
-        If it may not be sent, or there is no project file to keep it in.
+        If it may not be sent, or there is no project file to store it in.
     """
     from wizard.flow.export.revisions import send
     from wizard.model.faults import InputFault
@@ -245,7 +245,7 @@ def _sent(project: Project, offer: Offer, options: argparse.Namespace, chosen: L
 
 
 def _layout(name: str) -> str:
-    """Return a bundled layout by its name, and a file so that it is found from any folder."""
+    """Return a bundled layout's name, a layout file's absolute path, or an empty string for ``none``."""
     from wizard.documents.line_layouts import bundled_layouts
 
     return "" if name == "none" else name if name in bundled_layouts() else str(Path(name).absolute())

@@ -20,7 +20,7 @@ if TYPE_CHECKING:
 
 
 def assessment_lines(project: Project, assessment: Assessment, language: Language) -> Iterator[str]:
-    """Yield the assessment: what is needed, the recommended design, the other topologies, the assumptions."""
+    """Yield the assessment: demand, recommended design, other topologies and assumptions."""
 
     def say(text: Text) -> str:
         return text.render(language)
@@ -121,7 +121,7 @@ def _design_lines(design: Design, on: date, language: Language) -> Iterator[str]
         place = f" ({nodes.site})" if nodes.site else ""
         if not place and any(nodes is one for one in elsewhere):
             place = f" ({Text('off site').render(language)})"
-        if not nodes.sockets:  # a small machine that is bought as a whole
+        if not nodes.sockets:  # a small machine sold as a complete unit
             yield Text(
                 "{count} × {role}{place}: {platform}",
                 count=nodes.count,
@@ -173,7 +173,7 @@ def _judged_line(judged: JudgedTopology, currency: str, language: Language) -> s
 
 
 def inventory_lines(inventory: Inventory, language: Language) -> Iterator[str]:
-    """Yield the totals of an import, what was left out, and the audit."""
+    """Yield an import's totals, its excluded entries and its audit log."""
     from wizard.flow.inventory.migration_obstacles import remarks
 
     totals, excluded, hosts = inventory.totals, inventory.excluded, inventory.hosts
@@ -229,7 +229,7 @@ _HELD = {
 
 
 def capacity_lines(held: CephCapacity | ZfsCapacity, language: Language) -> Iterator[str]:
-    """Yield what a layout holds, what limits it, and the findings."""
+    """Yield a layout's capacity figures, its limiting factor and its findings."""
     for name, text in _HELD.items():
         if (value := getattr(held, name, None)) is not None:
             yield f"{text.render(language):<12} {language.size(value):>12}  {value}"

@@ -1,4 +1,4 @@
-"""Words on a terminal: whatever a name or a title holds, it cannot steer what shows it."""
+"""Terminal output. Control characters are removed or escaped, so names cannot inject escape sequences."""
 
 from __future__ import annotations
 
@@ -18,14 +18,14 @@ Common = Callable[..., None]
 
 
 class Command(NamedTuple):
-    """A command: what adds its words to the parser, given what adds those that all sizings have, and what runs it."""
+    """A subcommand: ``add_parser`` registers it, given a helper for the shared arguments; ``run`` runs it."""
 
     add: Callable[[Any, Common], None]
     run: Callable[[argparse.Namespace], int]
 
 
 def say(lines: Iterable[str]) -> None:
-    """Print each on one line."""
+    """Print each string on one line, without control characters."""
     from wizard.model.faults import cleaned
 
     for line in lines:
@@ -33,7 +33,7 @@ def say(lines: Iterable[str]) -> None:
 
 
 def warn(lines: Iterable[str]) -> None:
-    """Print each on one line of standard error."""
+    """Print each string on one line of standard error, without control characters."""
     from wizard.model.faults import cleaned
 
     for line in lines:
@@ -41,14 +41,14 @@ def warn(lines: Iterable[str]) -> None:
 
 
 def say_json(value: Any) -> None:
-    """Print a value as JSON; the control characters that JSON leaves as they are get written as numbers."""
+    """Print a value as JSON, also escaping the control characters that JSON leaves unescaped."""
     text = json.dumps(value, indent=2, ensure_ascii=False)
     print(_CONTROLS.sub(lambda found: f"\\u{ord(found[0]):04x}", text))
 
 
 @contextmanager
 def naming_kept(folder: Path, language: Language, places: Sequence[str] = ("",)) -> Iterator[None]:
-    """Name the files at some places of a folder that were kept because somebody had changed them."""
+    """Report the files in ``subfolders`` that were kept as backups during the block because they were edited."""
     from wizard.persistence.versions import KEPT
 
     def found() -> set[Path]:
@@ -61,6 +61,6 @@ def naming_kept(folder: Path, language: Language, places: Sequence[str] = ("",))
 
 
 def say_kept(path: Path, kept: Path | None, language: Language) -> None:
-    """Say where the file is that lay in the place of a new one."""
+    """Report where the file previously at ``path`` was moved, if there was one."""
     if kept is not None:
         warn([f"{path}: {Text('the existing file was kept as {name}', name=str(kept)).render(language)}"])

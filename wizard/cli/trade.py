@@ -1,4 +1,4 @@
-"""The commands of the trade: price lists and tenders. They belong to :mod:`wizard.cli`, which knows how they end."""
+"""The ``prices`` and ``tender`` commands. :mod:`wizard.cli` handles errors and the exit status."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ def pair(word: str) -> tuple[str, str]:
 
 
 def _column(word: str) -> tuple[str, str]:
-    """Return a field with its heading; an empty one says that the list has no such column."""
+    """Parse ``FIELD=HEADING``; an empty heading marks the column as absent."""
     field, sign, heading = word.partition("=")
     return (field, "") if sign and field and not heading else pair(word)
 
@@ -109,7 +109,7 @@ def _prices(options: argparse.Namespace) -> int:
 
 
 def _stated(catalogue: Catalogue, options: argparse.Namespace, chosen: Language) -> Catalogue:
-    """Return the catalogue with what ``--set`` says."""
+    """Return the catalogue with the ``--set`` values applied."""
     from wizard.flow.prices.edits import edited
     from wizard.model.faults import InputFault
     from wizard.model.text import Text

@@ -1,1 +1,1 @@
-"""Edge out: a neutral document of blocks, then one renderer per file format."""
+"""Document output: a format-neutral document of blocks, and one renderer per file format."""

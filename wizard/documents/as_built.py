@@ -1,4 +1,4 @@
-"""The protocol of a finished cluster: differences first, what is checked on site, and lines to sign on."""
+"""The acceptance protocol of a built cluster: deviations, on-site checks and signature lines."""
 
 from __future__ import annotations
 
@@ -28,7 +28,7 @@ _NAME, _CELL = 120, 900
 
 
 def protocol_document(protocol: Protocol, language: Language) -> Document:
-    """Return the protocol in the reader's language."""
+    """Build the acceptance protocol in the reader's language."""
 
     def say(text: Text) -> str:
         return cut(text.render(language), _CELL)

@@ -1,6 +1,6 @@
-"""The bill for other systems: as CSV for spreadsheets and ERP, as JSON for programs. The sums are the offer's.
+"""Export the bill as CSV for spreadsheets and ERP systems, or as JSON. Totals come from the offer.
 
-A text from outside never becomes a formula: in CSV it gets an apostrophe where it begins like one.
+External text never becomes a formula: in CSV, text that starts like one is prefixed with an apostrophe.
 """
 
 from __future__ import annotations
@@ -54,11 +54,11 @@ _TITLES: dict[str, Text] = {
     "ean": Text("EAN"),
     "included": Text("Comes with"),
 }
-"""Headings of the columns of the CSV."""
+"""The CSV column headings."""
 
 
 def bill_csv(offer: Offer, language: Language) -> bytes:
-    """Return the bill as CSV: UTF-8 with a mark, separators and decimal sign as the language's spreadsheets expect.
+    """Return the bill as CSV: UTF-8 with a BOM, and the delimiter and decimal mark of the language.
 
     The columns are the fields of :class:`wizard.model.bill_file.BillRow`.
     """
@@ -73,7 +73,7 @@ def bill_csv(offer: Offer, language: Language) -> bytes:
 
 
 def csv_schema(german: Language) -> dict[str, Any]:
-    """Return the columns of the CSV as a Table Schema, with how each language writes them."""
+    """Return the CSV columns as a Table Schema, with the CSV dialect of each language."""
     known = BillRow.model_json_schema()["properties"]
     fields = [
         {
@@ -93,7 +93,7 @@ def csv_schema(german: Language) -> dict[str, Any]:
 
 
 def _choices(said: dict[str, Any]) -> dict[str, list[str]]:
-    """Return the words that a column may hold, where they are known."""
+    """Return the ``enum`` constraint of a column, if it has one."""
     found = [word for one in said.get("anyOf", [said]) for word in one.get("enum", ())]
     return {"enum": found} if found else {}
 
@@ -105,7 +105,7 @@ def bill_schema() -> dict[str, Any]:
 
 
 def bill_source(offer: Offer, language: Language) -> Source:
-    """Return what a file without drawings is written from."""
+    """Return the document source for a file without drawings."""
     return Source(packaged(offer), Voice(language, offer.currency), lambda text, size, weight: 0.0)
 
 
@@ -118,7 +118,7 @@ def _cell(value: object, language: Language) -> str:
 
 
 def csv_text(text: str) -> str:
-    """Return a text that no spreadsheet takes for a formula."""
+    """Escape a text so that no spreadsheet treats it as a formula."""
     text = text.replace("\x00", "")
     return f"'{text}" if text.startswith(_FORMULA) else text
 
@@ -197,7 +197,7 @@ def _sums(offer: Offer) -> Iterator[BillRow]:
 
 
 def bill_json(offer: Offer, language: Language) -> bytes:
-    """Return the bill as JSON: amounts are texts with two decimals, as in every file of the program."""
+    """Return the bill as JSON; amounts are strings with two decimals, as in all of the program's files."""
     source = bill_source(offer, language)
     offer = source.offer
     made = BillFile(

@@ -1,6 +1,6 @@
-"""A neutral document: frozen blocks in reading order, which every file format renders in its own way.
+"""A format-neutral document: immutable blocks in reading order, rendered by each file format.
 
-Words in blocks are already in the reader's language; figures stay typed until a renderer writes or stores them.
+Text in blocks is already translated; numbers stay typed until a renderer formats or stores them.
 """
 
 from __future__ import annotations
@@ -21,24 +21,24 @@ Tone = Literal["plain", "advice", "warning", "blocker"]
 Cell = str | int | Fraction | Decimal | None
 UNKNOWN = "–"
 BOX = "□"
-"""A cell to tick."""
+"""An empty checkbox."""
 _SPACES = re.compile(r"[ \t\n\r\f\v\x1c-\x1f\x85\u2028\u2029]+")
 
 
 @dataclass(frozen=True, slots=True)
 class Heading:
-    """A heading of level 1 (chapter) or 2. ``anchor`` is what links and bookmarks point to."""
+    """A heading of level 1 (chapter) or 2. ``anchor`` is the target for links and bookmarks."""
 
     level: Literal[1, 2]
     text: str
     anchor: str
     front: bool = False
-    """Whether it stands on the pages that decide: without a number, and not in the contents."""
+    """Whether it is on the opening decision pages: unnumbered and omitted from the contents."""
 
 
 @dataclass(frozen=True, slots=True)
 class Paragraph:
-    """Running text."""
+    """A paragraph of body text."""
 
     text: str
     style: Literal["body", "strong", "lead", "small", "eyebrow", "opening"] = "body"
@@ -46,25 +46,25 @@ class Paragraph:
 
 @dataclass(frozen=True, slots=True)
 class KeyFigure:
-    """A figure that stands out, with what it means."""
+    """A highlighted figure with its label."""
 
     label: str
     value: str
     note: str = ""
     link: str | None = None
-    """Where its calculation stands."""
+    """The anchor of its calculation."""
 
 
 @dataclass(frozen=True, slots=True)
 class KeyFigures:
-    """Figures side by side."""
+    """Key figures side by side."""
 
     figures: tuple[KeyFigure, ...]
 
 
 @dataclass(frozen=True, slots=True)
 class Fact:
-    """A label with its value. ``link`` is where the calculation of a figure stands, ``figure`` what the value says."""
+    """A label and its value. ``link`` is the anchor of the calculation, ``figure`` the underlying number."""
 
     label: str
     value: str
@@ -74,14 +74,14 @@ class Fact:
 
 @dataclass(frozen=True, slots=True)
 class Facts:
-    """Labels with their values, one below the other."""
+    """A vertical list of labels and values."""
 
     facts: tuple[Fact, ...]
 
 
 @dataclass(frozen=True, slots=True)
 class Column:
-    """A column of a table. ``weight`` shares out the width among the columns of text."""
+    """A table column. ``weight`` is its share of the width available to text columns."""
 
     title: str
     kind: Kind = "text"
@@ -92,54 +92,54 @@ class Column:
 
 @dataclass(frozen=True, slots=True)
 class Row:
-    """A row of a table. A ``group`` row is a heading: its first cell runs across. A ``lead`` has large figures."""
+    """A table row. A ``group`` row is a heading spanning all columns; a ``lead`` row has large figures."""
 
     cells: tuple[Cell, ...]
     role: Literal["body", "group", "subtotal", "total", "lead"] = "body"
     anchor: str | None = None
     links: tuple[str | None, ...] = ()
-    """Where each cell leads, such as from a figure to its calculation."""
+    """The link target of each cell, such as the calculation of a figure."""
     adds: tuple[Decimal, ...] = ()
-    """What the row adds to each sum that is carried over to the next page."""
+    """The row's contribution to each total carried over to the next page."""
     note: str = ""
     """A second line in one cell; in a plain table it takes the link of that cell."""
 
 
 @dataclass(frozen=True, slots=True)
 class Table:
-    """Rows under typed columns. ``keep`` asks to leave it on one page.
+    """Rows under typed columns. ``keep_together`` keeps the table on one page if possible.
 
-    With ``carry_labels`` a table that is broken says at the foot of a page, and again on the next one, what its rows
-    have added up to (``Row.adds``): each sum under its label, in ``carry_column``.
+    With ``carry_labels``, a table split across pages shows its running totals (``Row.carry_amounts``) at the foot of a
+    page and again on the next: each under its label, in ``carry_column``.
     """
 
     columns: tuple[Column, ...]
     rows: tuple[Row, ...]
     keep: bool = False
     heading_column: int | None = None
-    """The column that names the rows: if none is given, the first wide one of text."""
+    """The row header column; by default the first wide text column."""
     carry_labels: tuple[str, ...] = ()
     carry_column: int = 0
     caption: str = ""
     plain: bool = False
-    """Larger and without fills, right below a heading; the weights share out the width among all columns."""
+    """Use larger type and no fills, directly below a heading; the weights then apply to all columns."""
 
     @property
     def naming(self) -> int:
-        """The column that names the rows."""
+        """The index of the row header column."""
         if self.heading_column is not None:
             return self.heading_column
         return next((n for n, column in enumerate(self.columns) if column.kind == "text" and column.weight > 1), 0)
 
     @property
     def noted(self) -> int:
-        """The column with the notes of the rows: the naming one, but in a plain table the last one of text."""
+        """The column that shows row notes: the row header column, or a plain table's last text column."""
         return max(n for n, column in enumerate(self.columns) if column.kind == "text") if self.plain else self.naming
 
 
 @dataclass(frozen=True, slots=True)
 class Figure:
-    """A drawing with its caption, and the sentence that a screen reader says instead."""
+    """A drawing with its caption and alternative text for screen readers."""
 
     scene: Scene
     caption: str
@@ -148,7 +148,7 @@ class Figure:
 
 @dataclass(frozen=True, slots=True)
 class Note:
-    """Something to heed: its tone, a label for the tone, the text and where it comes from."""
+    """A callout with its tone, a label for the tone, its text and its source."""
 
     tone: Tone
     label: str
@@ -158,7 +158,7 @@ class Note:
 
 @dataclass(frozen=True, slots=True)
 class Derivation:
-    """How a figure came about: formula, inputs, result, and the rules (id) that it used."""
+    """The derivation of a figure: formula, inputs, result, and the ids of the rules used."""
 
     title: str
     formula: str
@@ -170,7 +170,7 @@ class Derivation:
 
 @dataclass(frozen=True, slots=True)
 class Code:
-    """Commands, line by line, under a label that says where they run."""
+    """Command lines, under a label that states where to run them."""
 
     label: str
     lines: tuple[str, ...]
@@ -185,14 +185,14 @@ class Contents:
 
 @dataclass(frozen=True, slots=True)
 class PageBreak:
-    """What follows begins on a new page; after a ``soft`` one, not if the page has hardly begun."""
+    """A page break. A ``soft`` one is skipped if the current page is nearly empty."""
 
     soft: bool = False
 
 
 @dataclass(frozen=True, slots=True)
 class Opening:
-    """The head of a business letter. Sender, contact and recipient are lines, the name first."""
+    """The head of a business letter. Sender, contact and recipient are lines, starting with the name."""
 
     sender: tuple[str, ...]
     contact: tuple[str, ...]
@@ -202,14 +202,14 @@ class Opening:
 
 @dataclass(frozen=True, slots=True)
 class Lists:
-    """Lists side by side, each a title with its points."""
+    """Lists side by side, each with a title and items."""
 
     lists: tuple[tuple[str, tuple[str, ...]], ...]
 
 
 @dataclass(frozen=True, slots=True)
 class Signature:
-    """What somebody declares, and a line to write on for each label."""
+    """A declaration with a signature line for each label."""
 
     words: str
     labels: tuple[str, ...]
@@ -218,7 +218,7 @@ class Signature:
 
 @dataclass(frozen=True, slots=True)
 class Cover:
-    """The first page of what nobody orders from: a report, an annex, a bid."""
+    """The cover page of a document that is not used for ordering: a report, an annex or a bid."""
 
     eyebrow: str
     title: str
@@ -252,7 +252,7 @@ Block = (
 
 @dataclass(frozen=True, slots=True)
 class Document:
-    """Blocks, and what stands on every page and in the file's properties."""
+    """The blocks of a document, with its page headers and footers and its file properties."""
 
     title: str
     author: str
@@ -265,11 +265,11 @@ class Document:
     language: Language
     blocks: tuple[Block, ...]
     stamp: str = ""
-    """What stands on every page beside the running title, such as that nobody is bound by it."""
+    """Text shown on every page next to the running title, such as a “not binding” notice."""
 
 
 def cell_text(cell: Cell, kind: Kind, language: Language) -> str:
-    """Write a cell in the reader's language. Unknown is a dash, never zero."""
+    """Format a cell in the reader's language. An unknown value is a dash, never zero."""
     if cell is None:
         return UNKNOWN
     if isinstance(cell, str):
@@ -285,26 +285,26 @@ def cell_text(cell: Cell, kind: Kind, language: Language) -> str:
 
 
 def cut(text: str, length: int) -> str:
-    """Return a foreign text on one line, at most ``length`` characters long."""
+    """Collapse external text to one line of at most ``length`` characters."""
     text = _SPACES.sub(" ", text).strip()
     return text if len(text) <= length else text[: length - 1].rstrip() + "…"
 
 
 def group_anchor(key: str) -> str:
-    """Return the name of the place where a group of the bill begins."""
+    """Return the anchor at the start of a bill group."""
     return f"bill-{key}"
 
 
 def price_anchor(position: str) -> str:
-    """Return the name of the place that says of when a price is and how long it holds."""
+    """Return the anchor of the entry with a price's date and validity."""
     return f"price-{position}"
 
 
 def rule_anchor(rule: str) -> str:
-    """Return the name of the place where a rule is explained."""
+    """Return the anchor of a rule's explanation."""
     return f"rule-{rule}"
 
 
 def calculation_anchor(key: str) -> str:
-    """Return the name of the place where a calculation stands."""
+    """Return the anchor of a calculation."""
     return f"calculation-{key}"

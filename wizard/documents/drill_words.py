@@ -1,4 +1,4 @@
-"""The headings of the failure drill, alike on screen, on paper and in the workbook."""
+"""The failure drill's headings, shared by the screen, the PDF and the workbook."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ def answers(failure: Failure) -> tuple[Answer, ...]:
 
 
 def cause_minutes(cause: Cause) -> Text:
-    """Write the minutes of a cause: what is rare is not shown as impossible."""
+    """Format the downtime minutes of a cause, so that a rare cause is not shown as zero."""
     if 0 < cause.minutes < _FINEST:
         return Text("below {n:number}", n=_FINEST)
     return Text("{n:number}", n=round(Fraction(cause.minutes), 1))

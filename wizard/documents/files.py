@@ -1,4 +1,4 @@
-"""Names of the files that are handed over: short, in the language of the offer, and valid on every file system."""
+"""Names for delivered files: short, in the offer's language, and valid on every file system."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ if TYPE_CHECKING:
     from wizard.model.offer import Offer
 
 LONGEST = 100
-"""Length that portals accept, with the extension, in bytes: a letter takes one to four."""
+"""The length that portals accept, including the extension; a character takes one to four bytes."""
 _NUMBER = 40
 _GERMAN = str.maketrans({"ä": "ae", "ö": "oe", "ü": "ue", "Ä": "Ae", "Ö": "Oe", "Ü": "Ue", "ß": "ss"})
 
@@ -30,9 +30,9 @@ def file_name(
 ) -> str:
     """Return the name of one file of an offer, such as ``AN-2026-001_Musterwerk_offer.pdf``.
 
-    The internal view says so in its name, so that nobody sends it by mistake. One that is ``sent`` names its revision,
-    ``AN-2026-001_RevA_Musterwerk_offer.pdf``: no later file has its name. ``own`` is the partner's own workbook,
-    ``layout`` names the columns of a CSV file.
+    The internal view is marked in the name, so that it is not sent by mistake. A ``sent`` file includes its revision,
+    ``AN-2026-001_RevA_Musterwerk_offer.pdf``, so no later file has the same name. ``partner_workbook`` marks the
+    partner's own workbook, and ``layout`` names the column layout of a CSV file.
     """
     words = [] if edition == "short" else [FILE_WORDS[edition]]
     if offer.view == "internal":
@@ -46,7 +46,7 @@ def file_name(
     if layout:
         words.append(Text("{name}", name=ascii_name(layout, 16) or "erp"))
     end = f"{'-'.join(ascii_name(word.render(language), 30) for word in words)}.{extension}"
-    # Who sizes himself was offered nothing: the number is that of an offer.
+    # A self-assessment is not an offer, so it has no offer number.
     number = "" if edition == "self-assessment" else plain_name(offer.number, _NUMBER) or "AN"
     head = "_".join(part for part in (number, f"Rev{offer.revision}" if sent else "") if part)
     customer = plain_name(offer.project.customer.name, LONGEST - len(f"{head}_{end}_".encode()))
@@ -60,9 +60,9 @@ def handover_folder_name(offer: Offer, language: Language) -> str:
 
 
 def plain_name(text: str, length: int) -> str:
-    """Return ``text`` in letters and digits of any script and hyphens, in no more than ``length`` bytes.
+    """Reduce ``text`` to letters and digits of any script and hyphens, in at most ``length`` bytes.
 
-    Latin letters become those of ASCII, which every keyboard has; a name in another script stays what it is.
+    Latin letters are transliterated to ASCII, which every keyboard has; other scripts are kept.
     """
     letters = map(_letter, unicodedata.normalize("NFC", text[:1000]).translate(_GERMAN))
     joined = re.sub(r"-+", "-", "".join(letters)).strip("-")
@@ -70,16 +70,16 @@ def plain_name(text: str, length: int) -> str:
 
 
 def _letter(letter: str) -> str:
-    """Return what a file name has of a letter: nothing that a shell or a file system would read as its own."""
+    """Map a character to its file name form, replacing any that a shell or file system treats specially."""
     latin = unicodedata.normalize("NFKD", letter).encode("ascii", "ignore").decode()
     if latin.isalnum():
         return latin
     kind = unicodedata.category(letter)
-    # Pictures too: there are names without any letter.
+    # Keep symbols too: some names contain no letters.
     return letter if kind[0] in "LNM" or (kind == "So" and letter > "\u2000") else "-"
 
 
 def ascii_name(text: str, length: int) -> str:
-    """Return ``text`` in ASCII letters, digits and hyphens, as upload portals demand."""
+    """Reduce ``text`` to ASCII letters, digits and hyphens, as upload portals require."""
     plain = unicodedata.normalize("NFKD", text[:1000].translate(_GERMAN)).encode("ascii", "ignore").decode()
     return re.sub(r"[^A-Za-z0-9]+", "-", plain)[:length].strip("-")

@@ -1,6 +1,6 @@
-"""Fonts of the documents: Inter, and Noto for the scripts that Inter lacks, else an installed font. All are embedded.
+"""Document fonts, all embedded: Inter, Noto for scripts that Inter lacks, and otherwise an installed font.
 
-Right-to-left text is shaped and ordered here, because a PDF stores glyphs in the order in which they are seen.
+Right-to-left text is shaped and reordered here, because a PDF stores glyphs in visual order.
 """
 
 from __future__ import annotations
@@ -41,7 +41,7 @@ _FILES = {
 _FALLBACKS = (REGULAR, HEBREW, ARABIC, EMOJI)
 _NO_GLYPH = "□"
 _INVISIBLE = ("Cc", "Cf", "Mn", "Me")
-"""Unicode categories that are dropped, not boxed, where no font has them."""
+"""Unicode categories that are dropped, instead of drawn as a box, if no font has them."""
 _DIGITS = "0123456789"
 
 
@@ -52,7 +52,7 @@ def _reshaper() -> Any:
 
 @cache
 def register() -> None:
-    """Make the fonts known to reportlab, and Inter its default: its own Helvetica would not be embedded."""
+    """Register the fonts with reportlab and make Inter the default, as Helvetica would not be embedded."""
     home = folder(Assets.RESOURCES) / "fonts"
     for name, file in _FILES.items():
         font = TTFont(name, str(home / file))
@@ -66,7 +66,7 @@ def register() -> None:
 
 
 def _use_tabular_digits(font: TTFont, path: Path) -> None:
-    """Map the digits to Inter's figures of equal width, so that columns of numbers stand exactly below each other."""
+    """Map the digits to Inter's tabular figures, so that columns of numbers align."""
     outlines = uharfbuzz.Face(uharfbuzz.Blob.from_file_path(str(path)))
     shaper = uharfbuzz.Font(outlines)
     buffer = uharfbuzz.Buffer()
@@ -107,7 +107,7 @@ def _register_system_font(path: Path, index: int) -> str | None:
 
 @lru_cache(maxsize=2_000)
 def _system_fonts_for(characters: frozenset[str]) -> dict[str, str]:
-    """Return an installed font for each character that has one; as few fonts as possible, so a name looks uniform."""
+    """Assign an installed font to each character, using as few fonts as possible for a uniform look."""
     found: dict[str, str] = {}
     for font in fonts_with(characters):
         missing = [char for char in characters - found.keys() if ord(char) in font.characters]
@@ -133,7 +133,7 @@ def unprintable(text: str) -> list[str]:
 
 
 def runs(text: str, font: str) -> tuple[tuple[str, str], ...]:
-    """Split a text into stretches of one font each: (font, text). What no font can draw becomes a small square."""
+    """Split a text into (font, text) runs. A character that no font has becomes a small square."""
     if _glyphs(font).issuperset(map(ord, text)):
         return ((font, text),) if text else ()
     drawn = [(font, _NO_GLYPH) if name is None else (name, char) for name, char in _assign_fonts(text, font)]
@@ -150,25 +150,25 @@ def width(text: str, font: str, size: float) -> float:
 
 @lru_cache(maxsize=20_000)
 def measure(text: str, size: float, weight: Weight) -> float:
-    """Width of a label in a scene, as :data:`wizard.documents.drawings.scene.Measure` asks."""
+    """Return the width of a scene label; implements :data:`wizard.documents.drawings.scene.Measure`."""
     return width(visual(text), SEMIBOLD if weight == "semibold" else REGULAR, size)
 
 
 def right_to_left(text: str) -> bool:
-    """Tell whether a text holds Hebrew, Arabic or another script that runs from the right."""
+    """Whether a text contains Hebrew, Arabic or another right-to-left script."""
     return not text.isascii() and any(unicodedata.bidirectional(c) in ("R", "AL", "RLE", "RLO", "RLI") for c in text)
 
 
 def visual(text: str) -> str:
-    """Return one line of text in the order in which it is seen, with Arabic letters joined."""
+    """Return one line of text in visual order, with Arabic letters joined."""
     return str(get_display(_reshaper().reshape(text))) if right_to_left(text) else text
 
 
 def stretches(text: str, font: str, size: float, line_width: float) -> Iterator[tuple[str, str, bool]]:
-    """Yield a foreign text in stretches of one font each: (text, font, whether a line ends here).
+    """Yield external text in single-font runs: (text, font, whether a line ends here).
 
-    A text with right-to-left parts is broken into lines here: lines are broken in the order of reading, and only
-    then each is put into the order of seeing (Unicode Standard Annex 9).
+    Text with right-to-left parts is wrapped here: lines are broken in logical order, and only then is each put into
+    visual order (Unicode Standard Annex 9).
     """
     if not right_to_left(text):
         yield from ((part, name, False) for name, part in runs(text, font))

@@ -1,7 +1,7 @@
-"""The lines of an offer as CSV in the columns of another system.
+"""Export the lines of an offer as CSV in the column layout of another system.
 
-A layout is a CSV file itself: the headings, and a row with fields such as ``{quantity}``. A third row, if any,
-is for all lines but the first. Only what counts is written, for the whole term: the lines add up to the offer's total.
+A layout is itself a CSV file: a header row, and a row of fields such as ``{quantity}``. An optional third row applies
+to all lines but the first. Only counted lines are written, for the whole term, so they add up to the offer's total.
 """
 
 from __future__ import annotations
@@ -51,17 +51,17 @@ FIELDS = (
 
 
 def bundled_layouts() -> dict[str, Path]:
-    """Return the layouts that travel with the program, by name."""
+    """Return the layouts bundled with the program, by name."""
     return {path.stem: path for path in sorted((folder(Assets.TEMPLATES) / "columns").glob("*.csv"))}
 
 
 def lines_csv(offer: Offer, language: Language, layout: bytes) -> bytes:
-    """Return the lines in the columns, with the separator and in the encoding of a layout.
+    """Return the offer's lines as CSV with the columns, delimiter and encoding of a layout.
 
     Raises
     ------
     FileFault
-        If it is no layout, or names a field that does not exist.
+        If the layout is invalid or names a field that does not exist.
     """
     encoding = _encoding(layout)
     delimiter, (headings, *rows) = _read(layout.decode(encoding, "replace"))
@@ -145,7 +145,7 @@ def _line(source: Source, line: OfferLine) -> _Line:
     say, yearly = source.voice.say, line.per == "year"
     times = source.offer.years if yearly else 1
     quantity, each, unit = line.quantity * times, line.unit_net, line.unit
-    if to_cents(quantity * each) != line.net * times:  # the offer rounds each year by itself
+    if to_cents(quantity * each) != line.net * times:  # the offer rounds each year separately
         quantity, each, unit = Decimal(times), line.net, "year"
     term = say(Text("{n:number} × {years:year|years}", n=line.quantity, years=times)) if yearly else ""
     details = (say(line.text), term, line.note, *number_words(source, line), *article_words(source, line))

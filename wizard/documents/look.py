@@ -1,4 +1,4 @@
-"""How the pages look: one grid, one type scale, and the colours and fonts of whoever sends the document."""
+"""The page theme: one grid, one type scale, and the sender's colours and fonts."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ PAD = 4.0
 """Space between the text of a cell and its edge."""
 
 SMALL, CELL, BODY, LEAD, FIGURE, CHAPTER, TITLE = 7.0, 8.0, 9.0, 11.0, 14.0, 18.0, 28.0
-"""The type scale: no other size stands on a page, except in drawings that are scaled."""
+"""The type scale. No other size is used on a page, except in scaled drawings."""
 
 Font = Literal["regular", "semibold", "tabular", "tabular-semibold"]
 _INTER: Mapping[Font, str] = {
@@ -38,7 +38,7 @@ _INTER: Mapping[Font, str] = {
 
 @dataclass(frozen=True)
 class _Style:
-    """Size, line height, font, colour and the space around a kind of text."""
+    """The size, line height, font, colour and spacing of a kind of text."""
 
     size: float
     leading: float
@@ -104,13 +104,13 @@ _STYLES: Mapping[str, _Style] = {
 
 @dataclass(frozen=True)
 class Look:
-    """Colours and fonts. ``faces`` are names that reportlab knows (:func:`wizard.documents.fonts.register`)."""
+    """Colours and fonts. ``faces`` holds font names registered with reportlab."""
 
     palette: Mapping[Role, str] = field(default_factory=lambda: PALETTE)
     faces: Mapping[Font, str] = field(default_factory=lambda: _INTER)
 
     def colour(self, role: Role) -> Color:
-        """Return the colour of a role on paper."""
+        """Return the print colour of a role."""
         return self._colours[role]
 
     def style(self, name: str) -> ParagraphStyle:
@@ -123,7 +123,7 @@ class Look:
 
     @cached_property
     def measure(self) -> Measure:
-        """How wide a label is, as drawings ask."""
+        """The function that drawings use to measure the width of a label."""
         return lambda text, size, weight: fonts.width(fonts.visual(text), self.face(weight), size)
 
     @cached_property
@@ -153,4 +153,4 @@ class Look:
 
 
 PLAIN = Look()
-"""The look without anybody's branding."""
+"""The theme without branding."""

@@ -1,7 +1,8 @@
-"""An offer at a package price, as the customer's files have it.
+"""Convert an offer with a package price to the form shown in the customer's files.
 
-The prices are taken out of the record, so that no writer can print one. The package is a position of its own: whoever
-adds up the lines of a file still gets its total. Options and items on demand are not in it, and keep their prices.
+The individual prices are removed from the record, so that no writer can print one. The package is a separate position,
+so the lines of a file still add up to its total. Options and on-demand items are outside the package and keep their
+prices.
 """
 
 from __future__ import annotations
@@ -27,7 +28,7 @@ _NAMES: dict[_Per, Text] = {"once": Text("Package price, one-off"), "year": Text
 
 
 def packaged(offer: Offer) -> Offer:
-    """Return the offer without the prices of what is in its package; any other offer as it is."""
+    """Return the offer without the prices of its packaged items; other offers are returned unchanged."""
     if not offer.project.offer.package_price or offer.view != "customer" or offer.packaged or not offer.groups:
         return offer
     package = BillGroup("00", PACKAGE, tuple(_package(offer)), offer.once_net, offer.per_year_net)
@@ -43,7 +44,7 @@ def packaged(offer: Offer) -> Offer:
 
 
 def _package(offer: Offer) -> Iterator[OfferLine]:
-    """Yield what is paid once and per year, for each rate of VAT, after all discounts."""
+    """Yield the one-off and yearly package lines for each VAT rate, after all discounts."""
     sums: dict[tuple[_Per, Decimal], Decimal] = defaultdict(lambda: ZERO)
     for line in offer.lines:
         sums[line.per, line.vat_percent] += line.net if line.counted else ZERO
@@ -71,13 +72,13 @@ def _package(offer: Offer) -> Iterator[OfferLine]:
 
 
 def _group(group: BillGroup) -> BillGroup:
-    """Take the sums away too: that of a heading with one position is its price."""
+    """Remove a group's prices and totals: the total of a group with one position would reveal its price."""
     lines = tuple(_line(line) for line in group.lines if line.kind != "subtotal")
     return replace(group, lines=lines, once_net=ZERO, per_year_net=ZERO, discounts=())
 
 
 def _line(line: OfferLine) -> OfferLine:
-    # The price of an alternative, less what it costs more, is that of its base.
+    # An alternative's price minus its surcharge would reveal the price of its base position.
     if line.on_request or line.group == KEPT or not (line.counted or line.base):
         return line
     return replace(line, unit_net=ZERO, net=ZERO, list_net=None, discount_percent=None, in_package=True)
@@ -104,7 +105,7 @@ def _expansion(found: Expansion) -> Expansion:
 
 
 def _project(project: Project) -> Project:
-    """Return the project that a PDF may carry."""
+    """Return the project without prices and discounts, for attaching to a PDF."""
     terms = project.offer
     no_discount = {"discount_percent": None}
     no_price = {"unit_net": None, "list_net": None, **no_discount}

@@ -1,6 +1,6 @@
-"""PDFium, for one thread at a time: it shares its state between all documents, and two threads end the process.
+"""Serialise access to PDFium, which shares state between documents and crashes if two threads use it.
 
-Nothing else of the program imports ``pypdfium2``.
+No other module imports ``pypdfium2``.
 """
 
 from __future__ import annotations
@@ -14,12 +14,12 @@ from wizard.checkpoint import checkpoint
 
 _FREE: Final = Lock()
 _LISTEN_SECONDS: Final = 0.02
-"""So often who waits looks whether anybody still awaits its answer."""
+"""Interval at which a waiting thread checks for cancellation."""
 
 
 @contextmanager
 def pdfium() -> Iterator[Any]:
-    """Lend ``pypdfium2`` to this thread alone. What is made with it is closed before it is given back."""
+    """Give this thread exclusive use of ``pypdfium2``. Close all of its objects before leaving the block."""
     while not _FREE.acquire(timeout=_LISTEN_SECONDS):
         checkpoint()
     try:

@@ -1,4 +1,4 @@
-"""How much of a file is made: told after each step, which is a checkpoint too."""
+"""Progress reporting for file generation; each step is also a cancellation checkpoint."""
 
 from __future__ import annotations
 
@@ -7,11 +7,11 @@ from collections.abc import Callable
 from wizard.checkpoint import checkpoint
 
 Tell = Callable[[float], None]
-"""Is told the share that is done, between 0 and 1."""
+"""Receives the completed fraction, from 0 to 1."""
 
 
 class Progress:
-    """Counts the steps of a file stage by stage. Each stage has its share of the whole, as its usual time has."""
+    """Tracks progress in stages, each weighted by its typical share of the total time."""
 
     def __init__(self, tell: Tell | None = None) -> None:
         self._tell = tell
@@ -19,18 +19,18 @@ class Progress:
         self._steps, self._done = 1, 0
 
     def stage(self, share: float, steps: int) -> None:
-        """Begin a stage of so many steps; what the one before had left counts as done."""
+        """Begin a stage with the given number of steps; the previous stage counts as complete."""
         self._before += self._share
         self._share, self._steps, self._done = share, max(steps, 1), 0
         self._say()
 
     def step(self, steps: int = 1) -> None:
-        """Count steps of the stage."""
+        """Advance the current stage by a number of steps."""
         self._done += steps
         self._say()
 
     def at(self, done: int) -> None:
-        """Say how many steps of the stage are done."""
+        """Set the number of completed steps in the current stage; it never decreases."""
         self._done = max(done, self._done)
         self._say()
 
@@ -41,5 +41,5 @@ class Progress:
 
 
 def quiet() -> Progress:
-    """Return a progress that nobody listens to."""
+    """Return a progress tracker without a callback."""
     return Progress()

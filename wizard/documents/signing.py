@@ -1,6 +1,6 @@
-"""Signs a PDF with a certificate of the partner (PAdES). Needs the extra ``[sign]``; without it everything else works.
+"""Sign a PDF with the partner's certificate (PAdES). Only this module needs the ``[sign]`` extra.
 
-The signature is made on this machine, without a time stamp of somebody else: nothing leaves it.
+The signature is created locally, without a third-party timestamp, so no data leaves the machine.
 """
 
 from __future__ import annotations
@@ -17,7 +17,7 @@ _FIELD = "Signature"
 
 @dataclass(frozen=True)
 class Certificate:
-    """A certificate with its key (PKCS#12), where it came from, and what opens it."""
+    """A PKCS#12 certificate and key, with its path and passphrase."""
 
     path: str
     content: bytes
@@ -25,12 +25,12 @@ class Certificate:
 
 
 def can_sign() -> bool:
-    """Whether the extra is installed."""
+    """Whether the ``[sign]`` extra is installed."""
     return find_spec("pyhanko") is not None
 
 
 def signed(pdf: bytes, certificate: Certificate) -> bytes:
-    """Return a PDF with a signature of its whole content.
+    """Return the PDF with a signature that covers its whole content.
 
     Raises
     ------

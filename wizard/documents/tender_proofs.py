@@ -1,6 +1,6 @@
-"""What a design proves to a buyer: each figure with the words that the bid prints and an answer repeats.
+"""The figures that a design proves to a buyer, with the wording shared by the bid and the answers.
 
-The bid has them as a chapter of its own, so that whoever checks an answer finds its figure on the page that is named.
+The bid prints them in a separate chapter, so that a reviewer finds an answer's figure on the cited page.
 """
 
 from __future__ import annotations
@@ -21,14 +21,14 @@ from wizard.model.text import Text
 from wizard.model.units import HOURS_PER_DAY, MINUTES_PER_HOUR, SECONDS_PER_HOUR, SECONDS_PER_MINUTE
 
 _HA_VOTES = 3
-"""Fewer votes have no majority after a failure, and nothing is restarted."""
+"""With fewer votes there is no majority after a failure, so HA restarts nothing."""
 _ALWAYS: tuple[Scope, ...] = ("total", "failed", "guests")
 _DAY = HOURS_PER_DAY * SECONDS_PER_HOUR
 _MONTHS = 12
 
 
 def proofs(offer: Offer) -> tuple[Proof, ...]:
-    """Return what the design of an offer proves, by the chapters of the bid; nothing if other hardware is sold."""
+    """Return the proofs for an offer's design in bid chapter order; none if other hardware is sold."""
     if not offer.matches_design:
         return ()
     nodes = [one for one in offer.design.nodes if one.role == "compute"]
@@ -93,7 +93,7 @@ def _cores(design: Design, nodes: list[NodeSet]) -> Iterator[Proof]:
 
 
 def _memory(design: Design, nodes: list[NodeSet]) -> Iterator[Proof]:
-    """Yield the memory, and after it what is left after a failure: cores with it."""
+    """Yield the memory proofs, then the cores and memory that remain after a failure."""
     compute = design.compute
     checked = frozenset(word.casefold() for word in ("ECC", "DDR5") if all(word in one.memory_modules for one in nodes))
     kind = Text("Error-correcting (ECC) memory per server") if "ecc" in checked else Text("Memory per server")
@@ -119,16 +119,16 @@ def _memory(design: Design, nodes: list[NodeSet]) -> Iterator[Proof]:
 
 
 def _planned(design: Design) -> int:
-    """Return how many servers may fail as planned; of a fleet, at each of its sites."""
+    """Return the number of server failures that the design tolerates; for a fleet, at every site."""
     if design.per_site:
         return min(_planned(one.design) for one in design.per_site)
     planned, storage = design.compute.failures_tolerated if design.compute.plans_failure else 0, design.storage
-    # All of a rack or a site may fail, but not as many servers anywhere: each could take another copy along.
+    # A whole rack or site may fail, but not as many arbitrary servers: each could hold a different copy.
     return planned if storage.min_size is None else min(planned, storage.copies - storage.min_size)
 
 
 def _threads(design: Design) -> int:
-    """Return the threads of one node, as its calculation counts them; the sites of a fleet have their own."""
+    """Return a node's threads from its calculation; 0 for a fleet, whose sites have their own."""
     found = (one.inputs.get("threads") for one in design.calculations if one.key == "compute.guest_cores_per_node")
     threads = next(found, None)
     return threads if isinstance(threads, int) else 0
@@ -158,7 +158,7 @@ def _storage(design: Design, nodes: list[NodeSet]) -> Iterator[Proof]:
 
 
 def _paths(network: Network, layout: str) -> Proof:
-    """Return the paths to a storage; whether they are apart, their own sentence says."""
+    """Return the proof of the storage paths; the redundancy text determines whether they are separate."""
     apart = "separate switches" in network.redundancy.template
     value = Text("{n} ({how})", n=network.links, how=network.redundancy)
     return Proof(
@@ -173,7 +173,7 @@ def _paths(network: Network, layout: str) -> Proof:
 
 
 def _medium(design: Design, nodes: list[NodeSet]) -> tuple[frozenset[str], Text | None]:
-    """Return what all drives for guests are, as far as their names say it."""
+    """Return the drive type shared by all guest drives, judging by their names."""
     if design.storage.kind == "external":
         return frozenset(), None
     names = [f"{drive.part} {drive.text}".casefold() for one in nodes for drive in one.drives if drive.use != "boot"]
@@ -185,7 +185,7 @@ def _medium(design: Design, nodes: list[NodeSet]) -> tuple[frozenset[str], Text 
 
 
 def _network(nodes: list[NodeSet]) -> Iterator[Proof]:
-    """Yield the ports that every server has, of each speed and kind; Fibre Channel is no Ethernet."""
+    """Yield the ports common to all servers, by speed and connector; Fibre Channel is not Ethernet."""
 
     def of(one: NodeSet, like: PortSet) -> int:
         same = (port.count for port in one.ports if (port.gbps, port.connector) == (like.gbps, like.connector))
@@ -224,7 +224,7 @@ def _failures(offer: Offer) -> Iterator[Proof]:
     design, groups = offer.design, offer.project.workload.groups
     everyone = all(group.ha is not False and group.migratable for group in groups)
     if lost := _planned(design):
-        # Guests without HA stay down: then a failure is planned for, and not survived.
+        # Guests without HA stay down, so the failure is planned for but not survived.
         subject, label = (
             ("failures", Text("Server failures tolerated with capacity for all VMs"))
             if everyone
@@ -292,7 +292,7 @@ def _backup(offer: Offer) -> Iterator[Proof]:
 
 
 def _keep(offer: Offer) -> Keep:
-    """Return how many backups are kept; where nobody said it, the calculation has what was assumed."""
+    """Return the backup retention; if it is unspecified, the default recorded in the calculation."""
     asked = offer.project.backup
     if asked is not None and asked.keep is not None:
         return asked.keep
@@ -302,7 +302,7 @@ def _keep(offer: Offer) -> Keep:
 
 
 def _kept(keep: Keep, backup: BackupDesign) -> Iterator[Proof]:
-    """Yield how long backups are kept: each daily one only as many days as there are daily ones."""
+    """Yield the retention periods; daily backups go back only as many days as are kept."""
     if keep.daily:
         yield Proof(
             "kept",

@@ -1,4 +1,4 @@
-"""Names of the things that the model names by a key, and the way a document writes figures."""
+"""Format figures and keyed names in a document's language and currency."""
 
 from __future__ import annotations
 
@@ -16,13 +16,13 @@ from wizard.model.text import Language, Text
 from wizard.model.units import HOURS_PER_DAY, MINUTES_PER_HOUR, SECONDS_PER_HOUR
 
 NAME = 120
-"""Longest foreign name that a document prints; what is longer ends in an ellipsis."""
+"""The longest external name that a document prints; longer ones end in an ellipsis."""
 SENTENCE = 700
 NARROW = "\u00a0"
 _DAY = HOURS_PER_DAY * SECONDS_PER_HOUR
 _SYMBOLS = {"gbps": "Gbit/s", "hours": "h", "iops": "IOPS", "minutes": "min", "watts": "W"}
 _PURE = ("", "count", "ratio")
-"""Units of numbers that count or measure nothing by themselves."""
+"""Units that are not printed, because their numbers are dimensionless."""
 _GROUP = re.compile(r"(.+) \((\d+)\)")
 """A layout with the number of its drives: 1 × raidz2 (8)."""
 COUNTED: Mapping[str, Text] = {
@@ -52,11 +52,11 @@ COUNTED: Mapping[str, Text] = {
     "weeks": Text("week|weeks"),
     "years": Text("year|years"),
 }
-"""Units that count, as a reader knows them: one, and several."""
+"""The singular and plural display names of countable units."""
 
 
 def coarse(amount: Decimal) -> int:
-    """Round an amount to two digits that say something."""
+    """Round an amount to two significant digits."""
     whole = int(amount.to_integral_value())
     step = Decimal(10) ** max(len(str(abs(whole))) - 2, 0)
     return int((Decimal(whole) / step).to_integral_value() * step)
@@ -64,63 +64,63 @@ def coarse(amount: Decimal) -> int:
 
 @dataclass(frozen=True)
 class Voice:
-    """Writes everything of one document in its language and currency."""
+    """Formats all values of one document in its language and currency."""
 
     language: Language
     currency: str
     coarse: bool = False
-    """Whether amounts are written to two digits only, as in a self-assessment."""
+    """Whether amounts are rounded to two significant digits, as in a self-assessment."""
 
     def say(self, text: Text) -> str:
-        """Write a sentence."""
+        """Render a text in the document's language."""
         return text.render(self.language)
 
     def part(self, name: str) -> str:
-        """Write the name of a part of the catalogue: in this language, where its words have a translation."""
+        """Return the name of a catalogue part, translated if a translation exists."""
         return self.language.translate(name)
 
     def origin(self, source: str) -> str:
-        """Write where a rule comes from: titles as they are, our own words in this language."""
+        """Format a rule's source: titles stay as they are, and the program's own wording is translated."""
         return "; ".join(self.language.translate(piece) for piece in source.split("; "))
 
     def name(self, names: Mapping[str, Text], key: str) -> str:
-        """Write the name of something known by a key; an unknown key stands for itself."""
+        """Return the label for a key; an unknown key is returned unchanged."""
         text = names.get(key)
         return key if text is None else self.say(text)
 
     def money(self, amount: Decimal, *, signed: bool = False) -> str:
-        """Write an amount with its currency; ``signed`` with a plus as with a minus."""
+        """Format an amount with its currency; ``signed`` also shows a plus sign."""
         if self.coarse:
             return f"≈{NARROW}{self.with_currency(self.language.number(coarse(amount), signed=signed))}"
         return self.with_currency(self.language.money(amount, signed=signed))
 
     def exactly(self, amount: Decimal, currency: str = "") -> str:
-        """Write an amount to the cent, whatever the document promises: such as what the reader has said himself."""
+        """Format an amount to the cent even in an approximate document, such as one that the user entered."""
         return self.with_currency(self.language.money(amount), currency)
 
     def with_currency(self, number: str, currency: str = "") -> str:
-        """Set the currency where the country sets it: before the number, or behind."""
+        """Place the currency before or after the number, following the locale."""
         money = self.language.usage.money.replace(" ", NARROW)
         return money.format(amount=number, currency=currency or self.currency)
 
     def size(self, value: int) -> str:
-        """Write a size so that its unit stays on the line."""
+        """Format a size with a non-breaking space before its unit."""
         return self.language.size(value).replace(" ", NARROW)
 
     def number(self, value: int | Fraction | Decimal) -> str:
-        """Write a number."""
+        """Format a number."""
         return self.language.number(value)
 
     def month(self, day: date) -> str:
-        """Write the month of a day: no forecast is more exact."""
+        """Format a date as its month, since no forecast is more precise."""
         return self.say(Text("{day:month}", day=day))
 
     def heat(self, watts: int, btu_per_hour: int) -> str:
-        """Write the heat to be cooled: in watts, and as who plans the cooling may want it."""
+        """Format a heat load in watts and in BTU/h, for planning the cooling."""
         return self.say(Text("{watts:number} W ({btu:number} BTU/h)", watts=watts, btu=btu_per_hour))
 
     def layout(self, layout: str) -> str:
-        """Write how drives are put together: their number, which stands in brackets, as a word."""
+        """Format a drive layout, spelling out the drive count given in brackets."""
         if " + " in layout:  # several pools
             return " + ".join(map(self.layout, layout.split(" + ")))
         found = _GROUP.fullmatch(layout)
@@ -130,21 +130,21 @@ class Voice:
         return self.say(Text("{layout} of {n:drive|drives}", layout=kind, n=int(found[2])))
 
     def yes(self, value: bool) -> str:
-        """Write yes or no."""
+        """Format a boolean as yes or no."""
         return self.say(Text("yes") if value else Text("no"))
 
     def minutes(self, value: int | Fraction | None) -> str:
-        """Write a duration given in minutes; unknown is a dash."""
+        """Format a duration given in minutes; an unknown one is a dash."""
         return "–" if value is None else self.seconds(Fraction(value) * 60)
 
     def seconds(self, value: int | Fraction) -> str:
-        """Write a duration as a reader counts it: 14 min 21 s, 2 h 50 min, from three days on 3.5 days."""
+        """Format a duration: 14 min 21 s, 2 h 50 min, or from three days upwards 3.5 days."""
         if round(value) >= 3 * _DAY:
             return self.counted(round(Fraction(round(value), _DAY), 1), "days")
         return self.language.duration(value).replace(" ", NARROW)
 
     def figure(self, value: Any, unit: str) -> str:
-        """Write a figure of a calculation in its unit."""
+        """Format a value from a calculation in its unit."""
         if value is None:
             return "–"
         if isinstance(value, list | tuple):
@@ -168,7 +168,7 @@ class Voice:
         return self.counted(value, unit)
 
     def inputs(self, calculation: Calculation) -> Iterator[tuple[str, str]]:
-        """Yield the inputs of a calculation, each with its unit, unless its name says what is counted."""
+        """Yield a calculation's formatted inputs, each with its unit unless its name already states it."""
         for name, value in calculation.inputs.items():
             unit = calculation.units.get(name, "")
             if unit not in COUNTED:
@@ -179,7 +179,7 @@ class Voice:
                 yield name, self.figure(value, "" if name == unit else unit)
 
     def unit(self, unit: str) -> str:
-        """Name a unit as it stands in a column of its own."""
+        """Return the label of a unit for use in a separate column."""
         if unit in _PURE:
             return ""
         if unit == "share":
@@ -188,7 +188,7 @@ class Voice:
         return _SYMBOLS.get(unit, unit) if names is None else self.say(names).split("|")[-1]
 
     def counted(self, value: int | Fraction | Decimal, unit: str) -> str:
-        """Write a number of things, one of them as one."""
+        """Format a number with its unit in the singular or plural."""
         number = self.language.number(value, 4)
         if unit in _PURE:
             return number

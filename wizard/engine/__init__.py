@@ -1,1 +1,1 @@
-"""Verbs: pure functions from a project, a catalogue and a rulebook to an assessment."""
+"""Sizing engine: pure functions that turn a project, a catalogue and a rulebook into an assessment."""

@@ -1,4 +1,4 @@
-"""The whole way in one function: a project becomes an assessment."""
+"""Entry point of the engine: assess a project."""
 
 from __future__ import annotations
 
@@ -51,22 +51,22 @@ def assess(
     total: Total = parts_alone,
     hardware: Hardware | None = None,
 ) -> Assessment:
-    """Judge every topology for a project.
+    """Size, price and rank every topology for a project.
 
     Parameters
     ----------
     project
-        What was asked, with at least one group of guests.
+        The requirements, with at least one guest group.
     catalogue
         Parts and prices.
     rulebook
-        Thresholds and factors; the project may change those of kind ``practice``.
+        Thresholds and factors; the project may override those of kind ``practice``.
     on
-        Day for which the prices are judged; nothing else depends on it.
+        Date on which the validity of prices is checked; nothing else depends on it.
     total
-        What the budget has to pay for a design: its parts, or an offer that holds more.
+        Returns the amount of a design that counts against the budget: its parts alone, or a complete offer.
     hardware
-        What is known of older servers by their names.
+        Reference data on older servers, looked up by model name.
 
     Returns
     -------
@@ -87,7 +87,7 @@ def assess(
     priced = compared(stock_of(catalogue, rules), project.offer)
     chosen = frozenset(one for one in (answers.platform, answers.cpu, answers.drive) if one is not None)
     sized = _sized(answers, stock_of(priced, rules).useful(chosen), rules, on)
-    # What is typed into one position moves the sums, and never the design.
+    # Manual edits to a bill line change the totals but never the design.
     usual = rank(map(replace(prices, by_hand=False).judged, sized.judged))
     ranked = explained(map(prices.judged, usual), answers)
     judged = tuple(paid_from(one, answers.budget_net, total) for one in ranked)
@@ -121,7 +121,7 @@ def assess(
 
 
 def _refuse(project: Project, currencies: tuple[str, str]) -> None:
-    """Refuse what cannot be sized; ``currencies`` are those of the catalogue and of the offer."""
+    """Raise InputFault if the project cannot be sized; ``currencies`` are the catalogue's and the offer's."""
     if not project.workload.groups:
         raise InputFault(Text("workload.groups: there are no VMs to size"))
     if project.budget.currency not in currencies:
@@ -145,7 +145,7 @@ def _refuse(project: Project, currencies: tuple[str, str]) -> None:
 
 @dataclass(frozen=True, slots=True)
 class _Sized:
-    """What does not depend on the budget, nor on anything else that is only printed."""
+    """Sizing results that depend neither on the budget nor on display-only input."""
 
     context: Context
     judged: tuple[JudgedTopology, ...]
@@ -153,14 +153,14 @@ class _Sized:
     calculations: tuple[Calculation, ...]
     milder: tuple[Milder, ...]
     with_witness: JudgedTopology | None
-    """A stretch cluster where two places miss nothing but a third one."""
+    """The stretch cluster that would be feasible if the two sites had a witness site."""
 
 
 _REMEMBERED = Remembered[tuple[Answers, Stock, date], _Sized](maxsize=16)
 
 
 def _sized(answers: Answers, catalogue: Catalogue, rules: Rulebook, on: date) -> _Sized:
-    """Size every topology; remembered, so that typing a name, an amount of money or an undo is answered at once."""
+    """Size every topology. Cached, so that editing a name or an amount, or undoing, responds at once."""
     asked = replace(answers, budget_net=None, currency="", assumptions=())
 
     def work_out() -> _Sized:
@@ -187,7 +187,7 @@ _JUDGED = Remembered[tuple[object, ...], Standing](maxsize=16)
 def _existing(
     project: Project, hardware: Hardware | None, sized: _Sized, parts: Catalogue, prices: OfferPrices
 ) -> Standing:
-    """Judge the servers that are there; remembered, so that choosing another way is answered at once."""
+    """Assess the existing servers. Cached, so that selecting another extension option responds at once."""
     from wizard.engine.existing.verdict import Owned, decided, standing
     from wizard.model.hardware import Hardware
 
@@ -205,7 +205,7 @@ def _existing(
         (owned, context.answers, stock_of(parts, context.rules), context.on),
         lambda: standing(owned, context, parts, cents(new.price.total_net) if new else None),
     )
-    # What is typed into one position moves the sums, and never the verdict.
+    # Manual edits to a bill line change the totals but never the verdict.
     found = decided(
         usual.standing(found), project.existing, usual.design(new).price.total_net if new else None, context.rules
     )
@@ -221,7 +221,7 @@ def _calculations(existing: Standing | None) -> list[Calculation]:
 
 
 def _standing(answers: Answers) -> Iterable[Assumption]:
-    """Assumptions that every project has, however much it says."""
+    """Yield the assumptions that apply however complete the project's input is."""
     yield Assumption(
         "existing.switch_gbps",
         str(answers.switch_gbps),
@@ -279,18 +279,18 @@ def _amount(value: Fraction | None, unit: str) -> Text:
 
 
 _WRITTEN = Remembered[tuple[GuestGroup, ...], bytes](maxsize=64)
-"""Guests as JSON, some at once: a letter that is typed changes one of them."""
+"""JSON of the guest groups, cached in chunks so that a keystroke re-serialises only one chunk."""
 
 
 def fingerprint(project: Project, catalogue: Catalogue, rules: Rulebook) -> str:
-    """Return a digest of what a customer may know of everything that an assessment depends on, the day apart.
+    """Return a digest of the customer-visible inputs of an assessment, excluding the date.
 
-    Neither the offer's terms count nor what parts cost the vendor: who guesses them could try them out.
+    Offer terms and purchase prices are left out, because guesses could be tested against the digest.
     """
     parts, values = stock_of(catalogue, rules).texts
     workload = project.workload
     rest = project.model_copy(update={"workload": workload.model_copy(update={"groups": ()})})
-    # No text of a person holds the place of the guests: its quotation marks are written with a backslash.
+    # User text cannot match this marker, because JSON escapes its quotation marks.
     before, place, after = rest.model_dump_json(exclude={"offer", "revisions", "tender", "handover"}).partition(
         '"groups":[]'
     )
@@ -305,5 +305,5 @@ _GROUPS = TypeAdapter(tuple[GuestGroup, ...])
 
 
 def _listed(groups: tuple[GuestGroup, ...]) -> bytes:
-    """Return some guests as they stand in the project."""
+    """Return the JSON of guest groups as it appears in the project, without the enclosing brackets."""
     return _WRITTEN.answer(groups, lambda: _GROUPS.dump_json(groups)[1:-1])

@@ -1,4 +1,4 @@
-"""The bill of a design: every part, how many, and what it is there for."""
+"""The bill of materials of a design: each part with its quantity and purpose."""
 
 from __future__ import annotations
 
@@ -24,12 +24,12 @@ from wizard.model.text import Text
 from wizard.model.units import MONTHS_PER_YEAR
 
 GROUPS = ("nodes", "network", "quorum", "backup", "subscriptions")
-"""Headings of a bill, in order; positions begin with their number."""
+"""Bill headings in order; a position number starts with the number of its heading."""
 
 
 @dataclass(frozen=True, slots=True)
 class Item:
-    """Equal parts for one purpose."""
+    """A quantity of one part for one purpose."""
 
     group: str
     part: Part
@@ -42,7 +42,7 @@ class Item:
 
 
 def node_items(candidate: Candidate, context: Context, site: Text) -> list[Item]:
-    """Return what the compute nodes consist of, their networks and their subscriptions."""
+    """Return the items of the compute nodes, including their networks and subscriptions."""
     shape, variant, option = candidate.shape, candidate.variant, candidate.storage
     nodes = shape.nodes
     items = [
@@ -108,7 +108,7 @@ def _storage_items(candidate: Candidate) -> list[Item]:
 
 
 def array_items(array: Filled | None) -> Iterable[Item]:
-    """Yield a new storage system and its drives."""
+    """Yield the items of a new storage system and its drives."""
     if array is None:
         return
     yield Item("nodes", array.part, 1, Text("Storage system for the VMs of all nodes"))
@@ -137,7 +137,7 @@ def _pool_items(pool: Pool, candidate: Candidate) -> Iterable[Item]:
 
 
 def network_items(network: Cabling, context: Context) -> list[Item]:
-    """Return switches and cables."""
+    """Return the switch and cable items."""
     parts = context.catalogue.parts
     items = []
     for switch in network.switches:
@@ -150,14 +150,14 @@ def network_items(network: Cabling, context: Context) -> list[Item]:
 
 
 def quorum_host_items(host: QuorumHost, context: Context) -> list[Item]:
-    """Return the machine that carries the QDevice, and its cable."""
+    """Return the items of the QDevice host and its cable."""
     because = Text("Extra vote (QDevice) outside the cluster; no existing machine was specified")
     cable = quorum_cable(context)
     return [Item("quorum", one, 1, because) for one in (host, cable) if one is not None]
 
 
 def tie_breaker_items(machine: Machine, *, far: bool) -> list[Item]:
-    """Return the tie-breaker of a stretch cluster; it runs Proxmox VE and needs its subscription."""
+    """Return the items of a stretch cluster's tie-breaker, which runs Proxmox VE and needs a subscription."""
     because = Text("Tie-breaker node at the third location: a vote and a monitor, no VMs")
     if far:
         because = Text("Machine at the third location, outside the cluster: QDevice and Ceph monitor, no VMs")
@@ -178,7 +178,7 @@ def _machine_items(group: str, machine: Machine, count: int, because: Text) -> I
 
 
 def backup_items(plan: BackupPlan, context: Context) -> list[Item]:
-    """Return the backup servers."""
+    """Return the items of the backup servers, hosted backup and backup media."""
     server, count = plan.server, plan.servers
     if server is None:
         return []
@@ -203,7 +203,7 @@ def backup_items(plan: BackupPlan, context: Context) -> list[Item]:
 
 
 def _media_items(plan: BackupPlan) -> Iterable[Item]:
-    """Tape and removable disks are at the servers of the first place, as many of them as share its guests."""
+    """Yield the tape and removable-disk items, for each backup server at the first site."""
     tape, removable, each = plan.media.tape, plan.media.removable, plan.each
     if tape is not None:
         yield Item("backup", tape.device, each, Text("Tape copies"))
@@ -226,8 +226,8 @@ def _media_items(plan: BackupPlan) -> Iterable[Item]:
 def bill(items: Iterable[Item], context: Context) -> tuple[BillLine, ...]:
     """Number and price the items of a design.
 
-    Equal parts for the same purpose stand in one line. Positions are the number of the heading and of the line, in
-    steps of ten. A line's net price is quantity times unit price, to the cent.
+    Items with the same part and purpose are merged into one line. A position number consists of the heading number and
+    the line number, in steps of ten. A line's net price is quantity times unit price, rounded to the cent.
 
     Returns
     -------

@@ -1,11 +1,11 @@
-"""The parts that were chosen for a shape: what the search finds, and every subject then explains."""
+"""The parts selected for a shape: the result of the search and the input of all checks and figures."""
 
 from __future__ import annotations
 
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
-if TYPE_CHECKING:  # so that each subject can know a candidate without the search
+if TYPE_CHECKING:  # lets other modules import Candidate without importing the search
     from wizard.engine.choice.platforms import Variant
     from wizard.engine.compute.memory import MemorySet
     from wizard.engine.network.cabling import Cabling
@@ -30,10 +30,10 @@ class Candidate:
 
     @property
     def guest_cores(self) -> int:
-        """Physical cores that one node gives to guests."""
+        """Physical cores per node available to guests."""
         return self.storage.guest_cores(self.cpu, self.variant.sockets)
 
     @property
     def guest_memory(self) -> int:
-        """Memory that one node gives to guests [bytes]."""
+        """Memory per node available to guests [bytes]."""
         return self.storage.guest_memory(self.memory.bytes)

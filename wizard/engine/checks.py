@@ -1,4 +1,4 @@
-"""All that has to be said about a design, as the rooms of the engine say it; each finding has its rule and source."""
+"""Run the design checks of all engine packages; each finding carries its rule and source."""
 
 from __future__ import annotations
 
@@ -20,12 +20,12 @@ Check = Callable[[Candidate, Extras, Context], Iterator[Finding]]
 
 
 def check(candidate: Candidate, extras: Extras, context: Context) -> tuple[Finding, ...]:
-    """Return all findings of a design, the gravest first."""
+    """Return all findings of a design, most severe first."""
     return by_gravity(finding for one in _CHECKS for finding in one(candidate, extras, context))
 
 
 def by_gravity(findings: Iterable[Finding]) -> tuple[Finding, ...]:
-    """Return findings, the gravest first."""
+    """Return the findings sorted most severe first."""
     order = list(Level)
     return tuple(sorted(findings, key=lambda finding: order.index(finding.level)))
 

@@ -1,4 +1,4 @@
-"""Products beside the cluster that a project asks for: Offline Mirror behind an air gap, Mail Gateway."""
+"""Optional products alongside the cluster: Offline Mirror for air-gapped sites, and Mail Gateway."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from wizard.model.text import Text
 
 
 def companion_items(context: Context) -> list[Item]:
-    """Return the subscriptions of the mail gateways, where the catalogue has a price for the level."""
+    """Return the mail gateway subscriptions, if the catalogue has a price for the subscription level."""
     hosts, key = context.answers.mail_gateways, cheapest_subscription(context, "pmg")
     if not hosts or key is None:
         return []
@@ -20,7 +20,7 @@ def companion_items(context: Context) -> list[Item]:
 
 
 def companion_findings(context: Context) -> tuple[Finding, ...]:
-    """Return what an air gap and mail gateways ask for. A price that is not known is asked for, never made up."""
+    """Return findings on the air gap and mail gateways. Unknown prices are reported, never estimated."""
     return (*_offline_mirror(context), *_mail_gateway(context))
 
 

@@ -1,4 +1,4 @@
-"""Questions that nobody answered, and that decide the price: what a milder answer than the assumed one would save."""
+"""Savings that are possible if unanswered, price-relevant questions get a less strict answer."""
 
 from __future__ import annotations
 
@@ -24,17 +24,17 @@ from wizard.model.text import Text
 
 @dataclass(frozen=True, slots=True)
 class Milder:
-    """A topology that a milder answer to a question admits besides the others, the smallest that there is."""
+    """The smallest additional topology that becomes feasible when a default answer is relaxed."""
 
     key: str
-    """Field of the project that says nothing."""
+    """Path of the unspecified project field."""
     text: Text
-    """What it would save; the amount is filled in with the prices of the offer."""
+    """Message that states the saving; the amount is filled in later from the offer's prices."""
     judged: JudgedTopology
 
 
 def milder(context: Context, backup: BackupPlan | None) -> tuple[Milder, ...]:
-    """Return what milder answers would admit: some loss of data, or no HA."""
+    """Return the topologies that become feasible if some data loss is allowed or HA is dropped."""
     return tuple(_milder(context, backup))
 
 
@@ -67,7 +67,7 @@ def _milder(context: Context, backup: BackupPlan | None) -> Iterator[Milder]:
 def _first(
     kinds: Iterable[Kind], answers: Answers, context: Context, backup: BackupPlan | None
 ) -> JudgedTopology | None:
-    """Return the first topology that can be sized with other answers."""
+    """Return the first topology that can be sized with the modified answers."""
     eased = replace(context, answers=answers, demand=demand(answers, Ledger(context.rules)))
     workshop = Workshop(eased)
     sized = (size(kind, workshop, backup) for kind in kinds)
@@ -81,7 +81,7 @@ def decisive(
     prices: OfferPrices,
     rules: Rulebook,
 ) -> Iterator[Assumption]:
-    """Yield the assumptions; those that decide the price say what a milder answer would save."""
+    """Yield the assumptions, adding to the price-relevant ones the saving from a less strict answer."""
     known = {one.key: one for one in found}
     for assumption in assumptions:
         one = known.get(assumption.key)
@@ -93,7 +93,7 @@ def decisive(
 
 
 def _saved(best: JudgedTopology | None, other: JudgedTopology, rules: Rulebook) -> Decimal | None:
-    """Return how much less another design costs, if that is worth a word and holds no cost of the vendor."""
+    """Return the saving of ``other`` over ``best``; None if it is minor or would reveal a purchase price."""
     if best is None or best.design is None or other.design is None:
         return None
     if any(line.at_cost for design in (best.design, other.design) for line in design.bill):

@@ -1,4 +1,4 @@
-"""A chosen candidate with everything counted, every figure with its calculation."""
+"""Build the complete design of a candidate, recording the calculation of every figure."""
 
 from __future__ import annotations
 
@@ -50,16 +50,16 @@ def build(candidate: Candidate, extras: Extras, workshop: Workshop) -> Design:
     Parameters
     ----------
     candidate
-        What the search found.
+        The result of the search.
     extras
         Backup servers, QDevice host and tie-breaker.
     workshop
-        Answers, demand, parts and rules.
+        The search cache, which holds the answers, demand, parts and rules.
 
     Returns
     -------
     Design
-        Its price is that of its bill.
+        The design, priced from its bill.
     """
     context = workshop.context
     ledger = Ledger(context.rules)
@@ -78,7 +78,7 @@ def build(candidate: Candidate, extras: Extras, workshop: Workshop) -> Design:
     shared = contention(candidate, moved, extras.restore_source(gbps, takes), backup, ledger)
     machines = _nodes(candidate, extras, context)
     runs = cable_runs(candidate, extras, context)
-    # Evaluated in this order, in which the calculations then stand.
+    # The order of evaluation determines the order of the recorded calculations.
     return Design(
         nodes=machines,
         compute=figures,
@@ -126,7 +126,7 @@ def _ports(candidate: Candidate, ledger: Ledger) -> int:
 
 
 def _links(need: NetworkNeed) -> int:
-    """Return the ports that a network takes of each node."""
+    """Return the number of ports per node that a network uses."""
     links: int = given(need.links, "ports", f"links.{need.name}")
     return links
 
@@ -215,7 +215,7 @@ def _compute_nodes(candidate: Candidate, count: int, site: str | None) -> NodeSe
 
 
 def machine_nodes(machine: Machine, role: Literal["tie-breaker", "backup"], count: int, site: str | None) -> NodeSet:
-    """Return equal machines without guests."""
+    """Return a node set of identical machines that run no guests."""
     variant = machine.variant
     return NodeSet(
         site=site,
@@ -235,14 +235,14 @@ def machine_nodes(machine: Machine, role: Literal["tie-breaker", "backup"], coun
 
 
 def quorum_nodes(host: QuorumHost | None) -> tuple[NodeSet, ...]:
-    """Return the machine that carries the QDevice."""
+    """Return the node set of the QDevice host, if there is one."""
     if host is None:
         return ()
     return (NodeSet(None, "qdevice", 1, host.id, called(host), None, "", 0, 0, 0, "", (), ()),)
 
 
 def backup_nodes(plan: BackupPlan, sites: Sequence[str | None]) -> tuple[NodeSet, ...]:
-    """Return the backup servers: one at the first site, the others at the next one, or somewhere else."""
+    """Return one node set per backup server, assigned to the sites in order; any further ones have no site."""
     server = plan.server
     if server is None:
         return ()

@@ -1,4 +1,4 @@
-"""Power, heat and height of what is bought: a model, marked as ours, to within a fifth."""
+"""Estimate of a bill's power, heat and rack height. The model is our own and accurate to within 20 %."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ WALL = "ceil((tdp * cpu_share + board * board_share + parts) / efficiency)"
 
 @dataclass(frozen=True, slots=True)
 class Load:
-    """Sums of the parts behind a power supply [watts]."""
+    """Total power draw of the parts, before power supply losses [watts]."""
 
     tdp: Fraction
     board: Fraction
@@ -26,7 +26,7 @@ class Load:
 
 
 def load(lines: Iterable[BillLine], catalogue: Catalogue) -> Load:
-    """Add up what the parts of a bill draw."""
+    """Add up the power draw and rack units of the parts in a bill."""
     tdp = board = typical = maximum = Fraction(0)
     units = 0
     for line in lines:
@@ -47,8 +47,8 @@ def power(lines: Iterable[BillLine], catalogue: Catalogue, ledger: Ledger) -> Po
 
     References
     ----------
-    A planning model: share of the processors' TDP and of the boards, plus memory, drives, cards and switches, over the
-    efficiency of the supplies. The vendor's own tool gives binding values.
+    A planning model: a share of the processors' TDP and of the boards' draw, plus memory, drives, cards and switches,
+    divided by the power supply efficiency. The vendor's own tool gives binding values.
     """
     total = load(lines, catalogue)
     given = {"tdp": (total.tdp, "watts"), "board": (total.board, "watts")}

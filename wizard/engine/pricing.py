@@ -1,8 +1,7 @@
-"""Sums of a bill, at the prices that the project's offer asks.
+"""Bill totals at the selling prices of the project's offer.
 
-The search compares parts as the offer prices them, so that a design is the cheapest for who pays it, and nothing that
-follows from a sizing tells what a part costs the vendor. A price that was set for one position by hand is in the sums
-alone: typing one never changes the design.
+The search compares parts at selling prices, so that a design is the cheapest for the customer and no sizing result
+reveals a purchase price. A price entered manually for one bill line affects only the totals, never the design.
 """
 
 from __future__ import annotations
@@ -32,7 +31,7 @@ _HEADINGS = {
     "tape_media": "backup",
     "hosted_backups": "backup",
 }
-"""Where a list of parts stands in a bill, if not under the nodes."""
+"""The bill heading of each catalogue list whose parts do not belong under the nodes."""
 
 
 def price(lines: Iterable[BillLine], currency: str, years: int, ledger: Ledger) -> DesignPrice:
@@ -43,16 +42,16 @@ def price(lines: Iterable[BillLine], currency: str, years: int, ledger: Ledger) 
     lines
         The bill.
     currency
-        Of all its prices.
+        The currency of all its prices.
     years
-        Years that recurring lines are paid for.
+        The number of years for which recurring lines are paid.
     ledger
-        Keeps the calculations.
+        Records the calculations.
 
     Returns
     -------
     DesignPrice
-        Net of VAT; the sums are of amounts that were rounded line by line.
+        Totals net of VAT, summed from amounts rounded per line.
     """
     made, calculations = _added(tuple(lines), currency, years)
     ledger.add(calculations)
@@ -82,10 +81,10 @@ def _net(calculation: Calculation) -> Decimal:
 
 
 def compared(stock: Stock, terms: OfferTerms) -> Catalogue:
-    """Return the catalogue as the search compares its parts: at what the offer asks for them.
+    """Return the catalogue at the offer's selling prices, as the search compares them.
 
-    What all prices have in common is left out of them, for it changes no choice: with a purchase price for each part
-    another markup on the whole offer is no new search.
+    The offer-wide markup is divided out because it affects no choice. If every part has a purchase price, changing that
+    markup therefore needs no new search.
     """
     if markup(terms) is None and all(markup(one) is None for one in terms.groups):
         return stock.catalogue
@@ -102,49 +101,48 @@ def compared(stock: Stock, terms: OfferTerms) -> Catalogue:
 
 @dataclass(frozen=True, slots=True)
 class OfferPrices:
-    """What an offer asks for the parts of a bill, in its own currency."""
+    """Reprices bills at an offer's selling prices and in its currency."""
 
     terms: OfferTerms
     currency: str
-    """Of the bills as they are."""
+    """The currency of the bills before conversion."""
     catalogue: Catalogue | None = None
-    """Where the prices come from; without it the bills say what the catalogue asks."""
+    """The source of the prices; if None, the catalogue prices recorded in the bills are used."""
     by_hand: bool = True
-    """Whether prices count that were set for one position."""
+    """Whether manual price edits of individual lines apply."""
 
     @property
     def code(self) -> str:
-        """Currency of the offer."""
         return self.currency if self.terms.currency is None else self.terms.currency.code
 
     def converted(self, amount: Decimal | None) -> Decimal | None:
-        """Return an amount of the bills in the currency of the offer."""
+        """Convert an amount from the currency of the bills to that of the offer."""
         if amount is None or self.terms.currency is None or self.code == self.currency:
             return amount
         return to_cents(amount * self.terms.currency.rate)
 
     def part(self, one: Part) -> Part:
-        """Return a part of a node at what the offer asks for it."""
+        """Return a node part at its selling price."""
         price = one.price
         nets = (self.converted(net) for net in (price.list_net, price.purchase_net, price.net))
         return one.at(to_cents(selling_price(NO_EDIT, self.terms, "nodes", *nets).unit_net or Decimal(0)))
 
     def judged(self, one: JudgedTopology) -> JudgedTopology:
-        """Return a sized topology at these prices; the same where they change none."""
+        """Return a sized topology at these prices; the same object if nothing changes."""
         if one.design is None:
             return one
         design = self.design(one.design)
         return one if design is one.design else replace(one, design=design)
 
     def design(self, design: Design) -> Design:
-        """Return a design at these prices, with all sums and how they came about."""
+        """Return a design at these prices, with updated totals and calculations."""
         lines = self._lines(design.bill)
         if all(new is old for new, old in zip(lines, design.bill, strict=True)) and self.code == design.price.currency:
             return design
         sites = tuple(replace(site, design=self.design(site.design)) for site in design.per_site)
         made, sums = _added(lines, self.code, design.price.years)
         fresh = {one.key: one for one in sums}
-        # A fleet has those of its sites too, each with the number of the site before it.
+        # A fleet also holds the calculations of its sites, each key prefixed with the site number.
         theirs = {
             f"{number}.{one.key}": replace(one, key=f"{number}.{one.key}")
             for number, site in enumerate(sites, start=1)
@@ -155,7 +153,7 @@ class OfferPrices:
         return replace(design, price=made, bill=lines, per_site=sites, calculations=calculations)
 
     def standing(self, found: Standing) -> Standing:
-        """Return a verdict on existing servers with its extensions at these prices."""
+        """Return an assessment of existing servers with its extensions at these prices."""
         cheapest = found.extension and self._extension(found.extension)
         return replace(found, extension=cheapest, others=tuple(map(self._extension, found.others)))
 

@@ -1,4 +1,4 @@
-"""What is lost when a node fails, and how long until its guests run again."""
+"""Recovery from a node failure: data loss (RPO) and the time until the guests run again (RTO)."""
 
 from __future__ import annotations
 
@@ -17,31 +17,31 @@ from wizard.model.units import BITS_PER_BYTE, GB, MB, SECONDS_PER_MINUTE
 
 RESTORE = "ceil(repair + data / min(gbps * giga / bits * link_share, rate, drives * chunks) / minute)"
 RESTORE_ONTO = "ceil(repair + data / min(gbps * giga / bits * link_share, rate, drives * chunks, target) / minute)"
-"""The same where it is known what the drives of the new server take."""
+"""Restore time when the write rate of the target drives is known."""
 RESTORE_LINE = "ceil(repair + data / compression * bits / (mbps * mega * link_share) / minute)"
 
 
 @dataclass(frozen=True, slots=True)
 class RestoreSource:
-    """Where a lost node is restored from: a datastore in reach of ports, or one behind a line between sites."""
+    """The datastore that a lost node is restored from, either on the local network or at another site."""
 
     flash: bool
     drives: int
     gbps: int
     remote: bool = False
     mbps: Fraction | None = None
-    """The line, where it is remote and known."""
+    """Bandwidth to a remote datastore, if known."""
     target: int | None = None
-    """What the drives that are restored onto take [bytes/s], if it is known."""
+    """Write rate of the target drives [bytes/s], if known."""
 
 
 def restarts(shape: Shape, context: Context) -> bool:
-    """Whether HA restarts guests of a failed node: there are such guests, and the other nodes keep room for them."""
+    """Return whether HA restarts a failed node's guests: there are HA guests and spare capacity for them."""
     return context.answers.ha and shape.failures > 0 and context.demand.surviving_guests > 0
 
 
 def in_time(shape: Shape, context: Context) -> bool:
-    """Whether a shape restarts its guests within the time that was asked for; of others their design tells it."""
+    """Return whether a shape's HA restart meets the RTO; shapes without one are checked on their design."""
     asked = context.answers.rto_minutes
     if asked is None or not restarts(shape, context):
         return True
@@ -49,7 +49,7 @@ def in_time(shape: Shape, context: Context) -> bool:
 
 
 def too_late(found: Recovery, context: Context) -> Reason | None:
-    """Return the reason against a design whose guests run again later than was asked for."""
+    """Return the reason for excluding a design whose recovery time exceeds the requirement, if it does."""
     asked = context.answers.rto_minutes
     if asked is None or found.rto_minutes is None or found.rto_minutes <= asked:
         return None
@@ -65,14 +65,14 @@ def too_late(found: Recovery, context: Context) -> Reason | None:
 
 
 def recovery(shape: Shape, source: RestoreSource | None, context: Context, ledger: Ledger) -> Recovery:
-    """Describe the recovery of a design.
+    """Calculate the data loss and recovery time of a design.
 
     Parameters
     ----------
     shape
         Topology and node count.
     source
-        Where backups are; None without a backup server.
+        The location of the backups; None without a backup server.
     """
     if shape.nodes == 1:
         return _single(shape, source, context, ledger)
@@ -96,7 +96,7 @@ def recovery(shape: Shape, source: RestoreSource | None, context: Context, ledge
 
 
 def _restart_parts(shape: Shape, context: Context, ledger: Ledger) -> tuple[RecoveryPart, ...]:
-    """Return what an HA restart consists of, in the order in which it happens."""
+    """Return the phases of an HA restart in chronological order."""
     release = ledger.exact(
         "recovery.release_seconds",
         Text("Until the failed node’s VMs are released"),
@@ -140,7 +140,7 @@ def _loss_parts(loss: Fraction, context: Context) -> tuple[RecoveryPart, ...]:
 
 
 def _by_hand(shape: Shape, context: Context, ledger: Ledger) -> Recovery:
-    """Where HA restarts nothing, the guests wait until their node is repaired."""
+    """Return the recovery of a cluster whose guests wait for the repair of their node."""
     minutes = _repair(ledger)
     parts: tuple[RecoveryPart, ...] = (_repair_part(minutes),)
     if shape.storage is StorageKind.ZFS:

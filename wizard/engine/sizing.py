@@ -1,4 +1,4 @@
-"""One topology for one set of answers: against it, or its cheapest design."""
+"""Size one topology: find its cheapest design, or the reasons that exclude it."""
 
 from __future__ import annotations
 
@@ -33,28 +33,28 @@ _KINDS = {kind.id: kind for kind in ALL}
 
 
 class Sized(NamedTuple):
-    """A judged topology, and the parts of its design if it has one."""
+    """A judged topology, and the candidate behind its design if it has one."""
 
     judged: JudgedTopology
     candidate: Candidate | None = None
 
 
 def size(kind: Kind, workshop: Workshop, backup: BackupPlan | None) -> JudgedTopology:
-    """Judge one topology.
+    """Size one topology and return its verdict.
 
     Parameters
     ----------
     kind
         The topology.
     workshop
-        Parts, demand and rules.
+        The search cache, which holds the parts, demand and rules.
     backup
         The project's backup servers, if any.
 
     Returns
     -------
     JudgedTopology
-        Excluded with its reasons, or with the cheapest complete design; in stages where the project asks for them.
+        Either excluded with reasons, or with the cheapest complete design, built in stages if the project requires it.
     """
     context = workshop.context
     pinned = context.answers.pinned
@@ -71,7 +71,7 @@ def size(kind: Kind, workshop: Workshop, backup: BackupPlan | None) -> JudgedTop
 
 
 def anew(kind: Kind, workshop: Workshop, backup: BackupPlan | None) -> Sized:
-    """Size a topology of which nothing is there yet."""
+    """Size a topology from scratch."""
     context: Context = workshop.context
     roomy, reasons = possible_shapes(kind, workshop)
     if reasons:
@@ -90,7 +90,7 @@ def anew(kind: Kind, workshop: Workshop, backup: BackupPlan | None) -> Sized:
 
 
 def expanded(sold: Sized, topologies: Sequence[Topology], stage: Stage) -> Sized:
-    """Add the cheapest parts that make a design one of these topologies for a later stage; or say why none do."""
+    """Return the cheapest expansion of a design into one of these topologies, or the reason there is none."""
     if sold.candidate is None:
         return _excluded(topologies[0], *sold.judged.reasons)
     found = [_expanded(sold.candidate, _KINDS[one], stage) for one in topologies]
@@ -142,7 +142,7 @@ def _excluded(topology: Topology, *reasons: Reason, candidates: int = 0) -> Size
 
 
 def possible_shapes(kind: Kind, workshop: Workshop) -> tuple[list[Shape], tuple[Reason, ...]]:
-    """Return the shapes of a topology that the requirements allow, with their storage; or why there is none."""
+    """Return the shapes of a topology that the requirements allow, with storage, or the reasons for none."""
     context = workshop.context
     if reasons := kind.against(context) or against_pins(kind, context):
         return [], reasons

@@ -1,7 +1,7 @@
-"""A design in stages: the one for fewer years, and what one or two expansions add to it.
+"""Staged designs: an initial design for fewer years, followed by one or two expansions.
 
-A project asks for this by its rules, for the topology that it pins. The growth variant is the first expansion, the next
-step of an offer the second, so that it builds on a variant that was taken.
+A project requests stages through its rules, for its pinned topology. The growth variant is the first expansion. The
+next step shown in an offer is the second, so that it builds on an accepted variant.
 """
 
 from __future__ import annotations
@@ -32,7 +32,7 @@ _LARGER: Mapping[Topology, Topology] = {
 
 @dataclass(frozen=True, slots=True)
 class Stage:
-    """What a design carries at one time, its backup servers then, and the nodes that a site gets at least."""
+    """One stage of a design: its demand, its backup servers and the minimum number of nodes added per site."""
 
     context: Context
     backup: BackupPlan | None
@@ -40,21 +40,21 @@ class Stage:
 
 
 def becomes(topology: Topology) -> tuple[Topology, ...]:
-    """Return what a topology can be after an expansion: itself, and the one with more nodes on the same storage."""
+    """Return the topologies possible after an expansion: the same one, and a larger one on the same storage."""
     return (topology, _LARGER[topology]) if topology in _LARGER else (topology,)
 
 
 def in_stages(rules: Rulebook) -> bool:
-    """Whether a project asks for a design with an expansion."""
+    """Return whether the rules request a design with an expansion."""
     return any(rules(one) > 0 for one in RULES)
 
 
 def stages(context: Context) -> list[Stage] | Reason:
-    """Return the stages up to the horizon, or why the backup servers of the first do not get there."""
+    """Return the stages up to the planning horizon, or the reason the backup servers cannot grow that far."""
     first, nodes, second = (max(0, count(context.rules(one))) for one in RULES)
     start = _earlier(context, first + second)
     found = [Stage(start, backup_plan(Workshop(start)))]
-    # A number of nodes that is pinned is the one to begin with.
+    # A pinned node count applies only to the first stage.
     free = replace(context, answers=replace(context.answers, nodes_per_site=None))
     for wanted, left, more in ((first or nodes, second, nodes), (second, 0, 0)):
         if not wanted:

@@ -1,4 +1,4 @@
-"""How far the quantity of a bill item may be raised before it describes different machines."""
+"""Limits on how far a bill item's quantity can be raised before it implies different machines."""
 
 from __future__ import annotations
 
@@ -12,12 +12,12 @@ if TYPE_CHECKING:
 
 
 def surplus_limit(free_slots: int, machines: int) -> int:
-    """Return the largest surplus: as many as fit, or too few to be meant for every machine. One spare always passes."""
+    """Return the allowed surplus: as many as fit, or fewer than one per machine, but at least one spare."""
     return max(free_slots, machines - 1, 1)
 
 
 def surplus_limits(items: Sequence[Item]) -> list[int | None]:
-    """Return the largest surplus of each item; None for parts that occupy no slot, such as cables."""
+    """Return the allowed surplus of each item; None for parts that occupy no slot, such as cables."""
     limits = [item.surplus_limit for item in items]
     for chassis, indexes in _contents(items):
         contents = [items[index] for index in indexes]

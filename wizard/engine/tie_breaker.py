@@ -1,4 +1,4 @@
-"""A single machine without guests, such as a tie-breaker: the cheapest that has the cores and memory."""
+"""Size a machine without guests, such as a tie-breaker: the cheapest with enough cores and memory."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ from wizard.model.project import Topology
 
 @dataclass(frozen=True, slots=True)
 class Machine:
-    """A machine with everything but guest drives. ``parts`` are the catalogue's, by id."""
+    """A complete machine without guest drives. ``parts`` maps IDs to catalogue parts."""
 
     variant: Variant
     cpu: Cpu

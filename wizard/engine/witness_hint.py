@@ -1,4 +1,4 @@
-"""What two places miss where the loss of one counts: a machine at a third place that decides which of them goes on."""
+"""Suggest a witness at a third site when two sites must survive the loss of one."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ from wizard.model.text import Text
 
 
 def with_witness(context: Context, backup: BackupPlan | None) -> JudgedTopology | None:
-    """Return the stretch cluster that two places would have with a machine at a third one, if it is asked for."""
+    """Return the stretch cluster that a witness site would enable, if the project needs but lacks one."""
     answers = context.answers
     if answers.witnesses or not answers.survive_site_loss or len(answers.sites) < 2:
         return None
@@ -26,11 +26,11 @@ def with_witness(context: Context, backup: BackupPlan | None) -> JudgedTopology 
 
 
 def third_place(why: Text, found: JudgedTopology | None, prices: OfferPrices) -> Text:
-    """Say what a witness would give and cost, if there is anything to say."""
+    """Append the benefit and price of a witness to the recommendation, if a witness would help."""
     if found is None or found.design is None:
         return why
     design = prices.design(found.design)
-    if any(line.at_cost for line in design.bill):  # what parts cost the vendor is nobody else's business
+    if any(line.at_cost for line in design.bill):  # never reveal purchase prices
         return Text(
             "{why} Adding a third location with one small machine as the witness creates a stretch cluster: if a site "
             "is lost, its VMs then restart automatically at the other site.",

@@ -1,1 +1,1 @@
-"""The steps of the wizard as data, and the use cases that join the engine with its edges."""
+"""The wizard's steps as data, and the use cases that connect the engine to input and output."""

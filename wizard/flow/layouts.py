@@ -1,4 +1,4 @@
-"""What one concrete storage layout holds."""
+"""Capacity of a specific storage layout."""
 
 from __future__ import annotations
 
@@ -8,11 +8,11 @@ from wizard.persistence.rulebook import bundled_rulebook
 
 
 def capacity_of(layout: CephLayout | ZfsLayout) -> CephCapacity | ZfsCapacity:
-    """Answer a layout with the bundled rules.
+    """Calculate a layout's capacity with the bundled rules.
 
     Raises
     ------
     InputFault
-        If the layout cannot exist.
+        If the layout is impossible.
     """
     return answer(layout, bundled_rulebook())

@@ -1,4 +1,4 @@
-"""Make an offer of an assessment: the one record that screen, PDF, workbook and JSON print."""
+"""Build an offer from an assessment: the single record that the screen, PDF, workbook and JSON all show."""
 
 from __future__ import annotations
 
@@ -60,7 +60,7 @@ from wizard.model.text import Text
 
 @cache
 def offer_defaults() -> Mapping[str, object]:
-    """Return what an offer says where the project does not."""
+    """Return the default offer terms and VAT rates."""
     terms = tomllib.loads((folder(Assets.TEMPLATES) / "offer" / "terms.toml").read_text(encoding="utf-8"))
     rates = tomllib.loads((folder(Assets.RESOURCES) / "vat.toml").read_text(encoding="utf-8"))
     return {**terms, "vat_percent": rates}
@@ -76,29 +76,29 @@ def make_offer(
     usual: Particulars = UNSAID,
     words: tuple[str, ...] = (),
 ) -> Offer:
-    """Make an offer of the chosen extension, else of the recommended topology, or of another that was sized.
+    """Build an offer for the chosen extension, else the recommended topology, or for another sized topology.
 
     Parameters
     ----------
     project, assessment
-        What was asked, and the answer.
+        The requirements and their assessment.
     on
-        Day of the offer.
+        Date of the offer.
     view
-        ``customer`` or ``internal``: the customer's holds no purchase price, margin or source of a price anywhere.
+        ``customer`` or ``internal``. The customer view contains no purchase prices, margins or price sources.
     topology
-        Topology to offer all new instead.
+        A topology to offer instead, as an entirely new system.
     usual
-        Who sells and on which conditions, where the project does not say: those of the branding.
+        The branding's vendor details and conditions, used where the project specifies none.
     words
-        What the branding says in the documents of this offer.
+        The branding texts printed in this offer's documents.
 
     Raises
     ------
     InputFault
-        If there is nothing to offer, or a bid is asked of an extension.
+        If there is nothing to offer, or a tender bid is requested for an extension.
     """
-    # Each tab and each look at the offer ask again.
+    # Cached, because every tab and view requests the offer again.
     return _OFFERS.answer(
         (project, assessment, on, view, topology, usual, words),
         lambda: _made(project, assessment, on, view, topology, usual, words),
@@ -161,13 +161,13 @@ def _made(
 
 
 def made_by(offer: Offer, usual: Particulars) -> Offer:
-    """Return an offer with a partner's particulars where its project has none."""
+    """Return the offer with the partner's details filled in where its project has none."""
     said = offer.project.offer.over(usual)
     return replace(offer, vendor=said.vendor, contact=said.contact, particulars=said)
 
 
 def offered_total(project: Project, on: date, design: Design | Extension) -> Decimal:
-    """Return what an offer of a design comes to over its years, with own positions and after all discounts."""
+    """Return the net total of a design's offer over its term, with custom positions and after all discounts."""
     setting = Setting(project.offer, _country(project, known=False)[1], on)
     lines = [one.line for one in priced_lines(project, design.bill, setting)]
     sums = sums_by_rate(groups_of(lines, project.offer))
@@ -176,19 +176,19 @@ def offered_total(project: Project, on: date, design: Design | Extension) -> Dec
 
 
 def vat_countries() -> tuple[str, ...]:
-    """Return the countries whose usual rate of VAT is known."""
+    """Return the countries whose standard VAT rate is known."""
     rates = offer_defaults()["vat_percent"]
     assert isinstance(rates, dict)
     return tuple(rates)
 
 
 def usual_country() -> str:
-    """Return the country that is taken where the project names none."""
+    """Return the default country, used when the project specifies none."""
     return str(offer_defaults()["default_country"])
 
 
 def running_defaults() -> Mapping[str, object]:
-    """Return what costs over the years are worked out with where the project does not say."""
+    """Return the default parameters for running costs."""
     running = offer_defaults()["running"]
     assert isinstance(running, dict)
     return running
@@ -212,14 +212,14 @@ def _solution(
 
 
 def _plain(project: Project, assessment: Assessment, topology: Topology | None, on: date) -> Offer:
-    """Return an offer without positions and sums."""
+    """Return an offer without positions or sums."""
     terms = project.offer
     solution, sized = _solution(terms, assessment, topology)
     return Offer(
         number=terms.number or "",
         vendor="",
         project=project,
-        # Variants are those of a new design.
+        # Variants apply only to a new design.
         assessment=replace(assessment, exploration=None) if solution == EXTENSION else assessment,
         topology=solution,
         sized=sized,
@@ -282,7 +282,7 @@ def _usual(setting: Setting) -> Decimal:
 
 
 def _for_customer(offer: Offer, lines: Sequence[Priced]) -> Offer:
-    """Return the offer without anything that only the vendor may know."""
+    """Return the offer without any vendor-only data."""
     terms = offer.project.offer
     budget = terms.mode != "tender" and (terms.show_budget or terms.self_assessment)
     assessment = customer_assessment(offer.assessment, offer.topology, budget=budget)
@@ -310,9 +310,9 @@ def _limit(holds: Validity) -> str | None:
 
 
 def _country(project: Project, *, known: bool = True) -> tuple[str, Decimal]:
-    """Return the customer's country and its usual rate of VAT; none is needed where the offer says another.
+    """Return the customer's country and its standard VAT rate, which is optional if the offer sets its own.
 
-    Net sums do without one: with ``known`` unset it need not be known.
+    Net sums need no rate; pass ``require_rate=False`` to accept an unknown one.
     """
     rates, terms = offer_defaults()["vat_percent"], project.offer
     country = project.customer.country or usual_country()

@@ -1,4 +1,4 @@
-"""What is to be written of an offer: which files, for whom, in whose look. For command line and window alike."""
+"""Export options for an offer (file types, edition, branding), shared by the command line and the GUI."""
 
 from __future__ import annotations
 
@@ -17,36 +17,36 @@ FILE_KINDS: tuple[FileKind, ...] = get_args(FileKind)
 
 @dataclass(frozen=True)
 class Order:
-    """Files of an offer. What is not said is as most offers have it."""
+    """The files to export for an offer. The defaults suit most offers."""
 
     kinds: tuple[FileKind, ...] = ("pdf", "xlsx")
     edition: Edition | None = None
-    """Unset is the one that the partner usually writes."""
+    """None means the partner's default edition."""
     attach: bool | None = None
-    """Whether the PDF holds the project (PDF/A-3); unset it does, but for a tender (PDF/A-2)."""
+    """Whether to embed the project in the PDF (PDF/A-3). None embeds it except for a tender (PDF/A-2)."""
     explore: bool = False
-    """With variants, relaxed requirements and what moves the price."""
+    """Whether to include variants, relaxed requirements and price drivers."""
     topology: Topology | None = None
     """Accepted for compatibility; the topology is an argument of ``make_offer``."""
     brand: Path | None = None
-    """Folder of a branding; unset is the one that the settings name."""
+    """Branding folder; None means the one in the settings."""
     plain: bool = False
-    """Without any branding."""
+    """Whether to omit all branding."""
     template: Path | None = None
-    """A workbook of the partner's own that is filled beside the others."""
+    """A partner's workbook template to fill in addition to the other files."""
     certificate: Path | None = None
     passphrase: str = field(default="", repr=False)
-    """Of the certificate; nobody keeps it."""
+    """The certificate's passphrase; never stored."""
     chapters: frozenset[str] | None = None
-    """Unset are those that the partner has chosen for this edition."""
+    """None means the chapters that the partner chose for this edition."""
     columns: str | None = None
-    """Name or file of a layout in which the lines are written too; empty is none, unset is the remembered one."""
+    """Name or file of a column layout for an extra export of the lines. Empty means none, None the saved one."""
 
     def attaches(self, mode: OfferMode) -> bool:
-        """Whether the PDF of an offer of this kind holds the project."""
+        """Return whether the project is embedded in the PDF of an offer in this mode."""
         return mode != "tender" if self.attach is None else self.attach
 
 
 USUAL = Order()
 REPORT = Order(kinds=("pdf",), edition="self-assessment", plain=True, columns="")
-"""What a customer writes for himself: no partner has looked at it, so that it has nobody's branding."""
+"""The report that customers create themselves. No partner has reviewed it, so it is unbranded."""

@@ -33,7 +33,7 @@ from wizard.persistence.reproducible import write_reproducible
 
 @dataclass(frozen=True)
 class Paper:
-    """Which document a PDF is, in whose branding, and with whose signature."""
+    """The edition, branding, signing certificate and chapters of a PDF."""
 
     edition: Edition = "complete"
     brand: Brand | None = None
@@ -43,25 +43,25 @@ class Paper:
 
 PLAIN_PAPER = Paper()
 _WEIGHTS: Mapping[FileKind, int] = {"pdf": 10, "xlsx": 5, "csv": 1, "json": 1, "docx": 5}
-"""How long the files take, one beside the other."""
+"""Relative time needed to render each kind of file."""
 _NEARLY = 99
-"""Percentage when all files are made and not yet in their places."""
+"""Progress once all files are rendered but not yet written."""
 
 Contents = dict[str, bytes]
-"""What files hold, by their names."""
+"""File contents by file name."""
 
 
 def write_order(
     offer: Offer, directory: Path, language: Language, order: Order, progress: Callable[[int], None] | None = None
 ) -> tuple[Path, ...]:
-    """Write everything that was ordered of an offer; see :func:`write_files`.
+    """Write all files requested by ``order``; see :func:`write_files`.
 
     Raises
     ------
     FileFault
-        If the branding, the certificate or the partner's own workbook cannot be used.
+        If the branding, the certificate or the partner's workbook template cannot be used.
     InputFault
-        If a customer would read what a part costs the vendor.
+        If a customer would see the vendor's purchase prices.
     SaveFault
         If a file cannot be written.
     """
@@ -71,14 +71,14 @@ def write_order(
 def order_contents(
     offer: Offer, language: Language, order: Order, progress: Callable[[int], None] | None = None, *, sent: bool = False
 ) -> Contents:
-    """Make everything that was ordered of an offer; ``sent`` files name their revision.
+    """Render all files requested by ``order``; with ``sent``, the file names include the revision.
 
     Raises
     ------
     FileFault
-        If the branding, the certificate or the partner's own workbook cannot be used.
+        If the branding, the certificate or the partner's workbook template cannot be used.
     InputFault
-        If a customer would read what a part costs the vendor.
+        If a customer would see the vendor's purchase prices.
     """
     own = None if order.template is None else _filled(offer, order.template, language)
     tender = not order.attaches(offer.mode)
@@ -92,13 +92,13 @@ def order_contents(
 
 
 def order_pdf(offer: Offer, language: Language, order: Order) -> bytes:
-    """Return the PDF that is ordered, without its signature: for those who want to see it first."""
+    """Render the requested PDF unsigned, for a preview."""
     paper = _paper(replace(order, certificate=None), offer)
     return file_content(offer, "pdf", language, tender=not order.attaches(offer.mode), paper=paper)
 
 
 def brand_of(order: Order) -> Brand | None:
-    """Return the branding of what is ordered: the one it names, else the one that the settings name.
+    """Return the branding specified by the order, or else the one in the settings.
 
     Raises
     ------
@@ -139,39 +139,39 @@ def write_files(
     tender: bool = False,
     paper: Paper = PLAIN_PAPER,
 ) -> tuple[Path, ...]:
-    """Write an offer in several kinds of file.
+    """Write an offer in several file formats.
 
-    Files of the same names are replaced only when all new ones are complete and on the disk.
+    Existing files are replaced only after all new ones are completely written to disk.
 
     Parameters
     ----------
     offer
-        What is offered.
+        The offer to write.
     directory
-        Where to write; it is made if it does not exist.
+        Destination folder; created if it does not exist.
     language
         Language of the documents.
     kinds
-        Which files, in the order of the answer.
+        The file formats, in the order of the returned paths.
     progress
-        Called with the percentage that is done, at every page and sheet and often between.
+        Called with the percentage done, at least once per page and sheet.
     tender
-        Leave the project out of the PDF: it is then PDF/A-2a, which every portal takes. Otherwise it is PDF/A-3a, and
-        opening it in the program opens the project.
+        Do not embed the project. The PDF is then PDF/A-2a, which every portal accepts. Otherwise it is PDF/A-3a and can
+        be opened in the program as a project.
     paper
-        Which document the PDF is, and in whose branding.
+        Edition and branding of the PDF.
 
     Returns
     -------
     tuple of Path
-        One for each kind.
+        One path per format.
 
     Raises
     ------
     SaveFault
-        If a file cannot be written; what was there is unchanged.
+        If a file cannot be written; existing files are unchanged.
     InputFault
-        If a customer would read what a part costs the vendor.
+        If a customer would see the vendor's purchase prices.
     """
     made = _contents(offer, language, kinds, progress, tender=tender, paper=paper)
     return _written(made, directory, progress)
@@ -206,7 +206,7 @@ def _contents(
 
 
 def _tells(kinds: Sequence[FileKind], report: Callable[[int], None]) -> Iterator[Tell]:
-    """Yield for each file what turns its share into a percentage of all files."""
+    """Yield a callback per file that converts its progress into an overall percentage."""
     whole = sum(_WEIGHTS[kind] for kind in kinds)
     before = 0
     for kind in kinds:
@@ -215,7 +215,7 @@ def _tells(kinds: Sequence[FileKind], report: Callable[[int], None]) -> Iterator
 
 
 def _telling(before: int, weight: int, whole: int, report: Callable[[int], None]) -> Tell:
-    """Return what tells the percentage of all from the share of a part."""
+    """Return a callback that reports one file's completed fraction as an overall percentage."""
     return lambda share: report(int((before + share * weight) * _NEARLY / whole))
 
 
@@ -228,9 +228,9 @@ def file_content(
     paper: Paper = PLAIN_PAPER,
     tell: Tell | None = None,
 ) -> bytes:
-    """Return what a file of one kind holds, as the customer's country writes it.
+    """Render one file, using the number and date formats of the customer's country.
 
-    ``tell`` is told the share that is done.
+    ``tell`` is called with the completed fraction.
 
     Raises
     ------
@@ -253,7 +253,7 @@ def file_content(
 
 
 def regional(offer: Offer, speech: Language) -> Language:
-    """Return the language as it is written in the customer's country."""
+    """Return the regional variant of a language for the customer's country."""
     return language_of(speech.code, offer.project.customer.country or "")
 
 
@@ -280,7 +280,7 @@ def _lines(offer: Offer, columns: str, language: Language) -> bytes:
 
 
 def _filled(offer: Offer, template: Path, language: Language) -> bytes:
-    """Fill a partner's own workbook."""
+    """Fill a partner's workbook template."""
     from wizard.documents.workbook.own_template import fill_template
 
     source = offer_source(offer, regional(offer, language))
@@ -289,6 +289,6 @@ def _filled(offer: Offer, template: Path, language: Language) -> bytes:
 
 
 def project_attachment(offer: Offer, language: Language) -> Attachment:
-    """Return the project of an offer as a file to embed. The customer's offer holds the project as he may see it."""
+    """Return the offer's project as a PDF attachment; a customer's offer holds only the customer view of it."""
     words = Text("The source project for this document; open it with Rackwright").render(language)
     return Attachment(PROJECT, words, project_text(packaged(offer).project).encode("utf-8"))

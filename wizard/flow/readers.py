@@ -1,4 +1,4 @@
-"""Which document a partner usually writes, and which chapters each kind of reader gets."""
+"""The partner's saved defaults for document edition, chapters and column layout."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from wizard.persistence.settings import Settings, change_settings, read_settings
 
 
 def chosen(order: Order, mode: OfferMode) -> tuple[Edition, frozenset[str]]:
-    """Return the document and its chapters: as ordered, else as remembered, else short. A bid is complete."""
+    """Return the edition and chapters: as requested, else as saved, else short. Bids default to complete."""
     settings = read_settings()
     usual: Edition = next((one for one in OFFERS if one == settings.document), "short")
     edition = order.edition or ("complete" if mode == "tender" else usual)
@@ -21,17 +21,17 @@ def chosen(order: Order, mode: OfferMode) -> tuple[Edition, frozenset[str]]:
 
 
 def chosen_columns(order: Order) -> str:
-    """Return the name or the file of the layout for the partner's ERP; empty where none is wanted."""
+    """Return the name or file of the column layout for the partner's ERP; empty if none is wanted."""
     return read_settings().columns if order.columns is None else order.columns
 
 
 def remember_columns(columns: str) -> None:
-    """Keep a layout for the next offers; raises as :func:`remember` does."""
+    """Save a column layout for future offers; raises like :func:`save_edition`."""
     change_settings(lambda settings: settings.model_copy(update={"columns": columns}))
 
 
 def remember(edition: Edition, chapters: frozenset[str]) -> None:
-    """Keep a choice for the next offers; an annex or a self-assessment never becomes the usual document.
+    """Save an edition and its chapters for future offers; an annex or self-assessment is never saved.
 
     Raises
     ------

@@ -1,4 +1,4 @@
-"""The schemas of the file formats, printed and published."""
+"""Print and publish the schemas of the file formats."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ SCHEMAS = (*projects.SCHEMAS, *_OF_THE_BILL)
 
 
 def schema(name: str) -> dict[str, Any]:
-    """Return the schema of a format: JSON Schema, and of the CSV a Table Schema.
+    """Return a format's JSON Schema or, for the CSV format, its Table Schema.
 
     Raises
     ------
@@ -31,12 +31,12 @@ def schema(name: str) -> dict[str, Any]:
 
 
 def schema_text(name: str) -> str:
-    """Return a schema as it is published."""
+    """Return a schema as formatted JSON, as published."""
     return json.dumps(schema(name), ensure_ascii=False, indent=2) + "\n"
 
 
 def publish(name: str, directory: Path) -> Path:
-    """Write a schema into a folder, under the name of the format and its version, and return its path.
+    """Write a schema to a folder, named after the format and its version, and return its path.
 
     Raises
     ------
@@ -50,5 +50,4 @@ def publish(name: str, directory: Path) -> Path:
 
 
 def schema_file(name: str) -> str:
-    """Return the name of the file of a schema."""
     return f"rackwright-{name}-1.schema.json"

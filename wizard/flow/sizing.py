@@ -1,4 +1,4 @@
-"""Size a project with the catalogue and the rulebook at hand."""
+"""Size a project with a given catalogue and rulebook."""
 
 from __future__ import annotations
 
@@ -33,12 +33,12 @@ class Sizer:
     rulebook: Rulebook
 
     def size(self, project: Project, on: date) -> Assessment:
-        """Judge every topology for a project.
+        """Assess every topology for a project.
 
         Raises
         ------
         InputFault
-            If the project cannot be sized as it stands.
+            If the project cannot be sized with its current answers.
         """
         hardware = None
         if project.existing.servers:
@@ -48,27 +48,27 @@ class Sizer:
         return assess(project, self.catalogue, self.rulebook, on, partial(offered_total, project, on), hardware)
 
     def parts(self) -> dict[str, dict[str, str]]:
-        """Return what a project may ask for by name: id and words of each platform, processor and drive."""
+        """Return the display name of each platform, processor and drive that a project can pin, by kind and id."""
         found = {"platform": self.catalogue.platforms, "cpu": self.catalogue.cpus, "drive": self.catalogue.drives}
         return {kind: {part.id: f"{part.vendor} {part.name}" for part in parts} for kind, parts in found.items()}
 
     def offered(self, project: Project, kind: PartKind) -> tuple[Part, ...]:
-        """Return the parts of a kind that a project may ask for, at the prices of its offer."""
+        """Return the parts of a kind that a project can pin, priced with its offer terms."""
         from wizard.engine.explore.fitting import parts_of
 
         prices = OfferPrices(project.offer, self.catalogue.currency)
         return tuple(map(prices.part, parts_of(self.catalogue, kind)))
 
     def unfit(self, project: Project, on: date, kind: PartKind) -> Iterator[tuple[str, Text | None]]:
-        """Yield each part of a kind with the reason why no design of a project can have it, or None."""
+        """Yield each part of a kind with the reason why no design of the project can use it, or None."""
         from wizard.engine.explore.fitting import unfit
 
         return unfit(project, self.catalogue, self.rulebook, on, kind)
 
     def explore(self, project: Project, assessment: Assessment, tell: Callable[[], None] = lambda: None) -> Assessment:
-        """Return an assessment of a project with what other answers would change; it takes some thirty assessments.
+        """Add an exploration of alternative answers to an assessment; this runs about thirty assessments.
 
-        ``tell`` is called before every one of them.
+        ``tell`` is called before each of them.
         """
         from wizard.engine.explore.around import explore
 
@@ -80,17 +80,17 @@ class Sizer:
 
 
 def bundled_sizer(catalogue: Path | None = None) -> Sizer:
-    """Return a sizer with the bundled catalogue, or with the user's own file in its place."""
+    """Return a sizer with the bundled catalogue, or with the given catalogue file instead."""
     return Sizer(catalogue_of(catalogue).on_sale, bundled_rulebook())
 
 
 def own_sizer() -> Sizer:
-    """Return a sizer with the catalogue that the settings name, or with the bundled one where they name none.
+    """Return a sizer with the catalogue configured in the settings, or the bundled one if there is none.
 
     Raises
     ------
     FileFault
-        If that catalogue is there and cannot be used: prices of another list would be wrong without a word.
+        If that catalogue exists but cannot be used; falling back would silently give wrong prices.
     """
     named = read_settings().catalogue
     return bundled_sizer(None if named is None or lost_catalogue() else Path(named))

@@ -1,6 +1,6 @@
-"""Edge in: one module per foreign format.
+"""Importers, with one module per external format.
 
-An inventory is read in three stages: ``tables`` turns files into plain tables of cells, or text, ``formats`` has the
-one that knows them and says what they mean, and ``merging`` joins what several files said. A new format is one module
-in ``formats``.
+An inventory is imported in three stages: ``files`` turns files into plain tables of cells or text, the matching module
+in ``formats`` interprets them, and ``inventory`` merges the results of several files. A new format is one module in
+``formats``.
 """

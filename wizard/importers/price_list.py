@@ -1,6 +1,6 @@
-"""Reads a supplier's price list, a workbook or CSV: finds its heading, its columns, and every row's prices.
+"""Read a supplier's price list from a workbook or CSV file: its header row, columns and prices.
 
-A cell that cannot be read is a problem of its row, never of the file. Amounts are exact.
+An unreadable cell invalidates only its row, never the file. Amounts are exact.
 """
 
 from __future__ import annotations
@@ -47,9 +47,9 @@ def read_price_list(path: Path, known: Sequence[PriceMapping] = (), given: Price
     path
         A workbook or a CSV file.
     known
-        Mappings that are remembered; one with the same headings is used.
+        Saved mappings; one with the same headings is used.
     given
-        What the user says now: it goes before what is remembered and what is guessed.
+        The user's current choices, which take precedence over saved and detected ones.
 
     Raises
     ------
@@ -61,7 +61,7 @@ def read_price_list(path: Path, known: Sequence[PriceMapping] = (), given: Price
 
 
 def open_price_list(path: Path, known: Sequence[PriceMapping] = (), given: PriceMapping | None = None) -> PriceTable:
-    """Open a price list and propose what its columns mean; see :func:`read_price_list`.
+    """Open a price list and propose a column mapping; see :func:`read_price_list`.
 
     Raises
     ------
@@ -80,14 +80,14 @@ def open_price_list(path: Path, known: Sequence[PriceMapping] = (), given: Price
 
 
 def _is_taxed(opened: PriceTable) -> bool:
-    """Whether the list prices are the others with value added tax: one rate explains every row."""
+    """Whether the list price is just the other price plus VAT, with one rate explaining every row."""
     columns = opened.proposed.columns
     if NAMING.isdisjoint(columns) or "list" not in columns or not {"purchase", "selling"} & columns.keys():
         return False
     rows = read_prices(replace(opened, cells=opened.cells[:_SAMPLE]), opened.proposed).rows
     both = [(row.list_net, net) for row in rows if row.list_net and (net := row.purchase_net or row.selling_net)]
     rates = map(Decimal, tomllib.loads((folder(Assets.RESOURCES) / "vat.toml").read_text(encoding="utf-8")).values())
-    # Twenty-five percent more are twenty percent less, which is a discount.
+    # Skip rates that match a round discount: 25 % more one way is 20 % less the other way.
     odd = {rate for rate in rates if 100 * rate % (100 + rate)}
     return len(both) > 2 and any(
         all(abs(listed - net * (100 + rate) / 100) <= _CENT for listed, net in both) for rate in odd
@@ -102,7 +102,7 @@ def _without_list(opened: PriceTable) -> PriceTable:
 
 
 def read_prices(opened: PriceTable, mapping: PriceMapping) -> PriceList:
-    """Read the rows of an opened list by a mapping.
+    """Read the rows of an opened price list using a column mapping.
 
     Raises
     ------
@@ -123,7 +123,7 @@ def read_prices(opened: PriceTable, mapping: PriceMapping) -> PriceList:
         )
     table, currencies = _without_currency_signs(_without_others(table), mapping)
     fields: dict[str, tuple[str, ...]] = {field: (squash(heading),) for field, heading in mapping.columns.items()}
-    if fields.get("part", ("",))[0] in PRICES["number"]:  # as remembered mappings have it
+    if fields.get("part", ("",))[0] in PRICES["number"]:  # saved mappings store it this way
         fields.setdefault("number", fields["part"])
     sheet = Sheet(table, fields, "\0")
     days = sorted({*sheet.texts("date"), *sheet.texts("valid_until")})
@@ -135,13 +135,13 @@ def read_prices(opened: PriceTable, mapping: PriceMapping) -> PriceList:
 
 
 def _known(written: str | None) -> str:
-    """Return a cell, unless it says that nothing is known."""
+    """Return the cell text with whitespace collapsed, or an empty string if it means “unknown”."""
     words = " ".join((written or "").split())[:300]
     return "" if words.casefold() in CELLS["unknown"] or not words.strip("0") else words
 
 
 def _ean(written: str | None) -> str:
-    """Return an EAN, with the zeros that a spreadsheet takes from its front; nothing of ``4.05E+12``."""
+    """Return an EAN, restoring leading zeros dropped by a spreadsheet; empty for ``4.05E+12``."""
     digits = re.sub(r"[ '-]", "", _known(written))
     if re.fullmatch("[0-9]{10,12}", digits) and checks_out(digits):
         return digits.zfill(13)
@@ -165,7 +165,7 @@ def _ean_doubts(sheet: Sheet) -> Iterator[Text]:
 
 
 def _doubts(rows: Sequence[PriceRow], days: Sequence[str]) -> Iterator[Text]:
-    """Say how a column was read where none of its cells decides between two readings."""
+    """Report how a column was read if none of its cells decides between two interpretations."""
     slashed = [(day, int(found[1]), int(found[2])) for day in days if (found := _SLASHED.match(day))]
     both = [day for day, first, second in slashed if first != second]
     if both and all(max(first, second) <= 12 for _, first, second in slashed):
@@ -175,7 +175,7 @@ def _doubts(rows: Sequence[PriceRow], days: Sequence[str]) -> Iterator[Text]:
 
 
 def _table(path: Path) -> Table:
-    """Return the prices of all sheets with the same headings; others are named."""
+    """Join all sheets with the same headings into one table, and note the sheets that are skipped."""
     with path.open("rb") as file:
         zipped = file.read(4) in (b"PK\x03\x04", b"\xd0\xcf\x11\xe0")
     if not zipped:
@@ -193,7 +193,7 @@ def _table(path: Path) -> Table:
 
 
 def _in_order_of(header: Sequence[str], table: Table) -> Sequence[tuple[int, list[Cell]]] | None:
-    """Return the rows of a sheet under the headings of another one, or None where the two say different things."""
+    """Return a sheet's rows in the column order of ``header``, or None if the price columns differ."""
     if _told(header) != _told(table.header):
         return None
     places = {squash(heading): at for at, heading in reversed(list(enumerate(table.header))) if heading.strip()}
@@ -205,18 +205,18 @@ def _in_order_of(header: Sequence[str], table: Table) -> Sequence[tuple[int, lis
 
 
 def _told(headings: Sequence[str]) -> set[str]:
-    """Return the headings that say something of a price, or all where none does."""
+    """Return the headings that map to price fields, or all headings if none does."""
     told = {squash(one) for one in headings if known_prices([one])} - {*PRICES["ean"], *PRICES["maker"]}
     return told or set(map(squash, headings))
 
 
 def known_prices(headings: Sequence[str]) -> int:
-    """Return how many fields of a price some headings name."""
+    """Return how many price fields the headings match."""
     return known_fields(headings, PRICES)
 
 
 def _currency_of(columns: Mapping[PriceField, str]) -> str | None:
-    """Return the currency that the headings of the prices name, where they agree on one."""
+    """Return the currency named in the price headings, if they agree on one."""
     words = (word for field in _MONEY for word in re.findall(r"[€$£]|[^\W_]+", columns.get(field, "")))
     named = {_CURRENCIES.get(word, word.upper()) for word in words}
     codes = named & {"EUR", "USD", "GBP", "CHF"}
@@ -230,7 +230,7 @@ def _mapping(
     by_squashed = dict(zip(reversed(headings), reversed(table.header), strict=True))
     said = {field: by_squashed.get(squash(heading)) for field, heading in {**before.columns, **given.columns}.items()}
     columns: dict[PriceField, str] = {field: heading for field, heading in said.items() if heading}
-    if remembered is None:  # a column that was left out of a known list stays left out
+    if remembered is None:  # a column omitted from a saved mapping stays omitted
         free = ["" if heading in columns.values() else heading for heading in table.header]
         words = {field: known for field, known in PRICES.items() if field not in columns}
         for heading, one in zip(table.header, meanings(free, words, partial(_fits, table)), strict=True):
@@ -247,7 +247,7 @@ def _mapping(
 
 
 def _fits(table: Table, field: str, number: int) -> bool:
-    """Whether the cells of a column can be of a field: a price has figures, and a day is one."""
+    """Whether a column's cells suit a field: prices contain digits, and dates parse."""
     cells = [str(cells[number]) for _, cells in table.rows[:_SAMPLE] if number < len(cells) and cells[number] != ""]
     if field in ("date", "valid_until"):
         return not cells or any(read_date(cell) or read_date(cell, month_first=True) for cell in cells)
@@ -257,13 +257,13 @@ def _fits(table: Table, field: str, number: int) -> bool:
 
 
 def _without_others(table: Table) -> Table:
-    """Leave out rows that repeat the headings or add others up: they price nothing."""
+    """Drop repeated header rows and total rows, which hold no prices."""
     header = [squash(text) for text in table.header]
     return replace(table, rows=tuple(row for row in table.rows if not (is_sum(row[1]) or repeats(row[1], header))))
 
 
 def _without_currency_signs(table: Table, mapping: PriceMapping) -> tuple[Table, dict[int, str]]:
-    """Take ``€`` and ``EUR`` out of the cells of prices; they are the currency of their row."""
+    """Strip ``€`` and ``EUR`` from price cells, and return them as the currency of each row."""
     columns = [i for i, heading in enumerate(table.header) if heading in {mapping.columns.get(f) for f in _MONEY}]
     percents = [i for i, heading in enumerate(table.header) if heading == mapping.columns.get("discount")]
     found: dict[int, str] = {}
@@ -294,7 +294,7 @@ def _row(sheet: Sheet, row: Row, currency: str | None, *, month_first: bool) -> 
             problems.append(Text("“{written}” is not a valid price", written=(written or "")[:40]))
             return None
         if value and field == "discount" and value < 1 and isinstance(sheet.cell(row, field), float):
-            value *= 100  # a cell formatted as percent holds the share
+            value *= 100  # a cell formatted as percent stores a fraction
         return None if value is None else to_cents(value)
 
     def price(field: PriceField) -> Decimal | None:
@@ -303,7 +303,7 @@ def _row(sheet: Sheet, row: Row, currency: str | None, *, month_first: bool) -> 
 
     day = partial(_day, sheet, row, problems, month_first=month_first)
     pieces = amount("price_unit") or Decimal(1)
-    unclear = bool(problems)  # it may be a hundred
+    unclear = bool(problems)  # the price unit could be 100
     discount = amount("discount")
     stated = (sheet.text(row, "currency") or currency or "").upper()
     theirs, number = (sheet.text(row, "part") or "")[:300], _known(sheet.text(row, "number"))
@@ -336,7 +336,7 @@ def _day(sheet: Sheet, row: Row, problems: list[Text], field: PriceField, *, mon
 
 
 def read_date(written: str, *, month_first: bool = False) -> date | None:
-    """Return a date as people and workbooks write it, or None."""
+    """Parse a date in a common written or workbook format, or return None."""
     for form in (_MONTH_FIRST, *_DATES) if month_first else _DATES:
         try:
             return datetime.strptime(written.strip().partition(" ")[0][:10], form).date()  # noqa: DTZ007 - a day has no zone

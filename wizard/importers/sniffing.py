@@ -1,6 +1,6 @@
-"""Guesses in a moment what a file is, from its beginning: for what is said while it is still being dragged.
+"""Quickly guess a file's kind from its first bytes, for feedback while it is being dragged.
 
-It never decides: whoever reads the file judges it by all that is in it.
+The guess is never final: the importer decides from the whole content.
 """
 
 from __future__ import annotations
@@ -31,7 +31,7 @@ _MONEY: tuple[PriceField, ...] = ("list", "purchase", "selling")
 
 
 def kind_of(path: Path) -> Kind:
-    """Return what a file or a folder seems to be."""
+    """Guess the kind of a file or folder."""
     try:
         if path.is_dir():
             return "inventory" if any(map(_is_export, path.iterdir())) else "unreadable"
@@ -59,7 +59,7 @@ def _is_export(path: Path) -> bool:
 
 
 def _old_kind(words: Sequence[str]) -> Kind:
-    """Judge an old workbook by its first words, among which its headings are."""
+    """Classify an .xls workbook by its first strings, which include its headings."""
     return "prices" if _has_prices(words) and known_prices(words) > known_guests(words) else "inventory"
 
 
@@ -73,12 +73,12 @@ def _document_kind(name: str, head: bytes) -> Kind:
 def _csv_kind(name: str, head: bytes) -> Kind:
     table = headed(preview.of_text(name, head))
     sheet = csv_sheet(name, table.header)
-    # One file of an export of several: whether the others are there is seen when they are read.
+    # The file is one sheet of a multi-file export; the import checks whether the others are present.
     return "inventory" if sheet else _table_kind(Source(name, {name.casefold(): table}, table.header, ""))
 
 
 def _table_kind(source: Source) -> Kind:
-    """Judge tables; a list that also names prices is a price list, unless a format is sure of it."""
+    """Classify tables; a list with prices is a price list unless an inventory format matches for certain."""
     match = best(source)[1]
     if match is Match.YES:
         return "inventory"
@@ -92,6 +92,6 @@ def _table_kind(source: Source) -> Kind:
 
 
 def _has_prices(row: Iterable[Cell]) -> bool:
-    """Whether some of these words name a part and a price."""
+    """Whether the row contains headings for both a part and a price."""
     found = {one.field for one in meanings([str(cell) for cell in row], PRICES) if one is not None}
     return not found.isdisjoint(NAMING) and not found.isdisjoint(_MONEY)

@@ -1,1 +1,1 @@
-"""Nouns: frozen values, units, money, texts and sources. No arithmetic beyond a derived property."""
+"""Data model: frozen records, units, money, texts and sources. No arithmetic beyond derived properties."""

@@ -1,4 +1,4 @@
-"""What a purchaser orders a part by, and what comes with it. Nothing of it is ever made up: unknown is empty."""
+"""Ordering data of a part and its included accessories. Unknown values are empty, never guessed."""
 
 from __future__ import annotations
 
@@ -28,25 +28,25 @@ _RESPONSES: Final = {
 
 @dataclass(frozen=True, slots=True)
 class Article:
-    """A part as it is ordered."""
+    """The ordering data of a part."""
 
     number: str = ""
-    """The manufacturer's."""
+    """Manufacturer part number."""
     ean: str = ""
     of_class: bool = False
-    """Whether it names a class of products, for which no real one stands yet."""
+    """Whether this is a generic product class for which no specific product has been chosen yet."""
     includes: tuple[Accessory, ...] = ()
     lacks: tuple[Accessory, ...] = ()
-    """What a machine needs, and neither comes with it nor is a position."""
+    """Required accessories that are neither included nor listed as a separate position."""
     machine: bool = False
-    """Whether it runs by itself, and is not built into something."""
+    """Whether this is a standalone device rather than a component."""
     warranty: str = ""
     response: str = ""
-    """Of a subscription."""
+    """Support response time of a subscription."""
 
     @property
     def promise(self) -> Text | None:
-        """How soon somebody helps."""
+        """The support response time or, failing that, the warranty, as text."""
         if self.response:
             return _RESPONSES.get(self.response) or Text("Response time: {time}", time=self.response)
         return Text("Warranty: {warranty}", warranty=self.warranty) if self.warranty else None
@@ -56,7 +56,7 @@ NO_ARTICLE: Final = Article()
 
 
 def checks_out(ean: str) -> bool:
-    """Whether the last digit of an EAN is the check digit of the others.
+    """Return whether an EAN has the correct check digit.
 
     Examples
     --------

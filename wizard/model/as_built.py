@@ -1,4 +1,4 @@
-"""A finished cluster against what was sold: what window, terminal and the protocol on paper print."""
+"""Comparison of an installed cluster with the design sold, for the window, terminal and printed report."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ RESULTS: Final[Mapping[Result, Text]] = {
     "unseen": Text("not shown in these files"),
     "agrees": Text("matches"),
 }
-"""In the order in which they are listed."""
+"""Result labels in display order."""
 RESOURCES: Final = "pvesh get /cluster/resources --output-format json"
 STATUS: Final = "pvesh get /nodes/NAME/status --output-format json"
 OSDS: Final = "ceph osd df tree -f json"
@@ -27,7 +27,7 @@ HEALTH: Final = "ceph status -f json"
 
 @dataclass(frozen=True, slots=True)
 class Point:
-    """One thing that was sold, and what was found; of one that is unseen, what would show it."""
+    """One property as sold and as found. If the result is ``unseen``, ``found`` states how to verify it."""
 
     subject: Text
     sold: Text
@@ -37,20 +37,20 @@ class Point:
 
     @property
     def title(self) -> Text:
-        """What it is about, and on which nodes."""
+        """The subject, followed by the nodes concerned."""
         if not self.nodes:
             return self.subject
         return Text("{subject} ({nodes})", subject=self.subject, nodes=", ".join(self.nodes))
 
     @property
     def said(self) -> Text:
-        """All of it in one line."""
+        """The comparison as one line of text."""
         return Text("{title}: sold {sold}, found {found}", title=self.title, sold=self.sold, found=self.found)
 
 
 @dataclass(frozen=True, slots=True)
 class Delivered:
-    """A position of hardware that was sold."""
+    """A hardware position that was sold."""
 
     number: str
     text: Text
@@ -59,7 +59,7 @@ class Delivered:
 
 @dataclass(frozen=True, slots=True)
 class Protocol:
-    """The comparison of one cluster. It holds no price."""
+    """The as-built comparison of one cluster. It contains no prices."""
 
     title: str
     customer: str
@@ -72,16 +72,16 @@ class Protocol:
     tolerances: Text
     goods: tuple[Delivered, ...]
     files: tuple[tuple[str, str], ...]
-    """The name and the SHA-256 of each."""
+    """The name and SHA-256 digest of each input file."""
 
     @property
     def differences(self) -> tuple[Point, ...]:
-        """What is not as it was sold."""
+        """The points that differ from the design sold."""
         return tuple(one for one in self.points if one.result == "differs")
 
     @property
     def summary(self) -> Text:
-        """How many points have which result."""
+        """A sentence with the number of points for each result."""
         counted = Counter(one.result for one in self.points)
         return Text(
             "{differs:item differs|items differ}, {agrees:matches|match}, {unseen:is|are} not shown in these files.",

@@ -1,6 +1,6 @@
-"""The judged result: every topology with its reasons or its complete design (``rackwright-assessment/1``).
+"""The sizing result: every topology with its design or exclusion reasons (``rackwright-assessment/1``).
 
-Screen, PDF, workbook and JSON print these records and compute nothing of their own.
+The screen, PDF, workbook and JSON display these records without calculating anything themselves.
 """
 
 from __future__ import annotations
@@ -35,13 +35,13 @@ from wizard.model.units import Exact
 
 @dataclass(frozen=True, slots=True)
 class Assumption:
-    """A default that was used because the project does not say."""
+    """A default that was used because the project does not specify a value."""
 
     key: str
     value: str
     text: Text
     saves: Text | None = None
-    """What a milder answer would save, where it decides the price: for who answers, and in no customer's file."""
+    """The saving from a less strict answer, if it affects the price. Omitted from customer documents."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -54,7 +54,7 @@ class LargestGuest:
 
 @dataclass(frozen=True, slots=True)
 class DemandSummary:
-    """What the workload needs at the horizon; ``guests`` are those of today."""
+    """The workload's demand at the end of the planning period; ``guests`` is today's number."""
 
     guests: int
     vcpus: int
@@ -63,12 +63,12 @@ class DemandSummary:
     iops: int | None
     largest_guest: LargestGuest
     reserve_percent: Exact | None = None
-    """On top of measured use, where that is what counts; None where it is what guests were given."""
+    """Reserve added to measured usage; null if sizing is based on allocated resources."""
 
 
 @dataclass(frozen=True, slots=True)
 class Compute:
-    """Cores and memory left to guests, before and after the planned failure."""
+    """Cores and memory needed by and available to guests, before and after the planned failure."""
 
     failures_tolerated: int
     cores_needed: int
@@ -83,13 +83,13 @@ class Compute:
 
     @property
     def plans_failure(self) -> bool:
-        """Whether guests have to go on after a failure: where nothing is needed then, none is planned for."""
+        """Whether a failure is planned for, meaning that some guests must keep running after it."""
         return self.cores_needed_after_failure > 0
 
 
 @dataclass(frozen=True, slots=True)
 class Storage:
-    """From raw to what is promised. ``kind``: ceph-replicated, zfs, lvm-thin, single-disk, external."""
+    """Storage capacity from raw to usable. ``kind``: ceph-replicated, zfs, lvm-thin, single-disk, external."""
 
     kind: str
     copies: int
@@ -101,23 +101,23 @@ class Storage:
     needed_bytes: int
     limited_by: Text
     iops: int | None = None
-    """Operations per second that are planned for, where the project asks for some and the drives are ours."""
+    """Planned I/O operations per second, if the project requires IOPS and the drives are part of the design."""
     medium: Literal["", "flash", "disk"] = ""
-    """Of a pool: for data that need flash, or for those that hard disks are fast enough for."""
+    """The medium of a pool: ``flash`` for data that needs it, ``disk`` for data that hard disks can serve."""
     pools: tuple[Storage, ...] = ()
-    """One record for each pool of a node's drives; the record that has them is for all together."""
+    """One record for each pool of a node's drives; the enclosing record holds the totals."""
     array: str | None = None
-    """Name of the storage system, where external storage is bought."""
+    """Name of the storage system, if external storage is purchased."""
 
     @property
     def existing(self) -> bool:
-        """Whether it is the customer's own, of which only the stated size is known."""
+        """Whether this is the customer's existing storage, of which only the specified size is known."""
         return self.kind == "external" and self.array is None
 
 
 @dataclass(frozen=True, slots=True)
 class StorageSystem:
-    """A storage system that is bought, with its drives; hot spares are among them."""
+    """A purchased storage system with its drives, including hot spares."""
 
     part: str
     text: str
@@ -126,7 +126,7 @@ class StorageSystem:
 
 @dataclass(frozen=True, slots=True)
 class Quorum:
-    """Votes of the cluster and what it may lose."""
+    """The cluster's votes and the number of node failures it tolerates."""
 
     votes: int
     needed: int
@@ -134,16 +134,16 @@ class Quorum:
     qdevice: bool
     tie_breaker: bool
     node_failures_without_witness: int | None = None
-    """The same while the QDevice or the tie-breaker is down."""
+    """Node failures tolerated while the QDevice or tie-breaker is down."""
     reform_seconds: Exact | None = None
-    """Until Corosync has agreed on the members that are left, after a node is lost."""
+    """Seconds until Corosync has formed a new membership after a node failure."""
     monitors: int | None = None
-    """Ceph monitors, each on a node of its own; None without Ceph of its own."""
+    """Number of Ceph monitors, each on a separate node; null if the cluster does not run Ceph."""
 
 
 @dataclass(frozen=True, slots=True)
 class Network:
-    """One network: ``links`` ports per node."""
+    """One network, with ``links`` ports per node."""
 
     name: str
     links: int
@@ -153,24 +153,24 @@ class Network:
     connector: str
     because: Text
     fallback: Fallback | None = None
-    """What ``redundancy`` says in words."""
+    """Machine-readable form of ``redundancy``."""
 
 
 @dataclass(frozen=True, slots=True)
 class Recovery:
-    """What is lost and how long it takes after a node failure. Unknown is null."""
+    """Data loss (RPO) and recovery time (RTO) after a node failure. Unknown values are null."""
 
     rpo_minutes: Exact | None
     rto_minutes: int | None
     site_loss_survived: bool
     text: Text
     parts: tuple[RecoveryPart, ...] = ()
-    """What the two times consist of."""
+    """Breakdown of the RPO and RTO."""
 
 
 @dataclass(frozen=True, slots=True)
 class RecoveryPart:
-    """One part of the data loss (``rpo``) or of the time until guests run again (``rto``)."""
+    """One component of the data loss (``rpo``) or of the recovery time (``rto``)."""
 
     of: Literal["rpo", "rto"]
     text: Text
@@ -179,33 +179,33 @@ class RecoveryPart:
 
 @dataclass(frozen=True, slots=True)
 class Traffic:
-    """What maintenance and failures put on the network. Null is what does not happen in this design."""
+    """Network load caused by maintenance and failures. Values that do not apply to the design are null."""
 
     evacuation_bytes: int
-    """Memory of one node's guests that move while they run."""
+    """Guest memory that is live-migrated when one node is evacuated."""
     evacuation_network: str
     evacuation_gbps: int
     evacuation_minutes: int
     text: Text
-    """What happens to the copies of a lost node."""
+    """Description of how the data copies of a failed node are handled."""
     rebuild_bytes: int | None = None
     rebuild_minutes: int | None = None
     rebuild_gbps: Exact | None = None
-    """Load on the port of each node that takes copies."""
+    """Rebuild load on the port of each node that receives copies."""
     rebuild_link_share: Exact | None = None
-    """The same as a share of the port."""
+    """Rebuild load as a share of the port speed."""
     write_limit_bytes_per_second: int | None = None
-    """What all clients together can write at most, by the ports and the copies: a bound, not a promise."""
+    """Upper bound on the total client write rate, given the ports and copies. It is not guaranteed."""
     site_load_gbps: Exact | None = None
-    """What the guests' writes put on the link between two sites."""
+    """Load of guest writes on the link between two sites."""
     site_gbps_needed: Exact | None = None
     site_gbps: Exact | None = None
-    """Stated bandwidth between the sites."""
+    """Specified bandwidth between the sites."""
 
 
 @dataclass(frozen=True, slots=True)
 class Design:
-    """A topology with everything counted."""
+    """A fully sized topology with its nodes, storage, networks, bill and findings."""
 
     nodes: tuple[NodeSet, ...]
     compute: Compute
@@ -221,28 +221,28 @@ class Design:
     findings: tuple[Finding, ...]
     calculations: tuple[Calculation, ...]
     links: tuple[DiagramLink, ...] = ()
-    """What the topology picture connects: nodes ``node-1`` …, switches by part id and number, ``qdevice`` …"""
+    """Topology diagram links between nodes (``node-1`` …), switches (part ID and number), ``qdevice`` …"""
     per_site: tuple[SiteDesign, ...] = ()
-    """The parts of a fleet: one design for each site."""
+    """The design of each site of a fleet."""
     traffic: Traffic | None = None
-    """None for a single node, and for a fleet, whose sites have their own."""
+    """Null for a single node and for a fleet, whose sites each have their own."""
     cabling: tuple[CableRun, ...] = ()
-    """One row for each cable of the bill; those of a fleet's sites stand in their designs."""
+    """One entry for each cable in the bill. The cables of a fleet's sites are in the site designs."""
     racks: int = 1
-    """Over which the nodes stand in turn, so that one of them may be lost."""
+    """Number of racks over which the nodes are distributed in turn, so that one rack may fail."""
     storage_system: StorageSystem | None = None
     contention: tuple[Contention, ...] = ()
-    """What starves what on shared ports; that of a fleet's sites stands in their designs."""
+    """Bandwidth contention on shared ports. For a fleet, it is in the site designs."""
     drive_groups: tuple[DriveGroups, ...] = ()
-    """One for each of ``storage.pools``."""
+    """The drive groups of each pool in ``storage.pools``."""
     failures: tuple[Failure, ...] = ()
-    """From harmless to grave. Like ``downtime`` they are worked out only for who shows them (``flow.drilling``)."""
+    """Failure scenarios, least severe first. Like ``downtime``, they are calculated only on request."""
     downtime: Downtime | None = None
 
 
 @dataclass(frozen=True, slots=True)
 class SiteDesign:
-    """The design of one site of a fleet, and the topology it has."""
+    """The design and topology of one site of a fleet."""
 
     site: str
     topology: Topology
@@ -251,7 +251,7 @@ class SiteDesign:
 
 @dataclass(frozen=True, slots=True)
 class JudgedTopology:
-    """One topology: excluded with reasons, or with a complete design. ``rank`` counts from 1 among those sized."""
+    """One topology, excluded with reasons or with a complete design. ``rank`` starts at 1 among those sized."""
 
     id: Topology
     verdict: Verdict
@@ -259,19 +259,19 @@ class JudgedTopology:
     design: Design | None
     rank: int | None = None
     ranking: Text | None = None
-    """Why it stands where it stands."""
+    """Explanation of the rank."""
     missing_net: Money | None = None
-    """How much the budget is short of its price."""
+    """Amount by which the price exceeds the budget."""
     candidates: int = 0
-    """How many candidates the search judged."""
+    """Number of candidates that the search evaluated."""
 
 
 @dataclass(frozen=True, slots=True)
 class Assessment:
-    """All topologies judged, in the order of :class:`Topology`."""
+    """The result for every topology, in the order of :class:`Topology`."""
 
     __pydantic_config__: ClassVar = ConfigDict(defer_build=True)
-    """Its schema is large, and only what writes an assessment needs it."""
+    """Defer building the schema: it is large and needed only to write an assessment."""
 
     recommended: Topology | None
     recommendation: Text
@@ -286,30 +286,30 @@ class Assessment:
     catalogue_label: str
     catalogue_indicative: bool
     rule_sources: dict[str, str]
-    """Source of every rule that a calculation names."""
+    """Source of every rule that a calculation refers to."""
     rules_changed: tuple[Assumption, ...]
     fingerprint: str
     exploration: Exploration | None = None
-    """What other answers would change; null unless it was asked for."""
+    """Results of the what-if analysis; null unless requested."""
     choice: Text | None = None
-    """Why the recommended topology is the one, without a word on the budget."""
+    """Reason for the recommended topology, without reference to the budget."""
     existing: Standing | None = None
-    """Whether the servers of today suffice; null where the project neither names any nor keeps them."""
+    """Assessment of the existing servers; null if the project neither lists nor keeps any."""
     format: Literal["rackwright-assessment/1"] = field(default="rackwright-assessment/1")
 
     def judged(self, topology: Topology) -> JudgedTopology:
-        """Return the judgement of one topology."""
+        """Return the result for one topology."""
         return next(judged for judged in self.topologies if judged.id == topology)
 
     @property
     def extension(self) -> Extension | None:
-        """What is offered in place of a new design, where the project keeps its servers."""
+        """The extension offered instead of a new design, if the project keeps its servers."""
         ways = () if self.existing is None else self.existing.ways
         return next((way for way in ways if way.chosen), None)
 
     @property
     def best(self) -> JudgedTopology | None:
-        """The recommended topology, or none."""
+        """The recommended topology, if there is one."""
         return None if self.recommended is None else self.judged(self.recommended)
 
 

@@ -1,4 +1,4 @@
-"""The backup of a design as a record: servers, times, copies elsewhere and on other media, the 3-2-1 rule."""
+"""Backup results of a design: servers, times, off-site copies, other media and the 3-2-1 rule."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from wizard.model.units import Exact
 
 @dataclass(frozen=True, slots=True)
 class BackupRange:
-    """Stored bytes of the backups: with little, typical and much change."""
+    """Stored size of the backups at a low, typical and high change rate."""
 
     low_bytes: int
     typical_bytes: int
@@ -20,15 +20,15 @@ class BackupRange:
 
 @dataclass(frozen=True, slots=True)
 class OffsiteCopy:
-    """The daily copy to another place and its first transfer. What depends on an unknown line is null.
+    """The daily off-site copy and its initial transfer. Values that depend on an unknown link are null.
 
-    ``mbps_needed`` is for the busiest line, ``mbps_everything`` for all lines together where they meet.
+    ``mbps_needed`` applies to the busiest link, ``mbps_everything`` to all links combined where they converge.
     """
 
     mode: str
     sync: Literal["pull", "push"]
     namespaces: int
-    """Namespaces that keep the sites apart."""
+    """Number of namespaces that separate the sites."""
     daily_bytes: int
     window_hours: Exact
     mbps_needed: int
@@ -38,14 +38,14 @@ class OffsiteCopy:
     seed_bytes: int
     seed_hours: int | None
     restore_largest_minutes: int | None
-    """Time to fetch the largest guest back over the line."""
+    """Time to restore the largest guest over the link."""
     ship: bool
-    """Whether the first copy should travel on a removable disk or tape."""
+    """Whether the initial copy should be shipped on a removable disk or tape."""
 
 
 @dataclass(frozen=True, slots=True)
 class TapeCopy:
-    """Tape: the device, and cartridges of native capacity, since what is stored is compressed already."""
+    """Tape device and cartridges. Native capacity is used because backups are already compressed."""
 
     device: str
     device_text: str
@@ -56,12 +56,12 @@ class TapeCopy:
     sets: int
     job_hours: int
     by_hand: bool
-    """Whether somebody changes cartridges during a job."""
+    """Whether cartridges must be changed manually during a job."""
 
 
 @dataclass(frozen=True, slots=True)
 class RemovableCopy:
-    """Disks that are taken out: ``sets`` rotate, each of ``per_set`` disks."""
+    """Removable disks: ``sets`` rotating sets of ``per_set`` disks each."""
 
     part: str
     part_text: str
@@ -72,7 +72,7 @@ class RemovableCopy:
 
 @dataclass(frozen=True, slots=True)
 class ObjectCopy:
-    """A datastore in a provider's object store, and the cache that it needs here."""
+    """A datastore in a provider's object store, and the local cache it needs."""
 
     stored_bytes: int
     cache_bytes: int
@@ -80,7 +80,7 @@ class ObjectCopy:
 
 @dataclass(frozen=True, slots=True)
 class CopyRule:
-    """The 3-2-1 rule digit by digit, and a copy that an intruder cannot delete. Replicas are no copies."""
+    """Compliance with the 3-2-1 rule, plus a copy that an intruder cannot delete. Replicas do not count."""
 
     copies: int
     copies_wanted: int
@@ -96,10 +96,10 @@ class CopyRule:
 
 @dataclass(frozen=True, slots=True)
 class BackupDesign:
-    """The backup server and what it keeps."""
+    """The backup servers with their retention, capacity and times."""
 
     servers: int
-    """At all places together."""
+    """Number of backup servers at all locations."""
     snapshots_kept: int
     stored: BackupRange
     usable_bytes: int
@@ -109,28 +109,28 @@ class BackupDesign:
     restore_all_minutes: int
     offsite: str
     side_by_side: int = 1
-    """Servers at one place that share the guests among them."""
+    """Number of servers per location; the guests are divided among them."""
     verify_minutes: int | None = None
     cores_needed: int | None = None
     memory_needed_bytes: int | None = None
     special_needed_bytes: int | None = None
-    """Size of each drive of the metadata mirror beside hard disks."""
+    """Required size of each drive of the metadata mirror for hard disks."""
     oldest_days: int | None = None
     encrypted: bool = False
     domains: int = 1
     domains_cost_bytes: int = 0
-    """What separate keys or datastores store more than once."""
+    """Additional space used because separate keys or datastores store the same data more than once."""
     offsite_copy: OffsiteCopy | None = None
     tape: TapeCopy | None = None
     removable: RemovableCopy | None = None
     object_store: ObjectCopy | None = None
     copy_rule: CopyRule | None = None
     gbps: int | None = None
-    """Speed of the narrowest place between the nodes and the backup server."""
+    """Speed of the slowest link between the nodes and the backup server."""
 
     @property
     def central(self) -> bool:
-        """Whether several sites back up to one of them, which has no server elsewhere for its own data."""
+        """Whether several sites back up to one site, which has no off-site server for its own data."""
         copy = self.offsite_copy
         gathers = copy is not None and copy.mode == "many-to-one" and copy.namespaces > 1
         return gathers and self.servers == self.side_by_side

@@ -1,7 +1,7 @@
-"""The bill as other systems read it: ``rackwright-bill/1`` as JSON, and the rows of the same bill as CSV.
+"""The bill for other systems: ``rackwright-bill/1`` as JSON, and its rows as CSV.
 
-The schemas in ``resources/schemas`` are made of these models (``rackwright schema bill``, ``rackwright schema
-bill-csv``). Fields may be added; the ones here keep their name, unit and meaning.
+The schemas in ``resources/schemas`` are generated from these models (``rackwright schema bill``, ``rackwright schema
+bill-csv``). Fields may be added; existing ones keep their name, unit and meaning.
 """
 
 from __future__ import annotations
@@ -24,7 +24,7 @@ Amount = Annotated[
     PlainSerializer(lambda amount: f"{amount:.2f}", return_type=str),
     WithJsonSchema({"type": "string", "pattern": _TWO_PLACES, "examples": ["1234.50"]}),
 ]
-"""An amount, a quantity or a percentage: a text with two decimals, so that no program rounds it on the way."""
+"""An amount, quantity or percentage as a string with two decimals, so that no program rounds it."""
 Per = Literal["once", "year"]
 RowKind = (
     PositionKind
@@ -47,14 +47,14 @@ class _Record(BaseModel):
 
 
 class BillDiscount(_Record):
-    """A discount on what has one rate of VAT."""
+    """A discount on the positions that share one VAT rate."""
 
     percent: Amount
     vat_percent: Amount | None
     once_net: Amount
-    """What it takes off the sum that is paid once."""
+    """Reduction of the one-off total."""
     per_year_net: Amount
-    """What it takes off the sum of a year."""
+    """Reduction of the yearly total."""
 
 
 class BillPosition(_Record):
@@ -64,48 +64,48 @@ class BillPosition(_Record):
     """Number of the position; it does not change between revisions."""
     kind: PositionKind
     dropped: bool
-    """Whether a sent revision had it and this one has not."""
+    """Whether the position was in a sent revision but has been removed from this one."""
     part: str | None
-    """The vendor's key of the part; null where there is none."""
+    """The vendor's part ID; null if there is none."""
     text: str
     note: str | None
     quantity: Amount
     unit: UnitWord
     per: Per
     list_net: Amount | None
-    """Price before the discount, where one is shown."""
+    """Price before the discount, if one is shown."""
     discount_percent: Amount | None
     unit_net: Amount
     net: Amount
     vat_percent: Amount
     counted: bool
-    """Whether the sums contain it; options, alternatives and positions on demand are not in them."""
+    """Whether the totals include the position; options, alternatives and on-demand positions are excluded."""
     base: str | None
-    """Number of the position that an alternative stands for."""
+    """Number of the position that this alternative replaces."""
     difference_net: Amount | None
-    """What ``total_net`` changes by when this option or alternative is taken, after all discounts."""
+    """Change in ``total_net`` if this option or alternative is chosen, after all discounts."""
     support: str | None
     support_years: int | None
     lead_weeks: int | None
     valid_until: datetime.date | None
-    """Last day of the price."""
+    """Last day on which the price is valid."""
     because: str | None
-    """Why it is needed, in words."""
+    """Explanation of why the position is needed."""
     on_request: bool = False
-    """Whether its price is not known yet: its amounts are 0.00 then, and the sums lack it."""
+    """Whether the price is not yet known. If so, the amounts are 0.00 and the totals exclude it."""
     in_package: bool = False
-    """Whether the positions of the heading ``package`` pay for it: its own amounts are 0.00 then."""
+    """Whether the price is covered by the positions under the ``package`` heading. If so, the amounts are 0.00."""
     manufacturer_number: str | None = None
     ean: str | None = None
     includes: tuple[Accessory, ...] = ()
-    """What a machine comes with."""
+    """Accessories included with the device."""
     warranty: str | None = None
     response: str | None = None
     """Response time of a subscription."""
 
 
 class BillHeading(_Record):
-    """A heading with its positions; the sums are after its discounts."""
+    """A heading with its positions; the totals are after its discounts."""
 
     number: str
     key: str
@@ -117,7 +117,7 @@ class BillHeading(_Record):
 
 
 class BillTax(_Record):
-    """VAT of one rate, on the net sum over the years."""
+    """VAT at one rate, on the net total over all years."""
 
     percent: Amount | None
     net: Amount
@@ -132,10 +132,10 @@ class BillParty(_Record):
 
 
 class BillFile(_Record):
-    """A bill. The sums are the offer's: headings less discounts, over the years, with VAT of each rate."""
+    """A bill with the offer's totals: headings less discounts, over all years, with VAT for each rate."""
 
     dialect: Annotated[Literal["urn:rackwright:schema:bill:1"], Field(alias="$schema")] = BILL_SCHEMA
-    """Names the schema of this file."""
+    """Identifier of this file's schema."""
     format: Literal["rackwright-bill/1"] = BILL_FORMAT
     """Name and version of the format."""
     number: str
@@ -149,7 +149,7 @@ class BillFile(_Record):
     valid_until: datetime.date
     currency: Annotated[str, Field(pattern="^[A-Z]{3}$")]
     years: int
-    """Years over which ``total_net`` adds up what is paid every year."""
+    """Number of years of recurring charges included in ``total_net``."""
     groups: tuple[BillHeading, ...]
     discounts: tuple[BillDiscount, ...]
     """Discounts on the whole offer."""
@@ -158,17 +158,17 @@ class BillFile(_Record):
     once_net: Amount
     per_year_net: Amount
     total_net: Amount
-    """``once_net`` and ``years`` times ``per_year_net``."""
+    """``once_net`` plus ``years`` times ``per_year_net``."""
     vat: tuple[BillTax, ...]
     total_vat: Amount
     total_gross: Amount
     fingerprint: str
-    """Of the assessment that the bill comes from."""
+    """Fingerprint of the assessment that the bill is based on."""
     buyer: BillParty | None = None
     seller: BillParty | None = None
     customer_number: str | None = None
     reference: str | None = None
-    """The customer's own, such as the number of his request."""
+    """The customer's reference, such as an enquiry number."""
     delivery_address: str | None = None
     delivery: str | None = None
     payment: str | None = None
@@ -176,10 +176,10 @@ class BillFile(_Record):
 
 
 class BillRow(_Record):
-    """One row of the CSV, in the order of its columns. What does not belong to a kind of row is empty."""
+    """One CSV row, with fields in column order. Columns that do not apply to the kind of row are empty."""
 
     kind: RowKind
-    """Kind of a position, ``discount``, or the name of a sum."""
+    """The kind of position, ``discount``, or the name of a total."""
     position: str | None = None
     heading: str | None = None
     part: str | None = None
@@ -192,12 +192,12 @@ class BillRow(_Record):
     discount_percent: Decimal | None = None
     unit_net: Decimal | None = None
     net: Decimal | None = None
-    """Amount of the row; a discount is negative, a price on request is empty, one in a package is 0."""
+    """Amount of the row: negative for a discount, empty for a price on request, 0 for a position in a package."""
     vat_percent: Decimal | None = None
     counted: Literal["0", "1"] | None = None
-    """1 where the sums contain the row."""
+    """1 if the totals include the row."""
     currency: Annotated[str, Field(pattern="^[A-Z]{3}$")]
     manufacturer_number: str | None = None
     ean: str | None = None
     included: str | None = None
-    """What comes with it, in words: accessories, warranty, response time."""
+    """Description of the included accessories, warranty and response time."""

@@ -1,4 +1,4 @@
-"""What is bought: the machines, their power, the bill and its sums."""
+"""Purchased hardware: machines, their power draw, the bill and its totals."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ from wizard.model.text import Text
 
 @dataclass(frozen=True, slots=True)
 class DriveSet:
-    """Equal drives of one node. ``use``: boot, osd, zfs, raid, single, special, backup."""
+    """Identical drives in one node. ``use``: boot, osd, zfs, raid, single, special, backup."""
 
     part: str
     text: str
@@ -27,7 +27,7 @@ class DriveSet:
 
 @dataclass(frozen=True, slots=True)
 class PortSet:
-    """Equal network ports of one node."""
+    """Identical network ports of one node."""
 
     network: str
     count: int
@@ -37,7 +37,7 @@ class PortSet:
 
 @dataclass(frozen=True, slots=True)
 class NodeSet:
-    """Equal nodes of one site. Roles: compute, tie-breaker, backup, qdevice."""
+    """Identical nodes at one site. Roles: compute, tie-breaker, backup, qdevice."""
 
     site: str | None
     role: Literal["compute", "tie-breaker", "backup", "qdevice"]
@@ -58,7 +58,7 @@ class NodeSet:
 
 @dataclass(frozen=True, slots=True)
 class Power:
-    """Power at the wall, heat and height of everything in the bill."""
+    """Power at the wall, heat output and rack height of everything in the bill."""
 
     typical_watts: int
     maximum_watts: int
@@ -68,7 +68,7 @@ class Power:
 
 @dataclass(frozen=True, slots=True)
 class DesignPrice:
-    """Net sums of the bill: ``total_net`` = once + years × per year."""
+    """Net totals of the bill: ``total_net`` = once + years × per year."""
 
     currency: str
     once_net: Money
@@ -79,7 +79,7 @@ class DesignPrice:
 
 @dataclass(frozen=True, slots=True)
 class BillLine:
-    """One position: what, how many, what for, and how good its price is."""
+    """One bill position: part, quantity, purpose, price and the reliability of that price."""
 
     position: str
     part: str
@@ -90,7 +90,7 @@ class BillLine:
     per: Literal["once", "year"]
     because: Text
     group: str
-    """Heading that the line stands under: nodes, network, quorum, backup, subscriptions; ``kept`` for what stays."""
+    """Heading of the line: nodes, network, quorum, backup, subscriptions, or ``kept`` for retained servers."""
     price_date: date
     price_valid_until: date
     price_source: str
@@ -98,23 +98,23 @@ class BillLine:
     price_stale: bool
     price_estimated: bool
     price_indicative: bool = False
-    """Whether the price is of an indicative catalogue, among others that are not."""
+    """Whether the price comes from an indicative catalogue while other prices do not."""
     list_net: Money | None = None
     purchase_net: Money | None = None
-    """What one costs the vendor; not for the customer."""
+    """Unit purchase price. Not for the customer."""
     rack_units: int = 0
-    """Height of one in the rack; 0 for what is not mounted by itself."""
+    """Rack height of one unit; 0 for parts that are not mounted separately."""
     catalogue_net: Money | None = None
-    """What the catalogue asks for one, where the project's offer asks something else; not for the customer."""
+    """Unit catalogue price, if the offer's selling price differs. Not for the customer."""
     at_cost: bool = False
-    """Whether nobody has said what it is sold for: the price is what it costs the vendor."""
+    """Whether no selling price has been set, so that the price is the purchase price."""
     on_request: bool = False
-    """Whether no catalogue has a price for it: it then stands at nothing, and the sums lack it."""
+    """Whether no catalogue has a price for the part. If so, its amounts are zero and the totals exclude it."""
     article: Article = NO_ARTICLE
     surplus_limit: Annotated[int | None, Field(exclude=True)] = None
-    """How many more may be sold without describing different machines; None is unlimited."""
+    """Extra quantity that can be sold without implying different machines; None is unlimited."""
 
     @property
     def usual_net(self) -> Money:
-        """What is asked for one where an offer says nothing."""
+        """The unit price that applies unless the offer overrides it."""
         return self.unit_net if self.catalogue_net is None else self.catalogue_net

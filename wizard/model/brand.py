@@ -1,4 +1,4 @@
-"""How a partner's documents look and what they say beside the figures: logo, colours, fonts, letterhead, texts."""
+"""A partner's document branding: logo, colours, fonts, letterhead and texts."""
 
 from __future__ import annotations
 
@@ -10,14 +10,14 @@ from wizard.model.commercial import UNSAID, Particulars, VendorContact
 
 Words = Literal["letter", "introduction", "software", "terms", "closing"]
 WORDS: tuple[Words, ...] = get_args(Words)
-"""Texts that a partner may give: a letter, words before the summary and on free software, terms, and a last page."""
+"""Texts a partner can supply: cover letter, introduction, note on free software, terms and closing page."""
 Condition = Literal["delivery", "payment", "warranty"]
 CONDITIONS: tuple[Condition, ...] = get_args(Condition)
 
 
 @dataclass(frozen=True)
 class BrandFile:
-    """A file of a branding: its name, for a fault to say, and what it holds."""
+    """A branding file: its name, for error messages, and its content."""
 
     name: str
     content: bytes
@@ -25,40 +25,40 @@ class BrandFile:
 
 @dataclass(frozen=True)
 class Brand:
-    """A branding as it was read; nothing of it has been tried yet."""
+    """A branding as loaded; its contents have not been validated yet."""
 
     path: str = ""
-    """File that says it."""
+    """Path of the file that defines the branding."""
     name: str = ""
     accent: str | None = None
     """Colour of headings, lines and charts."""
     ink: str | None = None
     """Colour of the text."""
     quiet: str | None = None
-    """Colour of what stands back: captions, labels."""
+    """Colour of secondary text, such as captions and labels."""
     logo: BrandFile | None = None
     regular: BrandFile | None = None
     semibold: BrandFile | None = None
     letterhead: tuple[str, ...] = ()
     """Lines at the foot of the first page: address, register, bank."""
     texts: Mapping[tuple[str, Words], BrandFile] = field(default_factory=dict)
-    """Templates by language and place."""
+    """Text templates by language and kind."""
     address: str = ""
     tax_number: str = ""
     contact: VendorContact = field(default_factory=VendorContact)
     conditions: Mapping[tuple[str, Condition], str] = field(default_factory=dict)
-    """By language and subject."""
+    """Delivery, payment and warranty terms by language and kind."""
 
     def particulars(self, language: str) -> Particulars:
-        """Return what every offer in a language says, unless its project says something else."""
+        """Return the default offer details for a language; a project may override them."""
         said = {"vendor": self.name, "contact": self.contact, "address": self.address, "tax_number": self.tax_number}
-        # Payment terms in another language are better than none: those of this one come last, and so count.
+        # Fall back on terms in other languages; those in the requested language are applied last and win.
         for code, name in sorted(self.conditions, key=lambda key: (key[0] == language, key)):
             said[name] = self.conditions[code, name]
         return UNSAID.model_copy(update=said)
 
     def words(self, language: str) -> tuple[str, ...]:
-        """Return what it says in a language, as it was written."""
+        """Return the source text of all templates for a language."""
         return tuple(
             file.content.decode("utf-8", "replace") for (code, _), file in self.texts.items() if code == language
         )

@@ -1,4 +1,4 @@
-"""Cables: one by one as they are laid, and summed up as the topology picture draws them."""
+"""Cabling: individual cable runs, and the aggregated links of the topology diagram."""
 
 from __future__ import annotations
 
@@ -9,16 +9,19 @@ from wizard.model.text import Text
 from wizard.model.units import Exact
 
 Fallback = Literal["bond", "multipath", "routed", "second-link", "by-hand"]
-"""What carries on when a link fails: the other port of its bond, the other path, the way over a third node, Corosync's
-second link on the production network, or that network once somebody has switched to it."""
+"""The fallback when a link fails.
+
+It is the other port of its bond, the other path, a route through a third node, the second Corosync link on the
+production network, or a manual switch to that network.
+"""
 
 
 @dataclass(frozen=True, slots=True)
 class PortEnd:
     """One end of a cable. ``device`` is named as in :class:`DiagramLink`.
 
-    ``card`` and ``port`` count from 1; ``path`` is the switch of the customer that is meant. Null is what is not ours
-    to count, or a port on the board (``bmc``).
+    ``card`` and ``port`` start at 1; ``path`` identifies the customer's switch. They are null for equipment outside the
+    design and for an onboard port (``bmc``).
     """
 
     device: str
@@ -43,7 +46,7 @@ class CableRun:
 
 @dataclass(frozen=True, slots=True)
 class DiagramLink:
-    """A line of the topology picture: from one thing to another, on one network, ``count`` cables."""
+    """A line in the topology diagram: ``count`` cables of one network between two devices."""
 
     ends: tuple[str, str]
     network: str
@@ -53,9 +56,9 @@ class DiagramLink:
 
 @dataclass(frozen=True, slots=True)
 class Contention:
-    """What bulk transfers ask of one port while they run, and what that leaves to the others on it.
+    """The load that bulk transfers put on one port, and the bandwidth left for other traffic.
 
-    ``causes`` and ``others`` are keys of :data:`~wizard.model.names.TRAFFIC`. Two causes may ask more than it has.
+    ``causes`` and ``others`` name kinds of traffic. The load of two causes may exceed the port speed.
     """
 
     network: str

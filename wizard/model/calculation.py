@@ -1,7 +1,7 @@
-"""How a figure came about: the record that the screen's "why", the annex and the workbook print.
+"""Calculation records that explain each figure on screen, in the annex and in the workbook.
 
-A result knows it: it is a number as any other, and says its unit and which calculation it comes from. So does an
-answer that calculations start from: whoever shows either is led to it by the figure itself, never by an equal number.
+A result behaves like a plain number but carries its unit and the key of its calculation. So does an input that
+calculations start from. The origin of a figure is therefore looked up by key, never by matching values.
 """
 
 from __future__ import annotations
@@ -40,15 +40,15 @@ Inputs = Annotated[
 
 
 class Known:
-    """A number that is the result of a calculation, or one that calculations start from.
+    """A number with provenance: the result of a calculation, or an input that calculations start from.
 
-    What is worked out from it is a plain number again.
+    Arithmetic on it returns a plain number.
     """
 
     __slots__ = ()
     unit: str
     key: str
-    """Of the calculation; of what :func:`given` made, the name of what it is."""
+    """Key of the calculation or, for an input, ``given.`` followed by its name."""
 
     def __reduce__(self) -> tuple[Any, ...]:
         return known, (plain(self), self.unit, self.key)
@@ -59,11 +59,11 @@ class WholeFigure(Known, int):
 
 
 class ExactFigure(Known, Fraction):
-    """A number that need not be whole."""
+    """An exact rational number."""
 
 
 class DecimalFigure(Known, Decimal):
-    """An amount of money, or another number that a person said with its places."""
+    """An amount of money, or another decimal number entered by the user."""
 
 
 _PLAIN: Final[dict[type, Callable[[Any], Any]]] = {WholeFigure: int, ExactFigure: Fraction, DecimalFigure: Decimal}
@@ -71,7 +71,7 @@ _KNOWN: Final[dict[type, Callable[[Any], Any]]] = {plain: kind for kind, plain i
 
 
 def known(value: Any, unit: str, key: str) -> Any:
-    """Return a number that knows its unit and its calculation; anything else as it is.
+    """Attach a unit and calculation key to a number; return any other value unchanged.
 
     Examples
     --------
@@ -88,17 +88,17 @@ def known(value: Any, unit: str, key: str) -> Any:
 
 
 def given(value: Any, unit: str, name: str) -> Any:
-    """Return a number that calculations start from and that has a place of its own, such as the growth in a year."""
+    """Mark a number as a named input of calculations, such as the yearly growth."""
     return known(plain(value), unit, f"given.{name}")
 
 
 def plain(value: Any) -> Any:
-    """Return a number without where it comes from."""
+    """Return a number without its unit and calculation key."""
     return _PLAIN[type(value)](value) if isinstance(value, Known) else value
 
 
 def renamed(value: Any, rename: Callable[[str], str]) -> Any:
-    """Return a number whose calculation has another key now, or a list of them; anything else as it is."""
+    """Rename the calculation key of a number, or of each number in a list; return other values unchanged."""
     if isinstance(value, list):
         return [renamed(one, rename) for one in value]
     if not isinstance(value, Known):
@@ -107,15 +107,15 @@ def renamed(value: Any, rename: Callable[[str], str]) -> Any:
 
 
 def at_site(value: Any, number: int) -> Any:
-    """Return a number that says of which site of a fleet it is; anything else as it is."""
+    """Prefix a number's calculation key with a fleet site's number; return other values unchanged."""
     return renamed(value, f"{number}.{{}}".format)
 
 
 @dataclass(frozen=True, slots=True)
 class Calculation:
-    """How one figure came about. ``formula`` over ``inputs`` gives ``result``; the tests evaluate it.
+    """The derivation of one figure: evaluating ``formula`` with ``inputs`` gives ``result``.
 
-    An input that is the result of another calculation is :class:`Known`.
+    An input that is the result of another calculation keeps a reference to that calculation.
     """
 
     key: str
@@ -126,41 +126,44 @@ class Calculation:
     unit: str
     rules: tuple[str, ...] = ()
     units: dict[str, str] = field(default_factory=dict)
-    """The unit of each input; that of a pure number is empty."""
+    """The unit of each input; empty for a dimensionless number."""
 
     def renamed(self, rename: Callable[[str], str]) -> Calculation:
-        """Return the same under another key, its inputs as well."""
+        """Return a copy in which its key and the keys of its inputs are renamed."""
         inputs = {name: renamed(value, rename) for name, value in self.inputs.items()}
         return replace(self, key=rename(self.key), inputs=inputs)
 
     @property
     def figure(self) -> Any:
-        """The result, which knows its unit and this calculation."""
+        """The result, carrying its unit and this calculation's key."""
         return known(self.result, self.unit, self.key)
 
 
 Given = Mapping[str, Known | tuple[Any, str]]
-"""What a calculation starts from, by the names of its formula: a result of another one as it is, or any value with its
-unit, as in ``(3, "nodes")``. A pure number has an empty unit."""
+"""The inputs of a calculation, by formula variable.
+
+Each is the result of another calculation, or a value with its unit, as in ``(3, "nodes")``. A dimensionless number has
+an empty unit.
+"""
 
 
 def recorded(
     key: str, title: Text, formula: str, given: Given, result: Figure, unit: str, rules: tuple[str, ...] = ()
 ) -> Calculation:
-    """Return how a figure came about that has been worked out already."""
+    """Build the calculation record for a result that has already been computed."""
     return Calculation(key, title, formula, values(given), result, unit, rules, units(given))
 
 
 def values(given: Given) -> dict[str, Any]:
-    """Return what a calculation starts from, without units."""
+    """Return the inputs of a calculation without their units."""
     return {name: one[0] if isinstance(one, tuple) else one for name, one in given.items()}
 
 
 def units(given: Given) -> dict[str, str]:
-    """Return the units of what a calculation starts from."""
+    """Return the unit of each input of a calculation."""
     return {name: one[1] if isinstance(one, tuple) else one.unit for name, one in given.items()}
 
 
 def behind(figure: object, calculations: Iterable[Calculation]) -> Calculation | None:
-    """Return the calculation whose result a figure is."""
+    """Return the calculation that produced a figure, if any."""
     return next((one for one in calculations if isinstance(figure, Known) and one.key == figure.key), None)

@@ -1,7 +1,7 @@
-"""Parts that can be bought, with what decides whether they fit together: ``rackwright-catalogue/1``.
+"""The catalogue of purchasable parts and their compatibility data: ``rackwright-catalogue/1``.
 
-Compatibility is data: a processor names its family, a platform the families it takes; memory has a type, drives a
-form and an interface, adapters a slot and lanes, ports a speed and a connector.
+Compatibility is defined by data: a processor has a family and a platform lists the families it accepts; memory has a
+type, drives a form factor and interface, adapters a slot and lanes, and ports a speed and connector.
 """
 
 from __future__ import annotations
@@ -37,10 +37,10 @@ class _Frozen(BaseModel):
 
 
 class Price(_Frozen):
-    """A net unit price and where it comes from. Confidence: A seen with a seller, B secondary source, C estimate.
+    """A net unit price and its source. Confidence: A seen at a seller, B secondary source, C estimate.
 
-    ``net`` is what the design is chosen by and what is asked for the part. What it is listed at and what it costs the
-    vendor are kept apart from it; the latter is the list price less ``discount_percent`` where both are known.
+    ``net`` is the default selling price and the basis for choosing a design. List price and purchase price are stored
+    separately; the purchase price is the list price less ``discount_percent`` if both are known.
     """
 
     net: Annotated[Money, Field(ge=Decimal(0))]
@@ -50,28 +50,28 @@ class Price(_Frozen):
     confidence: Confidence
     list_net: Annotated[Money, Field(ge=Decimal(0))] | None = None
     discount_percent: Annotated[Hundredths, Field(ge=0, le=100)] | None = None
-    """Discount of the supplier on the list price."""
+    """The supplier's discount on the list price."""
     purchase_net: Annotated[Money, Field(ge=Decimal(0))] | None = None
     indicative: bool = False
-    """Whether it came from an indicative catalogue into one that holds own prices too."""
+    """Whether the price was taken from an indicative catalogue into one that also holds the vendor's prices."""
 
     @property
     def at_cost(self) -> bool:
-        """Whether nobody has said what the part is sold for: ``net`` is then what it costs the vendor."""
+        """Whether no selling price has been set, so that ``net`` is the purchase price."""
         return self.list_net is None and self.net == self.purchase_net
 
     @property
     def estimated(self) -> bool:
-        """Whether nobody has offered this price."""
+        """Whether the price is an estimate rather than a quoted price."""
         return self.confidence == "C"
 
     def stale(self, on: datetime.date) -> bool:
-        """Whether the price was no longer valid on a day."""
+        """Return whether the price has expired by the given date."""
         return on > self.valid_until
 
 
 class Part(_Frozen):
-    """What every part has. Power is in watts, at the wall only where a platform says so."""
+    """Fields common to all parts. Power is in watts, measured at the wall only if a platform states so."""
 
     id: str
     vendor: str
@@ -82,31 +82,31 @@ class Part(_Frozen):
     rack_units: int = 0
     note: str = ""
     number: str = ""
-    """The manufacturer's own number of the part."""
+    """Manufacturer part number."""
     ean: Annotated[str, Field(pattern=f"^({EAN})?$")] = ""
     sold_as: str = ""
-    """Manufacturer and name of the real product, where ``name`` is that of a class."""
+    """Manufacturer and name of the actual product, if ``name`` denotes a product class."""
     includes: tuple[Accessory, ...] = ()
-    """What a machine comes with at its price."""
+    """Accessories included in the price."""
     warranty: str = ""
-    """Its term and reaction time, as the offer prints them."""
+    """Warranty period and response time, as printed in the offer."""
     available: bool = True
-    """Whether it can be had; what cannot is in no design, and keeps its place in the list."""
+    """Whether the part can be ordered. Unavailable parts stay in the catalogue but are not used in designs."""
 
     @property
     def full_name(self) -> str:
-        """The name with the vendor, unless nobody in particular makes it or the name says who."""
+        """The name prefixed with the vendor, unless the part is generic or the name already includes it."""
         said = self.vendor == "generic" or self.name.split()[0] == self.vendor.split()[0]
         return self.sold_as or (self.name if said else f"{self.vendor} {self.name}")
 
     @property
     def generic(self) -> bool:
-        """Whether many products answer to its name."""
+        """Whether the name describes a class of products rather than a specific one."""
         return self.vendor == "generic" or "/" in self.vendor or bool(CLASS.search(self.name))
 
     @property
     def needs(self) -> tuple[Accessory, ...]:
-        """What a machine cannot be put to work without; nothing for what is built into one."""
+        """The accessories that a standalone device needs to operate; empty for components."""
         server = isinstance(self, Platform)
         mounted = self.form == "rack" if isinstance(self, Platform) else bool(self.rack_units)
         tape = isinstance(self, TapeDrive)
@@ -117,7 +117,7 @@ class Part(_Frozen):
 
     @property
     def article(self) -> Article:
-        """The part as it is ordered. A plain name, such as that of a cable, needs no more than a number."""
+        """The part's ordering data. A generic name, such as a cable's, is made specific by a part number."""
         real = self.sold_as or not self.generic or ((self.number or self.ean) and not CLASS.search(self.name))
         lacks = tuple(one for one in self.needs if one not in self.includes)
         response = self.response if isinstance(self, Subscription) else ""
@@ -129,14 +129,14 @@ class Part(_Frozen):
         return cents(self.price.net)
 
     def at(self, net: Decimal) -> Self:
-        """Return the part at another net price."""
+        """Return a copy of the part with another net price."""
         other = self.model_copy(update={"price": self.price.model_copy(update={"net": net})})
-        other.__dict__.pop("cents", None)  # a copy keeps what was worked out
+        other.__dict__.pop("cents", None)  # model_copy also copies cached properties
         return other
 
 
 class Bay(_Frozen):
-    """Drive bays of one form, and the interfaces they take."""
+    """Drive bays of one form factor, and the interfaces they accept."""
 
     form: DriveForm
     count: int
@@ -144,7 +144,7 @@ class Bay(_Frozen):
 
 
 class Ports(_Frozen):
-    """Equal ports of a card or a switch."""
+    """Identical ports of a card or a switch."""
 
     count: int
     gbps: int
@@ -152,7 +152,7 @@ class Ports(_Frozen):
 
     @property
     def medium(self) -> Medium:
-        """What runs over the ports."""
+        """The transport that the ports carry: Ethernet, Fibre Channel or SAS."""
         match self.connector:
             case "FC":
                 return "fc"
@@ -168,25 +168,25 @@ class Platform(Part):
     cpu_families: tuple[str, ...]
     memory_type: str
     dimm_slots: int
-    """Slots of the whole machine with all sockets occupied."""
+    """Memory slots of the whole server with all sockets populated."""
     channels_per_socket: int
     maximum_memory: Size
     bays: tuple[Bay, ...]
     nvme_lanes: int
-    """PCIe lanes per machine left for NVMe drives and adapters with all sockets occupied."""
+    """PCIe lanes available for NVMe drives and adapters with all sockets populated."""
     pcie_slots: int
-    """With all sockets occupied, as ``ocp_slots``."""
+    """PCIe slots with all sockets populated; the same applies to ``ocp_slots``."""
     ocp_slots: int
     board_watts: Exact
     pcie_slots_one_cpu: int | None = None
-    """The same with one of two processors, where it is known: the others are wired to the second one."""
+    """PCIe slots usable with one of two processors, if known; the others are wired to the second socket."""
     ocp_slots_one_cpu: int | None = None
     maximum_cpu_watts: int | None = None
-    """Most heat of a processor that the chassis is known to carry off."""
+    """Highest processor TDP that the chassis is known to cool."""
     sata_ports: Annotated[int, Field(ge=0)] = 0
-    """SATA drives that the board is known to connect without a card."""
+    """Number of SATA drives that the board is known to connect without a controller card."""
     supply_watts: tuple[Annotated[int, Field(gt=0)], ...] = ()
-    """Power supplies that it can be had with, where they are known."""
+    """Wattages of the available power supplies, if known."""
     form: Literal["rack", "tower"] = "rack"
     boot: Literal["m.2", "none"] = "m.2"
     roles: tuple[Literal["compute", "backup"], ...] = ("compute", "backup")
@@ -203,19 +203,19 @@ class Cpu(Part):
     """Largest number of these processors in one machine."""
     memory_channels: int
     maximum_memory: Size
-    """Per socket."""
+    """Maximum memory per socket."""
     tdp_watts: int
     core_share: Annotated[Exact, Field(gt=0, le=1)] = Fraction(1)
-    """What one of its cores is worth of a core with two threads, by published throughput."""
+    """Throughput of one core relative to a core with two threads, based on published figures."""
 
     @property
     def full_cores(self) -> int | Fraction:
-        """Cores, those that do less counted as a share of one."""
+        """The number of cores, weighted by ``core_share``."""
         return self.cores if self.core_share == 1 else self.cores * self.core_share
 
 
 class MemoryModule(Part):
-    """A memory module. Sold as GB and counted as GiB, as memory is."""
+    """A memory module. As usual for memory, a size sold as GB is counted as GiB."""
 
     type: str
     size: Size
@@ -223,7 +223,7 @@ class MemoryModule(Part):
 
 
 class Drive(Part):
-    """A drive. ``bytes`` is what the IDEMA formula gives for its label."""
+    """A drive. ``bytes`` is derived from the labelled capacity with the IDEMA formula."""
 
     kind: Literal["nvme", "sata-ssd", "hdd"]
     form: DriveForm
@@ -238,7 +238,7 @@ class Drive(Part):
 
     @property
     def interface(self) -> Interface:
-        """What kind of bay it needs."""
+        """The bay interface that the drive needs."""
         return "nvme" if self.kind == "nvme" else "sata"
 
 
@@ -248,35 +248,35 @@ class Array(Part):
     protocol: ArrayProtocol
     ports: Ports
     family: str
-    """Of the drives that it takes."""
+    """Family of the drives that the storage system accepts."""
     form: DriveForm
     bays: Annotated[int, Field(gt=0)]
     iops: Annotated[int, Field(gt=0)]
-    """Operations per second that are planned for one controller alone."""
+    """Planned I/O operations per second with only one controller running."""
 
 
 class ArrayDrive(Drive):
-    """A drive with two ports, as the maker of a family of arrays sells it; SAS flash is of kind ``sata-ssd``."""
+    """A dual-port drive sold for a family of storage systems. SAS flash has the kind ``sata-ssd``."""
 
     family: str
 
 
 class HostedBackup(Part):
-    """Room on a provider's Proxmox Backup Server; the price is that of one month."""
+    """Storage space on a provider's Proxmox Backup Server, priced per month."""
 
     bytes: Annotated[Size, Field(gt=0)]
 
 
 class BootDevice(Part):
-    """What the operating system is installed on, apart from the guests' drives."""
+    """A device for the operating system, separate from the guest drives."""
 
     bytes: Size
     mirrored: bool
-    """Whether one unit already holds two drives."""
+    """Whether one unit already contains two drives."""
 
 
 class Adapter(Part):
-    """A network card, or an adapter with outer ports for Fibre Channel or SAS."""
+    """A network card, or a Fibre Channel or SAS adapter with external ports."""
 
     ports: Ports
     slots: tuple[Slot, ...]
@@ -294,7 +294,7 @@ class Controller(Part):
 
 
 class Switch(Part):
-    """A switch. ``mlag`` says whether two act as one partner of a bond."""
+    """A switch. ``mlag`` indicates whether two switches can act as one partner of a bond."""
 
     ports: tuple[Ports, ...]
     mlag: bool
@@ -302,7 +302,7 @@ class Switch(Part):
 
 
 class Cable(Part):
-    """A cable with both ends. Fibre Channel cables carry connector ``FC``."""
+    """A cable including both connectors. Fibre Channel cables have the connector ``FC``."""
 
     connector: Connector
     gbps: int
@@ -310,22 +310,22 @@ class Cable(Part):
 
 
 class QuorumHost(Part):
-    """A small machine outside the cluster that carries corosync-qnetd."""
+    """A small machine outside the cluster that runs corosync-qnetd."""
 
 
 class TapeDrive(Part):
-    """A tape drive, or a library with its drives. ``slots`` counts the cartridges that need no hand."""
+    """A tape drive, or a library with its drives. ``slots`` is the number of cartridges loaded automatically."""
 
     generation: str
     drives: int
     slots: int
     mb_s: int
-    """Native rate of each drive."""
+    """Native data rate of each drive in MB/s."""
     mount: Literal["internal", "desktop", "rack"]
 
 
 class TapeMedia(Part):
-    """A cartridge with its native capacity; one for cleaning holds nothing and suits every generation."""
+    """A cartridge with its native capacity. A cleaning cartridge has no capacity and fits every generation."""
 
     generation: str
     native_bytes: Size
@@ -343,12 +343,12 @@ class Subscription(Part):
 
 
 class Catalogue(_Frozen):
-    """A list of parts with its label. The bundled one is indicative and says so on every output."""
+    """A labelled list of parts. The bundled catalogue is indicative, which every output states."""
 
     format: Literal["rackwright-catalogue/1"]
     title: str
     label: str
-    """Printed with every price: what these prices are, and what they are not."""
+    """Notice on the nature and limits of the prices, printed with every price."""
     indicative: bool
     currency: str
     platforms: tuple[Platform, ...]
@@ -370,7 +370,7 @@ class Catalogue(_Frozen):
 
     @cached_property
     def groups(self) -> Mapping[str, tuple[Part, ...]]:
-        """The parts by the name of their list."""
+        """The parts, grouped by the name of their list."""
         return {name: found for name in type(self).model_fields if isinstance(found := getattr(self, name), tuple)}
 
     @cached_property
@@ -379,20 +379,20 @@ class Catalogue(_Frozen):
         return {part.id: part for group in self.groups.values() for part in group}
 
     def model_copy(self, *, update: Mapping[str, Any] | None = None, deep: bool = False) -> Self:
-        """Return a copy; what was worked out from the old parts is not in it."""
+        """Return a copy without the cached properties derived from the old parts."""
         copy = super().model_copy(update=update, deep=deep)
         for name in ("groups", "parts", "on_sale"):
             copy.__dict__.pop(name, None)
         return copy
 
     def replaced(self, groups: Mapping[str, tuple[Part, ...]], **words: object) -> Catalogue:
-        """Return a catalogue with other lists of parts, checked anew."""
+        """Return a revalidated catalogue with the given part lists and other fields replaced."""
         fields = {name: getattr(self, name) for name in type(self).model_fields}
         return type(self).model_validate({**fields, **groups, **words})
 
     @cached_property
     def on_sale(self) -> Catalogue:
-        """The catalogue without the parts that cannot be had."""
+        """The catalogue without unavailable parts."""
         groups = {name: tuple(part for part in parts if part.available) for name, parts in self.groups.items()}
         changed = any(len(groups[name]) < len(parts) for name, parts in self.groups.items())
         return self.replaced(groups) if changed else self

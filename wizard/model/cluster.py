@@ -1,4 +1,4 @@
-"""What the files of a Proxmox VE cluster say. Each knows one side of it, and they may come one after the other."""
+"""Data read from the files of a Proxmox VE cluster. Each file covers one aspect and can be added later."""
 
 from __future__ import annotations
 
@@ -9,19 +9,19 @@ from wizard.model.project import Server, ServerDrives
 
 @dataclass(frozen=True, slots=True)
 class Node:
-    """A row of the list of nodes; one that is offline states nothing."""
+    """An entry of the node list. An offline node reports no threads or memory."""
 
     name: str
     threads: int | None
     memory_bytes: int | None
     level: str
-    """The first letter of its subscription."""
+    """The first letter of the node's subscription level."""
     online: bool = True
 
 
 @dataclass(frozen=True, slots=True)
 class Status:
-    """The status of a node. It does not say of which, but the name of its file may."""
+    """The status of a node. It does not name the node, although the file name may."""
 
     file: str
     server: Server
@@ -30,7 +30,7 @@ class Status:
 
 @dataclass(frozen=True, slots=True)
 class Store:
-    """A storage for the disks of guests, as one node sees it."""
+    """A storage for guest disks, as seen from one node."""
 
     name: str
     node: str
@@ -39,12 +39,12 @@ class Store:
     size: int
     used: int
     only_guests: bool
-    """Whether it holds no backups or installation media."""
+    """Whether the storage holds only guest disks, and no backups or installation media."""
 
 
 @dataclass(frozen=True, slots=True)
 class Osd:
-    """A drive of Ceph."""
+    """A Ceph OSD and its drive."""
 
     id: int
     host: str
@@ -53,7 +53,7 @@ class Osd:
 
 @dataclass(frozen=True, slots=True)
 class Pool:
-    """A pool of Ceph."""
+    """A Ceph pool."""
 
     name: str
     erasure: bool
@@ -62,13 +62,13 @@ class Pool:
 
     @property
     def has_data(self) -> bool:
-        """Whether it is a pool for data, not that of the Ceph manager."""
+        """Whether this is a data pool rather than the Ceph manager's pool."""
         return self.name not in (".mgr", "device_health_metrics")
 
 
 @dataclass(frozen=True, slots=True)
 class Health:
-    """How Ceph is, what it complains of, and how many monitors are in quorum."""
+    """Ceph's health status, its active health checks and the number of monitors in quorum."""
 
     status: str
     checks: tuple[str, ...]
@@ -77,16 +77,16 @@ class Health:
 
 @dataclass(frozen=True, slots=True)
 class Cluster:
-    """The records of one file, or of several added up."""
+    """The records of one file, or of several files combined."""
 
     nodes: tuple[Node, ...] = ()
     statuses: tuple[Status, ...] = ()
     stores: tuple[Store, ...] = ()
     osds: tuple[Osd, ...] = ()
     stored: tuple[int, ...] = ()
-    """Bytes in Ceph's pools without their copies, by each file that states them."""
+    """Bytes stored in Ceph's pools, excluding copies; one value for each file that reports it."""
     raw: tuple[int, ...] = ()
-    """Bytes of all OSDs, likewise."""
+    """Raw bytes of all OSDs; one value for each file that reports it."""
     pools: tuple[Pool, ...] = ()
     health: tuple[Health, ...] = ()
 

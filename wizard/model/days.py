@@ -1,4 +1,4 @@
-"""Days as people write them: in figures or with the name of the month, in English and German."""
+"""Parse dates written in digits or with a month name, in English and German."""
 
 from __future__ import annotations
 
@@ -8,14 +8,14 @@ from datetime import date, datetime
 
 _FORMS = ("%Y-%m-%d", "%Y/%m/%d", "%d.%m.%Y", "%d.%m.%y", "%d-%m-%Y")
 _SLASHED = ("%d/%m/%Y", "%m/%d/%Y", "%d/%m/%y", "%m/%d/%y")
-"""The day stands first in Europe, and the month in the United States."""
+"""The day comes first in Europe, the month in the United States."""
 _MONTHS = ("jan", "feb", "m[aä]r", "apr", "ma[iy]", "jun", "jul", "aug", "sep", "o[ck]t", "nov", "de[cz]")
 _NAMED = re.compile(r"(?:(\d{1,2})\.?\s*([a-zä]+)\.?|([a-z]+)\.?\s*(\d{1,2})(?:st|nd|rd|th)?),?\s*(\d{4})", re.ASCII)
 _LONGEST = 40
 
 
 def days(text: str) -> tuple[date, ...]:
-    """Return what a text can mean as a day: nothing, one day, or two where day and month could be exchanged.
+    """Return the possible dates of a text: none, one, or two if day and month are ambiguous.
 
     Examples
     --------
@@ -33,5 +33,5 @@ def days(text: str) -> tuple[date, ...]:
     found: dict[date, None] = {}
     for form in _SLASHED if "/" in plain and not plain[:4].isdigit() else _FORMS:
         with suppress(ValueError):
-            found[datetime.strptime(plain, form).date()] = None  # noqa: DTZ007 - a day has no zone
+            found[datetime.strptime(plain, form).date()] = None  # noqa: DTZ007 - a date has no time zone
     return tuple(found)

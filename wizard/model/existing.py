@@ -1,4 +1,4 @@
-"""Whether the servers of today suffice, until when, and what makes them last."""
+"""Assessment of existing servers: whether they suffice, for how long, and how to extend them."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ Resource = Literal["cores", "memory", "storage"]
 
 @dataclass(frozen=True, slots=True)
 class Missing:
-    """What is short at the end of the planning period, after the planned failure."""
+    """The resources lacking at the end of the planning period, after the planned failure."""
 
     cores: int = 0
     memory_bytes: int = 0
@@ -28,58 +28,61 @@ class Missing:
 
 @dataclass(frozen=True, slots=True)
 class Lasting:
-    """How long one resource suffices while ``failures`` nodes are down; in cores or bytes."""
+    """How long one resource suffices while ``failures`` nodes are down. Amounts are in cores or bytes."""
 
     resource: Resource
     failures: int
     today: int
     needed: int
-    """At the end of the planning period."""
+    """Amount needed at the end of the planning period."""
     available: int
     months: int | None
-    """From today; null where it is short already, or does not run out."""
+    """Months from today; null if the resource is already short or does not run out."""
     until: date | None
 
     @property
     def short_today(self) -> bool:
-        """Whether it is used up already."""
+        """Whether today's demand already exceeds the capacity."""
         return self.today > self.available
 
 
 @dataclass(frozen=True, slots=True)
 class Extension:
-    """One way to reach the end of the planning period; it may add nothing. Fields of a design mean the same here."""
+    """One option for reaching the end of the planning period. It may add nothing.
+
+    Fields shared with a design have the same meaning.
+    """
 
     way: Way
     title: Text
     work: Text
-    """What it takes, and whether VMs stop for it."""
+    """The work required, and whether VMs must be stopped for it."""
     topology: Topology | None
     once_net: Money
     per_year_net: Money
     price: DesignPrice
     lasts_until: date | None
-    """Null where nothing runs out."""
+    """Date until which the capacity suffices; null if it does not run out."""
     bill: tuple[BillLine, ...]
     kept: tuple[Server, ...]
-    """The servers that stay, with the parts that are added."""
+    """The retained servers, including the added parts."""
     added: tuple[Server, ...]
-    """The new nodes in the same form: with ``kept``, they are what exists afterwards."""
+    """The new nodes in the same format. Together with ``kept``, they form the extended cluster."""
     nodes: tuple[NodeSet, ...]
-    """Every machine that is bought."""
+    """All purchased machines."""
     backup: BackupDesign | None
     power: Power
-    """Of what is bought; that of the servers that stay is their ``typical_watts``."""
+    """Power of the purchased parts only. For retained servers, see their ``typical_watts``."""
     lasting: tuple[Lasting, ...]
     findings: tuple[Finding, ...]
     calculations: tuple[Calculation, ...]
     chosen: bool = False
-    """Whether this is what is offered."""
+    """Whether this is the extension that is offered."""
 
 
 @dataclass(frozen=True, slots=True)
 class Tried:
-    """A topology on the servers as they are: it is enough where nothing speaks against it."""
+    """A topology assessed on the unchanged servers. It is sufficient if ``reasons`` is empty."""
 
     id: Topology
     reasons: tuple[Reason, ...]
@@ -87,20 +90,20 @@ class Tried:
 
 @dataclass(frozen=True, slots=True)
 class Standing:
-    """The verdict on what is there. ``topology`` is null where no servers are named, or none can run on them."""
+    """The verdict on the existing servers. ``topology`` is null if no servers are listed or none fits them."""
 
     verdict: Literal["enough", "extend", "replace"]
     answer: Text
-    """To “Are the servers enough?”, in a few words."""
+    """Short answer to the question “Are the servers enough?”."""
     because: Text
     topology: Topology | None
     failures_tolerated: int | None
     lasts_until: date | None
-    """Null where they are short today; with ``enough``, where nothing runs out."""
+    """Date until which the servers suffice; null if they are short today or, with ``enough``, never run out."""
     missing: Missing
     lasting: tuple[Lasting, ...]
     extension: Extension | None
-    """The cheapest; null with ``replace``."""
+    """The cheapest extension; null if the verdict is ``replace``."""
     others: tuple[Extension, ...]
     tried: tuple[Tried, ...]
     findings: tuple[Finding, ...]
@@ -108,5 +111,5 @@ class Standing:
 
     @property
     def ways(self) -> tuple[Extension, ...]:
-        """All extensions, the cheapest first."""
+        """All extensions, cheapest first."""
         return () if self.extension is None else (self.extension, *self.others)

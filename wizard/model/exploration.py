@@ -1,6 +1,6 @@
-"""What other answers would change: variants, relaxed requirements, and what moves the price.
+"""Results of the what-if analysis: variants, relaxed requirements and price sensitivities.
 
-Every amount is a price of a full assessment, or the difference of two.
+Every amount is the price from a full assessment, or the difference between two such prices.
 """
 
 from __future__ import annotations
@@ -18,12 +18,12 @@ from wizard.model.text import Text
 from wizard.model.units import Exact
 
 Asks = Annotated[tuple[tuple[str, Any], ...], Field(exclude=True)]
-"""The parts of the project that are others, by name: with them it asks for this design. They stand in no file."""
+"""The changed project sections, by name, that lead to this design. They are not written to any file."""
 
 
 @dataclass(frozen=True, slots=True)
 class Figures:
-    """A recommended design in few numbers: nodes that carry guests, their cores and memory, and the price."""
+    """Key figures of a recommended design: its compute nodes, their cores and memory, and the price."""
 
     topology: Topology
     nodes: int
@@ -32,12 +32,12 @@ class Figures:
     usable_bytes: int
     total_net: Money
     spare: Exact
-    """Share by which the demand may still grow until its sums reach cores, memory or storage."""
+    """Share by which demand can grow before total cores, memory or storage run out."""
 
 
 @dataclass(frozen=True, slots=True)
 class Difference:
-    """Figures less those of the recommended design; negative where they are smaller."""
+    """Difference from the recommended design; a negative value means less."""
 
     nodes: int
     cores: int
@@ -48,7 +48,7 @@ class Difference:
 
 @dataclass(frozen=True, slots=True)
 class Variant:
-    """Another design beside the recommended one."""
+    """An alternative to the recommended design."""
 
     kind: Literal["economy", "growth"]
     title: Text
@@ -56,69 +56,69 @@ class Variant:
     gained: tuple[Text, ...]
     figures: Figures
     difference: Difference | None
-    """Null where nothing is recommended to compare it with."""
+    """Difference from the recommended design; null if no design is recommended."""
     missing_net: Money | None
-    """How much the budget is short of it."""
+    """Amount by which the price exceeds the budget."""
     lasts_years: int | None
-    """Years until the demand, as it grows, reaches what it carries; null where the demand does not grow."""
+    """Years until growing demand reaches the design's capacity; null if demand does not grow."""
     lasts_until: date | None
     asks: Asks = ()
 
 
 @dataclass(frozen=True, slots=True)
 class Relaxation:
-    """One requirement less, all others as they are. ``figures`` is null where even that gives no design."""
+    """The result of relaxing a single requirement. ``figures`` is null if there is still no design."""
 
     requirement: str
-    """Field of the project, such as ``availability.node_failures``."""
+    """Path of the project field, such as ``availability.node_failures``."""
     text: Text
     figures: Figures | None
     difference_net: Money | None
     missing_net: Money | None
     lasts_years: int | None
     consequences: tuple[Text, ...] = ()
-    """What else becomes worse than in the recommended design: recovery point, recovery time, loss of a site."""
+    """Other properties that are worse than in the recommended design: RPO, RTO or surviving a site loss."""
     asks: Asks = ()
 
 
 @dataclass(frozen=True, slots=True)
 class Sensitivity:
-    """How the price follows one input. Null is no price: with that input there is no design."""
+    """The effect of one input on the price. Null means that no design is possible with the changed input."""
 
     input: str
     title: Text
     less_net: Money | None
-    """Change of the price with the input made smaller."""
+    """Change in price when the input is reduced."""
     more_net: Money | None
     less_topology: Topology | None
-    """What is recommended then; the documents say it where it is another one."""
+    """Topology recommended when the input is reduced; documents mention it if it differs."""
     more_topology: Topology | None
 
 
 @dataclass(frozen=True, slots=True)
 class Exploration:
-    """What was found around the recommended design."""
+    """The what-if analysis of the recommended design."""
 
     recommended: Figures | None
     lasts_years: int | None
-    """Years that the recommended design lasts, by its sums; at least the horizon."""
+    """Years for which the recommended design's total capacity suffices; at least the planning period."""
     lasts_until: date | None
     variants: tuple[Variant, ...]
     relaxation: Relaxation | None
-    """The smallest one that makes the budget suffice, or any design possible; null where nothing has to be relaxed."""
+    """The smallest relaxation that meets the budget or makes a design possible; null if none is needed."""
     relaxations: tuple[Relaxation, ...]
-    """Each requirement relaxed by itself, the smallest loss first."""
+    """Each requirement relaxed on its own, smallest loss first."""
     share: Exact
     """Share by which the inputs of ``sensitivities`` were changed."""
     sensitivities: tuple[Sensitivity, ...]
-    """What moves the price most stands first."""
+    """Price sensitivities, largest effect first."""
     calculations: tuple[Calculation, ...] = ()
-    """How the prices of variants and relaxations differ from the recommended design's."""
+    """Calculations of the price differences of variants and relaxations from the recommended design."""
     at_cost: bool = False
-    """Whether a part of them has a purchase price alone; not for the customer then."""
+    """Whether any of these designs has a part with only a purchase price. If so, not for the customer."""
 
     @property
     def moving(self) -> tuple[Sensitivity, ...]:
-        """The inputs that move the price, or take it away; none where there is no price to move."""
+        """The inputs that change the price or make a design impossible; empty without a recommended design."""
         found = self.sensitivities if self.recommended is not None else ()
         return tuple(one for one in found if one.less_net != 0 or one.more_net != 0)

@@ -1,9 +1,10 @@
-"""What happens when something fails, and how long a guest is without service in a year.
+"""Results of the failure simulation, and the expected yearly downtime of a guest.
 
-Devices are named as in a design's links and cabling (``node-1``, ``qdevice``, ``backup``, ``lan``, ``array``, a switch
-by its part and number), and besides: ``node-1/drive-2``, ``array/drive-2``, ``lan/1`` and ``array/1`` for one side of
-these, ``cable-7``, ``feed-1``, ``rack-1``, ``site-1``, ``site-link``. In a fleet, what belongs to a site has its number
-in front: ``2:node-1``, ``2:site-1``, ``2:site-link``. A network card fails as all the cables in it.
+Devices are named as in a design's links and cabling (``node-1``, ``qdevice``, ``backup``, ``lan``, ``array``, and
+switches by part and number). Further names are ``node-1/drive-2``, ``array/drive-2``, ``lan/1`` and ``array/1`` (one
+side of a redundant pair), ``cable-7``, ``feed-1``, ``rack-1``, ``site-1`` and ``site-link``. In a fleet, a site's
+devices are prefixed with its number: ``2:node-1``, ``2:site-1``, ``2:site-link``. A network card failure is modelled as
+the failure of all its cables.
 """
 
 from __future__ import annotations
@@ -23,12 +24,12 @@ STATES: dict[State, Text] = {
     "manual": Text("Needs an administrator"),
     "stops": Text("Down until repaired"),
 }
-"""From harmless to grave."""
+"""State labels, least severe first."""
 
 
 @dataclass(frozen=True, slots=True)
 class Device:
-    """Something that can fail. A rack counts as a ``power-feed``, a storage system or a controller as a ``link``."""
+    """A device that can fail. A rack counts as a ``power-feed``, a storage system or controller as a ``link``."""
 
     key: str
     what: What
@@ -37,22 +38,22 @@ class Device:
 
 @dataclass(frozen=True, slots=True)
 class DriveGroups:
-    """The drives of one pool in a node or a storage system: ``groups`` of ``width``, numbered group by group."""
+    """The drives of one pool in a node or storage system: ``groups`` of ``width`` drives, numbered by group."""
 
     groups: int
     width: int
     tolerated: int
-    """Drives that a group may lose; none with Ceph, whose copies are on other nodes."""
+    """Drive failures tolerated per group; 0 with Ceph, whose copies are on other nodes."""
     bytes: int
     kind: str
-    """nvme, sata or hdd."""
+    """Drive type: nvme, sata or hdd."""
     specials: int
-    """Flash drives behind the others: a mirror for the metadata of ZFS, or one with the databases of each group."""
+    """Additional flash drives, numbered last: a ZFS metadata mirror, or one database drive per Ceph group."""
 
 
 @dataclass(frozen=True, slots=True)
 class Answer:
-    """A few words for a cell or a headline, and the sentences that bear them out."""
+    """A short answer for a table cell or headline, and the sentences that support it."""
 
     short: Text
     evidence: Text
@@ -60,7 +61,7 @@ class Answer:
 
 @dataclass(frozen=True, slots=True)
 class GuestCounts:
-    """The guests of today: those that run on, that HA restarts elsewhere, and that are without service."""
+    """Numbers of current guests that keep running, are restarted elsewhere by HA, or are out of service."""
 
     run: int
     restart: int
@@ -69,7 +70,7 @@ class GuestCounts:
 
 @dataclass(frozen=True, slots=True)
 class NodeGuests:
-    """What becomes of the guests of one node, and which of other nodes it takes."""
+    """The outcome for the guests of one node, and the guests it takes over from other nodes."""
 
     device: str
     own: GuestCounts
@@ -79,10 +80,10 @@ class NodeGuests:
 
 @dataclass(frozen=True, slots=True)
 class Failure:
-    """What follows from some devices being down at the same time.
+    """The consequences of the simultaneous failure of some devices.
 
-    Guests are those of today; the fill is that at the end of the planning period. In a fleet, guests, cores and memory
-    are of all sites, everything else is of the site that is hit worst.
+    Guest counts refer to today; the fill level refers to the end of the planning period. In a fleet, guests, cores and
+    memory cover all sites, and all other values refer to the worst-affected site.
     """
 
     what: str
@@ -93,37 +94,37 @@ class Failure:
     state: State
     quorum: bool
     storage: Literal["writes", "read-only", "stopped"]
-    """An inactive Ceph pool serves no reads either: it is ``stopped``."""
+    """Storage state. An inactive Ceph pool serves no reads either and is therefore ``stopped``."""
     guests: GuestCounts
     down_names: tuple[str, ...]
     seconds: int | None
-    """Until the first guest is started elsewhere, or a pause ends; 0 without a break, null until the repair."""
+    """Seconds until the first guest restarts or a pause ends; 0 without an outage, null if it needs a repair."""
     seconds_at_most: int | None
-    """Until the last one is, had the failed node been the HA master."""
+    """Seconds until the last guest restarts, assuming that the failed node was the HA master."""
     cores_left: int
     memory_left_bytes: int
-    """What the nodes that still work give to guests."""
+    """Memory available to guests on the surviving nodes."""
     copies_left: int
-    """Of the data that are hit worst, before anything is rebuilt."""
+    """Remaining copies of the worst-affected data, before any rebuild."""
     fill_percent: int | None
-    """Of the fullest pool once its copies are made again; null where none is left."""
+    """Fill level of the fullest pool after its copies are rebuilt; null if no pool survives."""
     next_may_fail: bool
-    """Whether any further node may, before anything is rebuilt; in a fleet, of the sites that are hit."""
+    """Whether any further node may fail before the rebuild; in a fleet, at the affected sites."""
     works: Answer
-    """Do we still work?"""
+    """Answer on whether the guests keep running."""
     pause: Answer
-    """For how long not?"""
+    """Answer on how long the outage lasts."""
     data: Answer
-    """Is our data safe?"""
+    """Answer on whether the data is safe."""
     further: Answer
-    """May something else fail?"""
+    """Answer on whether a further failure is tolerated."""
     remedy: Text
     text: Text
-    """Votes, copies, cores, memory and fill, for an engineer."""
+    """Technical details: votes, copies, cores, memory and fill level."""
     data_lost: bool
-    """Whether data have to come from a backup, or are gone."""
+    """Whether data is lost or must be restored from a backup."""
     dark: tuple[str, ...]
-    """The devices, and the machines and switches that are off with them."""
+    """The failed devices, and the machines and switches that go down with them."""
     nodes: tuple[NodeGuests, ...]
     calculations: tuple[Calculation, ...]
 
@@ -139,7 +140,7 @@ class Minutes:
 
 @dataclass(frozen=True, slots=True)
 class Cause:
-    """One part of the typical minutes of a year."""
+    """One cause's contribution to the typical yearly downtime."""
 
     title: Text
     minutes: Exact
@@ -147,15 +148,15 @@ class Cause:
 
 @dataclass(frozen=True, slots=True)
 class Downtime:
-    """What one guest has to expect in a year, averaged over many years; never a promise."""
+    """The expected yearly downtime of one guest. It is a long-term average, not a guarantee."""
 
     minutes_per_year: Minutes
     text: Text
     causes: tuple[Cause, ...]
-    """The largest first."""
+    """Causes of downtime, largest first."""
     left_out: tuple[Text, ...]
     parameters: tuple[str, ...]
-    """Ids of the rules behind it that a project may change."""
+    """IDs of the underlying rules that a project may override."""
     calculations: tuple[Calculation, ...]
 
 

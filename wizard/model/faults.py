@@ -1,4 +1,4 @@
-"""An input that cannot be used: which one, and why. Whoever shows it asks it for its lines."""
+"""Exceptions for unusable input. They carry the source and the reasons, and render as lines of text."""
 
 from __future__ import annotations
 
@@ -23,24 +23,24 @@ _SYSTEM: Final = {
     errno.EPERM: Text("Operation not permitted"),
     errno.EROFS: Text("Read-only file system"),
 }
-"""What the system says about a file, in its own words."""
+"""Translatable versions of the operating system's file error messages."""
 
 
 def system_reason(error: OSError) -> Text:
-    """Return why the system refuses a file: in the reader's language, where it is a usual reason."""
+    """Return the message of an OS error, translatable if the error is a common one."""
     known = _SYSTEM.get(error.errno or 0)
     return Text("{words}", words=" ".join((error.strerror or str(error)).split())) if known is None else known
 
 
-class Fault(Exception):  # noqa: N818 - the fault is in the input, the program made no error
-    """This input cannot be used, here, because …
+class Fault(Exception):  # noqa: N818 - the fault is in the input, not in the program
+    """Base exception for unusable input, with its source and one or more reasons.
 
     Parameters
     ----------
     source
-        The file or the argument, as its reader knows it; empty for what he has at hand, such as the open project.
+        The file or argument as the user knows it; empty if it is obvious, such as the open project.
     faults
-        One sentence for each reason, which begins with its place in the source, such as the path of a field.
+        One sentence per reason, starting with its location in the source, such as the path of a field.
     """
 
     def __init__(self, source: Path | str, faults: Iterable[Text]) -> None:
@@ -51,16 +51,16 @@ class Fault(Exception):  # noqa: N818 - the fault is in the input, the program m
     def lines_in(
         self, language: Language, heading: str = "", said: Callable[[str], str] = lambda reason: reason
     ) -> tuple[str, ...]:
-        """Return one line for each reason in the reader's language, with the source in front.
+        """Return one line per reason in the given language, prefixed with the source.
 
         Parameters
         ----------
         language
-            That of the reader.
+            The user's language.
         heading
-            What he reads above the lines: a file that it names is not named again.
+            The heading shown above the lines; a file named there is not repeated.
         said
-            Says the place in a reason in other words than the path of a field.
+            Replaces the field path in a reason with a user-friendly description.
         """
         known = not self.source or self.path.name in heading
         front = "" if known else f"{cleaned(self.source)}: "
@@ -78,7 +78,7 @@ class Fault(Exception):  # noqa: N818 - the fault is in the input, the program m
 
     @property
     def path(self) -> Path:
-        """The source, where it is a file."""
+        """The source as a path, if it is a file."""
         return Path(self.source)
 
     def __str__(self) -> str:
@@ -86,24 +86,24 @@ class Fault(Exception):  # noqa: N818 - the fault is in the input, the program m
 
 
 class InputFault(Fault, ValueError):  # noqa: N818 - as above
-    """What a person said cannot be used: a project, a field or an argument."""
+    """Invalid user input: a project, a field or an argument."""
 
     def __init__(self, *faults: Text, source: Path | str = "") -> None:
         super().__init__(source, faults)
 
 
 class FileFault(Fault):
-    """A file cannot be used."""
+    """A file that cannot be used."""
 
     @classmethod
     def inside(cls, *faults: Text) -> Self:
-        """Return the fault of a file of which no more than the content is at hand; :func:`naming` says which it is."""
+        """Create a fault for file content whose source is unknown; :func:`with_fault_source` adds the source."""
         return cls("", faults)
 
 
 @contextmanager
 def naming(source: Path | str) -> Iterator[None]:
-    """Name the source of a fault that was found by somebody who does not know where his input came from."""
+    """Set ``source`` on any fault raised in the block that does not have a source yet."""
     try:
         yield
     except Fault as fault:
@@ -112,18 +112,18 @@ def naming(source: Path | str) -> Iterator[None]:
 
 
 def system_fault(error: OSError, source: str = "") -> Fault:
-    """Return what the system refuses as a fault of the file that it names, or else of ``source``."""
+    """Convert an OS error to a fault of the file it names, or else of ``source``."""
     return Fault(error.filename or source, [system_reason(error)])
 
 
 def cleaned(text: str, length: int | None = None) -> str:
-    """Return ``text`` on one line: without control characters and reversals of direction, cut to ``length``."""
+    """Return ``text`` on one line, without control or bidirectional characters, cut to ``length``."""
     kept = "".join(letter for letter in text if not _disturbs(letter))
     return kept if length is None or len(kept) <= length else f"{kept[:length]}…"
 
 
 def _disturbs(letter: str) -> bool:
-    # Explicit directions would turn the rest of the line around; a joiner inside an emoji is harmless.
+    # Bidirectional controls would reverse the rest of the line; a joiner inside an emoji is harmless.
     return (
         unicodedata.category(letter) in {"Cc", "Cs", "Zl", "Zp"}
         or letter in "\u202a\u202b\u202c\u202d\u202e\u2066\u2067\u2068\u2069"

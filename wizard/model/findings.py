@@ -1,4 +1,4 @@
-"""What a check found, and what speaks against a topology."""
+"""Findings of design checks, and reasons for excluding a topology."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from wizard.model.text import Text
 
 @dataclass(frozen=True, slots=True)
 class Finding:
-    """Outcome of a check: what was found, by which rule of which source."""
+    """The result of a check, with the rule it is based on and that rule's source."""
 
     level: Level
     rule: str
@@ -20,7 +20,7 @@ class Finding:
 
 @dataclass(frozen=True, slots=True)
 class Reason:
-    """Why a topology is not offered: the requirement that it misses, in figures."""
+    """A reason why a topology is not offered: the requirement it fails, with figures."""
 
     rule: str
     text: Text

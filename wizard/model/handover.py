@@ -1,4 +1,4 @@
-"""A design as it is built: every machine with its name, ports and addresses, every guest with its number."""
+"""The installation plan of a design: machines with names, ports and addresses, and guests with IDs."""
 
 from __future__ import annotations
 
@@ -20,12 +20,12 @@ Kind = Literal[
     "word", "name", "domain", "mail", "prefix", "address", "vlan", "mtu", "bond", "country", "keyboard", "zone",
     "realm", "id",
 ]  # fmt: skip
-"""What a value may be. None of them has a sign that a shell, TOML or Ansible would read as its own."""
+"""The type of an entry's value. None allows characters that are special in a shell, TOML or Ansible."""
 
 
 @dataclass(frozen=True, slots=True)
 class Entry:
-    """A row of the table of names and addresses; a change is kept in ``Project.handover`` under ``key``."""
+    """A row of the table of names and addresses; an override is stored in ``Project.handover`` under ``key``."""
 
     key: str
     group: Text
@@ -35,13 +35,13 @@ class Entry:
     proposed: str
     own: bool
     choices: tuple[str, ...]
-    """All values, where there are few."""
+    """The allowed values, if there are only a few."""
     fault: Text | None = None
 
 
 @dataclass(frozen=True, slots=True)
 class Subnet:
-    """One network at one place. Without a ``vlan`` its cables pass no switch."""
+    """One network at one location. Without a ``vlan``, its cables do not pass through a switch."""
 
     key: str
     network: str
@@ -53,7 +53,7 @@ class Subnet:
 
 @dataclass(frozen=True, slots=True)
 class Port:
-    """A port with a cable. Fibre Channel and SAS are ``hba0`` …, Ethernet is ``nic0`` …"""
+    """A cabled port. Fibre Channel and SAS ports are named ``hba0`` …, Ethernet ports ``nic0`` …"""
 
     name: str
     card: int | None
@@ -63,7 +63,7 @@ class Port:
 
 @dataclass(frozen=True, slots=True)
 class Leg:
-    """How a machine is in a subnet. Without ports it is a VLAN on the bridge; ``portals`` are those of iSCSI."""
+    """A machine's interface in a subnet; without ports, a VLAN on the bridge. ``portals`` are for iSCSI."""
 
     subnet: Subnet
     address: str
@@ -73,18 +73,18 @@ class Leg:
 
     @property
     def cidr(self) -> str:
-        """The address with the length of its prefix."""
+        """The address in CIDR notation."""
         return f"{self.address}/{self.subnet.prefix.prefixlen}"
 
     @property
     def meshed(self) -> bool:
-        """Whether a fabric routes over its ports."""
+        """Whether the ports are part of a routed mesh."""
         return len(self.ports) > 1 and not self.bond
 
 
 @dataclass(frozen=True, slots=True)
 class Machine:
-    """A named machine. ``device`` is what the cabling calls it; one without ``bought`` is not in the bill."""
+    """A named machine. ``device`` is its name in the cabling; without ``bought`` it is not in the bill."""
 
     device: str
     name: str
@@ -94,22 +94,22 @@ class Machine:
     bought: NodeSet | None
     ports: tuple[Port, ...]
     legs: tuple[Leg, ...]
-    """The first has the address of its name, and the ``gateway``."""
+    """The machine's interfaces. The first has the host name's address and the ``gateway``."""
     gateway: str
     bmc: Leg | None
 
     @property
     def address(self) -> str:
-        """The address of its name."""
+        """The address that the host name resolves to."""
         return self.legs[0].address
 
     @property
     def drives(self) -> tuple[DriveSet, ...]:
-        """What is built into it."""
+        """The installed drives."""
         return () if self.bought is None else self.bought.drives
 
     def leg(self, network: str) -> Leg:
-        """Return how it is in a network."""
+        """Return the machine's interface in a network."""
         return next(leg for leg in self.legs if leg.subnet.network == network)
 
 
@@ -125,7 +125,7 @@ class Pool:
 
 @dataclass(frozen=True, slots=True)
 class Target:
-    """Where a cluster backs up to: ``name`` is its storage entry, ``copy`` the server that gets a copy."""
+    """A cluster's backup target: ``name`` is its storage entry, ``copy`` the server that receives a copy."""
 
     name: str
     server: Machine
@@ -136,7 +136,7 @@ class Target:
 
 @dataclass(frozen=True, slots=True)
 class Guest:
-    """A guest of today. Of its ``nodes`` it runs on the first; the others keep its replicas."""
+    """A current guest. It runs on the first of its ``nodes``; the others hold its replicas."""
 
     id: int
     name: str
@@ -149,7 +149,7 @@ class Guest:
 
 @dataclass(frozen=True, slots=True)
 class Installation:
-    """A cluster, or a node by itself."""
+    """A cluster or a standalone node."""
 
     name: str
     site: str | None
@@ -163,17 +163,17 @@ class Installation:
 
     @property
     def hosts(self) -> tuple[Machine, ...]:
-        """All that run Proxmox VE."""
+        """All machines that run Proxmox VE."""
         return self.nodes if self.tie_breaker is None else (*self.nodes, self.tie_breaker)
 
     @property
     def members(self) -> tuple[Machine, ...]:
-        """Those that Corosync joins: a tie-breaker far away votes as a QDevice."""
+        """The Corosync members. A distant tie-breaker is not one: it votes as a QDevice."""
         return self.nodes if self.design.quorum.qdevice else self.hosts
 
     @property
     def monitors(self) -> tuple[Machine, ...]:
-        """Those with a Ceph monitor: the first ones, which stand in the racks in turn; as many at each site."""
+        """The Ceph monitor hosts: the first nodes, which alternate between racks, and equally many per site."""
         count = self.design.quorum.monitors or 0
         if self.tie_breaker is None:
             return self.nodes[:count]
@@ -183,7 +183,7 @@ class Installation:
 
 @dataclass(frozen=True, slots=True)
 class Plan:
-    """Everything that the files of a hand-over are made of."""
+    """All data from which the hand-over files are generated."""
 
     offer: Offer
     rules: Rulebook
@@ -191,24 +191,24 @@ class Plan:
     keep: Keep
     entries: tuple[Entry, ...]
     values: Mapping[str, str]
-    """What counts, by the key of its entry."""
+    """The effective value of each entry, by key."""
     unused: tuple[str, ...]
-    """Keys of changes for what this design does not have; they stay in the project."""
+    """Keys of overrides that do not apply to this design; they remain in the project."""
     subnets: tuple[Subnet, ...]
     machines: tuple[Machine, ...]
     installations: tuple[Installation, ...]
 
     @property
     def faults(self) -> tuple[Text, ...]:
-        """What stands against writing the files."""
+        """The validation errors that prevent writing the files."""
         return tuple(
             Text("{key}: {reason}", key=one.key, reason=one.fault) for one in self.entries if one.fault is not None
         )
 
     def having(self, *roles: Role) -> tuple[Machine, ...]:
-        """Return the machines of some roles."""
+        """Return the machines that have one of the given roles."""
         return tuple(one for one in self.machines if one.role in roles)
 
     def fqdn(self, machine: Machine) -> str:
-        """Return the whole name of a machine."""
+        """Return the fully qualified domain name of a machine."""
         return f"{machine.name}.{self.values['domain']}"

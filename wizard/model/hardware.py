@@ -1,4 +1,4 @@
-"""What the name of a server or of its processor says; ``resources/hardware.toml`` explains the fields."""
+"""Look up server and processor properties by name; ``resources/hardware.toml`` explains the fields."""
 
 from __future__ import annotations
 
@@ -14,19 +14,19 @@ from wizard.model.project import Server
 
 Vendor = Literal["AMD", "Intel"]
 CPU_TYPE = "x86-64-v"
-"""The generic CPU types, before their level."""
+"""Prefix of the generic CPU types; the level follows it."""
 
 
 @dataclass(frozen=True, slots=True)
 class Generation:
-    """Processors with the same instructions and memory."""
+    """A generation of processors with the same instruction set and memory type."""
 
     name: str
     pattern: str
     vendor: Vendor
     year: int
     cpu_type: str
-    """Such as ``x86-64-v3``; of two, the one that sorts first runs on both."""
+    """Generic CPU type, such as ``x86-64-v3``. Of two types, the one that sorts first runs on both."""
     memory_type: str
     source: str
     threads_per_core: int | None = None
@@ -35,7 +35,7 @@ class Generation:
 
 @dataclass(frozen=True, slots=True)
 class Model:
-    """Servers that take the same parts."""
+    """Server models that accept the same parts."""
 
     maker: str
     names: tuple[str, ...]
@@ -50,7 +50,7 @@ class Model:
 
 @dataclass(frozen=True, slots=True)
 class Hardware:
-    """Models and processors that are known by name."""
+    """Reference data on server models and processor generations, looked up by name."""
 
     generations: tuple[Generation, ...] = ()
     models: tuple[Model, ...] = ()
@@ -60,7 +60,7 @@ class Hardware:
     pcie_slots_taken: int = 0
 
     def __hash__(self) -> int:
-        # It is part of the key of whatever is remembered, and there is hardly ever a second one.
+        # A cheap hash: the object is part of many cache keys, and there is rarely more than one instance.
         return len(self.models)
 
     def generation(self, server: Server) -> Generation | None:
@@ -68,25 +68,25 @@ class Hardware:
         return _generation(self, server.cpu or "")
 
     def model_name(self, name: str) -> str:
-        """Return the model that a name holds, and nothing else of it."""
+        """Return only the known model name contained in ``name``."""
         return _model(self, name)[0]
 
     def vendor(self, server: Server) -> Vendor | None:
-        """Return who made the processors of a server."""
+        """Return the vendor of a server's processors."""
         if generation := self.generation(server):
             return generation.vendor
         model, cpu = _model(self, server.name)[1], _plain(server.cpu or "")
         return next((one for one, words in self.vendors if re.search(words, cpu)), model.vendor if model else None)
 
     def model(self, server: Server) -> Model | None:
-        """Return the model of a server, unless what is stated contradicts it: a host's name may only look like one."""
+        """Return a server's model, unless its specified data contradicts it: a host name may match by chance."""
         model, generation = _model(self, server.name)[1], self.generation(server)
         if model is None or model.vendor != self.vendor(server) or (server.sockets or 1) > model.sockets:
             return None
         return model if generation is None or generation.memory_type == model.memory_type else None
 
     def completed(self, server: Server) -> Server:
-        """Return a server with what follows from its names in the fields that are unset."""
+        """Return the server with unset fields filled in from its model and processor names."""
         known = [one for one in (self.model(server), self.generation(server)) if one is not None]
         if not known:
             return server
@@ -114,7 +114,7 @@ class Hardware:
         return min((cpu.core_share for cpu in cpus if _generation(self, cpu.name) is generation), default=Fraction(1))
 
     def free_memory(self, server: Server) -> tuple[int, int] | None:
-        """Return the fewest slots that equal modules leave free, and the size of these modules."""
+        """Return the fewest memory slots left free by any set of identical modules, and that module size."""
         model, sockets = self.model(server), self._sockets(server)
         if model is None or model.memory_slots is None:
             return None
@@ -150,7 +150,7 @@ class Hardware:
 
 @lru_cache(maxsize=1024)
 def _plain(name: str) -> str:
-    """Return a name in lower case, without marks of trade and signs; HPE's G10 is Gen10."""
+    """Return a name in lower case without trademark signs and punctuation; HPE's G10 becomes gen10."""
     words = re.findall(r"[a-z0-9]+", re.sub(r"\((r|tm)\)|\bcpu\b", " ", name.casefold().replace("+", " plus")))
     return re.sub(r"(?<![a-z])g(?:en)? ?(?=\d)", "gen", " ".join(words))
 
@@ -166,7 +166,7 @@ def _model(hardware: Hardware, name: str) -> tuple[str, Model | None]:
     for model in hardware.models:
         for known in model.names:
             words = known.casefold().split()
-            # Letters behind Cisco's M5 name the drive cage; a version behind a name makes it another model.
+            # Letters after Cisco's M5 denote the drive cage; a version suffix denotes a different model.
             end = r"(?:(?<=m\d)[a-z]+)?\b(?! (?:v\d|plus|xs|xd2)\b)"
             if words[0] in plain and re.search(rf"\b{' ?'.join(words)}{end}", plain):
                 return known, model

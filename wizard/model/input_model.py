@@ -1,4 +1,4 @@
-"""What a person writes into a file: an answer that is unknown is null there, or left out."""
+"""Base model of user-written files, in which an unknown value is null or omitted."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ _NAMING: Final = ("title", "description", "default")
 
 
 def _null_for_unknown(schema: dict[str, Any]) -> None:
-    """Let the JSON Schema say what is read: null for every field that may be left out."""
+    """Make the JSON Schema match the parser by allowing null for every optional field."""
     for name, field in schema.get("properties", {}).items():
         if name not in schema.get("required", ()) and "const" not in field and _NULL not in field.get("anyOf", ()):
             naming = {key: field[key] for key in _NAMING if key in field}
@@ -20,7 +20,7 @@ def _null_for_unknown(schema: dict[str, Any]) -> None:
 
 
 class InputModel(BaseModel):
-    """A frozen part of an input file. Unknown keys are refused; null stands for the default, as a missing key does."""
+    """An immutable part of an input file. Unknown keys are rejected; null or a missing key means the default."""
 
     model_config = ConfigDict(frozen=True, extra="forbid", allow_inf_nan=False, json_schema_extra=_null_for_unknown)
 
@@ -33,6 +33,6 @@ class InputModel(BaseModel):
 
     @classmethod
     def _has_to_be(cls, name: Any) -> bool:
-        """Whether a key is no answer that may be left out: a mandatory one, or one that nobody knows."""
+        """Return whether a null key must reach validation, because it is required or not a field."""
         field = cls.model_fields.get(name)
         return field is None or field.is_required()

@@ -1,4 +1,4 @@
-"""What runs today, as an import found it: ``rackwright-import/1``."""
+"""The current inventory as found by an import: ``rackwright-import/1``."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from wizard.model.understood import Understood
 from wizard.model.units import TIB, Exact
 
 LARGEST_PLAUSIBLE = 100 * TIB
-"""A guest with more storage than this is a broken figure more often than a guest; files with petabytes each exist."""
+"""A guest with more storage is more likely a data error than real; some files list petabytes per guest."""
 
 
 class _Frozen(BaseModel):
@@ -22,7 +22,7 @@ class _Frozen(BaseModel):
 
 
 class Guest(_Frozen):
-    """One virtual machine or container of the inventory. Unknown is null, never zero."""
+    """One virtual machine or container of the inventory. Unknown values are null, never zero."""
 
     name: str
     key: str
@@ -38,16 +38,16 @@ class Guest(_Frozen):
     host: str | None = None
     kind: Literal["vm", "container"] = "vm"
     cpu_percent: Exact | None = None
-    """How busy its vCPUs were, where that was measured."""
+    """Utilisation of the guest's vCPUs, if measured."""
     memory_used_bytes: int | None = None
     measured_days: int | None = None
-    """How long somebody watched; 0 is a single moment."""
+    """Length of the measurement in days; 0 means a single sample."""
     obstacles: tuple[ObstacleKind, ...] = ()
-    """What stands against moving it as it is."""
+    """Obstacles to migrating the guest unchanged."""
 
 
 class Totals(_Frozen):
-    """Sums over the rows that are sized: powered-off ones included, excluded ones not."""
+    """Totals of the rows that are sized, including powered-off guests but not excluded rows."""
 
     rows: int
     guests: int
@@ -62,7 +62,7 @@ class Totals(_Frozen):
 
 
 class Excluded(_Frozen):
-    """Rows that were left out, by reason."""
+    """Numbers of excluded rows, by reason."""
 
     template: int = 0
     placeholder: int = 0
@@ -72,7 +72,7 @@ class Excluded(_Frozen):
 
 
 class Hosts(_Frozen):
-    """The machines of the inventory."""
+    """Totals of the inventory's physical hosts."""
 
     count: int | None = None
     sockets: int | None = None
@@ -81,7 +81,7 @@ class Hosts(_Frozen):
 
 
 class AuditEntry(_Frozen):
-    """Something that the reader of an import has to know: what was left out, filled in or doubted."""
+    """A note on the import: data that was omitted, filled in or looks doubtful."""
 
     level: Literal["info", "warning", "error"]
     text: str
@@ -89,7 +89,7 @@ class AuditEntry(_Frozen):
 
 
 class SourceFile(_Frozen):
-    """A file that was read."""
+    """An imported file."""
 
     name: str
     format: str
@@ -97,7 +97,7 @@ class SourceFile(_Frozen):
 
 
 class Inventory(_Frozen):
-    """All that one import found."""
+    """The complete result of one import."""
 
     format: Literal["rackwright-import/1"] = "rackwright-import/1"
     files: tuple[SourceFile, ...]
@@ -106,10 +106,10 @@ class Inventory(_Frozen):
     hosts: Hosts
     audit: tuple[AuditEntry, ...]
     servers: tuple[Server, ...] = ()
-    """The hosts whose cores and memory are known, equal ones together."""
+    """The hosts whose cores and memory are known, with identical ones grouped."""
     cluster: SkipJsonSchema[InstanceOf[Cluster]] = Field(default=Cluster(), exclude=True)
-    """What the files of Proxmox VE and Ceph say beside the guests."""
+    """Data from Proxmox VE and Ceph files other than the guests."""
     guests: tuple[Guest, ...] = Field(default=(), exclude=True)
-    """The rows themselves; the JSON of ``import --json`` carries the totals only."""
+    """The individual rows; the JSON of ``import --json`` contains only the totals."""
     tables: SkipJsonSchema[tuple[Understood, ...]] = Field(default=(), exclude=True)
-    """What the columns of lists were taken for, to be shown and answered otherwise."""
+    """The interpretation of each table's columns, for the user to review and correct."""

@@ -1,4 +1,4 @@
-"""The words of a judgement: on a topology, and on what a check has found."""
+"""Enumerations for the verdict on a topology and the severity of a finding."""
 
 from __future__ import annotations
 
@@ -6,7 +6,7 @@ from enum import StrEnum
 
 
 class Level(StrEnum):
-    """How grave a finding is."""
+    """The severity of a finding."""
 
     BLOCKER = "blocker"
     WARNING = "warning"
@@ -14,7 +14,7 @@ class Level(StrEnum):
 
 
 class Verdict(StrEnum):
-    """How a topology was judged."""
+    """The verdict on a topology."""
 
     FITS = "fits"
     OVER_BUDGET = "over-budget"

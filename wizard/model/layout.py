@@ -1,4 +1,4 @@
-"""One concrete storage layout and what it holds: input and output of ``rackwright capacity``."""
+"""A specific storage layout and its capacity: input and output of ``rackwright capacity``."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ class _Frozen(BaseModel):
 
 
 class CephHost(InputModel):
-    """One host: the sizes of its OSDs, in order, and the site it stands in."""
+    """One host with its site and the sizes of its OSDs, in order."""
 
     name: str
     site: str | None = None
@@ -28,7 +28,7 @@ class CephHost(InputModel):
 
 
 class ReplicatedPool(InputModel):
-    """A pool that keeps whole copies."""
+    """A pool that stores full copies."""
 
     kind: Literal["replicated"] = "replicated"
     copies: Annotated[int, Field(ge=1, le=7)] = 3
@@ -37,7 +37,7 @@ class ReplicatedPool(InputModel):
 
 
 class ErasurePool(InputModel):
-    """A pool that keeps ``data`` + ``coding`` chunks."""
+    """An erasure-coded pool with ``data`` + ``coding`` chunks."""
 
     kind: Literal["erasure"]
     data: Annotated[int, Field(ge=2, le=32)]
@@ -45,7 +45,7 @@ class ErasurePool(InputModel):
 
 
 class Lost(InputModel):
-    """What has failed: hosts by name, OSDs as (host name, position in its list)."""
+    """The failed devices: hosts by name, OSDs as (host name, position in the host's list)."""
 
     hosts: tuple[str, ...] = ()
     osds: tuple[tuple[str, int], ...] = ()
@@ -60,11 +60,11 @@ class CephLayout(InputModel):
     pool: Annotated[ReplicatedPool | ErasurePool, Field(discriminator="kind")] = ReplicatedPool()
     lost: Lost = Lost()
     host_failures: Annotated[int, Field(ge=1, le=100)] = 1
-    """Hosts whose loss is planned for: what is promised still holds after they were healed, as far as they can be."""
+    """Host failures to plan for: the usable capacity still holds after Ceph has recovered as far as it can."""
 
 
 class ZfsLayout(InputModel):
-    """A ZFS pool of equal vdevs."""
+    """A ZFS pool of identical vdevs."""
 
     format: Literal["rackwright-layout/1"]
     storage: Literal["zfs"]
@@ -81,7 +81,7 @@ LAYOUT: TypeAdapter[CephLayout | ZfsLayout] = TypeAdapter(Layout)
 
 
 class CephCapacity(_Frozen):
-    """What a Ceph layout holds, in bytes of guest data (``raw_bytes`` apart)."""
+    """The capacity of a Ceph layout, in bytes of guest data except for ``raw_bytes``."""
 
     format: Literal["rackwright-capacity/1"] = "rackwright-capacity/1"
     raw_bytes: int
@@ -96,7 +96,7 @@ class CephCapacity(_Frozen):
 
 
 class ZfsCapacity(_Frozen):
-    """What a ZFS pool holds, in bytes."""
+    """The capacity of a ZFS pool, in bytes."""
 
     format: Literal["rackwright-capacity/1"] = "rackwright-capacity/1"
     raw_bytes: int

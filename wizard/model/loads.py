@@ -1,4 +1,4 @@
-"""How much of what is there is needed: what growth is measured by."""
+"""Resource utilisation of a design, the basis of growth projections."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ Resource = Literal["cores", "memory", "storage"]
 
 @dataclass(frozen=True, slots=True)
 class Load:
-    """What is needed of a resource at the horizon, and what there is."""
+    """The required and available amount of a resource at the end of the planning period."""
 
     needed: int
     there: int
@@ -22,9 +22,9 @@ class Load:
 
 
 def loads(design: Design) -> dict[Resource, Load]:
-    """Return the load on cores, memory and storage: after the planned failure, where that is the higher one.
+    """Return the load on cores, memory and storage, after the planned failure if that load is higher.
 
-    In a fleet no site helps another: of each resource the site counts that is used most.
+    Sites of a fleet do not share resources, so the most heavily used site counts for each resource.
     """
     if not design.per_site:
         return _of(design)
@@ -33,7 +33,7 @@ def loads(design: Design) -> dict[Resource, Load]:
 
 
 def _at(number: int, found: dict[Resource, Load]) -> dict[Resource, Load]:
-    """Return loads whose figures say that they are those of one site."""
+    """Return the loads with the site number prefixed to the calculation key of each figure."""
     return {
         key: Load(at_site(load.needed, number), at_site(load.there, number), load.after_failure)
         for key, load in found.items()
@@ -49,21 +49,21 @@ def _of(design: Design) -> dict[Resource, Load]:
     cores = Load(compute.cores_needed, compute.cores_available)
     memory = Load(compute.memory_needed_bytes, compute.memory_available_bytes)
     if compute.plans_failure:
-        # VMs without HA need nothing after a failure, but fill the nodes before it.
+        # VMs without HA need nothing after a failure, but use the nodes before it.
         cores = max(Load(compute.cores_needed_after_failure, compute.cores_after_failure, True), cores, key=_share)
         left = Load(compute.memory_needed_after_failure_bytes, compute.memory_after_failure_bytes, True)
         memory = max(left, memory, key=_share)
-    # No pool helps another: the one counts that is used most.
+    # Pools do not share capacity, so the most heavily used one counts.
     pools = [Load(one.needed_bytes, one.usable_bytes) for one in storage.pools or (storage,)]
     return {"cores": cores, "memory": memory, "storage": max(pools, key=_share)}
 
 
 def growth_of(assessment: Assessment) -> tuple[Fraction, int]:
-    """Return the growth in a year and the years to the horizon, as the demand was calculated with them."""
+    """Return the yearly growth and the planning years that the demand was calculated with."""
     made = behind(assessment.demand.memory_bytes, assessment.calculations)
     return (Fraction(0), 0) if made is None else (made.inputs["growth"], made.inputs["years"])
 
 
 def used_share(needed: int | Fraction, available: int | Fraction) -> Fraction | None:
-    """Return how much of something is used, as a share of one; None where there is nothing to use."""
+    """Return the utilisation as a share of one, or None if nothing is available."""
     return Fraction(needed) / Fraction(available) if available else None

@@ -1,4 +1,4 @@
-"""What somebody said about the columns of a list: remembered for the next one with the same headings."""
+"""Column mappings of imported lists, saved for reuse with lists that have the same headings."""
 
 from __future__ import annotations
 
@@ -24,11 +24,13 @@ PriceField = Literal[
     "date",
     "valid_until",
 ]
-"""What a column can mean; ``purchase`` is the net price that the vendor pays, ``price_unit`` for how many pieces.
+"""The possible meanings of a price list column.
 
-``part`` is the supplier's number or our id, ``number`` the manufacturer's."""
+``purchase`` is the net price that the vendor pays, and ``price_unit`` the number of pieces a price applies to. ``part``
+is the supplier's number or the catalogue ID; ``number`` is the manufacturer's.
+"""
 NAMING: frozenset[PriceField] = frozenset(("part", "number", "ean"))
-"""Any of these finds a part."""
+"""Any one of these fields identifies a part."""
 
 
 class _Mapping(BaseModel):
@@ -36,32 +38,32 @@ class _Mapping(BaseModel):
 
 
 class PriceMapping(_Mapping):
-    """How lists with these headings are read; remembered, so that the next list of a supplier needs no questions."""
+    """The import settings for price lists with these headings, saved for the supplier's next list."""
 
     headings: tuple[str, ...] = ()
-    """All headings of the list, by which it is known again."""
+    """All headings of the list, used to recognise it."""
     columns: dict[PriceField, str] = Field(default_factory=dict)
-    """Heading of each field."""
+    """Column heading of each field."""
     currency: Annotated[str, Field(pattern=r"^[A-Z]{3}$")] | None = None
-    """Where the list does not say."""
+    """Currency to use if the list does not specify one."""
     valid_days: Annotated[int, Field(ge=1, le=730)] | None = None
-    """How long a price holds where the list does not say."""
+    """Days for which a price is valid if the list does not specify it."""
     markup_percent: Markup | None = None
-    """Makes the selling price of the purchase price; unset takes the list's selling price or list price, if any."""
+    """Markup on the purchase price. If unset, the list's selling price or list price is used, if any."""
     aliases: dict[str, str] = Field(default_factory=dict)
-    """The supplier's numbers of our parts."""
+    """Catalogue part ID for each of the supplier's part numbers."""
 
 
 class RequirementMapping(_Mapping):
-    """Which heading of a buyer's list means what, remembered for the next list with the same headings."""
+    """The column mapping of a buyer's requirement list, saved for the next list with the same headings."""
 
     headings: tuple[str, ...]
     columns: dict[RequirementField, str]
 
 
 class MachineMapping(_Mapping):
-    """What somebody said about a list of machines; remembered for the next one with these headings."""
+    """The column mapping of a machine list, saved for the next list with the same headings."""
 
     headings: tuple[str, ...]
     columns: dict[str, str]
-    """By field its heading, with the unit of its numbers behind it; what is of no field is not read."""
+    """Column heading of each field, followed by the unit of its values. Unmapped columns are ignored."""

@@ -1,4 +1,4 @@
-"""What guests use of what they were given, added up over those that somebody measured."""
+"""Measured usage compared with allocated resources, summed over the guests that were measured."""
 
 from __future__ import annotations
 
@@ -17,19 +17,19 @@ if TYPE_CHECKING:
 
 @dataclass(frozen=True, slots=True)
 class MeasuredUse:
-    """Sums over guests, each beside what those very guests were given."""
+    """Total usage of the measured guests, each value next to the allocation of the same guests."""
 
     vcpus_busy: Exact
-    """vCPUs that work at the same time."""
+    """Number of vCPUs that are busy at the same time."""
     vcpus: int
     memory_used_bytes: int
     memory_bytes: int
     days: int | None
-    """The shortest time that anything was measured; 0 is a single moment, None where nobody says it."""
+    """Shortest measurement period in days; 0 means a single sample, null that it is unspecified."""
 
     @property
     def text(self) -> Text:
-        """What is used, of how much, and for how long it was measured."""
+        """A sentence stating the usage, the allocation and the measurement period."""
         parts = []
         if self.vcpus:
             percent = round(100 * self.vcpus_busy / self.vcpus)
@@ -41,7 +41,7 @@ class MeasuredUse:
 
     @property
     def period(self) -> Text:
-        """For how long it was measured."""
+        """The measurement period as text."""
         if self.days is None:
             return Text("measurement period unknown")
         return (
@@ -50,7 +50,7 @@ class MeasuredUse:
 
 
 def measured_use(groups: Iterable[GuestGroup]) -> MeasuredUse | None:
-    """Return what the guests of a project use, or None where nobody has measured any."""
+    """Return the measured usage of the guest groups, or None if none was measured."""
     return sum_of(
         Sample(one.count, one.vcpus, one.memory, one.measured.cpu_percent, one.measured.memory, one.measured.days)
         for one in groups
@@ -59,7 +59,7 @@ def measured_use(groups: Iterable[GuestGroup]) -> MeasuredUse | None:
 
 
 class Sample(NamedTuple):
-    """What some equal guests were given, and what each of them uses."""
+    """The allocation and measured usage of each of several identical guests."""
 
     number: int
     vcpus: int | None
@@ -70,7 +70,7 @@ class Sample(NamedTuple):
 
 
 def sum_of(samples: Iterable[Sample]) -> MeasuredUse | None:
-    """Add up what was measured; None where nothing was."""
+    """Add up the samples; return None if there are none."""
     busy, vcpus, used, memory = Fraction(0), 0, 0, 0
     days: list[int | None] = []
     for one in samples:

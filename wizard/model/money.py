@@ -1,4 +1,4 @@
-"""Money: Decimal, two places, net of VAT unless a name says gross."""
+"""Money as a Decimal with two places, net of VAT unless its name contains gross."""
 
 from decimal import ROUND_HALF_UP, Decimal
 from fractions import Fraction
@@ -20,12 +20,12 @@ def to_cents(amount: Decimal | int | Fraction) -> Decimal:
 
 
 def cents(amount: Decimal) -> int:
-    """Return ``amount`` as an integer of cents, for the search's arithmetic."""
+    """Return ``amount`` as an integer number of cents, for arithmetic in the search."""
     return int(to_cents(amount) * 100)
 
 
 def _certain(value: Any) -> Any:
-    """Refuse a text that can be thousands or a fraction: nobody pays 150 where 150,000 was meant."""
+    """Reject a text that could mean thousands or a fraction, so that 150,000 is never read as 150."""
     if isinstance(value, str) and len(found := readings(value)) > 1:
         first, second = (f"{float(one):.2f}" for one in found)
         raise ValueError(f'"{value[:40]}" can be {first} or {second}: write one of them')
@@ -45,7 +45,7 @@ Money = Annotated[
     PlainSerializer(lambda amount: f"{amount:.2f}", return_type=str),
     WithJsonSchema({"type": "string", "pattern": r"^-?\d+\.\d{2}$", "examples": ["1234.50"]}),
 ]
-"""An amount of money; in JSON a text with two decimals."""
+"""An amount of money; in JSON, a string with two decimals."""
 
 
 def _exact_decimal(value: Any) -> Any:
@@ -67,7 +67,7 @@ Hundredths = Annotated[
     PlainSerializer(lambda value: f"{value:.2f}", return_type=str),
     WithJsonSchema({"type": ["string", "number"], "examples": ["12.50", 3]}),
 ]
-"""A quantity or a percentage with at most two decimals; a number in JSON is taken as it is written."""
+"""A quantity or percentage with at most two decimals; a JSON number is taken exactly as written."""
 
 Pieces = Annotated[Hundredths, BeforeValidator(_certain)]
-"""How many of something are sold: half a day is possible, and a thousand metres."""
+"""A quantity sold. It may be fractional (half a day) or in the thousands (metres)."""

@@ -1,4 +1,4 @@
-"""Names of the things that a record names by a key: what screen, documents and command line all call them."""
+"""Display labels for the keys used in records, shared by the screen, documents and command line."""
 
 from __future__ import annotations
 
@@ -59,7 +59,7 @@ POOLS: Mapping[str, Text] = {
     "flash": Text("VMs that need flash"),
     "disk": Text("Files, archives and video"),
 }
-"""Pools of guest data by what their guests need."""
+"""Labels of the guest data pools, named after the guests they serve."""
 BILL_GROUPS: Mapping[str, Text] = {
     "nodes": Text("Nodes"),
     "network": Text("Network"),
@@ -130,7 +130,7 @@ TRAFFIC: Mapping[str, Text] = {
     "disks": Text("VM disk I/O"),
     "replication": Text("Replication"),
 }
-"""What shares the ports of a network."""
+"""Labels of the kinds of traffic that share a network's ports."""
 PLACES: Mapping[str, Text] = {
     "lan": Text("Existing network"),
     "array": Text("Storage system"),
@@ -168,23 +168,23 @@ OFFSITE: Mapping[str, Text] = {
 
 
 def called(part: Part) -> str:
-    """Return the short name of a part; of a class, that of the product which stands for it."""
+    """Return a part's short name; for a product class, the name of the product chosen for it."""
     return part.sold_as or part.name
 
 
 def joined(texts: Iterable[Text], between: str = ", ") -> Text:
-    """Return several texts as one."""
+    """Join several texts into one."""
     values = {f"name{number}": text for number, text in enumerate(texts)}
     return Text.of(between.join(f"{{{name}}}" for name in values), **values)
 
 
 def named(names: Mapping[str, Text], *keys: str) -> Text:
-    """Return the names of several keys in one text, separated by commas; an unknown key stands for itself."""
+    """Return the comma-separated labels of the keys; an unknown key is shown unchanged."""
     return joined(names.get(key, Text("{key}", key=key)) for key in keys)
 
 
 def listed(names: Sequence[str]) -> Text:
-    """Return the first names, and how many more there are."""
+    """Return the first two names and the number of remaining ones."""
     most = 2
     first = ", ".join(name or "?" for name in names[:most])
     if len(names) <= most:

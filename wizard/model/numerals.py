@@ -1,7 +1,7 @@
-"""Numbers as people write them: with a point or a comma, with thousands set apart, or short as ``30k``.
+"""Parse numbers with a decimal point or comma, thousands separators, or a suffix as in ``30k``.
 
-Every language is read alike, because people and their tables do not keep to the one of the window. What looks like
-thousands and like a fraction has two readings; whoever asks for the number decides between them, or asks.
+Parsing is the same for every language, because user input and tables often do not follow the language of the interface.
+A text that could mean thousands or a fraction has two readings; the caller picks one or asks the user.
 """
 
 from __future__ import annotations
@@ -18,13 +18,13 @@ _SHORT = re.compile(rf"(.*\d)\s*({'|'.join(_FACTORS)})(?:en|s|\.)?", re.IGNORECA
 _GROUPED = re.compile(r"[+-]?[1-9]\d{0,2}([ '.,])\d{3}(?:\1\d{3})*(?:(?!\1)[.,]\d+)?", re.ASCII)
 _PLAIN = re.compile(r"[+-]?(?:\d+[.,]?\d*|[.,]\d+)", re.ASCII)
 _POWER = re.compile(r"([+-]?\d(?:[.,]\d+)?)[Ee]([+-]\d{1,2})", re.ASCII)
-"""A long number as spreadsheets write it."""
+"""Scientific notation, as spreadsheets write large numbers."""
 _DASH = re.compile(r"(.*\d)[.,]-{1,2}", re.ASCII)
-"""Stands for the cents, as in ``30,-``."""
+"""A dash in place of the cents, as in ``30,-``."""
 
 
 def readings(text: str) -> tuple[Fraction, ...]:
-    """Return what a text can mean as a number: nothing, one number, or thousands and then a fraction.
+    """Return the possible values of a text: none, one, or the thousands reading followed by the fraction.
 
     Examples
     --------
@@ -34,7 +34,7 @@ def readings(text: str) -> tuple[Fraction, ...]:
     ([30000, 30], ())
     """
     plain, factor = text.strip().translate(_SIGNS), 1
-    if plain.isdecimal() and plain.isascii() and len(plain) <= _LONGEST:  # nearly every number of a list
+    if plain.isdecimal() and plain.isascii() and len(plain) <= _LONGEST:  # fast path for nearly every number in a list
         return (Fraction(int(plain)),)
     if len(plain) > _LONGEST:
         return ()
@@ -73,11 +73,11 @@ _SPELLINGS: Mapping[str, Mapping[str, Fraction]] = {
     "vCPU": _alike(1, "vcpus", "vcpu", "cpus", "cpu", "cores", "core", "kerne", "kern"),
     "IOPS": _alike(1, "iops", "io/s"),
 }
-"""What may stand behind a number of a unit, and how many of the unit it is."""
+"""The accepted suffixes of each unit, with their conversion factors to that unit."""
 
 
 def measures(text: str, unit: str) -> tuple[Fraction, ...]:
-    """Return the :func:`readings` of a number that may have its unit behind it, or another one of the same kind.
+    """Return the possible values, in ``unit``, of a number with an optional suffix for a compatible unit.
 
     Examples
     --------

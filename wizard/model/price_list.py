@@ -1,4 +1,4 @@
-"""A supplier's price list: which column means what, its rows, and what was found wrong with them."""
+"""A supplier's price list: its column mapping, its rows and the problems found in them."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ _SHOWN = 4
 
 @dataclass(frozen=True, slots=True)
 class PriceRow:
-    """One row, as far as it could be read. ``problem`` says why a cell could not."""
+    """One row, as far as it could be parsed. ``problem`` explains any cell that could not be."""
 
     number: int
     part: str
@@ -33,12 +33,12 @@ class PriceRow:
     ean: str = ""
     maker: str = ""
     supplier_number: str = ""
-    """Where ``part`` is the manufacturer's."""
+    """The supplier's part number, if ``part`` holds the manufacturer's."""
 
 
 @dataclass(frozen=True, slots=True)
 class PriceList:
-    """A list with the mapping that it was read by."""
+    """A parsed price list with the column mapping that was used."""
 
     file: str
     mapping: PriceMapping
@@ -48,20 +48,20 @@ class PriceList:
 
 @dataclass(frozen=True, slots=True)
 class PriceTable:
-    """A list as it was opened: its headings, its rows as they stand there, and what each column seems to mean."""
+    """A price list before parsing: its headings, its raw rows and a proposed column mapping."""
 
     file: str
     headings: tuple[str, ...]
-    """As the list writes them; a column without one has none here."""
+    """The headings as written in the file; empty for a column without one."""
     cells: tuple[tuple[int, list[str | int | float | bool]], ...]
-    """The rows with their numbers in the file."""
+    """The rows with their row numbers in the file."""
     proposed: PriceMapping
     remembered: bool = False
-    """Whether the mapping is the one of an earlier list with the same headings."""
+    """Whether the mapping was saved from an earlier list with the same headings."""
     notes: tuple[Text, ...] = ()
 
     def understood(self, mapping: PriceMapping) -> Understood:
-        """Return its first rows, and what a mapping takes the columns for; of equal headings the first is read."""
+        """Return a preview of the first rows and each column's meaning; of duplicate headings the first is used."""
         fields = {heading: field for field, heading in mapping.columns.items()}
         reason = AS_BEFORE if self.remembered else BY_HEADING
         columns = tuple(
@@ -78,7 +78,7 @@ ProblemKind = Literal["unreadable", "unknown-part", "missing-price", "currency",
 
 @dataclass(frozen=True, slots=True)
 class RowProblem:
-    """What is wrong with a row, and whether its price was taken all the same."""
+    """A problem with a row, and whether its price was imported anyway."""
 
     row: int
     part: str
@@ -89,7 +89,7 @@ class RowProblem:
 
 @dataclass(frozen=True, slots=True)
 class TakenPrice:
-    """A price that was taken: from which row, for which part of ours, and what it was before."""
+    """An imported price: its row, the catalogue part, and the price before and after."""
 
     row: int
     part: str
@@ -100,16 +100,16 @@ class TakenPrice:
 
 @dataclass(frozen=True, slots=True)
 class PriceReport:
-    """What became of a list. ``changed`` counts the parts whose price is another one now."""
+    """The result of importing a price list. ``changed`` counts the parts whose price changed."""
 
     file: str
     rows: int
     taken: int
     changed: int
     untouched: int
-    """Parts of the catalogue that the list does not name."""
+    """Number of catalogue parts that the list does not mention."""
     problems: tuple[RowProblem, ...]
     notes: tuple[Text, ...] = ()
     prices: tuple[TakenPrice, ...] = ()
     lacks: Text | None = None
-    """What is missing before these prices can be offered, and what helps."""
+    """A note on the data still missing before these prices can be offered, and how to supply it."""

@@ -1,4 +1,4 @@
-"""How far long work is: each stage says it of itself, and whoever asked for the work hears it of the whole."""
+"""Nested progress reporting: each stage reports its own progress, and the caller receives the total."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ _listener: ContextVar[Callable[[float], None]] = ContextVar("listener", default=
 
 
 def reached(share: float) -> None:
-    """Say how much of the present stage is done, from 0 to 1."""
+    """Report the completed share of the current stage, from 0 to 1."""
     _listener.get()(share)
 
 
@@ -30,7 +30,7 @@ def _heard_by(listener: Callable[[float], None]) -> Iterator[None]:
 
 
 def in_percent(tell: Callable[[int], None]) -> AbstractContextManager[None]:
-    """Call ``tell`` whenever the work inside is further than it ever was."""
+    """Call ``callback`` whenever the progress of the enclosed work reaches a higher percentage."""
     most = 0
 
     def listener(share: float) -> None:
@@ -44,7 +44,7 @@ def in_percent(tell: Callable[[int], None]) -> AbstractContextManager[None]:
 
 @contextmanager
 def stage(begin: float, end: float, of: float = 1) -> Iterator[None]:
-    """Count the work inside as a part of the present stage.
+    """Map the progress of the enclosed work to the range ``begin`` to ``end`` of the current stage.
 
     Examples
     --------
@@ -61,14 +61,14 @@ def stage(begin: float, end: float, of: float = 1) -> Iterator[None]:
 
 
 def counted(items: Sequence[T]) -> Iterator[T]:
-    """Yield the items that the present stage consists of, with a checkpoint before each."""
+    """Yield the items of the current stage, reporting progress and with a checkpoint before each."""
     for start in range(0, len(items), _AT_ONCE):
         reached(start / len(items))
         yield from with_checkpoints(items[start : start + _AT_ONCE])
 
 
 def in_stages(work: Callable[[T], R], items: Sequence[T]) -> list[R]:
-    """Return what is made of each item, in an equal part of the present stage."""
+    """Apply ``work`` to each item, giving each an equal share of the current stage."""
     made = []
     for at, item in enumerate(items):
         with stage(at, at + 1, of=len(items)):

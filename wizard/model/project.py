@@ -1,4 +1,4 @@
-"""What is asked: the one value that is saved, ``rackwright-project/1``."""
+"""The project: all user input, saved as one ``rackwright-project/1`` file."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ Count = Annotated[int, Field(ge=0, le=10_000_000)]
 
 
 class Topology(StrEnum):
-    """The arrangements that are judged, in the order of every listing."""
+    """The topologies that are assessed, in display order."""
 
     SINGLE_DISK = "single-disk"
     SINGLE_RAID = "single-raid"
@@ -40,29 +40,29 @@ class Topology(StrEnum):
 
 
 class Customer(InputModel):
-    """Who it is for."""
+    """The customer that the project is for."""
 
     name: Name = ""
     language: Annotated[str, Field(pattern=r"^[a-z]{2}$")] = "en"
     contact: Name = ""
     address: Name = ""
     delivery_address: Name = ""
-    """Where it differs from the address."""
+    """Delivery address, if it differs from ``address``."""
     number: Name = ""
-    """In the vendor's books."""
+    """Customer number in the vendor's records."""
     reference: Name = ""
-    """What the customer calls the inquiry."""
+    """The customer's reference for the enquiry."""
     tax_number: Name = ""
     country: Annotated[str, Field(pattern=r"^[A-Z]{2}$")] | None = None
 
 
 class Measured(InputModel):
-    """What a guest of a group really uses, on average over the group: of its vCPUs in percent, and of its memory."""
+    """Measured usage per guest, averaged over the group: vCPU utilisation in percent, and memory."""
 
     cpu_percent: Annotated[Exact, Field(ge=0, le=100)] | None = None
     memory: Annotated[Room, Field(gt=0)] | None = None
     days: Annotated[int, Field(ge=0, le=10_000)] | None = None
-    """How long it was measured; 0 is a single moment."""
+    """Length of the measurement in days; 0 means a single sample."""
 
 
 ObstacleKind = Literal[
@@ -71,25 +71,25 @@ ObstacleKind = Literal[
 
 
 class Obstacle(InputModel):
-    """What stands against moving some guests as they are, with their names."""
+    """An obstacle to migrating guests unchanged, with the names of the affected guests."""
 
     kind: ObstacleKind
     guests: Annotated[tuple[Name, ...], Field(min_length=1, max_length=100_000)]
 
 
 class GuestGroup(InputModel):
-    """Guests of one size. ``memory`` and ``disk`` are per guest; ``ha`` unset follows the availability answer.
+    """Guests of one size. ``memory`` and ``disk`` are per guest; ``ha`` defaults to ``availability.ha``.
 
-    Guests that carry the same label in ``apart`` never share a node (anti-affinity). A guest that is not
-    ``migratable`` (passthrough, another resource of its node) is not restarted elsewhere, unless ``ha`` says so.
-    ``storage`` is ``disk`` where hard disks are fast enough; unset is decided by size and operations.
+    Guests with the same ``apart`` label never share a node (anti-affinity). A guest that is not ``migratable`` (because
+    of passthrough or another local resource) is not restarted elsewhere unless ``ha`` is true. Set ``storage`` to
+    ``disk`` if hard disks are fast enough; if unset, it is chosen from the size and IOPS.
     """
 
     name: Name = ""
     count: Annotated[int, Field(ge=1, le=1_000_000)] = 1
     vcpus: Annotated[int, Field(ge=1, le=100_000)]
     vcpus_per_core: Annotated[Exact, Field(gt=0, le=100)] | None = None
-    """The group's own ratio: databases want a core for each vCPU."""
+    """vCPU-to-core ratio of this group, overriding the workload's. Databases often need one core per vCPU."""
     memory: Annotated[Room, Field(gt=0)]
     disk: Room
     iops: Count | None = None
@@ -102,11 +102,11 @@ class GuestGroup(InputModel):
     migratable: bool = True
     measured: Measured | None = None
     software: Annotated[tuple[Literal["windows-server"], ...], Field(max_length=10)] = ()
-    """What is licensed by core."""
+    """Software that is licensed per core."""
 
 
 class Workload(InputModel):
-    """What has to run, today, and how it grows."""
+    """The guests that must run today, and their expected growth."""
 
     groups: tuple[GuestGroup, ...] = Field(max_length=100_000)
     obstacles: Annotated[tuple[Obstacle, ...], Field(max_length=100)] = ()
@@ -114,19 +114,19 @@ class Workload(InputModel):
     growth_percent_per_year: Percent | None = None
     years: Annotated[int, Field(ge=0, le=30)] | None = None
     size_by: Literal["allocated", "measured"] = "allocated"
-    """Whether guests count with what they were given, or with what they use and a reserve."""
+    """Whether guests are sized by their allocated resources, or by measured usage plus a reserve."""
     reserve_percent: Percent | None = None
 
 
 class Site(InputModel):
-    """A place: with guests (``data``, ``branch``) or only a vote (``witness``)."""
+    """A site that runs guests (``data``, ``branch``) or only provides a quorum vote (``witness``)."""
 
     name: Name
     role: Literal["data", "witness", "branch"] = "data"
 
 
 class SiteLink(InputModel):
-    """A link between two sites. Unknown round-trip time or bandwidth is null, never zero."""
+    """A link between two sites. An unknown round-trip time or bandwidth is null, never zero."""
 
     between: tuple[str, str]
     rtt_ms: Annotated[Exact, Field(ge=0)] | None = None
@@ -134,7 +134,7 @@ class SiteLink(InputModel):
 
 
 class Availability(InputModel):
-    """What may fail, and what may be lost when it does. ``ha`` unset is yes, ``survive_site_loss`` unset is no."""
+    """Failures to tolerate and recovery targets. ``ha`` defaults to true, ``survive_site_loss`` to false."""
 
     ha: bool | None = None
     node_failures: Annotated[int, Field(ge=0, le=16)] | None = None
@@ -146,10 +146,10 @@ class Availability(InputModel):
 
 
 class ExternalStorage(InputModel):
-    """Storage that the customer has and wants to keep.
+    """An existing storage system that the customer wants to keep.
 
-    A ``plugin`` is attached by software of its maker, and states what it can do. A ``sas-enclosure`` has drives and no
-    controllers.
+    A ``plugin`` is attached through its manufacturer's software, and its capabilities are specified here. A
+    ``sas-enclosure`` has drives but no controllers.
     """
 
     kind: Literal["nfs", "cifs", "iscsi", "fc", "sas", "ceph", "plugin", "sas-enclosure"]
@@ -158,11 +158,11 @@ class ExternalStorage(InputModel):
     snapshots: bool | None = None
     live_migration: bool | None = None
     other_data: Room | None = None
-    """Space that data other than the disks of the guests takes up."""
+    """Space used by data other than guest disks."""
 
 
 class ServerDrives(InputModel):
-    """Equal drives of a server."""
+    """Identical drives of a server."""
 
     count: Annotated[int, Field(ge=1, le=1000)]
     size: Annotated[Room, Field(gt=0)]
@@ -172,14 +172,14 @@ class ServerDrives(InputModel):
 
 
 class ServerPorts(InputModel):
-    """Equal network ports of a server."""
+    """Identical network ports of a server."""
 
     count: Annotated[int, Field(ge=1, le=1000)]
     gbps: Annotated[Exact, Field(gt=0)]
 
 
 class Server(InputModel):
-    """Equal servers that run today; cores, threads and memory are those of one whole server."""
+    """Identical existing servers. Cores, threads and memory are totals for one server."""
 
     name: Name = ""
     count: Annotated[int, Field(ge=1, le=100_000)]
@@ -189,7 +189,7 @@ class Server(InputModel):
     cores: Annotated[int, Field(ge=1, le=100_000)]
     threads: Annotated[int, Field(ge=1, le=100_000)] | None = None
     core_share: Annotated[Exact, Field(gt=0, le=1)] | None = None
-    """Throughput of one core as a share of a core with two threads; unset, it is looked up by ``cpu``."""
+    """Throughput of one core relative to a core with two threads. If unset, it is looked up from ``cpu``."""
     memory: Annotated[Room, Field(gt=0)]
     memory_type: Name | None = None
     free_memory_slots: Annotated[int, Field(ge=0, le=1000)] | None = None
@@ -212,40 +212,40 @@ class CephPool(InputModel):
 
 
 Way = Literal["parts", "nodes", "both"]
-"""How servers are extended: by parts in them, by more nodes, or by both."""
+"""How servers are extended: with added parts, with more nodes, or with both."""
 
 
 class Existing(InputModel):
-    """What is there already."""
+    """The customer's existing servers, storage and network."""
 
     servers: Annotated[tuple[Server, ...], Field(max_length=10_000)] = ()
     storage: tuple[ExternalStorage, ...] = ()
     quorum_host: bool | None = None
     switch_gbps: Annotated[Exact, Field(gt=0)] | None = None
     keep_nodes: bool = False
-    """Whether additions to the servers are offered, and new ones only where these do not suffice."""
+    """Whether to offer an extension of the servers, and new servers only if an extension is not enough."""
     way: Way | None = None
-    """Which additions; unset is the cheapest."""
+    """The kind of extension to offer; if unset, the cheapest."""
     retire: Annotated[int, Field(ge=0, le=100_000)] = 0
-    """How many of the oldest servers go."""
+    """Number of servers to retire, oldest first."""
     topology: Topology | None = None
-    """What the servers run as under Proxmox VE; unset, every topology is tried on them."""
+    """The topology that the servers run under Proxmox VE. If unset, every topology is tried."""
     version: Name | None = None
-    """Of Proxmox VE, where they run it."""
+    """The installed Proxmox VE version, if any."""
     subscription: Literal["community", "basic", "standard", "premium"] | None = None
-    """What they have already."""
+    """The servers' current subscription level."""
     replication: Literal["none", "assumed"] | None = None
-    """Whether guests on local storage have no replicas, or are only assumed to; unset, ``topology`` says it."""
+    """Whether guests on local storage have no replicas or assumed ones. If unset, ``topology`` decides."""
     ceph_pools: Annotated[tuple[CephPool, ...], Field(max_length=100)] = ()
     """The distinct settings of the replicated Ceph pools."""
     storage_used: Room | None = None
-    """Space that the disks of the guests take up today, without Ceph's copies."""
+    """Space currently used by guest disks, excluding Ceph's copies."""
     storage_fill_percent: Percent | None = None
-    """Fill level of the fullest storage with disks of guests."""
+    """Fill level of the fullest storage that holds guest disks."""
 
 
 class Keep(InputModel):
-    """How many backups are kept, per period."""
+    """Backup retention: the number of backups kept for each period."""
 
     last: Annotated[int, Field(ge=0, le=1000)] = 0
     hourly: Annotated[int, Field(ge=0, le=1000)] = 0
@@ -256,38 +256,38 @@ class Keep(InputModel):
 
 
 class Backup(InputModel):
-    """Whether and how the guests are backed up: they are, unless it is not ``wanted``."""
+    """Backup requirements. Guests are backed up unless ``wanted`` is false."""
 
     wanted: bool | None = None
     keep: Keep | None = None
     daily_change_percent: Annotated[Exact, Field(ge=0, le=100)] | None = None
     offsite: Literal["none", "one-way", "two-way", "many-to-one", "hosted"] = "none"
     offsite_mbps: Annotated[Exact, Field(gt=0, le=10_000_000)] | None = None
-    """Line of a copy to another place, in Mbit/s."""
+    """Bandwidth of the link for the off-site copy, in Mbit/s."""
     offsite_window_hours: Annotated[Exact, Field(gt=0, le=24)] | None = None
-    """Hours of a day in which a copy may use the line."""
+    """Hours per day during which the off-site copy may use the link."""
     sync: Literal["pull", "push"] = "pull"
-    """Who starts a copy to another server: the one that gets it, or the one that has it."""
+    """Whether the receiving server (``pull``) or the sending server (``push``) starts the copy."""
     streams: Annotated[int, Field(ge=1, le=64)] | None = None
-    """Guests that are backed up at the same time."""
+    """Number of guests that are backed up in parallel."""
     tape: bool = False
     tape_sets: Annotated[int, Field(ge=1, le=520)] | None = None
     removable: bool = False
-    """Copies on disks that are taken out and kept elsewhere."""
+    """Whether to keep copies on removable disks that are stored off site."""
     removable_sets: Annotated[int, Field(ge=1, le=52)] | None = None
     s3: bool = False
-    """A copy in an object store of a provider."""
+    """Whether to keep a copy in a provider's object store."""
     encrypted: bool = False
     domains: Annotated[int, Field(ge=1, le=1000)] = 1
-    """Separate encryption keys or datastores; nothing is deduplicated across them."""
+    """Number of separate encryption keys or datastores; there is no deduplication across them."""
     qdevice: bool = False
-    """Whether the backup server carries the QDevice, where one is needed."""
+    """Whether the backup server hosts the QDevice, if one is needed."""
     own_network: bool = False
-    """Whether backups and restores have ports of their own in each node, and switches fast enough for them."""
+    """Whether backups and restores use dedicated ports in each node, with sufficiently fast switches."""
 
 
 class Budget(InputModel):
-    """What may be spent, net of VAT, over the years of the subscriptions. No amount means no limit."""
+    """The spending limit, net of VAT, over the subscription period. Without an amount there is no limit."""
 
     net: Annotated[Money, Field(ge=Decimal(0), le=Decimal(10) ** 15)] | None = None
     currency: Annotated[str, Field(pattern=r"^[A-Z]{3}$")] = "EUR"
@@ -297,8 +297,8 @@ class Budget(InputModel):
 class Preferences(InputModel):
     """Choices that narrow the search.
 
-    ``platform``, ``cpu`` and ``drive`` are parts of the catalogue, by id. ``rebuild_hours``: until Ceph has made the
-    copies of a lost node again.
+    ``platform``, ``cpu`` and ``drive`` are IDs of catalogue parts. ``rebuild_hours`` is the time allowed for Ceph to
+    rebuild the copies of a failed node.
     """
 
     topology: Topology | None = None
@@ -312,13 +312,13 @@ class Preferences(InputModel):
     drive: Name | None = None
     copies: Annotated[int, Field(ge=1, le=100)] | None = None
     array: Literal["iscsi", "fc", "sas", "nfs", "none"] | None = None
-    """How a new storage system is attached, or that none is bought."""
+    """The protocol of a new storage system, or ``none`` to rule out buying one."""
     management_network: bool = False
-    """Whether each node has ports for its web interface and SSH that no guest uses."""
+    """Whether each node has dedicated ports for its web interface and SSH, not shared with guests."""
 
 
 class Project(InputModel):
-    """Everything that was asked, in one frozen value. ``format`` and ``workload`` are mandatory."""
+    """All input of a project. ``format`` and ``workload`` are required."""
 
     format: Literal["rackwright-project/1"]
     title: Name = ""
@@ -332,23 +332,23 @@ class Project(InputModel):
     budget: Budget = Budget()
     preferences: Preferences = Preferences()
     air_gapped: bool = False
-    """Whether the machines never reach the Internet."""
+    """Whether the machines have no Internet access."""
     mail_gateways: Annotated[int, Field(ge=0, le=100)] = 0
     rules: dict[str, int | float | str] = Field(default_factory=dict)
     survey: dict[Name, Name] = Field(default_factory=dict)
-    """What a self-assessment asked beside the sizing: question and answer, by id. Nothing of it changes a figure.
+    """Answers to additional self-assessment questions, by question ID. They do not affect the sizing.
 
-    Several answers to one question stand behind each other, with commas.
+    Multiple answers to one question are separated by commas.
     """
     unknown: tuple[Name, ...] = Field(default=(), max_length=1000)
-    """Fields whose answer the customer does not know: what stands there was assumed, and is an open question."""
+    """Fields that the customer could not answer. Their values are assumptions and remain open questions."""
     offer: OfferTerms = OfferTerms()
     tender: tuple[TenderAnswer, ...] = Field(default=(), max_length=10_000)
-    """The bidder's own answers to a buyer's requirements."""
+    """The bidder's manual answers to a buyer's requirements."""
     handover: dict[str, Name] = Field(default_factory=dict)
-    """Names and addresses in place of the proposed ones, by key. They are no part of an offer."""
+    """Names and addresses that override the proposed ones, by key. They are not part of an offer."""
     revisions: tuple[Revision, ...] = Field(default=(), max_length=1000)
-    """What was sent, the oldest first; only its outcome changes afterwards."""
+    """The sent revisions, oldest first. Only their outcome changes after sending."""
 
     @model_validator(mode="after")
     def _sites_are_known(self) -> Project:
@@ -366,7 +366,7 @@ class Project(InputModel):
 
 
 class Revision(SentOffer):
-    """A sent offer with the project that it was made of. That project holds no revisions of its own."""
+    """A sent offer with the project it was created from. That project contains no revisions."""
 
     asked: Project
 

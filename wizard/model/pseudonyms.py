@@ -1,4 +1,4 @@
-"""The key to a project whose names were replaced: it stays with the customer."""
+"""The key that restores the names of a pseudonymised project. It stays with the customer."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ _Text = Annotated[str, Field(max_length=10_000)]
 
 
 class NameKey(InputModel):
-    """By pseudonym the name that it stands for."""
+    """The original name for each pseudonym."""
 
     format: Literal["rackwright-names/1"] = KEY_FORMAT
     names: Annotated[dict[_Text, _Text], Field(max_length=1_000_000)]

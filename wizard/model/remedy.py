@@ -1,4 +1,4 @@
-"""What becomes of a warning in an offer: it has a remedy with a price, or is set aside with a reason."""
+"""Handling of warnings in an offer: each has a priced remedy or is accepted with a reason."""
 
 from __future__ import annotations
 
@@ -14,26 +14,26 @@ RemedyKey = Literal["backup", "drives", "failover", "offsite", "offline", "histo
 
 @dataclass(frozen=True, slots=True)
 class Remedy:
-    """What ends some warnings, and what the sums of the offer change by with it, net and after all discounts."""
+    """A change that resolves warnings, and its effect on the offer's net totals after all discounts."""
 
     key: RemedyKey
     title: Text
     effect: Text
-    """What the customer has of it, in one sentence of everyday words."""
+    """The benefit to the customer, in one non-technical sentence."""
     mends: tuple[Finding, ...]
     once_net: Decimal
     per_year_net: Decimal
     parts: Text
-    """What is added to the bill, and what leaves it."""
+    """The parts added to and removed from the bill."""
     estimated: bool = False
-    """Whether a price of these parts is an estimate or an example, or has run out."""
+    """Whether the price of any of these parts is an estimate, an example or expired."""
     positions: tuple[str, ...] = ()
-    """Numbers of the optional positions that offer it; without them it cannot be ordered from this offer."""
+    """Numbers of the optional positions for the remedy; without them it cannot be ordered from this offer."""
 
 
 @dataclass(frozen=True, slots=True)
 class Accepted:
-    """A warning that was set aside knowingly, and why. The customer reads the reason."""
+    """A warning that was knowingly accepted. The reason is shown to the customer."""
 
     finding: Finding
     reason: str

@@ -1,6 +1,6 @@
 """Rules: every threshold and factor of the sizing, with its unit, kind and source.
 
-Code names a rule by its id and holds no such number itself. Rules of kind ``practice`` can be changed for one
+Code refers to a rule by its ID and contains no such numbers itself. Rules of kind ``practice`` can be overridden per
 project; the offer then prints the change.
 """
 
@@ -17,11 +17,11 @@ from wizard.model.text import Text
 from wizard.model.units import parse_size
 
 _MOST_CHANGED = 8
-"""Changed rulebooks that are kept."""
+"""Maximum number of cached rulebooks with overrides."""
 
 
 class RuleKind(StrEnum):
-    """Who says so: only ``vendor`` may be shown as a recommendation of Proxmox."""
+    """The origin of a rule. Only ``vendor`` rules may be presented as a Proxmox recommendation."""
 
     VENDOR = "vendor"
     UPSTREAM = "upstream"
@@ -43,11 +43,11 @@ class Rule:
         ``bytes``, ``share`` (of one), ``percent``, ``count``, ``ms``, ``s``, ``minutes``, ``gbps``, ``bytes/s``,
         ``iops``, ``watts``, ``days`` …
     kind
-        Who says so.
+        The origin of the rule.
     text
-        What the rule means, in one English sentence.
+        The meaning of the rule, in one English sentence.
     source
-        Where it was read, with the section.
+        The source document and section.
     """
 
     id: str
@@ -78,8 +78,8 @@ class Rulebook(Mapping[str, Rule]):
     def __len__(self) -> int:
         return len(self._rules)
 
-    # A rulebook never changes, so figures are remembered for the very same one; comparing all its rules at every
-    # look-up would cost more than the figures.
+    # A rulebook is immutable, so caches compare it by identity. Comparing all rules on every look-up would cost more
+    # than recomputing the cached figures.
     __hash__ = object.__hash__
 
     def __eq__(self, other: object) -> bool:
@@ -94,7 +94,7 @@ class Rulebook(Mapping[str, Rule]):
         return self._measured[id]
 
     def number(self, id: str) -> int | Fraction:
-        """Return the exact value of a rule: an ``int`` wherever it is whole, which is quicker to calculate with."""
+        """Return the exact value of a rule, as an ``int`` if it is whole, which is faster to calculate with."""
         return self._numbers[id]
 
     def whole(self, id: str) -> int:
@@ -103,7 +103,7 @@ class Rulebook(Mapping[str, Rule]):
         Raises
         ------
         ValueError
-            If the value has a fraction.
+            If the value is not a whole number.
         """
         value = self._numbers[id]
         if isinstance(value, int):
@@ -111,17 +111,17 @@ class Rulebook(Mapping[str, Rule]):
         raise ValueError(f"rule {id} is {value}, which is not a whole number")
 
     def with_changes(self, changes: Mapping[str, object]) -> Rulebook:
-        """Return a rulebook with some ``practice`` rules changed for one project.
+        """Return a rulebook with some ``practice`` rules overridden for one project.
 
         Raises
         ------
         InputFault
-            If a rule does not exist or is not of kind ``practice``, or a value cannot be read; one sentence for each.
+            If a rule does not exist, is not of kind ``practice`` or has an invalid value; one sentence for each.
         """
         if not changes:
             return self
-        # A project is sized with every letter that is typed: the same changes give the very same rulebook, so that
-        # what was remembered for it stays known.
+        # A project is resized on every keystroke. Equal overrides return the same rulebook object, so results cached
+        # for it stay valid.
         key = tuple(sorted((id, repr(value)) for id, value in changes.items()))
         if key not in self._changed_ones:
             if len(self._changed_ones) >= _MOST_CHANGED:
@@ -139,7 +139,7 @@ class Rulebook(Mapping[str, Rule]):
         return Rulebook((*self._rules.values(), *changed))
 
     def _against(self, id: str, value: object) -> Text | None:
-        """Return why a project cannot change a rule to a value."""
+        """Return the reason why a project cannot set a rule to ``value``, or None if it can."""
         rule = self._rules.get(id)
         if rule is None:
             return Text("rules.{id}: no such rule", id=id)
@@ -154,12 +154,12 @@ class Rulebook(Mapping[str, Rule]):
 
     @property
     def changed(self) -> tuple[Rule, ...]:
-        """The rules that this project changed."""
+        """The rules that the project overrides."""
         return tuple(rule for rule in self._rules.values() if rule.changed_from is not None)
 
 
 def rule_value(value: object) -> Fraction:
-    """Return a rule's exact value from what a TOML or JSON file holds: a number, or a size with a unit."""
+    """Parse a rule's exact value from TOML or JSON: a number, or a size with a unit."""
     if isinstance(value, str):
         return Fraction(parse_size(value))
     if isinstance(value, bool) or not isinstance(value, int | float | Decimal | Fraction):

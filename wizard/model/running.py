@@ -1,4 +1,4 @@
-"""Costs over the years, and when a design is full: what the offer prints beside its price."""
+"""Multi-year costs and capacity runway, which the offer prints alongside its price."""
 
 from __future__ import annotations
 
@@ -17,62 +17,62 @@ BOUGHT: Mapping[CostKey, tuple[str, ...]] = {
     "services": ("services", "training", "support"),
     "subscriptions": ("subscriptions",),
 }
-"""Headings of the bill whose positions are paid once, by the row of costs that they go into."""
+"""The bill headings whose one-off positions go into each cost row."""
 RECURRING: Mapping[CostKey, tuple[str, ...]] = {
     "subscriptions": ("subscriptions",),
     "support": ("nodes", "network", "quorum", "backup", "services", "training", "support", "other"),
 }
-"""The same for what is paid every year."""
+"""The bill headings whose yearly positions go into each cost row."""
 
 
 @dataclass(frozen=True, slots=True)
 class CostRow:
-    """One kind of cost: an amount for each year, net."""
+    """One kind of cost, with a net amount for each year."""
 
     key: CostKey
     text: Text
     amounts: tuple[Decimal, ...]
     calculation: Calculation | None = None
-    """How all years together came about."""
+    """The calculation of the total over all years."""
 
     @property
     def total(self) -> Decimal:
-        """All years together."""
+        """The total over all years."""
         total, made = sum(self.amounts, Decimal("0.00")), self.calculation
         return total if made is None else known(total, made.unit, made.key)
 
 
 @dataclass(frozen=True, slots=True)
 class YearlyCosts:
-    """What the offer costs year by year, and what it costs to stay as it is, where the customer has said it."""
+    """The yearly costs of the offer and, if the customer specified them, of keeping the current system."""
 
     years: int
     rows: tuple[CostRow, ...]
     today: tuple[CostRow, ...]
     watts: int
     kwh_per_year: int
-    """With the PUE."""
+    """Yearly energy consumption, including the PUE."""
     kwh_price: Decimal
     pue: Decimal
     rise_percent: Decimal
     life_years: int
-    """Years after which the hardware is bought again."""
+    """Number of years after which the hardware is replaced."""
     today_watts: int | None
     assumptions: tuple[Text, ...]
 
     @property
     def calculations(self) -> tuple[Calculation, ...]:
-        """How each row came about."""
+        """The calculation of each row."""
         return tuple(row.calculation for row in (*self.rows, *self.today) if row.calculation is not None)
 
     @property
     def total(self) -> Decimal:
-        """All costs of all years."""
+        """The total cost over all years."""
         return sum((row.total for row in self.rows), Decimal("0.00"))
 
     @property
     def today_total(self) -> Decimal | None:
-        """All costs of staying as it is, or None where nobody has said them."""
+        """The total cost of keeping the current system, or None if it is unspecified."""
         return sum((row.total for row in self.today), Decimal("0.00")) if self.today else None
 
     def in_year(self, rows: tuple[CostRow, ...], year: int) -> Decimal:
@@ -82,21 +82,21 @@ class YearlyCosts:
 
 @dataclass(frozen=True, slots=True)
 class Runway:
-    """When one resource is used up under the stated growth. ``months`` is None where it never is."""
+    """The time until one resource runs out at the specified growth. ``months`` is None if it never does."""
 
     key: Literal["cores", "memory", "storage"]
     text: Text
     needed: int
-    """At the horizon of the sizing."""
+    """Amount needed at the end of the planning period."""
     available: int
     months: int | None
     calculation: Calculation | None = None
-    """How long it suffices, also where that is too long to be told."""
+    """The calculation of the runway, even if it is too long to be reported."""
 
 
 @dataclass(frozen=True, slots=True)
 class ExpansionPart:
-    """Equal parts that an expansion adds."""
+    """Identical parts that an expansion adds."""
 
     text: Text
     quantity: int
@@ -107,26 +107,26 @@ class ExpansionPart:
 
 @dataclass(frozen=True, slots=True)
 class Expansion:
-    """When the design is full, and the step after that."""
+    """The time until the design is full, and the next expansion step."""
 
     growth_percent: Decimal
     runways: tuple[Runway, ...]
     first: Runway | None
-    """What is used up first; None where nothing grows."""
+    """The resource that runs out first; None without growth."""
     until: date | None
     parts: tuple[ExpansionPart, ...]
     text: Text
-    """What the next step is, or why none is worked out."""
+    """Description of the next step, or the reason why none was calculated."""
     remarks: tuple[Text, ...] = ()
-    """What else the step changes."""
+    """Side effects of the step."""
     short: tuple[Text, ...] = ()
-    """Why it does not reach the end of the years whose costs are compared."""
+    """Reasons why the step does not last until the end of the cost comparison period."""
 
     @property
     def calculations(self) -> tuple[Calculation, ...]:
-        """How long each resource suffices."""
+        """The runway calculation of each resource."""
         return tuple(one.calculation for one in self.runways if one.calculation is not None)
 
     def sum(self, per: Literal["once", "year"]) -> Decimal:
-        """Return what the parts cost together."""
+        """Return the one-off or yearly total of the parts."""
         return sum((part.net for part in self.parts if part.per == per), Decimal("0.00"))

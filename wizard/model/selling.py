@@ -1,4 +1,4 @@
-"""What an offer asks for a part: one rule for its bill, its sums, its comparisons and its calculations."""
+"""The selling price of a part: one rule for an offer's bill, totals, comparisons and calculations."""
 
 from __future__ import annotations
 
@@ -12,23 +12,23 @@ from wizard.model.commercial import COUNTED, OfferTerms, PositionTerms, Pricing,
 from wizard.model.money import to_cents
 
 NO_EDIT = SizedEdit(key="-")
-"""What is said of a position that nobody has changed."""
+"""The edit that applies to an unedited position."""
 
 
 @dataclass(frozen=True, slots=True)
 class SellingPrice:
-    """The selling price of one, and how it came about. Without any price ``unit_net`` is None."""
+    """A unit selling price and its derivation. ``unit_net`` is None if no price is known."""
 
     unit_net: Decimal | None
     before_net: Decimal | None = None
-    """Price before the discount of the position, where it has one."""
+    """Price before the position's discount, if it has one."""
     discount_percent: Decimal | None = None
     from_purchase: bool = False
-    """Whether it was made of what the part costs the vendor."""
+    """Whether the price was derived from the purchase price."""
 
 
 def line_keys(bill: Iterable[BillLine]) -> list[str]:
-    """Return a name for each line of a bill that a resizing does not change: heading and part, counted where equal."""
+    """Return a key for each bill line that survives resizing: heading and part, numbered if repeated."""
     seen: Counter[str] = Counter()
     keys = []
     for line in bill:
@@ -59,16 +59,16 @@ def selling_price(
     purchase_net: Decimal | None,
     net: Decimal | None,
 ) -> SellingPrice:
-    """Return what is asked for one.
+    """Return the unit selling price.
 
     Parameters
     ----------
     position, offer
-        What the vendor says of the position, of its heading and of the whole offer; the nearest word counts.
+        The terms of the position, its heading and the whole offer; the most specific one applies.
     group
-        Heading that the position stands under.
+        The heading of the position.
     list_net, purchase_net, net
-        What the catalogue knows, in the offer's currency; ``net`` is taken where the vendor says nothing.
+        The catalogue prices in the offer's currency; ``net`` applies unless the terms override it.
     """
     list_net = list_net if position.list_net is None else position.list_net
     purchase_net = purchase_net if position.purchase_net is None else position.purchase_net
@@ -97,7 +97,7 @@ def _usual(
 
 
 def markup(pricing: Pricing) -> tuple[Decimal, Decimal] | None:
-    """Return by what a purchase price is multiplied and divided to make a selling price, or None if nobody says."""
+    """Return the ratio of selling to purchase price as (numerator, denominator), or None if unspecified."""
     if pricing.markup_percent is not None:
         return 100 + pricing.markup_percent, Decimal(100)
     if pricing.margin_percent is not None:

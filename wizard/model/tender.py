@@ -1,4 +1,4 @@
-"""A buyer's requirement list and our answers to it. The buyer's text is kept as it stands, to the letter."""
+"""A buyer's requirement list and the bidder's answers. The buyer's text is preserved verbatim."""
 
 from __future__ import annotations
 
@@ -13,13 +13,13 @@ from pydantic import BaseModel, ConfigDict, Field
 from wizard.model.text import Text
 
 RequirementField = Literal["id", "text", "class", "weight", "answer", "comment", "value", "evidence"]
-"""What a column of the list can mean; the last four are the bidder's."""
+"""The possible meanings of a column; the bidder fills in the last four."""
 ANSWER_FIELDS: tuple[RequirementField, ...] = ("answer", "comment", "value", "evidence")
 RequirementClass = Literal["exclusion", "evaluated", "information", "unknown"]
-"""``unknown``: the list does not say it in words that are known. It may be an exclusion criterion."""
+"""``unknown`` means that the list's wording was not recognised; it may be an exclusion criterion."""
 AnswerStatus = Literal["fulfilled", "equivalent", "partly", "not", "not-applicable"]
 MET: tuple[AnswerStatus, ...] = ("fulfilled", "equivalent")
-"""What an exclusion criterion must be answered with."""
+"""The statuses that satisfy an exclusion criterion."""
 BUYERS_WORDS: Mapping[AnswerStatus, tuple[str, ...]] = {
     "fulfilled": (
         "erfüllt",
@@ -71,18 +71,18 @@ BUYERS_WORDS: Mapping[AnswerStatus, tuple[str, ...]] = {
     ),
     "not-applicable": ("entfällt", "nicht zutreffend", "not applicable", "n/a", "na", "-"),
 }
-"""How buyers call a status, in the order of preference."""
+"""The terms that buyers use for each status, in order of preference."""
 
 
 class TenderAnswer(BaseModel):
-    """What the bidder says to one requirement, in place of what the program proposes."""
+    """The bidder's answer to one requirement, overriding the proposed answer."""
 
     model_config = ConfigDict(frozen=True, extra="forbid")
 
     row: Annotated[int, Field(ge=1)]
-    """Row of the buyer's list."""
+    """Row number in the buyer's list."""
     requirement: Annotated[str, Field(max_length=10_000)]
-    """Its text when it was answered: an answer to another text does not count."""
+    """Text of the requirement when it was answered. The answer is ignored if the text has changed."""
     status: AnswerStatus | None = None
     comment: Annotated[str, Field(max_length=10_000)] | None = None
     value: Annotated[str, Field(max_length=1000)] | None = None
@@ -91,13 +91,13 @@ class TenderAnswer(BaseModel):
 
 Unit = Literal["count", "bytes", "seconds", "months", "watts", "btu", "units", "generation"]
 Scope = Literal["each", "total", "failed", "guests"]
-"""What a figure is about: each server, all together, what is left after a failure, what guests have of it."""
+"""The scope of a figure: per server, in total, after a failure, or available to guests."""
 Bound = Literal["exactly", "at least", "at most"]
 
 
 @dataclass(frozen=True, slots=True)
 class Amount:
-    """A number of what its unit says; sizes are in bytes and times in seconds, or in months where years are meant."""
+    """A number with its unit. Sizes are in bytes and times in seconds; periods of years are in months."""
 
     unit: Unit
     number: int | Fraction
@@ -105,7 +105,7 @@ class Amount:
 
 @dataclass(frozen=True, slots=True)
 class Proof:
-    """One thing that a design proves: what it is about, how much there is, and the words in which the bid prints it."""
+    """One property that a design demonstrates: its subject, its amount and its wording in the bid."""
 
     subject: str
     chapter: str
@@ -113,29 +113,29 @@ class Proof:
     value: Text
     amount: Amount | None = None
     bound: Bound = "at least"
-    """What the amount guarantees: of cores there are at least so many, a restart takes at most so long."""
+    """The direction of the guarantee: cores are a minimum, a restart time is a maximum."""
     scopes: tuple[Scope, ...] = ("total",)
     kinds: frozenset[str] = frozenset()
-    """What it is besides, such as ``ecc`` or ``encrypted``."""
+    """Additional attributes, such as ``ecc`` or ``encrypted``."""
     speed: int | None = None
     """Gbit/s of each port."""
 
 
 @dataclass(frozen=True, slots=True)
 class Written:
-    """What the bidder has written into the list by hand."""
+    """The answer that the bidder has entered directly in the list."""
 
     words: Mapping[RequirementField, str]
     crosses: frozenset[AnswerStatus]
-    """Columns of answers in which something stands."""
+    """The status columns that contain a mark."""
     status: AnswerStatus | None
     open: bool
-    """Whether nobody but the bidder can tell if it means yes."""
+    """Whether only the bidder can tell if the entry means yes."""
 
 
 @dataclass(frozen=True, slots=True)
 class RequirementCell:
-    """A further cell in the row of a requirement."""
+    """An additional cell in the row of a requirement."""
 
     heading: str
     text: str
@@ -145,7 +145,7 @@ class RequirementCell:
 
 @dataclass(frozen=True, slots=True)
 class Requirement:
-    """One requirement as the buyer wrote it, and where the answers belong: column of each field, from 0."""
+    """One requirement as the buyer wrote it, with its row in the list."""
 
     row: int
     id: str
@@ -153,7 +153,7 @@ class Requirement:
     klass: RequirementClass
     weight: str = ""
     class_words: str = ""
-    """What the list says about its class."""
+    """The list's own wording of the requirement class."""
     beside: tuple[str, ...] = ()
     """The section headings above it, followed by the texts of ``cells``."""
     written: Written | None = None
@@ -178,7 +178,7 @@ class Requirement:
 
 @dataclass(frozen=True, slots=True)
 class RequirementList:
-    """A buyer's list: the sheet, its columns, its requirements."""
+    """A buyer's list: the sheet, the column of each field (from 0) and the requirements."""
 
     file: str
     sheet: str
@@ -186,14 +186,14 @@ class RequirementList:
     headings: dict[RequirementField, str]
     requirements: tuple[Requirement, ...]
     marks: dict[AnswerStatus, int] = field(default_factory=dict)
-    """Columns under which a cross is the answer."""
+    """Columns in which a cross marks the answer, by status."""
     others: tuple[RequirementList, ...] = ()
-    """What other sheets ask for: they are not answered with this one."""
+    """Requirement lists on other sheets; they are not answered together with this one."""
 
 
 @dataclass(frozen=True, slots=True)
 class Answer:
-    """An answer as it goes out: proved by the design, or the bidder's own. No status means unanswered."""
+    """A final answer, either demonstrated by the design or given by the bidder. No status means unanswered."""
 
     requirement: Requirement
     status: AnswerStatus | None
@@ -201,16 +201,16 @@ class Answer:
     value: Text | None = None
     evidence: str = ""
     proofs: tuple[Proof, ...] = ()
-    """What the design proves of it."""
+    """The design properties that support the answer."""
     own: bool = False
     kept: frozenset[RequirementField] = frozenset()
-    """What stands in the list by hand and stays as it is."""
+    """Fields that were filled in manually in the list and are left unchanged."""
     hint: Text | None = None
-    """What the design says to an open requirement; it goes into no file of the buyer's."""
+    """Design information on an unanswered requirement; it is never written to the buyer's files."""
 
     @property
     def blocks(self) -> bool:
-        """Whether it keeps the bid from going out: an exclusion criterion that is not met or not answered."""
+        """Whether the answer blocks the bid: an exclusion criterion that is unmet or unanswered."""
         return self.requirement.klass == "exclusion" and self.status not in MET
 
 

@@ -1,12 +1,11 @@
-"""Sentences that the program says: an English template, its values, and a language chosen when it is shown.
+"""Translatable messages: an English template with values, rendered in a language chosen on display.
 
-The engine makes a :class:`Text`; a screen, a document or a JSON file renders it. The English template is also the
-key of its translation (``resources/locale``), so a sentence is read where it is made. A field of a template
-names how its value is written: ``{needed:size}``, ``{price:money}``, ``{share:percent}``, ``{ratio:number}``. What is
-counted stands in its field, for one and for several: ``{n:node|nodes}``, ``{n:guest is|guests are}``. A
-``{name:part}`` is the name of a part of the catalogue, whose words may have a translation of their own; ``{room:sold}``
-is a size in the units on a disk that one buys, for readers who know no others; ``{asked:minutes}`` is a time: 45 min,
-24 h.
+The engine creates a :class:`Text`; a screen, document or JSON file renders it. The English template is also the
+translation key (``resources/locale``), so a message is readable where it is created. A field specifies the format of
+its value: ``{needed:size}``, ``{price:money}``, ``{share:percent}``, ``{ratio:number}``. A count lists its singular and
+plural forms: ``{n:node|nodes}``, ``{n:guest is|guests are}``. ``{name:part}`` is the name of a catalogue part, which
+may have its own translation; ``{room:sold}`` is a size in the decimal units printed on drives, for non-technical
+readers; ``{asked:minutes}`` is a duration, such as 45 min or 24 h.
 """
 
 from __future__ import annotations
@@ -27,16 +26,17 @@ if TYPE_CHECKING:
     from pydantic import GetCoreSchemaHandler
     from pydantic_core import CoreSchema
 
-# Units and money bring pydantic with them. They are imported where a figure is written: the start page has only words.
+# The units and money modules import pydantic. They are imported only when a figure is formatted, because the start page
+# needs only plain text.
 
 MINUS = "−"
-"""The sign of negative numbers: as wide as a plus, and read out, where a hyphen is passed over."""
+"""The minus sign. Unlike a hyphen, it is as wide as a plus and is announced by screen readers."""
 _APOSTROPHE = re.compile(r"(?<=[a-z])'(?=[a-z ])")
 
 
 @dataclass(frozen=True)
 class Language:
-    """A language to render in: its code, the translations of the English templates, its country, and how it writes."""
+    """A language for rendering: its code, translations, region and formatting conventions."""
 
     code: str = "en"
     messages: Mapping[str, str] = field(default_factory=dict)
@@ -49,13 +49,13 @@ class Language:
         return f"{self.code}-{self.region}" if self.region else self.code
 
     def translate(self, template: str) -> str:
-        """Return the template in this language, or the English one where no translation is known."""
+        """Return the template in this language, or in English if there is no translation."""
         return self.messages.get(template) or _typeset(template)
 
     def number(
         self, value: int | Decimal | Fraction, places: int = 2, *, fixed: bool = False, signed: bool = False
     ) -> str:
-        """Write a number with this language's separators; trailing zeros go unless ``fixed``, a plus stays away too."""
+        """Format a number with this language's separators; ``fixed`` keeps trailing zeros, ``signed`` adds a plus."""
         exact = Decimal(value.numerator) / value.denominator if isinstance(value, Fraction) else Decimal(value)
         plain = f"{exact:{'+' if signed else ''},.{places}f}"
         if not fixed and "." in plain:
@@ -63,7 +63,7 @@ class Language:
         return plain.translate({ord(","): self.usage.thousands, ord("."): self.usage.decimal, ord("-"): MINUS})
 
     def size(self, value: int, *, signed: bool = False) -> str:
-        """Write a size with the largest binary unit that leaves it at one or more."""
+        """Format a size in the largest binary unit that gives a value of at least one."""
         from wizard.model.units import GIB, KIB, MIB, TIB
 
         for factor, unit in ((TIB, "TiB"), (GIB, "GiB"), (MIB, "MiB"), (KIB, "KiB")):
@@ -72,14 +72,14 @@ class Language:
         return f"{self.number(value, signed=signed)} B"
 
     def sold_size(self, value: int) -> str:
-        """Write a size as it stands on a disk that one buys: in decimal units, with one decimal."""
+        """Format a size as printed on drives: in decimal units, with one decimal place."""
         from wizard.model.units import GB, MB, TB
 
         factor, unit = next((step for step in ((TB, "TB"), (GB, "GB")) if value >= step[0]), (MB, "MB"))
         return f"{self.number(Fraction(value, factor), 1)} {unit}"
 
     def duration(self, seconds: int | Fraction) -> str:
-        """Write a time as people count it: 14 min 21 s, from two hours on without seconds."""
+        """Format a duration, such as 14 min 21 s; seconds are omitted from two hours upwards."""
         from wizard.model.units import MINUTES_PER_HOUR, SECONDS_PER_HOUR, SECONDS_PER_MINUTE
 
         whole = round(seconds)
@@ -91,28 +91,28 @@ class Language:
         return " ".join(f"{self.number(amount)} {unit}" for amount, unit in parts if amount) or "0 min"
 
     def counted(self, value: int | Decimal | Fraction, forms: str, *, signed: bool = False) -> str:
-        """Write a number with what it counts, which ``forms`` names for one and for several: ``node|nodes``."""
+        """Format a number with its noun; ``forms`` gives singular and plural, as in ``node|nodes``."""
         number = self.number(value, signed=signed)
         return f"{number} {self.usage.form(number.lstrip(f'+{MINUS}'), forms)}"
 
     def money(self, value: Decimal | int, *, signed: bool = False) -> str:
-        """Write an amount with two decimals; the currency is the caller's to add."""
+        """Format an amount with two decimals and without the currency."""
         from wizard.model.money import to_cents
 
         return self.number(to_cents(value), fixed=True, signed=signed)
 
     def day(self, value: date) -> str:
-        """Write a date as it stands in a sentence: English names the month, whose number could be read as the day."""
+        """Format a date for running text. English names the month so that it cannot be mistaken for the day."""
         return self.usage.day(self.usage.date, value)
 
     def day_in_figures(self, value: date) -> str:
-        """Write a date for a field or a narrow column: by ISO 8601 where the language has no order that all know."""
+        """Format a date for a field or narrow column; ISO 8601 if the language has no unambiguous order."""
         return self.usage.day(self.usage.short_date, value)
 
 
 @lru_cache(maxsize=8192)
 def _typeset(template: str) -> str:
-    """Return an English template with the apostrophes of print, which a keyboard does not have."""
+    """Replace the straight apostrophes in an English template with typographic ones."""
     return _APOSTROPHE.sub("’", template)
 
 
@@ -121,12 +121,12 @@ ENGLISH = Language()
 
 @lru_cache(maxsize=8192)
 def _parts(template: str) -> tuple[tuple[str, str | None, str], ...]:
-    """Return a template in parts: words, and the field behind them with the kind in which it is written."""
+    """Split a template into (literal text, field name, format) tuples."""
     return tuple((words, name, kind or "") for words, name, kind, _ in Formatter().parse(template))
 
 
 def _written(value: Any, kind: str, language: Language) -> str:
-    """Write the value of a field by its kind; one that begins with ``+`` has its sign in any case."""
+    """Format a field's value by its format spec; a spec that starts with ``+`` always shows the sign."""
     if value is None:
         return "–"
     signed = kind.startswith("+")
@@ -158,7 +158,7 @@ def _written(value: Any, kind: str, language: Language) -> str:
 
 @dataclass(frozen=True, init=False)
 class Text:
-    """A sentence with values in it, made now and written later in the reader's language.
+    """A message template with its values, rendered later in the reader's language.
 
     Examples
     --------
@@ -177,15 +177,15 @@ class Text:
 
     @classmethod
     def of(cls, template: str, /, **values: Any) -> Text:
-        """Return a sentence that does not stand in the code, such as one of the rulebook. The others are literals."""
+        """Create a text from a template that is not a literal in the code, such as one from the rulebook."""
         return cls(template, **values)
 
     def filled(self, **values: Any) -> Text:
-        """Return the sentence of a table with its values."""
+        """Return a copy with the given values added, for example to fill in a predefined template."""
         return Text.of(self.template, **{**dict(self.values), **values})
 
     def render(self, language: Language = ENGLISH) -> str:
-        """Return the sentence in ``language``."""
+        """Return the message in ``language``."""
         values = dict(self.values)
         return "".join(
             words if name is None else words + _written(values[name], kind, language)

@@ -1,4 +1,4 @@
-"""What a table from elsewhere was taken for: its columns with the reasons, and what has to be asked."""
+"""The interpretation of an imported table: its column meanings with reasons, and open questions."""
 
 from __future__ import annotations
 
@@ -17,26 +17,26 @@ AS_BEFORE: Final = Text("same as last time")
 
 
 class Sureness(IntEnum):
-    """How sure the meaning of a column is."""
+    """The certainty of a column's detected meaning."""
 
     OPEN = 0
-    """It means nothing that is known, or the person has to say."""
+    """The meaning was not recognised, or the user must choose it."""
     LIKELY = 1
-    """It is read so, and said."""
+    """The column is imported with this meaning, and the guess is reported."""
     CERTAIN = 2
 
 
 @dataclass(frozen=True, slots=True)
 class ColumnMeaning:
-    """One column: what it was taken for, and why."""
+    """The detected meaning of one column, and the reason for it."""
 
     heading: str
     field: str = ""
-    """Such as ``memory``; empty where the column is not read."""
+    """The field, such as ``memory``; empty if the column is ignored."""
     reason: Text | None = None
     sure: Sureness = Sureness.OPEN
     unit: str = ""
-    """Of its bare numbers."""
+    """The unit of numbers that are written without one."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -44,13 +44,13 @@ class Choice:
     """One answer to a question."""
 
     answer: str
-    """The heading, with a unit behind it where that was asked: what is given for the field."""
+    """The value to assign to the field: the heading, followed by a unit if one was asked for."""
     text: Text
 
 
 @dataclass(frozen=True, slots=True)
 class Question:
-    """What the table leaves open about a field."""
+    """A question about a field that the table leaves ambiguous."""
 
     field: str
     text: Text
@@ -59,7 +59,7 @@ class Question:
 
 @dataclass(frozen=True, slots=True)
 class SumCompared:
-    """A figure in a row of sums, and what the rows add up to."""
+    """A value in a totals row, compared with the actual sum of the rows."""
 
     row: int
     heading: str
@@ -68,33 +68,33 @@ class SumCompared:
 
     @property
     def fits(self) -> bool:
-        """Whether they are equal but for rounding, as in “1.8 TB”."""
+        """Whether the two are equal apart from rounding, as in “1.8 TB”."""
         return abs(self.stated - self.counted) * 33 <= max(self.stated, self.counted)
 
 
 @dataclass(frozen=True, slots=True)
 class Understood:
-    """One table."""
+    """The interpretation of one imported table."""
 
     name: str
-    """Of the sheet or file."""
+    """Name of the sheet or file."""
     columns: tuple[ColumnMeaning, ...]
     first_rows: tuple[tuple[str, ...], ...] = ()
     questions: tuple[Question, ...] = ()
     sums: tuple[SumCompared, ...] = ()
     sum_row: tuple[str, ...] = ()
-    """The last row of sums, as it is written."""
+    """The last totals row, as written in the file."""
     machines: int = 0
-    """How many it lists, as far as that is known."""
+    """Number of machines in the table, as far as it is known."""
 
 
 def as_written(cells: Iterable[object]) -> tuple[str, ...]:
-    """Return a row as people write it: a workbook has no other number than 512.0."""
+    """Convert cells to text; a workbook stores 512 as 512.0, so whole floats lose their decimals."""
     return tuple(str(int(cell) if isinstance(cell, float) and cell.is_integer() else cell) for cell in cells)
 
 
 class OpenQuestions(FileFault):
-    """A file can be read as soon as somebody answers what it leaves open."""
+    """A file that can be imported only after the user has answered some questions."""
 
     def __init__(self, file: str, tables: tuple[Understood, ...]) -> None:
         self.tables = tables
@@ -102,5 +102,5 @@ class OpenQuestions(FileFault):
 
     @property
     def questions(self) -> tuple[Question, ...]:
-        """All that has to be answered."""
+        """The open questions of all tables."""
         return tuple(question for table in self.tables for question in table.questions)

@@ -1,8 +1,8 @@
-"""Sizes in bytes, whole numbers of things, and shares: exact, or refused.
+"""Exact handling of byte sizes, whole counts and shares; inexact input is rejected.
 
-Bytes are integers. TB is 10^12 and TiB is 2^40; a size that is typed names its unit, so the two never mix.
-A whole number of things (nodes, drives, sockets) comes only from :func:`count`, which is exact on fractions:
-``ceil`` on floats buys one too many where a demand fits exactly.
+Bytes are integers. TB is 10^12 and TiB is 2^40; a size entered by the user names its unit, so the two are never
+confused. Counts (nodes, drives, sockets) come only from :func:`ceil_exact`, which is exact on fractions: ``ceil`` on
+floats can give one too many when a demand fits exactly.
 """
 
 import re
@@ -41,7 +41,7 @@ UNITS = {
 _BY_FOLDED_NAME = {name.casefold(): factor for name, factor in UNITS.items()}
 _SIZE = re.compile(r"\s*([.,]?\d(?:.*\d)?)\s*([a-zA-Z]*)\s*", re.ASCII)
 _LETTERS = re.compile(r"(?!k$)(?:([kmgtp])(?:ilo|ega|iga|era|eta)?(i?))?(?:b|o|bytes?)?", re.IGNORECASE)
-"""A unit as people write it: ``G``, ``GB``, ``GByte`` and the French ``Go`` are one. A ``k`` alone is a thousand."""
+"""Informal units: ``G``, ``GB``, ``GByte`` and French ``Go`` are the same. A lone ``k`` is a thousand."""
 
 
 def parse_size(value: object) -> int:
@@ -50,7 +50,7 @@ def parse_size(value: object) -> int:
     Raises
     ------
     ValueError
-        If the text has no unit or one that is not known, if it is negative, or not a whole number of bytes.
+        If the value is neither an integer nor a text, is negative or ambiguous, or has a missing or unknown unit.
 
     Examples
     --------
@@ -70,7 +70,7 @@ def parse_size(value: object) -> int:
     factor = _BY_FOLDED_NAME.get(match[2].casefold())
     if factor is None:
         raise ValueError(f'"{match[2][:20]}" is not a unit of size: use MB, GB, TB or MiB, GiB, TiB')
-    # A file writes its fractions with a point, and of terabytes they may well have three digits.
+    # Files use a decimal point, and terabyte values may well have three decimal places.
     if len(numbers) > 1 and ("," in match[1] or factor < TB):
         raise ValueError(
             f'"{value[:40]}" can be {" or ".join(f"{float(one):g} {match[2]}" for one in numbers)}: write one of them'
@@ -79,14 +79,14 @@ def parse_size(value: object) -> int:
 
 
 def sizes(text: str, *, binary: bool = False, bare: str = "") -> tuple[int, ...]:
-    """Return what a text that somebody typed can mean as a size: nothing, one size, or two, the larger one first.
+    """Return the possible sizes of user input: none, one, or two with the larger first.
 
     Parameters
     ----------
     binary
-        Whether GB stands for GiB, as it does for memory and virtual disks. Drives and arrays are sold in GB.
+        Whether GB means GiB, as it does for memory and virtual disks. Drives and arrays are sold in GB.
     bare
-        The unit of a number without one; empty where it has to be said.
+        The unit of a number that has none; empty if a unit is required.
 
     Examples
     --------
@@ -101,12 +101,12 @@ def sizes(text: str, *, binary: bool = False, bare: str = "") -> tuple[int, ...]
         return ()
     prefix, numbers = (unit[1] or "").casefold(), readings(match[1])
     factor = (1024 if binary or unit[2] else 1000) ** " kmgtp".index(prefix or " ")
-    # Nobody writes a thousandth of a gigabyte; thousands of terabytes are as thinkable as a fraction of one.
+    # Thousandths of a gigabyte are implausible, but for terabytes both readings are realistic.
     return tuple(count(number * factor) for number in (numbers if factor >= TB else numbers[:1]))
 
 
 def count(amount: int | Fraction | Decimal) -> int:
-    """Return the smallest whole number that is not below ``amount``, exactly.
+    """Round ``amount`` up to a whole number using exact arithmetic.
 
     Examples
     --------
@@ -120,7 +120,7 @@ def count(amount: int | Fraction | Decimal) -> int:
 
 
 def whole(amount: int | Fraction | Decimal) -> int:
-    """Return the largest whole number that is not above ``amount``: what a capacity really holds."""
+    """Round ``amount`` down to a whole number using exact arithmetic, as needed for capacities."""
     if isinstance(amount, float):
         raise TypeError("whole() is exact: give it an int, a Fraction or a Decimal, not a float")
     exact = Fraction(amount) if isinstance(amount, Decimal) else amount
@@ -128,7 +128,7 @@ def whole(amount: int | Fraction | Decimal) -> int:
 
 
 def smallest(low: int, high: int, serves: Callable[[int], bool]) -> int | None:
-    """Return the smallest number from ``low`` to ``high`` that serves, where more always serves too.
+    """Return the smallest number from ``low`` to ``high`` that satisfies a monotonic predicate, if any.
 
     Examples
     --------
@@ -136,7 +136,7 @@ def smallest(low: int, high: int, serves: Callable[[int], bool]) -> int | None:
     (9, None)
     """
     step = 1
-    while low <= high and not serves(min(low + step - 1, high)):  # the first one is mostly near
+    while low <= high and not serves(min(low + step - 1, high)):  # the result is usually close to low
         low, step = low + step, 2 * step
     if low > high:
         return None
@@ -178,11 +178,11 @@ Size = Annotated[
         mode="validation",
     ),
 ]
-"""A size in bytes; a project file may write it as a text with a unit."""
+"""A size in bytes; a project file may give it as a string with a unit."""
 
 
 BY_HAND = {"by hand": True}
-"""The context in which a file is checked: what a person writes into it can lack its unit."""
+"""Validation context for user-written files, in which a size may be missing its unit."""
 
 
 def _with_a_unit(value: Any, info: ValidationInfo) -> Any:
@@ -193,7 +193,7 @@ def _with_a_unit(value: Any, info: ValidationInfo) -> Any:
 
 
 Room = Annotated[Size, BeforeValidator(_with_a_unit)]
-"""Memory, or room on disks. A few bytes of it stand in a file with their unit: without one it was forgotten."""
+"""A memory or disk size. A value below 1 MiB needs a unit in a file, since one was probably forgotten."""
 
 
 def _plain_number(value: Fraction) -> int | float:
@@ -214,4 +214,4 @@ Exact = Annotated[
     PlainSerializer(_plain_number, return_type=float),
     WithJsonSchema({"type": "number"}),
 ]
-"""A number kept as the exact fraction that was typed: 1.1 stays eleven tenths."""
+"""A number stored as the exact fraction that was entered: 1.1 stays eleven tenths."""

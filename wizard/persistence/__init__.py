@@ -1,1 +1,1 @@
-"""Our own files: projects, catalogues, rulebooks, settings."""
+"""The application's own files: projects, catalogues, rulebooks and settings."""

@@ -1,4 +1,4 @@
-"""Read a partner's branding: a folder with ``brand.toml`` and the files that it names."""
+"""Read and write a partner's branding: a folder with ``brand.toml`` and the files it references."""
 
 from __future__ import annotations
 
@@ -39,7 +39,7 @@ class _Fonts(_Frozen):
 
 
 class _Brand(_Frozen):
-    """What ``brand.toml`` may say; files are named relative to it."""
+    """The schema of ``brand.toml``; file names are relative to it."""
 
     name: Annotated[str, Field(max_length=200)] = ""
     accent: _Colour | None = None
@@ -69,7 +69,7 @@ def read_brand(folder: Path) -> Brand:
     Raises
     ------
     FileFault
-        If a file cannot be read, or ``brand.toml`` says something that is not known.
+        If a file cannot be read, or ``brand.toml`` is invalid.
     """
     path = _brand_file(folder)
     given = _checked(path)
@@ -113,21 +113,21 @@ def _refuse_languages(given: _Brand, path: Path) -> None:
 
 
 def own_brand() -> Brand | None:
-    """Return the branding that the settings name, or None where they name none: the truth of window and command.
+    """Return the branding named in the settings, or None; used by both the GUI and the command line.
 
     Raises
     ------
     FileFault
-        If it cannot be read: an offer in another look would be wrong without a word.
+        If it cannot be read: silently using another branding would produce a wrong offer.
     """
     named = read_settings().brand
     return None if named is None else read_brand(Path(named))
 
 
 def own_particulars(language: str) -> Particulars:
-    """Return company and conditions of the branding that the settings name; nothing where there is none.
+    """Return the company details and conditions of the configured branding; empty if there is none.
 
-    What is wrong with a branding is said where a document is written in it.
+    An invalid branding is reported later, when a document is written with it.
     """
     named = read_settings().brand
     if named is None:
@@ -139,7 +139,7 @@ def own_particulars(language: str) -> Particulars:
 
 
 def own_words(language: str) -> tuple[str, ...]:
-    """Return what the branding that the settings name says in a language; nothing where there is none."""
+    """Return the texts of the configured branding in a language; empty if there is none."""
     try:
         brand = own_brand()
     except FileFault:
@@ -168,7 +168,7 @@ def _checked(path: Path) -> _Brand:
 
 
 def _file(home: Path, name: str, path: Path, place: str) -> BrandFile:
-    """Read a file that the branding names; it lies in the folder of the branding or below it."""
+    """Read a file referenced by the branding, which must be inside the branding folder."""
     target = (home / name).resolve()
     if not target.is_relative_to(home.resolve()):
         raise FileFault(
@@ -185,14 +185,14 @@ def _file(home: Path, name: str, path: Path, place: str) -> BrandFile:
 
 
 def write_brand(brand: Brand, folder: Path) -> Path:
-    """Write a branding into a folder, and return its ``brand.toml``. Other files of the folder stay.
+    """Write a branding to a folder and return its ``brand.toml``. Other files in the folder are kept.
 
     Raises
     ------
     FileFault
-        If it could not be read again: a name or a letterhead that is too long.
+        If it could not be read back, because a name or the letterhead is too long.
     SaveFault
-        If a file could not be written; what was there is unchanged.
+        If a file could not be written; the existing files are unchanged.
     """
     path = folder / BRAND_FILE
     names, contents = _laid_out(brand, folder)
@@ -206,7 +206,7 @@ def write_brand(brand: Brand, folder: Path) -> Path:
 
 
 def read_file(path: Path) -> BrandFile:
-    """Return a file for a branding, such as a logo.
+    """Read a file for use in a branding, such as a logo.
 
     Raises
     ------
@@ -217,7 +217,7 @@ def read_file(path: Path) -> BrandFile:
 
 
 def _laid_out(brand: Brand, folder: Path) -> tuple[dict[str, str], dict[Path, bytes]]:
-    """Return where the files of a branding go: their names by what they are, and what they hold."""
+    """Return the file names of a branding by role, and their contents by path."""
     files: dict[str, tuple[str, BrandFile | None]] = {
         "logo": ("logo", brand.logo),
         "regular": ("regular", brand.regular),
@@ -259,5 +259,5 @@ def _said(values: dict[str, str], *head: str) -> list[str]:
 
 
 def _quoted(text: str) -> str:
-    # A text of JSON is one of TOML too, but for the one control character that JSON leaves as it is.
+    # A JSON string is valid TOML, except for DEL, which JSON leaves unescaped.
     return json.dumps(text, ensure_ascii=False).replace("\x7f", "\\u007f")

@@ -1,4 +1,4 @@
-"""Read catalogues of parts: the bundled one, or the user's own, which replaces it."""
+"""Read parts catalogues: the bundled one, or the user's own, which replaces it."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ def read_catalogue(path: Path) -> Catalogue:
     Raises
     ------
     FileFault
-        If the file cannot be used; one line for each fault.
+        If the file is invalid, with one line per error.
     """
     catalogue = read_document(path, _CATALOGUE)
     if faults := list(_contradictions(catalogue)):
@@ -39,19 +39,19 @@ def read_catalogue(path: Path) -> Catalogue:
 
 @cache
 def bundled_catalogue() -> Catalogue:
-    """Return the indicative catalogue that travels with the program."""
+    """Return the indicative catalogue bundled with the program."""
     return read_catalogue(folder(Assets.RESOURCES) / "catalogue" / BUNDLED)
 
 
 def catalogue_of(own: Path | None) -> Catalogue:
-    """Return the user's own catalogue, or the bundled one where the user has none."""
+    """Return the user's own catalogue, or the bundled one if there is none."""
     return bundled_catalogue() if own is None else read_catalogue(own)
 
 
 def write_catalogue(catalogue: Catalogue, path: Path) -> None:
-    """Write a catalogue, such as the user's own after a price list was read; the previous file stays as ``.bak``.
+    """Write a catalogue, for example after importing a price list; the previous file is kept as ``.bak``.
 
-    It holds purchase prices: a new one is for its owner alone, until he lets others read it.
+    It contains purchase prices, so a new file is readable only by its owner until the permissions are changed.
 
     Raises
     ------
@@ -64,7 +64,7 @@ def write_catalogue(catalogue: Catalogue, path: Path) -> None:
 
 
 def _contradictions(catalogue: Catalogue) -> Iterator[Text]:
-    """Yield what each field alone cannot show: ids that stand twice, and prices that end before they begin."""
+    """Yield the cross-field errors: duplicate ids, and prices that expire before their date."""
     groups = [
         (name, entries) for name in Catalogue.model_fields if isinstance(entries := getattr(catalogue, name), tuple)
     ]

@@ -1,4 +1,4 @@
-"""Say in one line each what is wrong with a file of ours: where it stands, what stands there, what would be right."""
+"""Format validation errors in the application's files: one line each with location, value and remedy."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ from pydantic import ValidationError
 from pydantic_core import ErrorDetails
 
 from wizard.model.faults import Fault, cleaned
-from wizard.model.faults import FileFault as FileFault  # known by this name here too
+from wizard.model.faults import FileFault as FileFault  # re-exported
 from wizard.model.numerals import readings
 from wizard.model.text import Text
 from wizard.persistence.model_fields import Place, fields_of, kinds_at, overlong_lists, paths_of, place_of
@@ -66,14 +66,14 @@ _MESSAGES = {
     "date_from_datetime_parsing": _DATE,
     "date_from_datetime_inexact": _DATE,
 }
-_SURE = 0.8  # how alike two keys are before another place is named
+_SURE = 0.8  # minimum similarity for suggesting a key at another level
 _LETTERS = re.compile(r"\^\[A-Z\]\{(\d+)\}\$")
 _DIGIT = re.compile(r"\d")
 _HUGE_EXPONENT = re.compile(r"\s*[+-]?[\d._]+[eE][+-]?\d{4,}\s*")
 
 
 class SaveFault(Fault):
-    """A file that could not be written. What stood there before still stands there, and it says if that is nothing."""
+    """A file could not be written. Any existing file is unchanged; the message states whether there is one."""
 
     def __init__(self, path: Path | str, reason: str | Text) -> None:
         said = cleaned(reason) if isinstance(reason, str) else reason
@@ -89,14 +89,14 @@ class SaveFault(Fault):
 
 
 class OtherVersionFault(SaveFault):
-    """A file that was not replaced, because somebody else has saved another version of it meanwhile."""
+    """A file was not replaced because another version has been saved in the meantime."""
 
     def __init__(self, path: Path | str) -> None:
         super().__init__(path, Text("it has since been saved elsewhere"))
 
 
 def shown(value: object) -> str:
-    """Return a value as a reader of the file recognises it, cut to a length that fits a line."""
+    """Format a value as it appears in the file, truncated to fit on a line."""
     match value:
         case None:
             return "null"
@@ -111,7 +111,7 @@ def shown(value: object) -> str:
         case list() | tuple():
             return "a list"
         case int() if value.bit_length() > 4 * SHOWN_CHARACTERS:
-            return "a very large number"  # writing thousands of digits is refused by Python
+            return "a very large number"  # Python refuses to format thousands of digits
     return cleaned(str(value), SHOWN_CHARACTERS)
 
 
@@ -121,25 +121,25 @@ def listed(names: Iterable[object]) -> str:
 
 
 def faults_of(error: ValidationError, shape: Any, data: Any = None) -> tuple[Text, ...]:
-    """Return one sentence for each fault that pydantic found.
+    """Return one message for each pydantic validation error.
 
     Parameters
     ----------
     error
-        What pydantic raised.
+        The error raised by pydantic.
     shape
-        The model or annotation that the data was checked against; the nearest known key is looked up in it.
+        The model or annotation that the data was validated against; used to suggest the closest known key.
     data
-        The whole data, to find what pydantic lets pass: ``true`` for a number, and numbers of endless size.
+        The complete data, searched for values that pydantic accepts: ``true`` for a number, and huge numbers.
     """
     details = error.errors(include_url=False)
     places = [place_of(shape, detail["loc"]) for detail in details]
     faults: dict[Place, dict[str, Text]] = {}
-    # Looking for the nearest known key takes time: a file of a hundred thousand faults is answered at once, too.
+    # Finding the closest key is slow, so only the first errors are described; 100,000 errors are still quick.
     for detail, (place, plain_union) in zip(details[:SHOWN_FAULTS], places, strict=False):
         if detail["type"] == "too_short" and _has_fault_inside(place, [other for other, _ in places]):
-            continue  # pydantic does not count an entry that is itself at fault
-        # Each member of a plain union refuses the value in its own words: one fault for the reader.
+            continue  # pydantic does not count invalid entries
+        # Each member of a plain union reports its own error; show only one.
         kind = "union" if plain_union else detail["type"]
         faults.setdefault(place, {}).setdefault(kind, _fault(kind, detail, place, shape))
     for place, fault in odd_values(data, shape).items():
@@ -149,7 +149,7 @@ def faults_of(error: ValidationError, shape: Any, data: Any = None) -> tuple[Tex
 
 
 def overlong(data: Any, shape: Any) -> tuple[Text, ...]:
-    """Return one sentence for each list with more entries than it may have: counted before any entry is looked at."""
+    """Return one message for each list that is too long; run before any entry is validated."""
     return cut(
         [
             at(place, _MESSAGES["too_long"].filled(actual_length=there, max_length=most))
@@ -159,14 +159,14 @@ def overlong(data: Any, shape: Any) -> tuple[Text, ...]:
 
 
 def cut(faults: Sequence[Text], more: int = 0) -> tuple[Text, ...]:
-    """Return the first faults, and how many there are besides."""
+    """Return the first messages, followed by a count of the rest."""
     more += max(0, len(faults) - SHOWN_FAULTS)
     rest = (Text("and {n:more error|more errors}", n=more),) if more else ()
     return (*faults[:SHOWN_FAULTS], *rest)
 
 
 def at(place: Sequence[int | str], message: Text) -> Text:
-    """Return a message with its place in front, such as ``workload.groups.3.memory``."""
+    """Prefix a message with its location, such as ``workload.groups.3.memory``."""
     if not place:
         return message
     dotted = ".".join(cleaned(str(part), SHOWN_CHARACTERS) for part in place)
@@ -216,7 +216,7 @@ def _unknown(place: Place, shape: Any) -> Text:
     typed = str(place[-1]).casefold()
     if near := get_close_matches(typed, known, n=1):
         return Text('unknown; did you mean "{near}"?', near=near[0])
-    # A key that stands one level too high or too low is the other common slip.
+    # The other common mistake is a key that is one level too high or too low.
     elsewhere = {path.rpartition(".")[2]: path for path in reversed(paths_of(shape))}
     if near := get_close_matches(typed, elsewhere, n=1, cutoff=_SURE):
         return Text('unknown; did you mean "{near}"?', near=elsewhere[near[0]])
@@ -244,9 +244,9 @@ def _not_the_form(value: str, pattern: str) -> Text:
 
 
 def odd_values(data: Any, shape: Any) -> dict[Place, Text]:
-    """Return by place what pydantic lets pass: ``true`` where a number belongs, and texts such as ``1e999999``.
+    """Find values that pydantic wrongly accepts, by location: ``true`` for a number, or ``1e999999``.
 
-    Such a text is a number to Decimal, and the first sum over it would fill the memory.
+    Decimal accepts such a string, and the first sum with it would exhaust the memory.
     """
 
     kinds = cache(partial(kinds_at, shape))
@@ -276,7 +276,7 @@ def odd_values(data: Any, shape: Any) -> dict[Place, Text]:
 
 
 def _leaves(data: Any) -> Iterator[tuple[Place, Any]]:
-    """Yield every value of nested lists and objects that is neither, with its place, in the order of the file."""
+    """Yield every scalar in nested lists and objects with its location, in file order."""
     waiting: list[tuple[Place, Any]] = [((), data)]
     while waiting:
         place, value = waiting.pop()

@@ -1,4 +1,4 @@
-"""Read and write our JSON files so that neither a bad file nor a full disk costs what the user entered."""
+"""Read and write the application's JSON files without losing user data to a bad file or a full disk."""
 
 from __future__ import annotations
 
@@ -42,7 +42,7 @@ T = TypeVar("T")
 
 @dataclass(frozen=True)
 class Kind(Generic[T]):
-    """A kind of file: the format it names, and the model that it is checked against."""
+    """A file type: its format identifier and the model it is validated against."""
 
     format: str
     adapter: TypeAdapter[T]
@@ -50,7 +50,7 @@ class Kind(Generic[T]):
 
 
 def read_document(path: Path, kind: Kind[T], content: bytes | None = None) -> T:
-    """Read a file of one kind; ``content`` is what it holds, if that was read already.
+    """Read and validate a file of the given type; pass ``content`` if it has already been read.
 
     Raises
     ------
@@ -74,12 +74,12 @@ def read_document(path: Path, kind: Kind[T], content: bytes | None = None) -> T:
 
 
 def read_json(path: Path, content: bytes | None = None) -> Any:
-    """Return what a JSON file holds.
+    """Parse a JSON file.
 
     Raises
     ------
     FileFault
-        If it cannot be read, is too large, is not JSON, is nested too deeply or names a key twice.
+        If it cannot be read, is too large, is not JSON, is nested too deeply or has a duplicate key.
     """
     text = _text(path, read_bytes(path) if content is None else content)
     if not text.strip():
@@ -109,13 +109,13 @@ def read_json(path: Path, content: bytes | None = None) -> Any:
 
 
 class _Object(dict[str, Any]):
-    """An object of the file that remembers which keys stood there twice."""
+    """A JSON object that records its duplicate keys."""
 
     twice: tuple[str, ...] = ()
 
 
 def read_bytes(path: Path) -> bytes:
-    """Return what a file holds.
+    """Read a file, subject to the size limit.
 
     Raises
     ------
@@ -147,7 +147,7 @@ def _text(path: Path, content: bytes) -> str:
 
 
 def _format_fault(data: dict[str, Any], understood: str) -> Text | None:
-    """Return what is wrong with the format: another version or another kind of file is one fault, not a hundred."""
+    """Check the ``format`` field, so that a wrong version or file type gives one error, not a hundred."""
     if "format" not in data:
         return Text(
             'format: is missing, so this is not a Rackwright file; expected "{understood}"', understood=understood
@@ -203,29 +203,29 @@ def write_file(
     private: bool = False,
     instead_of: str | None = None,
 ) -> None:
-    """Write a file whole or not at all; the previous one stays as ``<name>.bak``.
+    """Write a file atomically; the previous one is kept as ``<name>.bak``.
 
-    The new content is on the disk before the name points at it, so a crash or a full disk leaves the old file.
+    The new content is flushed to disk before the rename, so a crash or a full disk leaves the old file intact.
 
     Parameters
     ----------
     path
-        Where to write; a link stays a link.
+        The destination; a symbolic link is preserved.
     content
-        All of the file.
+        The complete content of the file.
     keep_previous
-        Whether the previous one stays.
+        Whether to keep the previous file as a backup.
     flush
-        Without it the system decides when the file is on the disk: for what may go with the power.
+        Whether to flush to disk. Turn it off for data that may be lost in a power cut.
     private
-        Keep it from everybody but its owner.
+        Whether only the owner may read the file.
     instead_of
-        The :func:`~wizard.persistence.versions.version_of` the file that may be replaced; without it any may.
+        The version of the file that may be replaced; by default any version is.
 
     Raises
     ------
     OtherVersionFault
-        If another version lies there than ``instead_of``; it is unchanged.
+        If the existing file is not at ``expected_version``; it is unchanged.
     SaveFault
         If it could not be written; the old file is unchanged.
     """
@@ -239,7 +239,7 @@ def write_file(
                 if keep_previous:
                     backup = target.with_name(f"{target.name}.bak")
                     copy = made.enter_context(temporary_file(backup, previous, mode, private=private))
-                # Looked at once more in the last moment: meanwhile the disk may have taken its time.
+                # Check the version again just before the rename, since the writes above may have been slow.
                 if instead_of is not None and not version(previous) == version_of(target) == instead_of:
                     raise OtherVersionFault(path)
                 if keep_previous:
@@ -255,7 +255,7 @@ def write_file(
 
 
 def write_files(contents: Mapping[Path, bytes], *, private: bool = False) -> None:
-    """Write several files, all of them or none: each is on the disk before the first name points at a new one.
+    """Write several files, all or none: each is flushed to disk before the first is renamed into place.
 
     Raises
     ------
@@ -285,12 +285,12 @@ def write_files(contents: Mapping[Path, bytes], *, private: bool = False) -> Non
 
 
 def replace_file(new: Path, target: Path) -> None:
-    """Rename a file over another, and retry briefly: Windows refuses while a virus scanner has either open.
+    """Rename a file over another, retrying briefly: Windows refuses while a virus scanner has either open.
 
     Raises
     ------
     SaveFault
-        If the target stays locked, as a workbook does while Excel shows it.
+        If the target stays locked, like a workbook that is open in Excel.
     """
     for pause in _RETRY_SECONDS:
         with suppress(PermissionError):
@@ -341,8 +341,8 @@ def _mode_of(target: Path, path: Path) -> int | None:
 
 
 def flush_folder(folder: Path) -> None:
-    """Have the names in a folder on the disk."""
-    # The file is complete by now. Some file systems, and Windows, cannot flush a folder: that is no reason to fail.
+    """Flush a folder's directory entries to disk."""
+    # The file is already complete. Windows and some file systems cannot flush a folder, which is not an error.
     with suppress(OSError):
         handle = os.open(folder, os.O_RDONLY)
         try:

@@ -10,7 +10,7 @@ from wizard.model.units import parse_size
 
 @cache
 def bundled_hardware() -> Hardware:
-    """Return the server models and processors that the program knows by name."""
+    """Return the server models and processors that the program recognises by name."""
     data = tomllib.loads((folder(Assets.RESOURCES) / "hardware.toml").read_text(encoding="utf-8"))
     return Hardware(
         generations=tuple(Generation(**one) for one in data["generations"]),

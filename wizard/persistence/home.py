@@ -1,4 +1,4 @@
-"""The user's folder, and a look at the settings in it that needs no model: the start page stands before those."""
+"""The user's configuration folder, and model-free access to its settings for the early start page."""
 
 from __future__ import annotations
 
@@ -14,31 +14,31 @@ RECENT_FILES = 10
 
 
 def settings_path() -> Path:
-    """Return where the settings are kept; the variable ``RACKWRIGHT_CONFIG`` names another folder."""
+    """Return the path of the settings file; ``RACKWRIGHT_CONFIG`` overrides its folder."""
     own = os.environ.get(FOLDER_VARIABLE)
     home = Path(own) if own else user_config_path("rackwright", appauthor=False)
     return home / "settings.json"
 
 
 def recovery_folder() -> Path:
-    """Return where the copies are kept: beside the settings."""
+    """Return the folder for recovery copies, next to the settings."""
     return settings_path().parent / "recovery"
 
 
 def remembered(name: str) -> str | None:
-    """Return a setting that is a text, as it is written: whoever asks passes over one that they do not know."""
+    """Return a string setting without validation; callers ignore values that they do not recognise."""
     value = _written(name)
     return value if isinstance(value, str) else None
 
 
 def recent_files() -> list[Path]:
-    """Return the files that were open, the last one first; some may be gone by now."""
+    """Return the recently opened files, most recent first; some may no longer exist."""
     names = _written("recent")
     return [Path(name) for name in names[:RECENT_FILES] if isinstance(name, str)] if isinstance(names, list) else []
 
 
 def _written(name: str) -> object:
-    # A broken file must not keep the program shut.
+    # A corrupt file must not prevent the program from starting.
     with suppress(OSError, ValueError, RecursionError):
         settings = json.loads(settings_path().read_text(encoding="utf-8-sig"))
         if isinstance(settings, dict):
@@ -47,11 +47,11 @@ def _written(name: str) -> object:
 
 
 def lost_catalogue() -> Path | None:
-    """Return the catalogue that the settings name, if it is not there: prices are then those of the bundled one."""
+    """Return the configured catalogue path if the file is missing; the bundled prices then apply."""
     named = remembered("catalogue")
     return None if named is None or Path(named).exists() else Path(named)
 
 
 def make_private(folder: Path) -> None:
-    """Make a folder that only its owner can look into; one that is there stays as it is."""
+    """Create a folder that only its owner can access; an existing folder is left unchanged."""
     folder.mkdir(mode=0o700, parents=True, exist_ok=True)

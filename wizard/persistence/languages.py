@@ -1,7 +1,7 @@
-"""Read the languages of ``resources/locale``: one file for each, with its usage in the head and its words by place.
+"""Load the languages in ``resources/locale``: one file each, with a header of conventions and grouped messages.
 
-A country that has its own words or signs is a file too, such as ``de-CH.json``, and goes before its language. English
-has none: it is what stands in the code.
+A country with its own wording or symbols has a file too, such as ``de-CH.json``, which overrides its language. English
+has no file: it is the text in the code.
 """
 
 import json
@@ -16,14 +16,14 @@ from wizard.model.text import ENGLISH, Language
 from wizard.model.usage import Usage
 
 HEAD: Final = "language"
-"""The name of the head, which comes first in a file."""
+"""The key of the header, which comes first in a file."""
 _LONGEST_HEAD: Final = 4000
 _FIGURE: Final = re.compile(r"\d+(?:[.,]\d+)+")
 _HOME: Final = folder(Assets.RESOURCES) / "locale"
 
 
 def _languages() -> dict[str, str]:
-    """Return the languages by their own names; of a file only the head is read."""
+    """Return each language's native name by code, reading only the header of each file."""
     names = {ENGLISH.code: ENGLISH.usage.name}
     for path in sorted(_HOME.glob("??.json")):
         with path.open(encoding="utf-8") as file:
@@ -38,7 +38,7 @@ LANGUAGES: Final = _languages()
 
 @cache
 def language(code: str, country: str = "") -> Language:
-    """Return a language by its code, as it is written in a country where that differs."""
+    """Return a language by its code, in the country's variant if there is one."""
     region = country if (_HOME / f"{code}-{country}.json").exists() else ""
     if not region and code == ENGLISH.code:
         return ENGLISH
@@ -48,7 +48,7 @@ def language(code: str, country: str = "") -> Language:
 
 @cache
 def _read(tag: str) -> tuple[Mapping[str, Any], Mapping[str, str]]:
-    """Return usage and words of a file, with those of the language or country that it is ``like`` below them."""
+    """Return a locale's conventions and messages, layered over those of the locale that it is ``like``."""
     if tag == ENGLISH.code:
         return asdict(ENGLISH.usage), {}
     groups: dict[str, dict[str, Any]] = json.loads((_HOME / f"{tag}.json").read_bytes())
@@ -66,6 +66,6 @@ def _read(tag: str) -> tuple[Mapping[str, Any], Mapping[str, str]]:
 
 
 def _figures(english: str, said: str, usual: Mapping[int, str], own: Mapping[int, str]) -> str:
-    """Return a translation with a country's marks in its figures; what kept the English ones, a version, stays."""
+    """Apply a country's separators to the numbers in a translation; version numbers are left unchanged."""
     figures = {one.translate(usual): one.translate(own) for one in _FIGURE.findall(english)}
     return _FIGURE.sub(lambda found: figures.get(found[0], found[0]), said) if figures else said

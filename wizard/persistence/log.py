@@ -1,4 +1,4 @@
-"""The log: when the program began, and what went wrong. It lies beside the settings and never grows large."""
+"""The size-limited log of program starts and errors, stored next to the settings."""
 
 from __future__ import annotations
 
@@ -11,16 +11,16 @@ from pathlib import Path
 from wizard.persistence.home import make_private, settings_path
 
 LARGEST = 200_000
-"""Bytes; what was written before lies in a second file, and what is older still is gone."""
+"""The size at which the log is rotated; one previous file is kept."""
 
 
 def log_path() -> Path:
-    """Return where the log is."""
+    """Return the path of the log file."""
     return settings_path().parent / "rackwright.log"
 
 
 def write_log(text: str) -> None:
-    """Add an entry. A log that cannot be written keeps nobody from working."""
+    """Append an entry, ignoring write errors."""
     path = log_path()
     with suppress(OSError):
         make_private(path.parent)
@@ -31,7 +31,7 @@ def write_log(text: str) -> None:
 
 
 def watch_crashes() -> None:
-    """Let the log say where the program was, should it end without a word: in native code no exception is raised."""
+    """Log a traceback if the program crashes in native code, where no exception is raised."""
     with suppress(OSError):
-        # Open to the end: whoever crashes can open nothing any more.
+        # The file stays open: a crashing process can no longer open it.
         faulthandler.enable(os.open(log_path(), os.O_WRONLY | os.O_APPEND))

@@ -1,4 +1,4 @@
-"""What a model says about a place in a file: which fields are known there, and of which kinds a value may be."""
+"""Inspect a model to find the known fields and allowed types at a location in a file."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ Place = tuple[int | str, ...]
 
 @cache
 def fields_of(kind: Any) -> Mapping[str, Any] | None:
-    """Return the fields of a model or dataclass with their annotations, or none for any other kind."""
+    """Return the annotations of a model's or dataclass's fields, or None for any other type."""
     if isinstance(kind, type) and issubclass(kind, BaseModel):
         return {field.alias or name: field.annotation for name, field in kind.model_fields.items()}
     if isinstance(kind, type) and dataclasses.is_dataclass(kind):
@@ -25,7 +25,7 @@ def fields_of(kind: Any) -> Mapping[str, Any] | None:
 
 
 def kinds_at(shape: Any, place: Sequence[int | str]) -> list[Any]:
-    """Return the kinds that a value at a place of the data may have; ``Any`` where the place is not known."""
+    """Return the types allowed at a location in the data; ``Any`` if the location is unknown."""
     kinds = _options(shape)
     for key in place:
         kinds = [inner for kind in kinds for inner in _options(_inside(kind, key))]
@@ -33,9 +33,9 @@ def kinds_at(shape: Any, place: Sequence[int | str]) -> list[Any]:
 
 
 def place_of(shape: Any, loc: Sequence[int | str]) -> tuple[Place, bool]:
-    """Return the place in the file that a location of pydantic means, and whether it ends in a plain union.
+    """Convert a pydantic location to a path in the file, and report whether it ends in a plain union.
 
-    A location also names the member of a union that was tried; the file has no such key.
+    A pydantic location also names the union member that was tried, which is not a key in the file.
     """
     place: list[int | str] = []
     kind, plain = shape, False
@@ -52,9 +52,9 @@ def place_of(shape: Any, loc: Sequence[int | str]) -> tuple[Place, bool]:
 
 
 def paths_of(shape: Any, within: tuple[Any, ...] = ()) -> list[str]:
-    """Return every field under a shape, such as ``workload.groups.count``; entries of lists have no number.
+    """Return the dotted path of every field, such as ``workload.groups.count``, without list indices.
 
-    A model that stands ``within`` itself (the project of a revision) is not entered again.
+    A model already in ``ancestors`` (the project of a revision) is not entered again.
     """
     paths = []
     for kind in _options(shape):
@@ -68,7 +68,7 @@ def paths_of(shape: Any, within: tuple[Any, ...] = ()) -> list[str]:
 
 
 def overlong_lists(data: Any, shape: Any, place: Place = ()) -> Iterator[tuple[Place, int, int]]:
-    """Yield place, entries and limit of each list that is too long, in an object and the objects inside it."""
+    """Yield the location, length and limit of each list that is too long, including in nested objects."""
     if not isinstance(data, dict):
         return
     for kind in _options(shape):

@@ -1,4 +1,4 @@
-"""Read and write projects, and publish the JSON Schemas of what is read and written without a window."""
+"""Read and write projects, and publish the JSON Schemas of the command line's input and output."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ if TYPE_CHECKING:
 
 _PROJECT: Kind[Project] = Kind(PROJECT_FORMAT, TypeAdapter(Project), Project)
 
-# Binary units first: where two texts are equally short, memory and disks read better in GiB.
+# Binary units first: if two forms are equally short, memory and disks read better in GiB.
 _UNITS_BY_PREFERENCE = ("PiB", "TiB", "GiB", "MiB", "KiB", "PB", "TB", "GB", "MB", "kB")
 _IS_SIZE = get_args(Size)[1]
 _PRINTABLE_DIGITS = 100
@@ -36,12 +36,12 @@ DIALECT = "https://json-schema.org/draft/2020-12/schema"
 
 
 def read_project(path: Path, content: bytes | None = None) -> Project:
-    """Read a project; ``content`` is what its file holds, if that was read already.
+    """Read a project; pass ``content`` if the file has already been read.
 
     Raises
     ------
     FileFault
-        If the file cannot be used; one line for each fault.
+        If the file is invalid, with one line per error.
     """
     project = read_document(path, _PROJECT, content)
     if (code := project.customer.language) not in LANGUAGES:
@@ -56,7 +56,7 @@ def read_layout(path: Path) -> CephLayout | ZfsLayout:
     Raises
     ------
     FileFault
-        If the file cannot be used; one line for each fault.
+        If the file is invalid, with one line per error.
     """
     from wizard.model.layout import LAYOUT, LAYOUT_FORMAT, Layout
 
@@ -64,37 +64,37 @@ def read_layout(path: Path) -> CephLayout | ZfsLayout:
 
 
 def write_project(project: Project, path: Path, instead_of: str | None = None) -> str:
-    """Write a project whole or not at all, and return its version; the previous file stays as ``<name>.bak``.
+    """Write a project atomically and return its version; the previous file is kept as ``<name>.bak``.
 
-    With ``instead_of`` only that version of the file is replaced; an empty text stands for no file.
+    With ``instead_of``, only that version of the file is replaced; an empty string means that no file may exist.
 
     Raises
     ------
     OtherVersionFault
-        If another version lies there.
+        If the existing file has another version.
     SaveFault
         If it could not be written; the old file is unchanged.
     """
     try:
         content = project_text(project).encode("utf-8")
-    except ValueError as error:  # a number of thousands of digits, or half of a Unicode character
+    except ValueError as error:  # a number with thousands of digits, or a lone Unicode surrogate
         raise SaveFault(path, str(error)) from error
     write_file(path, content, instead_of=instead_of)
     return version(content)
 
 
 def project_version(project: Project) -> str:
-    """Return the version of a file that holds this project as it is written here."""
+    """Return the version that the project's file would have if it were saved now."""
     return version(project_text(project).encode("utf-8"))
 
 
 def project_text(project: Project) -> str:
-    """Return a project as it stands in its file: the same project always gives the same text."""
+    """Serialise a project to JSON; the same project always gives the same text."""
     return json.dumps(plain_project(project), ensure_ascii=False, indent=2, allow_nan=False) + "\n"
 
 
 def plain_project(project: Project) -> dict[str, Any]:
-    """Return a project as objects and lists of JSON, for a file of another kind that holds it."""
+    """Return a project as JSON-compatible objects and lists, for embedding in another file."""
     return _plain_model(project)
 
 
@@ -110,7 +110,7 @@ def _plain_model(model: BaseModel) -> dict[str, Any]:
 
 @lru_cache(maxsize=256)
 def _fields(model: type[BaseModel]) -> tuple[tuple[str, Any, bool], ...]:
-    """Return name, default, and whether it is a size, of every field: asked once, not for each of 10,000 guests."""
+    """Return each field's name, default and whether it is a size; cached, as a project may have 10,000 guests."""
     return tuple(
         (name, field.get_default(call_default_factory=True), _IS_SIZE in field.metadata)
         for name, field in model.model_fields.items()
@@ -118,12 +118,12 @@ def _fields(model: type[BaseModel]) -> tuple[tuple[str, Any, bool], ...]:
 
 
 def _same(value: Any, default: Any) -> bool:
-    # 1 == True and 1 == 1.0: what differs in kind is written, so that it is read as what it was.
+    # 1 == True and 1 == 1.0: a value of another type is written, so that it is read back with that type.
     return type(value) is type(default) and bool(value == default)
 
 
 def _plain(value: Any) -> Any:
-    if type(value) in _AS_IT_IS:  # nearly everything is
+    if type(value) in _AS_IT_IS:  # the common case
         return value
     match value:
         case BaseModel():
@@ -145,13 +145,13 @@ def _plain(value: Any) -> Any:
 
 def _size(size: int) -> int | str:
     written = size_text(size)
-    # Some bytes alone would be taken for a size whose unit was forgotten.
+    # A small bare number would be mistaken for a size with a missing unit.
     return f"{size} B" if written == size and 0 < size < MIB else written
 
 
 @lru_cache(maxsize=4096)
 def size_text(size: int) -> int | str:
-    """Return a size as a short text with a unit that is exactly it, or as bytes where there is none.
+    """Return the shortest exact text with a unit for a size, or the number of bytes if there is none.
 
     Examples
     --------
@@ -163,7 +163,7 @@ def size_text(size: int) -> int | str:
 
 
 def _in_unit(size: int, unit: str) -> str | None:
-    """Return a size in a unit, if one to five digits and two decimals say it exactly."""
+    """Format a size in a unit if one to five digits and two decimals represent it exactly."""
     hundredths, rest = divmod(size * 100, UNITS[unit])
     if rest or not 100 <= hundredths < 100_000 * 100:
         return None
@@ -185,7 +185,7 @@ def _number(value: Fraction) -> int | float | str:
         number = float(value)
     except OverflowError:
         return str(value)
-    # A third has no decimals that end: its text is read back as the same fraction.
+    # A fraction such as 1/3 has no finite decimal form; its string is read back as the same fraction.
     return number if Fraction(str(number)) == value else str(value)
 
 
@@ -207,7 +207,7 @@ def _import_schema() -> dict[str, Any]:
     return Inventory.model_json_schema(mode="serialization")
 
 
-# Whoever reads a project needs none of the others.
+# Built lazily: reading a project needs none of the other schemas.
 _SCHEMAS: dict[str, Callable[[], dict[str, Any]]] = {
     "project": lambda: Project.model_json_schema(mode="validation"),
     "assessment": _assessment_schema,
@@ -227,6 +227,6 @@ def schema(name: str) -> dict[str, Any]:
     """
     made = _SCHEMAS[name]()
     if "$ref" in made:
-        # A model that holds itself (the project of a revision) is only named at the top: its fields belong there.
+        # A recursive model (the project of a revision) is only referenced at the top level, so inline its fields.
         made = {**made["$defs"][made["$ref"].rpartition("/")[2]], "$defs": made["$defs"]}
     return {"$schema": DIALECT, **made}

@@ -1,4 +1,4 @@
-"""Read and write the key to the pseudonyms of a project."""
+"""Read and write the key that maps a project's pseudonyms to real names."""
 
 from __future__ import annotations
 
@@ -15,18 +15,18 @@ _KIND: Final[Kind[NameKey]] = Kind(KEY_FORMAT, TypeAdapter(NameKey), NameKey)
 
 
 def read_key(path: Path) -> NameKey:
-    """Read a key.
+    """Read a pseudonym key.
 
     Raises
     ------
     FileFault
-        If it is none.
+        If the file is not a valid key.
     """
     return read_document(path, _KIND)
 
 
 def write_key(key: NameKey, path: Path) -> None:
-    """Write a key for its owner alone.
+    """Write a pseudonym key that only its owner can read.
 
     Raises
     ------

@@ -1,4 +1,4 @@
-"""Keep a copy of what no file holds yet, so that a crash or a power cut costs seconds and not a day."""
+"""Keep a recovery copy of unsaved work, so that a crash or power cut loses only seconds."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ class _Frozen(BaseModel):
 
 
 class KeptText(_Frozen):
-    """A text that could not be read as an answer: it is kept as it was typed."""
+    """User input that could not be parsed, kept verbatim."""
 
     text: str
     message: str
@@ -31,13 +31,13 @@ class KeptText(_Frozen):
 
 
 class Recovery(_Frozen):
-    """A project as it was a few seconds before the program ended, and the file that it belongs to."""
+    """A project as it was a few seconds before the program ended, and the path of its file."""
 
     format: Literal["rackwright-recovery/1"] = "rackwright-recovery/1"
     saved_at: datetime
     path: str | None = None
     version: str | None = None
-    """The version of that file which the work began with; earlier copies do not say it."""
+    """The version of that file on which the work is based; older copies do not record it."""
     project: Project
     texts: dict[str, KeptText] = Field(default_factory=dict)
 
@@ -46,14 +46,14 @@ _RECOVERY: Kind[Recovery] = Kind(RECOVERY_FORMAT, TypeAdapter(Recovery), Recover
 
 
 def make_recovery_folder() -> None:
-    """Make the folder; nobody else looks into it, and not into that of an earlier version either."""
+    """Create the folder with owner-only access, also restricting one left by an earlier version."""
     folder = recovery_folder()
     make_private(folder)
     folder.chmod(0o700)
 
 
 def read_recovery(path: Path) -> Recovery:
-    """Read a copy.
+    """Read a recovery copy.
 
     Raises
     ------
@@ -64,7 +64,7 @@ def read_recovery(path: Path) -> Recovery:
 
 
 def write_recovery(recovery: Recovery, path: Path) -> None:
-    """Write a copy whole or not at all.
+    """Write a recovery copy atomically.
 
     Raises
     ------
@@ -74,9 +74,9 @@ def write_recovery(recovery: Recovery, path: Path) -> None:
     try:
         plain = recovery.model_dump(mode="json", exclude={"project"})
         plain["project"] = plain_project(recovery.project)
-        # With an indent Python writes it, and the window gets its turns; without one it is a single call.
+        # An indent selects the pure-Python encoder, which lets the GUI thread run; the C encoder is one long call.
         content = json.dumps(plain, ensure_ascii=False, allow_nan=False, indent=0).encode("utf-8")
-    except ValueError as error:  # a number of thousands of digits, or half of a Unicode character
+    except ValueError as error:  # a number with thousands of digits, or a lone Unicode surrogate
         raise SaveFault(path, str(error)) from error
     make_recovery_folder()
     write_file(path, content, keep_previous=False, private=True)

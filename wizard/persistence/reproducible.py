@@ -1,4 +1,4 @@
-"""Documents that can be made again at any time, unless somebody has worked on them since."""
+"""Write documents that can be regenerated, preserving any that were edited since."""
 
 from __future__ import annotations
 
@@ -18,10 +18,10 @@ _MICROSECONDS: Final = 10**6
 
 
 def write_reproducible(contents: Mapping[Path, bytes], home: Path | None) -> None:
-    """Write documents, all of them or none.
+    """Write several documents, all or none.
 
-    One that is there and that somebody has changed is kept first, in ``home`` or beside it, under a name of its own;
-    one that is as it was written here is replaced.
+    An existing file that was edited is first kept under a new name, in ``archive_folder`` or next to it. An unmodified
+    file is replaced.
 
     Raises
     ------
@@ -36,16 +36,16 @@ def write_reproducible(contents: Mapping[Path, bytes], home: Path | None) -> Non
             raise SaveFault(path, system_reason(error)) from error
     write_files(contents)
     for path, content in contents.items():
-        with suppress(OSError):  # unmarked it is kept once too often
+        with suppress(OSError):  # without the marker, the file is merely kept unnecessarily
             second = path.stat().st_mtime_ns // _SECOND
             os.utime(path, ns=(second * _SECOND, second * _SECOND + _mark(content)))
 
 
 def _is_as_made(path: Path) -> bool:
-    """Whether nobody has changed a file since it was written here.
+    """Whether a file is unchanged since this module wrote it.
 
-    The fraction of the second at which it was saved is made of its content: no list of files has to be kept, and
-    whatever is saved by another program does not fit any more.
+    The sub-second part of its modification time is derived from its content. No list of files is needed, and a file
+    saved by another program no longer matches.
     """
     return path.stat().st_mtime_ns % _SECOND // 1000 == _mark(path.read_bytes()) // 1000
 

@@ -21,7 +21,7 @@ def read_rulebook(path: Path) -> Rulebook:
     Raises
     ------
     InputFault
-        If a rule lacks a field, has an unknown kind or a value that is none, or stands twice; it names each such rule.
+        If a rule lacks a field, has an unknown kind or an invalid value, or is duplicated; each such rule is named.
     """
     with naming(path), path.open("rb") as file:
         try:
@@ -62,5 +62,5 @@ def _rule(entry: Mapping[str, Any]) -> Rule:
 
 @cache
 def bundled_rulebook() -> Rulebook:
-    """Return the rulebook that travels with the program."""
+    """Return the rulebook bundled with the program."""
     return read_rulebook(folder(Assets.RESOURCES) / "rulebook.toml")

@@ -1,11 +1,11 @@
-"""The files that went out with a revision: kept beside the project, and had again byte for byte.
+"""Archive the files sent with a revision next to the project, and restore them byte for byte.
 
-They lie in a folder beside the project file and go where it goes: to another machine with its folder, and to everybody
-who opens it from a shared one.
+The archive is a folder next to the project file, so it moves with the project to another machine and is available to
+everyone who opens the project from a shared folder.
 
-A revision is recorded if its files are written, and only then. First they are kept, then the documents are written
-under names that nobody reads, then the project records the revision, then the documents get their names. Until the end
-a note beside the kept files says what is under way: :func:`finish_sending` reads it after a crash.
+A revision is recorded if and only if its files are written. The files are archived, the documents are written under
+temporary names, the project records the revision, and finally the documents are renamed. Until then, a journal file in
+the archive describes the operation in progress; :func:`recover_interrupted_send` reads it after a crash.
 """
 
 from __future__ import annotations
@@ -31,14 +31,14 @@ from wizard.persistence.temporary import remove_leftovers, temporary_file
 
 FOLDER: Final = "sent-offers"
 _FINISHING = Lock()
-"""The preview of the start page may read a project while it is being opened."""
+"""Needed because the start page's preview may read a project while it is being opened."""
 _KEPT_FOLDERS: Final = "????-??-??_Rev*_????????"
-"""Matches the names of :func:`kept_folder`; other folders are the user's."""
+"""Matches the names from :func:`revision_archive_folder`; other folders belong to the user."""
 _NOTES: Final = ".rackwright-*.part"
 
 
 def kept_folder(path: Path, revision: Revision) -> Path:
-    """Return where the files of a revision are kept, from the file of its project: others have another folder."""
+    """Return a revision's archive folder, given the project file; different files get a different folder."""
     whole = sha256("".join(file.sha256 for file in revision.files).encode()).hexdigest()
     return path.resolve().parent / FOLDER / f"{revision.date}_Rev{revision.label}_{whole[:8]}"
 
@@ -49,40 +49,40 @@ def kept_folder(path: Path, revision: Revision) -> Path:
 def write_sent(
     project: Project, contents: Mapping[str, bytes], path: Path, directory: Path, instead_of: str | None = None
 ) -> tuple[Project, Path]:
-    """Write the files of the last revision, and the project that records it: all of it or nothing.
+    """Write the files of the last revision and the project that records it, all or nothing.
 
     Parameters
     ----------
     project
-        With the new revision.
+        The project, including the new revision.
     contents
-        What its files hold, by their names.
+        The content of the revision's files, by name.
     path
-        File of the project.
+        The project file.
     directory
-        Where the files are wanted; it is made if it does not exist.
+        The output folder, which is created if necessary.
     instead_of
-        The version of the project's file that may be replaced, as in :func:`wizard.persistence.projects.write_project`.
+        The version of the project file that may be replaced, as in :func:`wizard.persistence.projects.write_project`.
 
     Returns
     -------
     tuple of Project and Path
-        The project as it was written, and the folder of the files: ``directory``, or the one in which they are kept
-        where that went away in the last moment.
+        The project as written, and the folder with the files: ``directory``, or the archive folder if ``directory``
+        became unavailable at the last moment.
 
     Raises
     ------
     OtherVersionFault
-        If somebody else has saved the project meanwhile; then everything is as it was.
+        If the project was saved elsewhere in the meantime; nothing is changed.
     SaveFault
-        If anything could not be written; then, too.
+        If anything could not be written; nothing is changed.
     """
     files = tuple(SentFile(name=name, sha256=_digest(content)) for name, content in contents.items())
     revision = project.revisions[-1].model_copy(update={"files": files})
     project = project.model_copy(update={"revisions": (*project.revisions[:-1], revision)})
     places = {directory / name: content for name, content in contents.items()}
     _refuse_others(places)
-    # Whoever waits for it can stop it before, and not half way.
+    # Cancellation is possible before this point, but not halfway through.
     with at_checkpoints(lambda: None), ExitStack() as made:
         _keep(made, contents, path, revision, directory)
         fresh = {place: _staged(made, place, content) for place, content in places.items()}
@@ -97,10 +97,10 @@ def write_sent(
 
 
 def _keep(made: ExitStack, contents: Mapping[str, bytes], path: Path, revision: Revision, directory: Path) -> None:
-    """Keep the files of a revision. They go again if the work of ``made`` ends without recording it."""
+    """Archive a revision's files. They are removed if ``cleanup`` exits before the revision is recorded."""
     folder = kept_folder(path, revision)
     if all((folder / name).is_file() for name in contents):
-        return  # a copy of this project has sent the very same
+        return  # a copy of this project has already sent identical files
 
     def take_back(kind: type[BaseException] | None, *_: object) -> None:
         if kind is not None and not _is_recorded(path, revision):
@@ -151,33 +151,33 @@ def _digest(content: bytes) -> str:
 
 
 def finish_sending(path: Path, project: Project) -> None:
-    """Write what was interrupted of a revision that the project records, and take back what it does not record.
+    """Complete an interrupted send if the project records its revision; otherwise roll it back.
 
-    What cannot be done now is left for the next time.
+    Anything that fails now is retried the next time.
     """
     home = path.resolve().parent / FOLDER
     recorded = {kept_folder(path, one): one for one in project.revisions}
-    # A colleague's folders may be unreadable, which must not keep the project from opening.
+    # A colleague's folders may be unreadable, which must not prevent the project from opening.
     with _FINISHING, suppress(OSError):
         for folder in list(home.glob(_KEPT_FOLDERS)):
             with suppress(OSError):
                 for note in folder.glob(_NOTES):
                     name, directory = _read_note(note)
-                    if name in (path.name, ""):  # others are those of other projects
+                    if name in (path.name, ""):  # the others belong to other projects
                         _settle(path, note, recorded.get(folder), Path(directory))
             _remove_empty(folder)
         _remove_empty(home)
 
 
 def _settle(path: Path, note: Path, revision: Revision | None, directory: Path) -> None:
-    """Finish what a note speaks of, unless somebody is still at it."""
+    """Complete or roll back the send described by a journal file, unless it is still in progress."""
     if revision is not None:
         try:
             write_again(path, revision, directory)
         except SaveFault:
             return
         except FileFault:
-            pass  # whoever wants them again is told
+            pass  # reported when the user next restores these files
     remove_leftovers(note.parent)
     if revision is None and not note.exists():
         shutil.rmtree(note.parent, ignore_errors=True)
@@ -185,7 +185,7 @@ def _settle(path: Path, note: Path, revision: Revision | None, directory: Path) 
 
 
 def _read_note(note: Path) -> tuple[str, str]:
-    """Return the name of the project and the folder of the documents; nothing where it was not written to its end."""
+    """Return the project name and output folder from a journal file; empty strings if it is incomplete."""
     try:
         name, directory = json.loads(note.read_bytes())
     except (OSError, ValueError):
@@ -193,13 +193,13 @@ def _read_note(note: Path) -> tuple[str, str]:
     return str(name), str(directory)
 
 
-# --- elsewhere --------------------------------------------------------------------------------------------------------
+# --- saving in another folder -----------------------------------------------------------------------------------------
 
 
 def take_along(project: Project, old: Path, new: Path) -> None:
-    """Keep the files of sent revisions beside a project that is now saved in another folder, too.
+    """Copy the archived files of sent revisions when a project is saved in another folder.
 
-    What cannot be copied stays where it was: whoever wants it again is told where it is looked for.
+    Files that cannot be copied stay where they were; a later restore reports the expected location.
     """
     for revision in project.revisions:
         there, here = kept_folder(old, revision), kept_folder(new, revision)
@@ -208,18 +208,18 @@ def take_along(project: Project, old: Path, new: Path) -> None:
                 write_files({here / file.name: read_bytes(there / file.name) for file in revision.files})
 
 
-# --- once more --------------------------------------------------------------------------------------------------------
+# --- restoring --------------------------------------------------------------------------------------------------------
 
 
 def write_again(path: Path, revision: Revision, directory: Path) -> tuple[Path, ...]:
-    """Write the files of a sent revision once more, as they went out, and return them.
+    """Restore the files of a sent revision exactly as they were sent, and return their paths.
 
     Raises
     ------
     FileFault
-        If none were kept, they are not beside the project, or somebody has changed them.
+        If none were archived, the archive is not next to the project, or a file was modified.
     SaveFault
-        If they cannot be written, or a file of the same name says something else.
+        If they cannot be written, or a file of the same name has different content.
     """
     if not revision.files:
         raise FileFault(path, [Text("revision {label}: no files were kept when it was sent", label=revision.label)])
@@ -248,7 +248,7 @@ def _as_sent(path: Path, file: SentFile) -> bytes:
 
 
 def _refuse_others(places: Mapping[Path, bytes]) -> None:
-    """Refuse to take the place of a file that was sent and says something else."""
+    """Raise a ``SaveFault`` rather than overwrite a sent file that has different content."""
     for place, content in places.items():
         with _said_of(place):
             other = place.exists() and (place.is_dir() or place.read_bytes() != content)

@@ -1,4 +1,4 @@
-"""Remember between two starts which files were open, the language, the theme and the user's catalogue."""
+"""Persistent user settings: recent files, language, theme and the user's catalogue."""
 
 from __future__ import annotations
 
@@ -34,45 +34,45 @@ def _known(code: str) -> str:
 
 
 class Settings(BaseModel):
-    """What the program remembers. Nothing of it changes an offer, apart from catalogue, branding and chapters."""
+    """The persistent settings. Only the catalogue, branding and chapters affect an offer."""
 
     model_config = ConfigDict(frozen=True, extra="ignore")
 
     recent: tuple[str, ...] = Field(default=(), max_length=RECENT_FILES)
-    """Files that were open, the last one first."""
+    """Recently opened files, most recent first."""
     language: Annotated[str, AfterValidator(_known)] | None = None
-    """Unset follows the operating system."""
+    """If unset, the operating system's language is used."""
     theme: Theme = "system"
     mode: Literal["plain", "expert"] = "expert"
-    """Questions in everyday words, or every parameter."""
+    """Whether to ask questions in everyday language or show every parameter."""
     seen: str = ""
-    """Steps whose first explanation was read, with commas between."""
+    """Comma-separated steps whose introduction has been read."""
     window: str = ""
-    """Size and place of the window, as Qt writes them."""
+    """The window geometry, as serialised by Qt."""
     catalogue: str | None = None
-    """The user's own catalogue; unset is the bundled one."""
+    """The user's own catalogue; if unset, the bundled one is used."""
 
     brand: str | None = None
-    """Folder of the branding that offers are written in; unset is the plain look."""
+    """The folder of the branding for offers; if unset, the default style is used."""
 
     document: str = ""
-    """The edition of an offer that is usually written."""
+    """The default edition of an offer."""
     chapters: dict[str, tuple[str, ...]] = {}
-    """By edition, where they are not its usual ones."""
+    """The selected chapters by edition, where they differ from its defaults."""
     columns: str = ""
-    """Name or file of the layout in which the lines of an offer are written for the partner's ERP."""
+    """The name or file of the layout for exporting offer lines to the partner's ERP."""
 
     price_lists: tuple[PriceMapping, ...] = Field(default=(), max_length=MAPPINGS)
-    """How suppliers' lists are read, the last one first."""
+    """Saved column mappings for suppliers' price lists, most recent first."""
 
     requirement_lists: tuple[RequirementMapping, ...] = Field(default=(), max_length=MAPPINGS)
-    """How buyers' lists are read, the last one first."""
+    """Saved column mappings for buyers' requirement lists, most recent first."""
 
     machine_lists: tuple[MachineMapping, ...] = Field(default=(), max_length=MAPPINGS)
-    """How customers' lists of machines are read, the last one first."""
+    """Saved column mappings for customers' machine lists, most recent first."""
 
     def with_list(self, mapping: PriceMapping | RequirementMapping | MachineMapping) -> Settings:
-        """Return settings that know a list with these headings, of its kind."""
+        """Return settings with this mapping saved, replacing one of the same kind with the same headings."""
         kind = _LISTS[type(mapping)]
         others = [other for other in getattr(self, kind) if other.headings != mapping.headings]
         return self.model_copy(update={kind: (mapping, *others)[:MAPPINGS]})
@@ -84,7 +84,7 @@ class Settings(BaseModel):
         return self.model_copy(update={"recent": (name, *others)[:RECENT_FILES]})
 
     def without_recent(self, path: Path) -> Settings:
-        """Return settings without a file that is gone."""
+        """Return settings with a file removed from the recent ones."""
         name = str(path.absolute())
         return self.model_copy(update={"recent": tuple(other for other in self.recent if other != name)})
 
@@ -97,7 +97,7 @@ _LISTS: Final = {
 
 
 def read_settings() -> Settings:
-    """Return the settings. What cannot be read is at its default: a broken file must not keep the program shut."""
+    """Read the settings. Invalid values fall back to defaults, so a corrupt file cannot prevent startup."""
     try:
         data = read_json(settings_path())
     except FileFault:
@@ -125,14 +125,14 @@ def write_settings(settings: Settings) -> None:
     """
     path = settings_path()
     text = json.dumps(settings.model_dump(mode="json"), ensure_ascii=False, indent=2) + "\n"
-    # write_file says what is wrong where there is no folder.
+    # If the folder cannot be created, write_file reports the error.
     with suppress(OSError):
         make_private(path.parent)
     write_file(path, text.encode("utf-8"), keep_previous=False, private=True)
 
 
 def change_settings(change: Callable[[Settings], Settings]) -> None:
-    """Change what is remembered, one after the other: no thread takes back what another has just written.
+    """Update the settings under a lock, so that no thread overwrites another's change.
 
     Raises
     ------
@@ -144,5 +144,5 @@ def change_settings(change: Callable[[Settings], Settings]) -> None:
 
 
 def is_private(path: Path) -> bool:
-    """Whether a file lies beside the settings or below: what the program keeps there is for its owner alone."""
+    """Whether a path is inside the configuration folder, whose files only the owner may read."""
     return path.absolute().is_relative_to(settings_path().parent.absolute())

@@ -1,4 +1,4 @@
-"""New files before they have their name: written beside their place, and removed where a killed program left them."""
+"""Temporary files for atomic writes: created next to their target, and cleaned up after a crash."""
 
 from __future__ import annotations
 
@@ -12,26 +12,27 @@ from importlib import import_module
 from pathlib import Path
 from typing import Any, Final
 
-fcntl: Any = None  # Windows has none
+fcntl: Any = None  # not available on Windows
 with suppress(ImportError):
     fcntl = import_module("fcntl")
 
-_FILE_MODE: Final = 0o666  # the user's umask takes away from it
+_FILE_MODE: Final = 0o666  # reduced by the user's umask
 _OWNER_ONLY: Final = 0o600
 _OURS: Final = re.compile(r"\.(rackwright-)?[0-9a-f]{16}\.part")
 _ABANDONED_SECONDS: Final = 3600
-"""After so long nobody writes any more. It counts only where no lock can tell: on Windows, and for files of versions
-that locked none."""
+"""Age after which a temporary file is considered abandoned. Used only where there is no lock: on Windows, and for files
+of older versions that did not lock them.
+"""
 
 
 @contextmanager
 def temporary_file(
     target: Path, content: bytes, mode: int | None = None, *, private: bool = False, flush: bool = True
 ) -> Iterator[Path]:
-    """Write a complete new file in the folder of ``target``; it goes unless it was given its name inside.
+    """Write a temporary file in the folder of ``target``; it is deleted on exit unless it was renamed.
 
-    It is locked until then, so that another program knows that somebody writes it. ``mode`` is that of the file which
-    it replaces; ``private`` keeps it from everybody but its owner.
+    It stays locked until then, so that other processes know it is in use. ``mode`` is that of the file it replaces;
+    ``private`` makes it readable only by its owner.
     """
     fresh, handle = _claimed(target, _OWNER_ONLY if private else _FILE_MODE)
     try:
@@ -44,7 +45,7 @@ def temporary_file(
                 fresh.chmod(mode & _OWNER_ONLY if private else mode)
             if fcntl is not None:
                 yield fresh
-        if fcntl is None:  # an open file can have no other name there
+        if fcntl is None:  # Windows cannot rename an open file
             yield fresh
     finally:
         fresh.unlink(missing_ok=True)
@@ -56,15 +57,16 @@ def _claimed(target: Path, mode: int) -> tuple[Path, int]:
         handle = os.open(fresh, os.O_WRONLY | os.O_CREAT | os.O_EXCL | getattr(os, "O_BINARY", 0), mode)
         if fcntl is None:
             return fresh, handle
-        with suppress(OSError):  # a file system without locks: then nobody else can take it for a leftover either
+        # a file system without locks, where no other process can remove it as a leftover either
+        with suppress(OSError):
             fcntl.flock(handle, fcntl.LOCK_EX)
         if os.fstat(handle).st_nlink:
             return fresh, handle
-        os.close(handle)  # taken for a leftover in the moment before it was locked
+        os.close(handle)  # removed as a leftover just before it was locked
 
 
 def remove_leftovers(folder: Path) -> None:
-    """Remove the new files in a folder whose writer was killed; those that somebody writes now stay."""
+    """Remove temporary files whose writer was killed, leaving those that are still in use."""
     with suppress(OSError), os.scandir(folder) as entries:
         for entry in entries:
             if found := _OURS.fullmatch(entry.name):

@@ -1,4 +1,4 @@
-"""Versions of a file: which one lies there, and how one is kept that another takes the place of."""
+"""Identify the version of a file by its content, and back up a version before it is replaced."""
 
 from __future__ import annotations
 
@@ -15,16 +15,16 @@ from wizard.persistence.faults import SaveFault
 from wizard.persistence.temporary import temporary_file
 
 KEPT: Final = ".bak"
-"""Ending of kept versions that nobody works with: what looks for projects in a folder does not find them."""
+"""Suffix of backup copies, which keeps them out of searches for projects in a folder."""
 
 
 def version(content: bytes) -> str:
-    """Return what tells one content from another."""
+    """Return the version identifier of some content: its SHA-256 hash."""
     return sha256(content).hexdigest()
 
 
 def version_of(path: Path) -> str:
-    """Return what tells one version of a file from another; an empty text where there is no file.
+    """Return the version identifier of a file, or an empty string if it does not exist.
 
     Raises
     ------
@@ -38,10 +38,10 @@ def version_of(path: Path) -> str:
 
 
 def set_aside(path: Path, ending: str = "", home: Path | None = None) -> Path | None:
-    """Copy a file to a name of its own that no later save touches, and return it; None where there is no file.
+    """Copy a file to a unique name that later saves leave alone; return it, or None if there is no file.
 
-    The name has the time at which that version was saved, and ``ending`` last. The same version is kept once, beside
-    the file or in another folder, ``home``.
+    The name contains the time at which that version was saved and ends in ``suffix``. Each version is kept once, next
+    to the file or in ``folder``.
 
     Raises
     ------
@@ -65,7 +65,7 @@ def set_aside(path: Path, ending: str = "", home: Path | None = None) -> Path | 
 
 
 def names_beside(path: Path, saved: datetime, ending: str = "") -> Iterator[Path]:
-    """Yield names for another version of a file that was saved at some time, without end."""
+    """Yield an endless series of names for the version of a file that was saved at ``saved``."""
     stem, dot, kind = path.name.partition(".")
     for number in count(1):
         again = "" if number == 1 else f"-{number}"
@@ -73,14 +73,14 @@ def names_beside(path: Path, saved: datetime, ending: str = "") -> Iterator[Path
 
 
 def replacing(path: Path, write: Callable[[], object]) -> Path | None:
-    """Write a file where one may lie that somebody has worked on; return where that one is kept, if it was another.
+    """Call ``write`` after backing up the existing file; return the backup, or None if nothing changed.
 
-    A single ``.bak`` would not do: the next save takes its place, and then that work is in no file.
+    A single ``.bak`` is not enough: the next save would replace it and lose the user's edits.
 
     Raises
     ------
     SaveFault
-        If it could not be kept; then nothing is written.
+        If the backup failed; nothing is written in that case.
     """
     kept = set_aside(path, KEPT)
     write()

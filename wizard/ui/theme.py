@@ -1,7 +1,7 @@
-"""Colours, fonts and the one style sheet. Nothing else in the program names a colour or a size of type.
+"""Colours, fonts and the style sheet. No other module defines a colour or font size.
 
-The style sheet is not set on the application but on the parts of each window: Qt styles all widgets below a sheet at
-once, and a part is small enough for that.
+The style sheet is set on the sections of each window, not on the application: Qt restyles all widgets under a sheet at
+once, and a section is small enough for that.
 """
 
 from __future__ import annotations
@@ -24,14 +24,14 @@ BASE_PIXELS: Final = 13
 TITLE_PIXELS: Final = 22
 HEADING_PIXELS: Final = 15
 SCROLL_BAR: Final = 10
-"""Width of a bar that scrolls [px]."""
+"""Width of a scroll bar [px]."""
 _ICON_SIZE: Final = 'width="16" height="16"'
 _ICON_COLOUR: Final = "#77828F"
 _TOKEN = re.compile(r"@([a-z-]+)")
 
 
 class Mode(StrEnum):
-    """Which colours: those of the system, or a choice of the user."""
+    """The colour scheme: the system's, light or dark."""
 
     SYSTEM = "system"
     LIGHT = "light"
@@ -55,7 +55,7 @@ def load_colours(mode: Mode) -> dict[str, str]:
 
 
 def load_fonts(app: QApplication) -> None:
-    """Register the shipped fonts and make Inter the font of the program."""
+    """Register the bundled fonts and make Inter the application font."""
     for path in sorted((folder(Assets.RESOURCES) / "fonts").glob("*.ttf")):
         QFontDatabase.addApplicationFont(str(path))
     app.setFont(font(BASE_PIXELS))
@@ -63,7 +63,7 @@ def load_fonts(app: QApplication) -> None:
 
 @lru_cache(maxsize=64)
 def font(pixels: int, weight: QFont.Weight = QFont.Weight.Normal, *, tabular: bool = False) -> QFont:
-    """Return Inter in a size and weight; ``tabular`` gives figures of equal width, and hyphens too: not for words."""
+    """Return Inter in a size and weight. ``tabular`` gives digits and hyphens equal widths; not for text."""
     chosen = QFont("Inter")
     chosen.setPixelSize(pixels)
     chosen.setWeight(weight)
@@ -74,12 +74,12 @@ def font(pixels: int, weight: QFont.Weight = QFont.Weight.Normal, *, tabular: bo
 
 
 def icon(name: str) -> QIcon:
-    """Return a drawing of ``resources/icons``."""
+    """Load an icon from ``resources/icons``."""
     return QIcon(str(folder(Assets.RESOURCES) / "icons" / f"{name}.svg"))
 
 
 def line_icon(name: str) -> QIcon:
-    """Return a drawing of one colour for a button: what is off looks so in every theme."""
+    """Load a single-colour button icon, tinted for the current theme's normal and disabled states."""
     drawing = (folder(Assets.RESOURCES) / "icons" / f"{name}.svg").read_text(encoding="utf-8")
     made = QIcon()
     for mode, shown in ((QIcon.Mode.Normal, "ink"), (QIcon.Mode.Disabled, "line")):
@@ -91,12 +91,12 @@ def line_icon(name: str) -> QIcon:
 
 
 def dress(part: QWidget) -> None:
-    """Put the theme on a part of a window and all within it, once it has its place there."""
+    """Apply the theme to a widget and its children; call this after adding it to its parent."""
     part.setStyleSheet(_sheet[0])
 
 
 class Theme(QObject):
-    """Puts a theme on the application and follows the system."""
+    """Applies a theme to the application and follows the system's colour scheme."""
 
     def __init__(self, app: QApplication, mode: Mode = Mode.SYSTEM) -> None:
         super().__init__(app)
@@ -109,19 +109,19 @@ class Theme(QObject):
 
     @property
     def busy(self) -> bool:
-        """Whether parts of the windows have the old colours yet."""
+        """Whether some widgets still have the previous colours."""
         return self._turns.busy
 
     @property
     def shown(self) -> Mode:
-        """Light or dark, whichever is on the screen."""
+        """The mode in effect: light or dark."""
         if self.mode is not Mode.SYSTEM:
             return self.mode
         dark = self._app.styleHints().colorScheme() is Qt.ColorScheme.Dark
         return Mode.DARK if dark else Mode.LIGHT
 
     def choose(self, mode: Mode) -> None:
-        """Switch to a theme, or back to the one of the system."""
+        """Switch to light, dark or the system's scheme."""
         self.mode = mode
         self._apply()
 
@@ -139,12 +139,12 @@ class Theme(QObject):
 
 
 def _dress_anew() -> Steps:
-    """Put another theme on all parts: first on what is seen, which is drawn when all of it is done."""
+    """Restyle all widgets, the visible ones first; they repaint together once all are done."""
     parts = [part for part in QApplication.allWidgets() if part.styleSheet()]
     seen = [part for part in parts if part.isVisible()]
-    # Not the windows themselves: Qt would draw all that is in them twice.
+    # Not the windows themselves: Qt would paint their content twice.
     inner = [part for window in {part.window() for part in seen} for part in _parts(window)]
-    # Other colours need no other room: each part would have all around it laid out again.
+    # Disable layouts: colours do not affect sizes, yet each restyled widget would trigger a relayout.
     around = {around for part in parts if (around := part.parentWidget()) is not None}
     layouts = [layout for one in around if (layout := one.layout()) is not None]
     for part in inner:
@@ -158,13 +158,13 @@ def _dress_anew() -> Steps:
             layout.setEnabled(True)
         for part in filter(isValid, inner):
             part.setUpdatesEnabled(True)
-    # All of it is drawn in this turn, which is enough for one.
+    # The repaint takes up this event-loop iteration.
     yield
     yield from _dress_each(parts)
 
 
 def _parts(window: QWidget) -> list[QWidget]:
-    """Return what stands directly in a window."""
+    """Return a window's direct child widgets."""
     return [part for part in window.children() if isinstance(part, QWidget) and not part.isWindow()]
 
 

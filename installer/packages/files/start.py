@@ -1,8 +1,8 @@
-"""Begin the program where its own Python lies beside it; ``starter.c`` runs this."""
+"""Entry point for the build with a bundled Python; run by ``starter.c``."""
 
 import sys
 
-# Said before anything else is read: a second process is this program again, not a Python that could be asked for.
+# Set before any import: a child process must be this program again, as there is no Python executable to start.
 sys.frozen = True  # type: ignore[attr-defined]
 
 from wizard.cli import main  # noqa: E402

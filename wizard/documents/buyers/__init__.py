@@ -1,1 +1,1 @@
-"""The requirement list of a buyer, answered in his own file."""
+"""Write the answers to a requirement list into the buyer's own file."""

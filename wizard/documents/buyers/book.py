@@ -1,4 +1,4 @@
-"""What a buyer's workbook says of itself: its sheets and names, and when it wants to be computed."""
+"""Workbook-level metadata of a buyer's file: sheets, defined names and recalculation settings."""
 
 from __future__ import annotations
 
@@ -16,12 +16,12 @@ _BEFORE = re.compile(
     rb"<(?:\w+:)?(?:oleSize|customWorkbookViews|pivotCaches|smartTagPr|smartTagTypes|webPublishing|fileRecoveryPr"
     rb"|webPublishObjects|extLst)\b|</(?:\w+:)?workbook>"
 )
-"""What follows the rules of computing in a workbook."""
+"""The elements that follow ``calcPr`` in a workbook."""
 Tag = Callable[[str, dict[str, str]], None]
 
 
 def each_tag(content: bytes, handler: Tag) -> None:
-    """Call a handler with name and attributes of each element.
+    """Call a handler with the name and attributes of each element.
 
     Raises
     ------
@@ -37,7 +37,7 @@ def each_tag(content: bytes, handler: Tag) -> None:
 
 
 def sheet_parts(package: zipfile.ZipFile) -> dict[str, str]:
-    """Return the part of the package that holds each sheet, by its name."""
+    """Map each sheet name to the package part that holds the sheet."""
     ids: dict[str, str] = {}
     targets: dict[str, str] = {}
 
@@ -57,7 +57,7 @@ def sheet_parts(package: zipfile.ZipFile) -> dict[str, str]:
 
 
 def defined_names(package: zipfile.ZipFile) -> dict[str, str]:
-    """Return what each name stands for, by the name in small letters; one name of several sheets has all of it."""
+    """Return the defined names' formulas by case-folded name; a name on several sheets has all joined."""
     found: dict[str, str] = {}
     words: list[str] = []
     inside = ""
@@ -84,7 +84,7 @@ def defined_names(package: zipfile.ZipFile) -> dict[str, str]:
 
 
 def recalculating(workbook: bytes) -> bytes:
-    """Return the workbook's own part, asking to be computed in full when it is opened.
+    """Return the workbook part with the flag set that forces a full recalculation on opening.
 
     Examples
     --------

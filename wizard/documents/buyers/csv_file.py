@@ -1,4 +1,4 @@
-"""Writes answers into a buyer's CSV file; what is not written stays as it is, to the byte."""
+"""Write answers into a buyer's CSV file, preserving all other bytes."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from wizard.model.text import Text
 
 
 def fill_csv(content: bytes, sign: str, cells: Cells) -> Filled:
-    """Return a CSV file with texts in some fields, between which ``sign`` stands."""
+    """Return the CSV file with the given texts written into its fields."""
     encoding = "utf-16" if content[:2] in (b"\xff\xfe", b"\xfe\xff") else "utf-8"
     try:
         text = content.decode(encoding)
@@ -38,7 +38,7 @@ def fill_csv(content: bytes, sign: str, cells: Cells) -> Filled:
 
 
 def _fields(text: str, sign: str) -> list[list[tuple[int, int]]]:
-    """Return where each field of each record stands."""
+    """Return the start and end offsets of each field of each record."""
     records: list[list[tuple[int, int]]] = [[]]
     start, quoted, at = 0, False, 0
     while at < len(text):

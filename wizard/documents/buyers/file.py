@@ -1,8 +1,8 @@
-"""Writes answers into a buyer's own file and leaves every other byte of it alone.
+"""Write answers into a buyer's own workbook, preserving all other bytes.
 
-A workbook is never loaded and saved again: that would drop what the library does not know. The few cells that get an
-answer are replaced inside the sheet's own text; every other part of the package is copied as it is. Locked cells,
-cells with formulas and cells that are part of a merged area are not written; each is named.
+The workbook is never loaded and re-saved, which would drop features that the library does not support. The answer cells
+are replaced in the sheet's XML, and all other parts of the package are copied unchanged. Locked cells, formula cells
+and cells within a merged range are not written; each is reported.
 """
 
 from __future__ import annotations
@@ -20,7 +20,7 @@ from wizard.documents.buyers.sheet import REFERENCE, BuyerSheet, SheetCell, colu
 from wizard.model.text import Text
 
 Piece = tuple[int, int, bytes]
-"""Start, end and what stands there instead."""
+"""A start offset, an end offset and the replacement."""
 Cells = Mapping[tuple[int, int], str]
 """Texts by row (from 1) and column (from 0)."""
 CONTROL = re.compile("[\x00-\x08\x0b\x0c\x0e-\x1f\ufffe\uffff\ud800-\udfff]")
@@ -29,31 +29,31 @@ _LARGEST = 200 * 2**20
 
 @dataclass
 class Filled:
-    """The file with its answers, and the cells that could not be written with the reason."""
+    """The file with the answers, and the cells that could not be written, with reasons."""
 
     content: bytes
     refused: list[Text] = field(default_factory=list)
     cells: list[tuple[int, int]] = field(default_factory=list)
     """Cells that were written, by row and column."""
     recalculated: int = 0
-    """Formulas that hang on those cells, on any sheet: a program that opens the file computes them anew."""
+    """The number of dependent formulas on any sheet, which are recalculated when the file is opened."""
 
     @property
     def written(self) -> int:
-        """How many cells were written."""
+        """The number of cells written."""
         return len(self.cells)
 
 
 def fill_workbook(content: bytes, sheet: str, cells: Cells) -> Filled:
-    """Return a workbook with texts in some cells of a sheet.
+    """Return the workbook with the given texts written into the cells of one sheet.
 
-    What a formula said of the cells before is taken away with them, and the file asks to be computed when it is
-    opened: whoever reads it finds the new result or none, but never the old one.
+    The cached results of dependent formulas are removed and the file is flagged for recalculation on opening, so a
+    reader sees the new result or none, never a stale one.
 
     Raises
     ------
     FileFault
-        If the sheet is not there, or the file is damaged.
+        If the sheet does not exist, or the file is damaged.
     """
     try:
         with zipfile.ZipFile(io.BytesIO(content)) as package:
@@ -84,7 +84,7 @@ def _read(package: zipfile.ZipFile, part: str) -> BuyerSheet:
 
 
 def _without_values(sheet: BuyerSheet, places: Iterable[tuple[int, int]]) -> list[Piece]:
-    """Take away what formulas said when the file was written."""
+    """Return the edits that remove the cached results of the given formula cells."""
     values = (sheet.rows[row].cells[column].value for row, column in places)
     return [(*value, b"") for value in values if value is not None]
 
@@ -96,12 +96,12 @@ def _changed(content: bytes, pieces: Sequence[Piece]) -> bytes:
 
 
 def choices(content: bytes, sheet: str) -> tuple[tuple[str, str], ...]:
-    """Return the areas of a sheet that admit only the words of a list, and where those are: in quotes, or in cells.
+    """Return each list-validated range of a sheet with its options, as a quoted list or a cell range.
 
     Raises
     ------
     FileFault
-        If the sheet is not there, or the file is damaged.
+        If the sheet does not exist, or the file is damaged.
     """
     with zipfile.ZipFile(io.BytesIO(content)) as package:
         parts = sheet_parts(package)
@@ -113,7 +113,7 @@ def choices(content: bytes, sheet: str) -> tuple[tuple[str, str], ...]:
 
 
 def _locked_styles(package: zipfile.ZipFile) -> list[bool]:
-    """Return for each cell style whether protection locks it; without a word it does."""
+    """Return, for each cell style, whether sheet protection locks it; the default is locked."""
     locked: list[bool] = []
     inside = False
 
@@ -185,7 +185,7 @@ def _cell_text(name: str, style: str | None, text: str) -> bytes:
 
 
 def _additions(sheet: BuyerSheet, added: Mapping[int, list[tuple[int, bytes]]]) -> list[Piece]:
-    """Put cells where there were none: in their row by column, or in a new row by number."""
+    """Return the edits that insert missing cells in column order, adding rows in order where needed."""
     pieces: list[Piece] = []
     for row, cells in added.items():
         known = sheet.rows.get(row)
@@ -206,7 +206,7 @@ def _additions(sheet: BuyerSheet, added: Mapping[int, list[tuple[int, bytes]]]) 
 
 
 def _repacked(package: zipfile.ZipFile, replaced: Mapping[str, bytes]) -> bytes:
-    """Return the package with some parts replaced; the others, their order and their dates stay."""
+    """Return the package with some parts replaced, keeping the other parts, their order and their dates."""
     target = io.BytesIO()
     with zipfile.ZipFile(target, "w") as made:
         made.comment = package.comment

@@ -1,7 +1,7 @@
-"""Which formulas of a buyer's workbook hang on the cells that got an answer, directly or through other formulas.
+"""Find the formulas in a buyer's workbook that depend, directly or indirectly, on the answer cells.
 
-A formula that cannot be followed to its cells (an indirect reference, a table, another file) counts as one that does:
-its old result is taken away rather than believed.
+A formula whose references cannot be resolved (an indirect reference, a table, another file) is treated as dependent:
+its cached result is removed rather than trusted.
 """
 
 from __future__ import annotations
@@ -25,9 +25,9 @@ _ELSEWHERE = re.compile(r"'?[^\[\]!]*\[\d+\][^!]*!")
 _INDIRECT = ("INDIRECT(", "OFFSET(", "CELL(", "GETPIVOTDATA(")
 _LAST_ROW, _LAST_COLUMN = 1_048_576, 16_384
 _FEW = 64
-"""Cells up to which a formula is found by each of them."""
+"""A formula that reads at most this many cells is indexed by each of them."""
 _DEEPEST = 20
-"""How far names that stand for names are followed."""
+"""The maximum depth to which nested defined names are resolved."""
 Place = tuple[int, int]
 """Row (from 1) and column (from 0)."""
 
@@ -55,7 +55,7 @@ class _Area:
 
 @dataclass(frozen=True, slots=True)
 class _Reader:
-    """A cell with a formula, and the areas that it reads; None where nobody can say which."""
+    """A formula cell and the ranges that it reads; None if they cannot be determined."""
 
     sheet: str
     place: Place
@@ -69,16 +69,16 @@ class _Reader:
 def stale_formulas(
     sheets: Mapping[str, BuyerSheet], names: Mapping[str, str], changed: str, cells: Iterable[Place]
 ) -> dict[str, list[Place]]:
-    """Return the cells whose formula has to be computed anew, by sheet.
+    """Return the cells whose formulas must be recalculated, by sheet.
 
     Parameters
     ----------
     sheets
         Every sheet by its name.
     names
-        What each defined name stands for, by the name in small letters.
+        The formula of each defined name, by case-folded name.
     changed, cells
-        The sheet that was written, and its cells.
+        The modified sheet and its modified cells.
     """
     index = _Index(reader for name, sheet in sheets.items() for reader in _readers(name, sheet, names))
     news = [(changed.casefold(), place) for place in cells]
@@ -89,7 +89,7 @@ def stale_formulas(
 
 
 class _Index:
-    """Finds the formulas that read a cell: those of few cells by the cell, those of large areas one by one."""
+    """Finds the formulas that read a cell: small ranges by lookup, large ones by scanning."""
 
     def __init__(self, readers: Iterable[_Reader]) -> None:
         self._unknown: list[_Reader] = []
@@ -106,7 +106,7 @@ class _Index:
                         self._by_place.setdefault((area.sheet, place), []).append(reader)
 
     def found(self, news: list[tuple[str, Place]]) -> Iterator[_Reader]:
-        """Yield each formula that reads one of the cells, or what follows from them."""
+        """Yield each formula that depends on one of the cells, directly or transitively."""
         seen: set[int] = set()
         waiting = list(news)
         for reader in self._unknown:
@@ -130,7 +130,7 @@ def _filled(reader: _Reader) -> Iterator[Place]:
 
 
 def _readers(name: str, sheet: BuyerSheet, names: Mapping[str, str]) -> Iterator[_Reader]:
-    """Yield the formulas of a sheet; those that are shared are written out for each cell."""
+    """Yield the formulas of a sheet, expanding shared formulas for each cell."""
     shared: dict[str, tuple[str, str]] = {}
     for number, row in sheet.rows.items():
         for column, cell in row.cells.items():
@@ -149,17 +149,17 @@ def _readers(name: str, sheet: BuyerSheet, names: Mapping[str, str]) -> Iterator
 def _translated(text: str, origin: str, here: str) -> str:
     try:
         return str(Translator(text, origin).translate_formula(here)) if text else ""
-    except Exception:  # noqa: BLE001 - a formula that the library cannot shift is one that nobody can follow
+    except Exception:  # noqa: BLE001 - a formula that the library cannot shift is unresolvable
         return ""
 
 
 def _areas(formula: str, sheet: str, names: Mapping[str, str], depth: int = 0) -> tuple[_Area, ...] | None:
-    """Return the areas that a formula reads, or None where it cannot be followed."""
+    """Return the ranges that a formula reads, or None if they cannot be resolved."""
     if len(formula) < 2 or depth > _DEEPEST:
         return None
     try:
         tokens = Tokenizer(formula).items
-    except Exception:  # noqa: BLE001 - whatever cannot be taken apart cannot be followed
+    except Exception:  # noqa: BLE001 - a formula that cannot be tokenised is unresolvable
         return None
     found: list[_Area] = []
     for token in tokens:
@@ -175,7 +175,7 @@ def _areas(formula: str, sheet: str, names: Mapping[str, str], depth: int = 0) -
 
 def _of_operand(value: str, sheet: str, names: Mapping[str, str], depth: int) -> tuple[_Area, ...] | None:
     if _ELSEWHERE.match(value):
-        return ()  # another file: no answer changes it, and its last result is all that there is
+        return ()  # another file: no answer changes it, and only its cached result is available
     area = _area(value, sheet)
     if area is not None:
         return (area,)
@@ -184,13 +184,13 @@ def _of_operand(value: str, sheet: str, names: Mapping[str, str], depth: int) ->
 
 
 def _area(reference: str, sheet: str) -> _Area | None:
-    """Return the area of a reference; whole rows and columns reach to the edge of the sheet."""
+    """Parse a range reference; whole rows and columns extend to the edge of the sheet."""
     match = _AREA.fullmatch(reference)
     if match is None or not (match["left"] or match["top"]) or ":" in (match["sheet"] or ""):
         return None
     whole = not (match["left"] and match["top"])
     if whole and not (match["right"] or match["bottom"]):
-        return None  # a word or a number, no reference
+        return None  # a name or a number, not a reference
     named = (match["sheet"] or sheet).strip("'").replace("''", "'").casefold()
     top = int(match["top"] or 1)
     left = column_number(match["left"].upper()) if match["left"] else 0

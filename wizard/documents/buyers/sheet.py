@@ -1,4 +1,4 @@
-"""Where rows, cells and formulas stand in the text of a buyer's sheet, byte by byte."""
+"""Locate the rows, cells and formulas in the XML of a buyer's sheet by byte offset."""
 
 from __future__ import annotations
 
@@ -13,12 +13,12 @@ REFERENCE = re.compile(r"([A-Z]{1,3})(\d+)")
 
 
 def unfillable(reason: object) -> FileFault:
-    """Return the fault of a buyer's file that is not of the form that was read."""
+    """Return the fault for a buyer's file that lacks the structure found when it was imported."""
     return FileFault.inside(Text("the answers cannot be written to this file ({error})", error=str(reason)))
 
 
 def column_name(column: int) -> str:
-    """Return the letters of a column, counted from 0.
+    """Convert a zero-based column index to letters.
 
     Examples
     --------
@@ -33,7 +33,7 @@ def column_name(column: int) -> str:
 
 
 def column_number(letters: str) -> int:
-    """Return the column of its letters, counted from 0."""
+    """Convert column letters to a zero-based index."""
     number = 0
     for letter in letters:
         number = number * 26 + ord(letter) - ord("A") + 1
@@ -42,17 +42,17 @@ def column_number(letters: str) -> int:
 
 @dataclass
 class Formula:
-    """A formula as the file has it: of a shared one only the first cell has the words."""
+    """A formula as stored in the file; only the first cell of a shared formula has its text."""
 
     text: str
     shared: str | None
     array: str
-    """Cells that an array formula fills."""
+    """The range that an array formula fills."""
 
 
 @dataclass
 class SheetCell:
-    """A cell: where its text begins and ends, and where its value stands in it."""
+    """The byte offsets of a cell element and of its value."""
 
     start: int
     end: int
@@ -68,13 +68,13 @@ class SheetRow:
     number: int
     start: int
     content: int
-    """Where its first cell may stand; -1 for a row that closes itself."""
+    """The offset at which its cells start; -1 for a self-closing row."""
     end: int
     cells: dict[int, SheetCell] = field(default_factory=dict)
 
 
 class BuyerSheet:
-    """Where rows and cells stand in the text of a sheet."""
+    """An index of the byte offsets of the rows and cells in a sheet's XML."""
 
     def __init__(self, content: bytes) -> None:
         self.content = content
@@ -82,7 +82,7 @@ class BuyerSheet:
         self.protected = False
         self.merged: list[str] = []
         self.lists: list[tuple[str, str]] = []
-        """Areas of choices with their formula."""
+        """The list-validated ranges with their formulas."""
         self.columns: list[tuple[int, int, str]] = []
         self.data_end = -1
         self.formulas = 0
@@ -100,7 +100,7 @@ class BuyerSheet:
             raise unfillable(error) from error
 
     def _tag_end(self) -> int:
-        """Return where the tag ends that begins here."""
+        """Return the end offset of the tag at the parser's current position."""
         at, quote = self._parser.CurrentByteIndex, b""
         while True:
             sign = self.content[at : at + 1]
@@ -174,7 +174,7 @@ class BuyerSheet:
             self.data_end = here
 
     def _closed(self, at: int) -> int:
-        """Return the end of an element without content that begins here."""
+        """Return the end offset of the empty element that starts at ``offset``."""
         return self.content.index(b">", at) + 1
 
     def _closing(self, at: int) -> bytes:

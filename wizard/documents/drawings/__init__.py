@@ -1,1 +1,1 @@
-"""Pictures of a design as scenes, which screen and paper draw alike."""
+"""Drawings of a design as scenes, rendered identically on screen and on paper."""

@@ -1,7 +1,7 @@
-"""One site of a topology picture: switches above, a line for each network of each switch, machines below.
+"""Lays out one site of a topology drawing: switches on top, a lane per network and switch, machines below.
 
-Every rack unit has the same height, whatever stands in it. Few machines stand side by side; many stand in columns, with
-the cables to both sides of them.
+All rack units are drawn at the same height. A few machines are placed in a row; many are stacked in columns with cables
+on both sides.
 """
 
 from __future__ import annotations
@@ -31,22 +31,22 @@ UNIT = 14.0
 """Height of a rack unit in points."""
 _LANE, _GAP, _HEAD = 4.6, 8.0, 13.0
 _CLOSE = 5.0
-"""Gap between devices whose names need the room."""
+"""Reduced gap, used when device names need the space."""
 _NARROW, _WIDEST = 66.0, 168.0
-"""Width of a machine that stands beside others."""
+"""Width limits of a machine in a row."""
 _NAMED = 58.0
-"""Least width of a machine beside others that shows its name."""
+"""Minimum width at which a machine in a row shows its name."""
 _DENSE = 46.0
-"""Width of a machine in a column where many must have room: enough for its name."""
+"""Machine width in a dense column layout: just enough for the name."""
 _DETAILED = 88.0
-"""Width from which the parts of each machine stand below it."""
+"""Minimum width at which each machine's parts are listed below it."""
 _MOST_DIRECT = 16
 _ARC = 12
 
 
 @dataclass(eq=False)
 class _Lane:
-    """The cables of one network that end at one switch."""
+    """A horizontal line that bundles one network's cables to one switch."""
 
     top: Device
     network: str
@@ -57,7 +57,7 @@ class _Lane:
 
 @dataclass
 class Block:
-    """A site while it is laid out; what it draws lies in layers, words on top."""
+    """Lays out one site and collects its shapes in layers, with labels on top."""
 
     ground: Ground
     voice: Voice
@@ -72,14 +72,14 @@ class Block:
     areas: list[Area] = field(default_factory=list)
 
     def wanted(self) -> float:
-        """Return the width that shows the names of what stands side by side: above, and machines cabled directly."""
+        """Return the width needed to show all names in the top row and in a row of directly cabled machines."""
         among = any(wire.start.machine and wire.end.machine for wire in self.ground.wires)
         machines = len(self.ground.machines)
         above = sum(name_width(top, self.measure) + _CLOSE for top in self.ground.tops) - _CLOSE
         return max(above, machines * (_NAMED + _GAP) - _GAP if among and machines <= _MOST_DIRECT else 0.0)
 
     def lay_out(self, x: float, y: float, width: float) -> float:
-        """Give everything its place from ``x`` and ``y`` on, draw it, and return where it ends."""
+        """Position and draw the site starting at ``x``, ``y``; return its bottom edge."""
         if self.ground.name:
             y = self._head(x, y, width)
         lanes = self._lanes()
@@ -105,7 +105,7 @@ class Block:
 
     def _head(self, x: float, y: float, width: float) -> float:
         name = fit(self.ground.name, width, TITLE, "semibold", self.measure)
-        # A cable to another site passes behind the name.
+        # Mask inter-site cables that pass behind the name.
         self.boxes.append(Rect(x - 3, y - 1, self.measure(name, TITLE, "semibold") + 6, 12.5, "surface"))
         self.above.append(Label(x, y + 8, name, TITLE, "ink", "semibold"))
         if self.ground.note:
@@ -127,7 +127,7 @@ class Block:
         return sorted(found.values(), key=lambda lane: tops.index(lane.top))
 
     def _tops(self, x: float, y: float, width: float, lanes: Sequence[_Lane]) -> float:
-        """Place what machines are plugged into in a row, with the cables among it as brackets above."""
+        """Place switches and other non-machine devices in a row, with their interconnections as brackets above."""
         tops = self.ground.tops
         if not tops:
             return y
@@ -144,7 +144,7 @@ class Block:
         return max(top.y + top.height for top in tops)
 
     def _places(self, x: float, width: float, row: Sequence[Device]) -> Iterator[tuple[Device, float, float]]:
-        """Yield devices side by side with place and width: each has room for its name, where there is any."""
+        """Yield each device with its x and width, leaving room for its name where possible."""
         needs = [name_width(device, self.measure) for device in row]
         gap = _GAP if sum(needs) + _GAP * (len(row) - 1) <= width else _CLOSE
         free = width - gap * (len(row) - 1)
@@ -169,7 +169,7 @@ class Block:
     # --- machines ---------------------------------------------------------------------------------------------------
 
     def _columns(self, width: float, direct: Sequence[Wire]) -> list[list[Device]]:
-        """Share machines out: one each where they have room side by side, else columns of about equal height."""
+        """Return one column per machine if all fit in a row, otherwise columns of about equal height."""
         machines = self.ground.machines
         if len(machines) * (_NARROW + _GAP) <= width + _GAP or (direct and len(machines) <= _MOST_DIRECT):
             return [[machine] for machine in machines]
@@ -188,7 +188,7 @@ class Block:
         return UNIT * (machine.units or 1) + 5
 
     def _row(self, x: float, y: float, width: float, lanes: Sequence[_Lane], machines: Sequence[Device]) -> float:
-        """Place machines side by side; cables come from above."""
+        """Place machines side by side, cabled from above."""
         taken: dict[_Lane, list[float]] = {lane: [] for lane in lanes}
         for machine in machines:
             machine.height, machine.inset = UNIT * (machine.units or 1), 5.0
@@ -209,7 +209,7 @@ class Block:
         used = {round(at) for places in taken.values() for at in places}
         for lane in lanes:
             role, dash = self.look[lane.network]
-            while round(lane.port) in used:  # lines that lie on each other would look like one
+            while round(lane.port) in used:  # Overlapping lines would look like one.
                 lane.port += 2.5
             used.add(round(lane.port))
             edge = lane.top.y + lane.top.height
@@ -222,7 +222,7 @@ class Block:
     def _stacks(
         self, x: float, y: float, width: float, lanes: Sequence[_Lane], columns: Sequence[Sequence[Device]]
     ) -> float:
-        """Place machines in columns, each with its own lines down to both sides."""
+        """Place machines in columns, each with vertical cable risers on both sides."""
         slot = (width + _GAP) / len(columns)
         taken: dict[_Lane, list[float]] = {lane: [] for lane in lanes}
         bottom = y
@@ -247,7 +247,7 @@ class Block:
         return bottom
 
     def _sides(self, lanes: Sequence[_Lane]) -> tuple[list[_Lane], list[_Lane]]:
-        """Return which cables run left and right of a column: those of a pair of switches to either side."""
+        """Split lanes between the left and right of a column; paired switches get opposite sides."""
         sides: tuple[list[_Lane], list[_Lane]] = ([], [])
         tops = [top for top in self.ground.tops if top.kind == "switch"]
         for lane in lanes:
@@ -271,7 +271,7 @@ class Block:
             self.above += ports(middle, y - 0.9, count, 1.8)
 
     def _direct(self, wires: Sequence[Wire], y: float) -> float:
-        """Draw cables from machine to machine as arcs below them: each by itself, without a switch between."""
+        """Draw each switchless machine-to-machine cable as an arc below the machines."""
         deepest = y
         hangs = self._depths(wires)
         for wire, depth in hangs.items():
@@ -284,7 +284,7 @@ class Block:
         return deepest
 
     def _depths(self, wires: Sequence[Wire]) -> dict[Wire, float]:
-        """Return how deep each arc hangs: deeper from farther away, and each of one pair below the other."""
+        """Return each arc's depth: greater for more distant machines, and staggered within a pair."""
         order = self.ground.machines
         seen: dict[frozenset[Device], int] = {}
         depths = {}
@@ -294,7 +294,7 @@ class Block:
         return depths
 
     def _foot(self, device: Device, wire: Wire, depths: dict[Wire, float]) -> tuple[float, float]:
-        """Return where an arc leaves a machine: the deeper the farther out, so that arcs of one side do not cross."""
+        """Return the point where an arc leaves a machine; deeper arcs start farther out so that none cross."""
         mine = []
         for other in depths:
             if device in other.ends:
@@ -304,7 +304,7 @@ class Block:
         place = [other for *_, other in sorted(mine, key=lambda each: each[:2])].index(wire)
         return device.x + device.width * (place + 1) / (len(mine) + 1), device.y + device.height
 
-    # --- words ------------------------------------------------------------------------------------------------------
+    # --- captions ---------------------------------------------------------------------------------------------------
 
     def _roomy(self) -> bool:
         return self.detailed and all(machine.width >= _DETAILED for machine in self.ground.machines)
@@ -322,7 +322,7 @@ class Block:
         return lowest + 2
 
     def _captions(self, devices: Sequence[Device], x: float, y: float, width: float) -> float:
-        """Say once for equal devices what each of them has."""
+        """List the parts once for each run of identical devices."""
         for _, group in groupby(devices, key=lambda machine: (machine.kind, machine.parts)):
             machines = list(group)
             words = f"{span_words(machines, self.voice)}: "
@@ -338,7 +338,7 @@ def _dot(x: float, y: float, role: Role) -> Shape:
 
 
 def _arc(start: tuple[float, float], end: tuple[float, float], depth: float) -> tuple[tuple[float, float], ...]:
-    """Return the points of a curve that hangs from two points."""
+    """Return the points of a curve that sags between two points."""
     points = []
     for step in range(_ARC + 1):
         t = step / _ARC

@@ -1,4 +1,4 @@
-"""The cabling as a drawing: every port of every machine, and the cables between them in the colour of their network."""
+"""The cabling drawing: every port of every machine, with cables coloured by network."""
 
 from __future__ import annotations
 
@@ -14,18 +14,18 @@ from wizard.model.text import Text
 
 MOST_CABLES, MOST_DEVICES = 72, 14
 _LEVELS = 6
-"""Heights of cables between machines side by side."""
+"""Number of distinct heights for cables between devices in the same row."""
 _PORT, _SIZE, _HIGH, _GAP = 5.0, 7.0, 24.0, 10.0
 _LINE = 7.6
-"""From one line of a name to the next, between the edge and the ports."""
+"""Line spacing of a name, which has to fit between the box edge and the ports."""
 _MARGIN, _STEP = 4.0, 16.0
-"""Room beside a name, and the most between two ports."""
+"""Padding beside a name, and the maximum distance between two ports."""
 _MACHINES = ("node", "backup", "tie-breaker", "qdevice")
 
 
 @dataclass
 class _Device:
-    """A box with its ports in the order in which cables name them."""
+    """A device's box with the ports that its cables use."""
 
     name: str
     above: bool
@@ -41,7 +41,7 @@ class _Device:
 def cable_scene(
     runs: Sequence[CableRun], name: Callable[[str], str], voice: Voice, measure: Measure, width: float = 480.0
 ) -> Scene | None:
-    """Draw machines below, what they are plugged into above; nothing where that would be too small to read."""
+    """Draw machines below the devices they connect to; return ``None`` if too crowded to read."""
     devices = _devices(runs, name)
     if len(runs) > MOST_CABLES or len(devices) > MOST_DEVICES:
         return None
@@ -54,7 +54,7 @@ def cable_scene(
     for run in runs:
         ends = [(devices[end.device], _port(end, run.network)) for end in (run.start, run.end)]
         points = tuple((device.place(port), _HIGH if device.above else _HIGH + depth) for device, port in ends)
-        if points[0][1] == points[1][1]:  # side by side: a bracket, each at a height of its own
+        if points[0][1] == points[1][1]:  # Same row: draw a bracket, each at a different height.
             beside += 1
             reach = 8 + 4 * (beside % _LEVELS)
             y = points[0][1] + (reach if devices[run.start.device].above else -reach)
@@ -70,7 +70,7 @@ def cable_scene(
 
 
 def _devices(runs: Sequence[CableRun], name: Callable[[str], str]) -> dict[str, _Device]:
-    """Return what cables end at: machines stand below, switches and what is there already above."""
+    """Return the cabled devices by key: machines in the bottom row, switches and existing equipment on top."""
     found: dict[str, _Device] = {}
     for run in runs:
         for end in (run.start, run.end):
@@ -88,7 +88,7 @@ def _port(end: PortEnd, network: str) -> tuple[int, int, int, str]:
 
 
 def _lay_out(devices: Sequence[_Device], width: float, measure: Measure) -> None:
-    """Share the width by the number of ports; a device with few of them is still as wide as its name."""
+    """Divide the width by port count, keeping each device at least as wide as its name."""
     free = width - _GAP * (len(devices) - 1)
     widths = _widths(devices, free, measure)
     x = (width - sum(widths) - _GAP * (len(devices) - 1)) / 2
@@ -124,7 +124,7 @@ def _draw(device: _Device, y: float, measure: Measure) -> list[Shape]:
 
 
 def cable_words(runs: Sequence[CableRun], name: Callable[[str], str], voice: Voice) -> str:
-    """Say between which machines how many cables of which network run, for those who do not see it."""
+    """Return the drawing's alt text: cable counts by device pair and network."""
     counts: dict[tuple[str, str, str], int] = {}
     for run in runs:
         key = (name(run.start.device), name(run.end.device), voice.name(NETWORKS, run.network))

@@ -1,4 +1,4 @@
-"""The capacity bar: from raw to what is promised, with what is needed marked."""
+"""The capacity bar: raw capacity broken down to usable capacity, with a mark at the demand."""
 
 from __future__ import annotations
 
@@ -12,9 +12,9 @@ _TITLE, _BAR_TOP, _BAR, _SIZE = 12.0, 18.0, 20.0, 7.0
 
 
 def capacity_scene(storage: Storage, voice: Voice, measure: Measure, width: float = 480.0) -> Scene:
-    """Draw usable space, the reserve for failures and balance, and further copies, true to scale.
+    """Draw usable space, the failure and balancing reserve, and redundant copies, to scale.
 
-    The mark of what is needed stands on the same scale, as one copy of the data. Each pool has a bar of its own.
+    The demand mark uses the same scale and counts one copy of the data. Each pool has its own bar.
     """
     pools, shapes, bottom = _pools(storage), list[Shape](), 0.0
     for pool in pools:
@@ -55,7 +55,7 @@ def _bar(storage: Storage, above: float, voice: Voice, measure: Measure, width: 
 
 
 def capacity_segments(storage: Storage, voice: Voice) -> list[tuple[Role, int, str, Role]]:
-    """Return the parts of the bar: colour, size, name, and colour of words in it. Their sum is the raw capacity."""
+    """Return each segment's fill colour, size, name and text colour. The sizes add up to the raw capacity."""
     if not storage.raw_bytes:
         return [("accent", storage.usable_bytes, voice.say(Text("usable")), "paper")]
     parts: list[tuple[Role, int, str, Role]] = [
@@ -72,7 +72,7 @@ def capacity_segments(storage: Storage, voice: Voice) -> list[tuple[Role, int, s
 
 
 def capacity_words(storage: Storage, voice: Voice) -> str:
-    """Say what the bars show, for those who do not see them."""
+    """Return the alt text of the capacity bars."""
     pools = _pools(storage)
     told = [_bar_words(pool, voice) for pool in pools]
     if len(pools) == 1:

@@ -1,4 +1,4 @@
-"""Charts: how the demand grows into what there is, where the money goes, and what moves the price."""
+"""Charts of demand growth, cost breakdown and price sensitivity."""
 
 from __future__ import annotations
 
@@ -13,23 +13,23 @@ from wizard.model.text import Text
 
 _SIZE = 7.0
 _PITCH = 8.0
-"""Distance of two bars of one input: their amounts may stand on the same side."""
+"""Distance between the two bars of one input, whose labels may be on the same side."""
 _AMOUNT = 74.0
-"""Room for an amount beside the end of a bar."""
+"""Space for the amount at the end of a bar."""
 _COLOURS: tuple[Role, ...] = ("accent", "blue", "amber", "violet", "slate", "red")
 _DASHES: tuple[tuple[float, ...], ...] = ((), (6, 2), (2, 2), (6, 2, 1, 2), (1, 2), (9, 3))
 
 
 @dataclass(frozen=True, slots=True)
 class Growth:
-    """A demand as shares of what there is for it: one for each year from today on."""
+    """A resource's demand as a share of capacity, one value per year starting today."""
 
     name: str
     shares: tuple[Fraction, ...]
 
 
 def growth_scene(lines: Sequence[Growth], horizon: int, voice: Voice, measure: Measure, width: float = 480.0) -> Scene:
-    """Draw each demand over the years, with what there is as a line across and the horizon as one down."""
+    """Draw each demand over the years, with a horizontal capacity line and a vertical planning horizon."""
     years = max((len(line.shares) for line in lines), default=1) - 1
     left, top, height = 38.0, 14.0, 120.0
     plot = width - left - 108
@@ -59,7 +59,7 @@ def growth_scene(lines: Sequence[Growth], horizon: int, voice: Voice, measure: M
 
 
 def _curves(lines: Sequence[Growth], place, x: float, room: float, measure: Measure) -> list[Shape]:  # type: ignore[no-untyped-def]
-    """Draw the lines with their names at the end; names that would overlap move apart."""
+    """Draw the curves with a label at each end, moving labels apart where they would overlap."""
     shapes: list[Shape] = []
     ends = []
     for number, line in enumerate(lines):
@@ -75,7 +75,7 @@ def _curves(lines: Sequence[Growth], place, x: float, room: float, measure: Meas
 
 
 def growth_title(plans_failure: bool) -> Text:
-    """Say what the lines are shares of."""
+    """Return the caption of the growth chart."""
     if plans_failure:
         return Text(
             "Demand as a share of capacity, allowing for the planned failure; above 100 %, capacity is exceeded"
@@ -84,7 +84,7 @@ def growth_title(plans_failure: bool) -> Text:
 
 
 def growth_words(lines: Sequence[Growth], horizon: int, plans_failure: bool, voice: Voice) -> str:
-    """Say what the chart shows, for those who do not see it."""
+    """Return the alt text of the growth chart."""
     said = "; ".join(
         voice.say(
             Text(
@@ -108,7 +108,7 @@ def growth_words(lines: Sequence[Growth], horizon: int, plans_failure: bool, voi
 
 
 def cost_scene(parts: Sequence[tuple[str, Decimal]], voice: Voice, measure: Measure, width: float = 480.0) -> Scene:
-    """Draw amounts as bars below each other, true to scale, the share of the sum behind each."""
+    """Draw amounts as horizontal bars to scale, each labelled with its share of the total."""
     total = sum((amount for _, amount in parts), Decimal(0)) or Decimal(1)
     largest = max((amount for _, amount in parts), default=Decimal(1)) or Decimal(1)
     name_width, amount_width = 140.0, 130.0
@@ -127,14 +127,14 @@ def cost_scene(parts: Sequence[tuple[str, Decimal]], voice: Voice, measure: Meas
 
 
 def cost_words(parts: Sequence[tuple[str, Decimal]], voice: Voice) -> str:
-    """Say what the bars show, for those who do not see them."""
+    """Return the alt text of the cost breakdown chart."""
     said = "; ".join(f"{name}: {voice.money(amount)}" for name, amount in parts)
     return voice.say(Text("Bar chart of the parts of the total, to scale and in order: {parts}.", parts=said))
 
 
 @dataclass(frozen=True, slots=True)
 class Swing:
-    """How the price changes with less and with more of something. None where there is no design then."""
+    """The price change for a lower and a higher input value; ``None`` where no design is possible."""
 
     name: str
     less: Decimal | None
@@ -142,7 +142,7 @@ class Swing:
 
 
 def swing_scene(swings: Sequence[Swing], voice: Voice, measure: Measure, width: float = 480.0) -> Scene:
-    """Draw the changes of the price to both sides of a line in the middle: what makes it cheaper to the left."""
+    """Draw a tornado chart of price changes, with savings to the left of the centre line."""
     widest = max([Decimal(1), *(abs(each) for one in swings for each in (one.less, one.more) if each is not None)])
     names, room = 150.0, (width - 150.0) / 2 - _AMOUNT
     middle = names + room + _AMOUNT
@@ -162,7 +162,7 @@ def swing_scene(swings: Sequence[Swing], voice: Voice, measure: Measure, width: 
 
 
 def _legend(entries: Sequence[tuple[Text, Role]], voice: Voice, measure: Measure) -> list[Shape]:
-    """Say what the colours of the bars stand for, upper bar first."""
+    """Draw the legend of the bar colours, upper bar first."""
     shapes: list[Shape] = []
     x = 0.0
     for text, role in entries:
@@ -173,7 +173,7 @@ def _legend(entries: Sequence[tuple[Text, Role]], voice: Voice, measure: Measure
 
 
 def _sides(one: Swing) -> tuple[bool, bool]:
-    """Whether the words for less and for more stand at the left: each amount on its side, the rest opposite."""
+    """Return whether the lower and higher labels go on the left: by sign, or else opposite the other."""
     less = None if not one.less else one.less < 0
     more = None if not one.more else one.more < 0
     if less is None:
@@ -201,7 +201,7 @@ def _swing(
 
 
 def change_words(amount: Decimal, voice: Voice) -> str:
-    """Write how much a price changes."""
+    """Format a price change with its sign, or as “unchanged”."""
     if not amount:
         return voice.say(Text("unchanged"))
     return voice.money(amount, signed=True)

@@ -1,4 +1,4 @@
-"""Costs over the years: a stacked bar for each year, cumulated, and beside it what staying as it is costs."""
+"""Chart of cumulative costs: a stacked bar per year, next to the cost of the status quo."""
 
 from __future__ import annotations
 
@@ -21,11 +21,11 @@ COST_COLOURS: dict[CostKey, Role] = {
     "expansion": "accent-soft",
     "today": "line",
 }
-"""What each kind of cost is drawn in, on paper and in the workbook."""
+"""The colour of each cost category in documents and in the workbook."""
 
 
 def costs_scene(costs: YearlyCosts, voice: Voice, measure: Measure, width: float = 480.0) -> Scene:
-    """Draw what was spent until the end of each year."""
+    """Draw the cumulative costs at the end of each year."""
     highest = max(costs.total, costs.today_total or ZERO, Decimal(1))
     step = width / costs.years
     bar = min(step * (0.32 if costs.today else 0.5), 60.0)
@@ -89,7 +89,7 @@ def _legend(costs: YearlyCosts, voice: Voice, measure: Measure, width: float, y:
 
 
 def costs_words(costs: YearlyCosts, voice: Voice) -> str:
-    """Say what the bars show, for those who do not see them."""
+    """Return the alt text of the cumulative cost chart."""
     ends = []
     for year in range(costs.years):
         spent = sum((costs.in_year(costs.rows, each) for each in range(year + 1)), ZERO)

@@ -1,4 +1,4 @@
-"""A device of a topology picture, as high as it is in the rack: its name, and its drives as small rectangles."""
+"""Draws a device of a topology drawing at its rack height, with its name and its drives."""
 
 from __future__ import annotations
 
@@ -7,27 +7,27 @@ from wizard.documents.drawings.plan import Device
 from wizard.documents.drawings.scene import Label, Measure, Rect, Role, Shape, fit, fit_first
 
 _PLAIN = ("switch", "given")
-"""What shows nothing but its name."""
+"""Device kinds that show only their name."""
 _MARGIN = 2.5
-"""Room beside the name of what stands above."""
+"""Padding beside the name of a device in the top row."""
 _COUNTED = 24.0
-"""Room beside a name for one drive and the number of all."""
+"""Space beside a name for one drive symbol and the drive count."""
 _LONGEST = 40
 _SLOT, _STEP, _HIGH = 3.2, 4.4, 7.0
 _BASE = 10.9
-"""Base line of the name below the upper edge, with room for the ports above it."""
+"""Distance of the name's baseline from the top edge, leaving room for the ports."""
 _TALL = 20.0
-"""Height from which the drives stand below the name instead of beside it."""
+"""Minimum device height for drawing the drives below the name instead of beside it."""
 
 
 def draw_device(device: Device, measure: Measure) -> list[Shape]:
-    """Draw a device; what has no height in the rack, or none that is known, has a dashed outline."""
+    """Draw a device, with a dashed outline if it is not rack-mounted or its height is unknown."""
     edge: Role = "accent" if device.kind == "node" else "slate"
     fill: Role = "surface" if device.kind in _PLAIN else "paper"
     place = (device.x, device.y, device.width, device.height)
     dash = () if device.units else (3.0, 2.0)
     shapes: list[Shape] = []
-    if device.stands_for > 1:  # equal machines that one stands for
+    if device.stands_for > 1:  # Draw a stack for several identical machines.
         shapes += [Rect(device.x + n, device.y + n, *place[2:], "paper", edge, 2.5, 0.8) for n in (4.0, 2.0)]
     shapes.append(Rect(*place, fill, edge, 2.5, 0.9, dash))
     if device.kind in _PLAIN:
@@ -42,15 +42,15 @@ def draw_device(device: Device, measure: Measure) -> list[Shape]:
         room -= taken + 4 if drives else 0.0
     words = fit(device.title, max(room, 8.0), SMALL, "semibold", measure)
     if words != device.title and device.kind == "node" and device.stands_for == 1:
-        words = device.title.rpartition(" ")[2]  # the number says more than the first letters
+        words = device.title.rpartition(" ")[2]  # The number is more informative than a truncated name.
     return [*shapes, Label(left, device.y + _BASE, words, SMALL, "ink", "semibold"), *drives]
 
 
 def name_width(device: Device, measure: Measure) -> float:
-    """Return the width in which the name of a device can be read, with the drives of a flat one beside it."""
+    """Return the width needed for a device's name, including the drives beside it on a 1U device."""
     if device.kind in _PLAIN:
         words = device.title[:_LONGEST]
-        on_one = device.kind == "switch"  # as high as it is in the rack: a second line has no room
+        on_one = device.kind == "switch"  # A switch is drawn at rack height, too low for a second line.
         needed = measure(words, SMALL, "semibold") if on_one else least_width(words, SMALL, "semibold", measure)
         return needed + 2 * _MARGIN
     beside = _COUNTED if device.drives and (device.units or 1) == 1 else 0.0
@@ -58,7 +58,7 @@ def name_width(device: Device, measure: Measure) -> float:
 
 
 def name_height(device: Device, measure: Measure) -> float:
-    """Return the height that the name needs in the width that there is."""
+    """Return the height that the name needs at the device's current width."""
     return LEADING * len(_lines(device, measure)) + 3
 
 
@@ -70,7 +70,7 @@ def _lines(device: Device, measure: Measure) -> list[str]:
 
 
 def _named(device: Device, measure: Measure) -> list[Shape]:
-    """Write the name of something that stands above into its middle."""
+    """Draw the name of a top-row device at its centre."""
     lines = _lines(device, measure)
     middle = device.x + device.width / 2
     first = device.y + device.height / 2 + 2.5 - LEADING * (len(lines) - 1) / 2
@@ -81,7 +81,7 @@ def _named(device: Device, measure: Measure) -> list[Shape]:
 
 
 def _drives(device: Device, x: float, room: float, measure: Measure) -> list[Shape]:
-    """Return one rectangle for each drive, or one and their number where they have no room."""
+    """Draw a rectangle per drive, or one rectangle and the count if they do not fit."""
     if not device.drives:
         return []
     y = device.y + (device.height - _HIGH - 3 if device.height >= _TALL else (device.height - _HIGH) / 2 + 0.8)

@@ -1,4 +1,4 @@
-"""The machines after an extension: those that stay in grey, whatever is new in colour."""
+"""Drawing of the machines after an extension: existing ones in grey, additions in colour."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ _GAP, _LINE, _SIZE = 8.0, 12.0, 7.0
 
 @dataclass(frozen=True, slots=True)
 class Card:
-    """Equal machines: what they are afterwards, and what of it is put into them."""
+    """A group of identical machines: their final specification and the parts added to them."""
 
     count: int
     name: str
@@ -31,17 +31,17 @@ class Card:
 
     @property
     def title(self) -> str:
-        """Its name, with the number where there are several."""
+        """The name, prefixed with the count if there are several machines."""
         return self.name if self.count == 1 else f"{self.count} × {self.name}"
 
 
 def drive_words(server: Server, voice: Voice) -> str:
-    """Say the drives of a server as they are sold."""
+    """Format a server's drives by count and size in decimal TB, as sold."""
     return ", ".join(f"{one.count} × {voice.number(Fraction(one.size, TB))}\u00a0TB" for one in server.drives)
 
 
 def cards(way: Extension, today: Sequence[Server], voice: Voice) -> list[Card]:
-    """Return what stays, and then what is bought."""
+    """Return cards for the retained servers, followed by the new ones."""
     kept = [_kept(one, today, voice) for one in way.kept]
     if not today:
         kept = [Card(1, voice.say(Text("Existing servers")), False, (voice.say(Text("unchanged")),))]
@@ -51,7 +51,7 @@ def cards(way: Extension, today: Sequence[Server], voice: Voice) -> list[Card]:
 def _kept(server: Server, today: Sequence[Server], voice: Voice) -> Card:
     size = f"{voice.counted(server.cores, 'cores')}, {voice.size(server.memory)}"
     lines = (voice.say(Text("stays")), size, drive_words(server, voice))
-    # Of servers that cannot be told apart only the bill says what goes into them.
+    # If the servers cannot be told apart, only the bill lists their upgrades.
     same = (
         one for one in today if (one.name, one.cores) == (server.name, server.cores) and one.site in (None, server.site)
     )
@@ -82,7 +82,7 @@ def _bought(nodes: NodeSet, voice: Voice) -> Card:
 
 
 def extension_scene(every: Sequence[Card], voice: Voice, measure: Measure, width: float = 480.0) -> Scene:
-    """Draw a card for each machine, or for each kind where there are many; the new ones are never left out."""
+    """Draw a card per machine, or per type if there are many; new machines are always shown."""
     shown = list(every)
     if sum(one.count for one in every) <= _ONE_BY_ONE:
         shown = [replace(one, count=1) for one in every for _ in range(one.count)]
@@ -112,5 +112,5 @@ def _card(one: Card, box: Rect, measure: Measure) -> Iterator[Shape]:
 
 
 def extension_words(every: Sequence[Card]) -> str:
-    """Say what the cards show, for those who do not see them."""
+    """Return the alt text of the machine cards."""
     return " ".join(f"{one.title}: {', '.join((*one.lines, *one.added))}." for one in every[-_MOST:])

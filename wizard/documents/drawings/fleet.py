@@ -1,4 +1,4 @@
-"""The sites of a fleet side by side, each with its machines, all under Datacenter Manager."""
+"""Lays out the sites of a fleet in a grid below Datacenter Manager."""
 
 from __future__ import annotations
 
@@ -14,17 +14,17 @@ from wizard.model.text import Text
 
 _GAP, _SPINE, _HEAD, _INSET, _BETWEEN = 8.0, 12.0, 16.0, 7.0, 15.0
 _WIDE, _NARROW = 148.0, 88.0
-"""Width of a site that shows its parts well, and the least one."""
+"""Preferred and minimum width of a site."""
 _FOOT = 60.0
-"""Room for the legend below."""
+"""Space reserved for the legend."""
 
 
 def fleet_cells(
     grounds: Sequence[Ground], voice: Voice, measure: Measure, look: dict[str, Style], width: float, room: float
 ) -> tuple[list[Block], float, bool]:
-    """Lay out all sites in as many columns as they need; return them and where they end.
+    """Lay out the sites in as many columns as needed; return the layouts and their bottom edge.
 
-    The last value says whether one site stands for several, which is so where all of them have no room.
+    The third value is true if identical sites were merged for lack of space.
     """
     fewest, most = (max(int((width - _SPINE + _GAP) // (each + _GAP)), 1) for each in (_WIDE, _NARROW))
     for shown in (list(grounds), _alike(grounds, voice)):
@@ -45,7 +45,7 @@ def fleet_cells(
 
 
 def _alike(grounds: Sequence[Ground], voice: Voice) -> list[Ground]:
-    """Return one site for all that have the same machines and cables."""
+    """Return one representative for each set of sites with the same machines and cables."""
     groups: dict[tuple[object, ...], list[Ground]] = {}
     for ground in grounds:
         devices = [(device.kind, device.title, device.parts, device.units) for device in ground.devices]
@@ -63,7 +63,7 @@ def _alike(grounds: Sequence[Ground], voice: Voice) -> list[Ground]:
 def _lay_out(
     grounds: Sequence[Ground], voice: Voice, measure: Measure, look: dict[str, Style], width: float, columns: int
 ) -> tuple[list[Block], float]:
-    """Place sites in rows, each row as high as its highest site, with a line from the common manager to each."""
+    """Place sites in rows of uniform height, each site connected to the common manager."""
     cell = min((width - _SPINE - _GAP * (columns - 1)) / columns, 2 * _WIDE)
     blocks: list[Block] = []
     head = Block(Ground(""), voice, measure, look)
@@ -88,7 +88,7 @@ def _lay_out(
 
 
 def _rows(blocks: Sequence[Block], columns: int, cell: float) -> list[list[tuple[Block, float, float]]]:
-    """Share sites out to rows, with place and width; one whose machines need it is two columns wide."""
+    """Split sites into rows with x and width; a site spans two columns if its machines need it."""
     rows: list[list[tuple[Block, float, float]]] = [[]]
     used = 0
     for block in blocks:

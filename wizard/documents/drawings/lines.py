@@ -1,4 +1,4 @@
-"""How the lines of networks look, the same in every drawing: a colour and a dash of their own, and the legend."""
+"""Helpers shared by all drawings: network line styles, legends, text wrapping and ports."""
 
 from __future__ import annotations
 
@@ -8,9 +8,9 @@ from wizard.documents.drawings.scene import Label, Line, Measure, Rect, Role, Sh
 
 Style = tuple[Role, tuple[float, ...]]
 SMALL, TITLE, LEADING = 7.0, 8.0, 9.2
-"""Sizes of the type scale, and the height of a line of small text."""
+"""Font sizes, and the line height of small text."""
 ON_EDGE = 1.3
-"""Half a port: it sits on the edge of its device, clear of the name inside."""
+"""Half the port size: a port straddles the edge of its device, clear of the name inside."""
 _KNOWN: Mapping[str, Style] = {
     "ceph": ("accent", ()),
     "ceph-public": ("accent", ()),
@@ -40,7 +40,7 @@ _FURTHER: Sequence[Style] = (
 
 
 def styles(networks: Iterable[str]) -> dict[str, Style]:
-    """Return the line of each network; those that nobody knows by name take what is left in turn."""
+    """Return each network's line style; unknown networks cycle through the fallback styles."""
     found: dict[str, Style] = {}
     others = 0
     for network in dict.fromkeys(networks):
@@ -55,7 +55,7 @@ def styles(networks: Iterable[str]) -> dict[str, Style]:
 def draw_legend(
     entries: Sequence[tuple[Role, tuple[float, ...], str]], width: float, y: float, measure: Measure
 ) -> tuple[list[Shape], float]:
-    """Write what each line means, in as many rows as needed; return the shapes and where they end."""
+    """Draw the legend in as many rows as needed; return its shapes and bottom edge."""
     shapes: list[Shape] = []
     x = 0.0
     for role, dash, text in entries:
@@ -70,7 +70,7 @@ def draw_legend(
 
 
 def wrapped(parts: Sequence[str], width: float, size: float, measure: Measure, between: str = " · ") -> list[str]:
-    """Set parts behind each other, as many on a line as have room."""
+    """Join the parts into lines, as many per line as fit."""
     lines: list[str] = []
     for part in parts:
         longer = f"{lines[-1]}{between}{part[:400]}" if lines else part
@@ -82,7 +82,7 @@ def wrapped(parts: Sequence[str], width: float, size: float, measure: Measure, b
 
 
 def two_lines(words: str, room: float, size: float, weight: Weight, measure: Measure) -> list[str]:
-    """Set a name on one line, or on two of about equal length where that shows all of it; else cut it."""
+    """Fit a name on one line, or on two balanced lines if that shows all of it; otherwise truncate it."""
     if measure(words, size, weight) <= room or " " not in words:
         return [fit(words, room, size, weight, measure)]
     best = min(_halves(words), key=lambda pair: max(measure(half, size, weight) for half in pair))
@@ -96,15 +96,15 @@ def least_width(words: str, size: float, weight: Weight, measure: Measure) -> fl
 
 
 def _halves(words: str) -> list[tuple[str, str]]:
-    """Return the ways to set a name on two lines; the first of them is to leave it on one."""
+    """Return every split of a name into two lines; the first leaves it on one line."""
     pieces = words.split(" ")
     return [(" ".join(pieces[:at]), " ".join(pieces[at:])) for at in range(len(pieces))]
 
 
 def shared_widths(needs: Sequence[float], free: float, most: float, shares: Sequence[float] = ()) -> list[float]:
-    """Share a width out equally, or by shares, but give each at least what it needs where that is possible.
+    """Divide a width equally or by ``shares``, giving each item at least its minimum where possible.
 
-    ``most`` is the width of one share at most.
+    ``max_share_width`` limits the width of one share.
     """
     shares = shares or [1.0] * len(needs)
     if needs and sum(needs) > free:
@@ -120,7 +120,7 @@ def shared_widths(needs: Sequence[float], free: float, most: float, shares: Sequ
 
 
 def ports(x: float, y: float, count: int, size: float = 2.6) -> list[Shape]:
-    """Draw a small square for each port, side by side around a point."""
+    """Draw a row of small squares, one per port, centred on ``x``."""
     shown = min(count, 8)
     left = x - (shown * (size + 0.9) - 0.9) / 2
     return [Rect(left + n * (size + 0.9), y, size, size, "paper", "slate", 0.4, 0.5) for n in range(shown)]

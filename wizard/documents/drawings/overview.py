@@ -1,4 +1,4 @@
-"""What is offered, for a reader who knows no terms: a few kinds of machines, and what each is for."""
+"""An overview drawing for non-technical readers: groups of machines and their purpose."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ _STACK, _MOST = 3, 6
 
 @dataclass(frozen=True, slots=True)
 class Group:
-    """Machines with one purpose; the ``main`` ones are in colour."""
+    """Machines with a common purpose; a ``highlighted`` group is drawn in colour."""
 
     count: int
     name: str
@@ -41,7 +41,7 @@ def overview_scene(groups: Sequence[Group], measure: Measure) -> Scene:
 
 
 def _machines(group: Group, middle: float) -> Iterator[Shape]:
-    """Draw their fronts in one stack or two; of many, the name says the number."""
+    """Draw a group's front panels in one or two stacks; for a large group the label gives the count."""
     stacks = 1 if group.count <= _STACK else 2
     wide = _WIDE if stacks == 1 else _WIDE * 2 / 3
     fill: Role = "accent-soft" if group.main else "paper"

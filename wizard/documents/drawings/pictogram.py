@@ -1,4 +1,4 @@
-"""A few machines on a line: what a kind of infrastructure looks like, before anything is sized."""
+"""Pictograms that show a kind of infrastructure before anything is sized."""
 
 from __future__ import annotations
 
@@ -9,17 +9,17 @@ from typing import Final, Literal
 from wizard.documents.drawings.scene import Line, Rect, Scene, Shape
 
 Beside = Literal["", "storage", "witness"]
-"""What stands beside the machines: storage that they share, or the vote of a third place."""
+"""An extra symbol next to the machines: shared storage or a witness at a third site."""
 _WIDE, _HIGH, _GAP = 13.0, 15.0, 4.0
 _APART, _CLOSE, _FEW = 12.0, 5.0, 3
-"""Space between places: less where there are more than a few."""
+"""Gap between sites, which is tighter if there are many."""
 _LINE, _TOP = 3.0, 8.0
-"""Where the network runs, and where the machines begin."""
+"""Vertical positions of the network line and of the machines' top edge."""
 HEIGHT: Final = _TOP + _HIGH + 1
 
 
 def pictogram(places: Sequence[int], beside: Beside = "") -> Scene:
-    """Draw so many machines at each place, with the network that they hang on.
+    """Draw the given number of machines at each site, connected by a network line.
 
     Examples
     --------
@@ -44,7 +44,7 @@ def pictogram(places: Sequence[int], beside: Beside = "") -> Scene:
 
 
 def _network(hung: Sequence[Sequence[float]]) -> Iterator[Shape]:
-    """Draw what all hang on; between places it is dashed, and a machine by itself has none."""
+    """Draw the network line, dashed between sites; a single machine has none."""
     everything = [x + _WIDE / 2 for place in hung for x in place]
     if len(everything) == 1:
         return

@@ -1,4 +1,4 @@
-"""What a drawing of a topology shows, before it has any place: the sites, their machines and switches, the cables."""
+"""The content of a topology drawing before layout: sites, machines, switches and cables."""
 
 from __future__ import annotations
 
@@ -22,10 +22,10 @@ _ACROSS = "site"
 
 @dataclass(eq=False)
 class Device:
-    """One machine, switch, or thing that is there already; of equal machines it may stand for several.
+    """A machine, switch or piece of existing equipment; it may represent several identical machines.
 
-    ``units`` is the height in the rack; None is what nobody knows, or what is not ours. The rectangle is set when the
-    drawing is laid out.
+    ``units`` is the rack height, or ``None`` if that is unknown or the device is not part of the offer. Position and
+    size are set during layout.
     """
 
     keys: tuple[str, ...]
@@ -40,17 +40,17 @@ class Device:
     width: float = 0.0
     height: float = 0.0
     inset: float = 12.0
-    """Room left at both sides, for the ports of cables that arrive there."""
+    """Padding on both sides for the ports of incoming cables."""
 
     @property
     def machine(self) -> bool:
-        """Whether it stands below, with the nodes."""
+        """Whether the device is drawn in the lower row, with the nodes."""
         return self.kind in ("node", "extra")
 
 
 @dataclass(frozen=True)
 class Wire:
-    """Equal cables of one network between two devices."""
+    """Identical cables of one network between two devices."""
 
     start: Device
     end: Device
@@ -60,37 +60,37 @@ class Wire:
 
     @property
     def ends(self) -> tuple[Device, Device]:
-        """Both devices."""
+        """The two connected devices."""
         return self.start, self.end
 
 
 @dataclass(eq=False)
 class Ground:
-    """A site with everything that stands there; without a name it is the only one."""
+    """A site with its devices and cables; the name is empty in a single-site design."""
 
     name: str
     note: str = ""
-    """What it is, where that differs from site to site."""
+    """The site's topology, if that differs between sites."""
     sets: tuple[NodeSet, ...] = ()
     devices: list[Device] = field(default_factory=list)
     wires: list[Wire] = field(default_factory=list)
     alike: tuple[str, ...] = ()
-    """Names of further sites that this one stands for."""
+    """Names of the other sites that this one represents."""
 
     @property
     def tops(self) -> list[Device]:
-        """What machines are plugged into."""
+        """The devices in the top row, to which the machines connect."""
         return [device for device in self.devices if not device.machine]
 
     @property
     def machines(self) -> list[Device]:
-        """The nodes, and the machines beside them."""
+        """The nodes and auxiliary machines."""
         return [device for device in self.devices if device.machine]
 
 
 @dataclass(frozen=True)
 class Plan:
-    """All sites of a design, and the cables from one site to another."""
+    """All sites of a design and the cables between them."""
 
     grounds: tuple[Ground, ...]
     across: tuple[Wire, ...] = ()
@@ -104,7 +104,7 @@ class Plan:
 
 
 def plan(design: Design, voice: Voice) -> Plan:
-    """Return what stands where and what is cabled to what; every machine by itself."""
+    """Return the sites, devices and cables of a design, with one device per machine."""
     if design.per_site:
         return Plan(tuple(_fleet(design, voice)))
     heights = _heights(design)
@@ -143,7 +143,7 @@ def _machines(
 
 
 def part_lines(nodes: NodeSet, voice: Voice) -> tuple[str, ...]:
-    """Return the parts of one machine, a short line each."""
+    """Return one short line for each main part of a machine."""
     lines = []
     if nodes.cpu_text and nodes.sockets:
         lines.append(f"{nodes.sockets} × {nodes.cpu_text[:NAME]}")
@@ -159,7 +159,7 @@ def part_lines(nodes: NodeSet, voice: Voice) -> tuple[str, ...]:
 
 
 def _cabled(design: Design, grounds: list[Ground], voice: Voice) -> Plan:
-    """Put switches and what is there already to the machines that are plugged into them, and lay the cables."""
+    """Add switches and existing equipment to the sites of their machines, and create the cables."""
     homes = {key: ground for ground in grounds for device in ground.devices for key in device.keys}
     by_key = {key: device for ground in grounds for device in ground.devices for key in device.keys}
     given: dict[tuple[str, int], Device] = {}
@@ -187,7 +187,7 @@ def _cabled(design: Design, grounds: list[Ground], voice: Voice) -> Plan:
 
 
 def _given(end: str, home: Ground, given: dict[tuple[str, int], Device], voice: Voice) -> Device:
-    """Return what is there already at a site: each site has its own."""
+    """Return the device for existing equipment at a site, creating it on first use."""
     place = (end, id(home))
     if place not in given:
         given[place] = Device((end,), voice.name(PLACES, end)[:NAME], "given")
@@ -196,7 +196,7 @@ def _given(end: str, home: Ground, given: dict[tuple[str, int], Device], voice: 
 
 
 def switches(design: Design, voice: Voice) -> Iterator[Device]:
-    """Yield the switches that are bought, by the names that all drawings and the cabling table have for them."""
+    """Yield the purchased switches, named as in all drawings and the cabling table."""
     ends = dict.fromkeys(end for link in design.links for end in link.ends)
     keys = (end for end in ends if end not in PLACES and _part(end) not in _MACHINES)
     for number, key in enumerate(keys, start=1):
@@ -220,7 +220,7 @@ def _part(end: str) -> str:
 
 
 def _joined(across: Sequence[tuple[DiagramLink, Ground]], by_key: dict[str, Device]) -> Iterator[Wire]:
-    """Yield the cables between two sites: the first uplink of one meets the first of the other."""
+    """Yield the cables between sites, pairing their uplinks in order."""
     sides: dict[tuple[str, int], dict[int, list[DiagramLink]]] = {}
     for link, home in across:
         sides.setdefault((link.network, link.gbps), {}).setdefault(id(home), []).append(link)
@@ -233,7 +233,7 @@ def _joined(across: Sequence[tuple[DiagramLink, Ground]], by_key: dict[str, Devi
 
 
 def _fleet(design: Design, voice: Voice) -> Iterator[Ground]:
-    """Yield the sites of a fleet as designs of their own, each with what the fleet has there beside them."""
+    """Yield each site of a fleet as its own design, plus the shared machines located there."""
     own = Counter(nodes for site in design.per_site for nodes in site.design.nodes)
     shared = [nodes for nodes in design.nodes if nodes.role != "compute" and not own[nodes]]
     bought = any(nodes.role == "qdevice" for nodes in shared)
@@ -248,7 +248,7 @@ def _fleet(design: Design, voice: Voice) -> Iterator[Ground]:
     for site in design.per_site:
         ground, *_ = plan(site.design, voice).grounds
         ground.name, ground.note = site.site[:NAME], voice.name(TOPOLOGIES, site.topology)
-        if bought:  # the machine that carries it stands with those for all sites
+        if bought:  # The QDevice host is drawn with the shared machines.
             ground.wires = [wire for wire in ground.wires if wire.network != "qdevice"]
             ground.devices = [device for device in ground.devices if "qdevice" not in device.keys]
         if (beside := rest.pop(site.site, None)) is not None:
@@ -258,8 +258,8 @@ def _fleet(design: Design, voice: Voice) -> Iterator[Ground]:
 
 
 def _add(ground: Ground, other: Ground) -> None:
-    """Put the machines of another ground beside those of one; both share what is there already."""
-    # A backup server that is cabled to the switches of the site stands there already, by its name alone.
+    """Add the machines of ``other`` to a site, reusing the existing equipment that both have."""
+    # A backup server cabled to the site's switches is already present as a name-only placeholder.
     servers = {key: device for device in other.machines for key in device.keys if key.startswith("backup")}
     ground.devices = [device for device in ground.devices if device.keys[0] not in servers]
     ground.wires = [replace(wire, start=servers.get(wire.start.keys[0], wire.start)) for wire in ground.wires]
@@ -272,7 +272,7 @@ def _add(ground: Ground, other: Ground) -> None:
 
 
 def merged(ground: Ground, voice: Voice) -> Ground:
-    """Return a ground where one node stands for all that follow it with the same parts."""
+    """Return a copy of a site in which one node represents each run of identical nodes."""
     kept: dict[Device, Device] = {}
     last: Device | None = None
     for device in ground.devices:

@@ -1,4 +1,4 @@
-"""The racks: what is mounted in which, each machine as high as it is."""
+"""Rack elevations, with each machine drawn at its height."""
 
 from __future__ import annotations
 
@@ -28,21 +28,21 @@ class Mounted:
 
 @dataclass(frozen=True, slots=True)
 class Rack:
-    """A place with what is mounted there, from the bottom up."""
+    """A rack's location and its machines, from the bottom up."""
 
     place: str
     machines: tuple[Mounted, ...]
 
     @property
     def units(self) -> int:
-        """Height of all machines."""
+        """Total height of the machines in rack units."""
         return sum(machine.units for machine in self.machines)
 
 
 def racks(design: Design, voice: Voice) -> list[Rack]:
     """Return the racks of a design: switches on top, backup below, nodes between.
 
-    Machines stand at their site. What the design places nowhere stands with the first site.
+    Machines are mounted at their site; those without a site go to the first one.
     """
     heights = {line.part: line for line in design.bill if line.rack_units}
     left = {line.part: line.quantity for line in heights.values()}
@@ -73,7 +73,7 @@ def racks(design: Design, voice: Voice) -> list[Rack]:
 
 
 def grouped(every: Sequence[Rack], voice: Voice) -> list[Rack]:
-    """Return one rack for all sites of a fleet where the same machines are mounted."""
+    """Merge the racks of a fleet that hold the same machines."""
     found: dict[tuple[Mounted, ...], list[str]] = {}
     for rack in every:
         found.setdefault(rack.machines, []).append(rack.place or voice.say(Text("For all sites")))
@@ -84,7 +84,7 @@ def grouped(every: Sequence[Rack], voice: Voice) -> list[Rack]:
 
 
 def _filled(site: str, machines: Sequence[Mounted], spread: int, voice: Voice) -> list[Rack]:
-    """Share the machines of a site out to so many racks or more, from the bottom up; several are numbered."""
+    """Distribute a site's machines bottom-up over at least ``min_racks`` racks, numbered if there are several."""
     groups: list[list[Mounted]] = []
     for first in range(spread):
         for number, machine in enumerate(machines[first::spread]):
@@ -101,7 +101,7 @@ def _filled(site: str, machines: Sequence[Mounted], spread: int, voice: Voice) -
 
 
 def _sites_of(part: str, design: Design, sites: Sequence[str]) -> list[str]:
-    """Return where the cabling says that each piece of a part stands."""
+    """Return the site of each unit of a part, according to the cabling."""
     found: dict[tuple[str, str], str] = {}
     for place, runs in (("", design.cabling), *((site.site, site.design.cabling) for site in design.per_site)):
         for run in runs:
@@ -115,7 +115,7 @@ def _sites_of(part: str, design: Design, sites: Sequence[str]) -> list[str]:
 def rack_scene(
     shown: Sequence[Rack], voice: Voice, measure: Measure, width: float = 480.0, most: int = MOST_RACKS
 ) -> Scene:
-    """Draw the first racks side by side, true to height."""
+    """Draw the first racks side by side, with heights to scale."""
     shown = shown[:most]
     each = min((width - _GAP * (len(shown) - 1)) / max(len(shown), 1), 280.0)
     units = min(max((rack.units for rack in shown), default=0) + _SPARE, MOST_UNITS)
@@ -131,7 +131,7 @@ def rack_scene(
 
 
 def _areas(rack: Rack, x: float, width: float, units: int, bottom: float, voice: Voice) -> Iterator[Area]:
-    """Yield what each machine is, and in which units of the rack it stands."""
+    """Yield an area for each machine, with its name and rack position."""
     used = 0
     for machine in rack.machines:
         first, used = used + 1, used + machine.units
@@ -172,12 +172,12 @@ def _rack(rack: Rack, x: float, width: float, units: int, bottom: float, voice: 
 
 
 def _ever_shorter(name: str) -> tuple[str, ...]:
-    """Return a name with and without what stands in brackets, and what is before its colon."""
+    """Return the full name, the name without its parenthesis, and the part before its colon."""
     return name, name.partition(" (")[0], name.partition(":")[0].partition(" (")[0]
 
 
 def rack_words(shown: Sequence[Rack], voice: Voice) -> str:
-    """Say what stands in each rack from the bottom up, for those who do not see it."""
+    """Return the drawing's alt text: each rack's contents from the bottom up."""
     said = []
     for rack in shown[:MOST_RACKS]:
         names: dict[str, int] = {}

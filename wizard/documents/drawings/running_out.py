@@ -1,4 +1,4 @@
-"""A chart of what runs out first: the need over the years, what is there, and what an extension gives."""
+"""The runway chart: demand over the years against current and extended capacity."""
 
 from __future__ import annotations
 
@@ -15,14 +15,13 @@ _SIZE = 7.5
 _TOP, _BOTTOM = 14.0, 92.0
 _MONTHS = 12
 _YEAR = 30.0
-"""Room that the number of a year takes on the axis."""
 
 Point = tuple[float, float]
 
 
 @dataclass(frozen=True, slots=True)
 class RunningOut:
-    """One resource in one case of failure, as it is and ``extended``; ``growth`` is that of a year."""
+    """One resource in one failure case, before and after an extension; ``growth`` is the yearly rate."""
 
     now: Lasting
     extended: Lasting | None
@@ -31,7 +30,7 @@ class RunningOut:
     today: date
 
     def levels(self, voice: Voice) -> list[tuple[Lasting, str]]:
-        """Return the lines across, each with its words."""
+        """Return the horizontal capacity lines, each with its label."""
         write = voice.number if self.now.resource == "cores" else voice.size
         found = [(self.now, Text("Current: {amount}", amount=write(self.now.available)))]
         if self.extended is not None and self.extended.available > self.now.available:
@@ -40,12 +39,12 @@ class RunningOut:
 
 
 def running_out_scene(chart: RunningOut, voice: Voice, measure: Measure, width: float) -> Scene:
-    """Draw the need as a curve through the lines of what is there, with the month in which it crosses each."""
+    """Draw the demand curve and the capacity lines, marking the month of each crossing."""
     levels = chart.levels(voice)
     span = max(chart.years * _MONTHS, *(one.months or 0 for one, _ in levels)) + _MONTHS
     needs = [chart.now.today * float(1 + chart.growth) ** (month / _MONTHS) for month in range(span + 1)]
     amounts = [needs[0], needs[-1], *(one.available for one, _ in levels)]
-    # Two level lines say how far apart they are only above a common zero.
+    # Without growth all lines are level, and their distance is only meaningful above a zero baseline.
     low, high = min(amounts) if chart.growth else 0, max(amounts)
 
     def place(month: int, amount: float) -> Point:
@@ -67,14 +66,14 @@ def running_out_scene(chart: RunningOut, voice: Voice, measure: Measure, width: 
 
 
 class _Room:
-    """Finds places for words where they cross no line and no other words."""
+    """Positions labels so that they overlap no line and no other label."""
 
     def __init__(self, width: float, measure: Measure, curve: tuple[Point, ...], across: list[float]) -> None:
         self._width, self._measure = width, measure
         self._taken = [*((x, y, x, y) for x, y in curve), *((0.0, y, width, y) for y in across)]
 
     def label(self, words: str, role: Role, *beside: Point) -> Label:
-        """Return the words beside the first of some points that has room for them."""
+        """Return a label next to the first anchor point that has room for it."""
         length = self._measure(words, _SIZE, "regular")
         corners = ((4, 11), (-4 - length, -5), (4, -5), (-4 - length, 11))
         places = [(min(max(x + dx, 0), self._width - length), y + dy) for x, y in beside for dx, dy in corners]

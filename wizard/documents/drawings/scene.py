@@ -1,4 +1,4 @@
-"""A drawing as a list of shapes, free of any renderer: PDF, window and SVG draw the same scene.
+"""A renderer-independent drawing as a list of shapes, shared by PDF, screen and SVG.
 
 Lengths are points with the origin at the top left. Colours are roles; each renderer maps them to its theme.
 """
@@ -30,7 +30,7 @@ Role = Literal[
     "copies",
 ]
 Measure = Callable[[str, float, Weight], float]
-"""Width of a text in points, from its size and weight."""
+"""Returns the width of a text in points, given its size and weight."""
 
 PALETTE: dict[Role, str] = {
     "paper": "#FFFFFF",
@@ -50,12 +50,12 @@ PALETTE: dict[Role, str] = {
     "reserve": "#8FC5C0",
     "copies": "#E4E8EE",
 }
-"""The colours on paper."""
+"""The colours used in print."""
 
 
 @dataclass(frozen=True, slots=True)
 class Rect:
-    """A rectangle with rounded corners; ``None`` leaves fill or outline away."""
+    """A rectangle with rounded corners; ``None`` omits the fill or the outline."""
 
     x: float
     y: float
@@ -70,7 +70,7 @@ class Rect:
 
 @dataclass(frozen=True, slots=True)
 class Line:
-    """A line through several points."""
+    """A polyline."""
 
     points: tuple[tuple[float, float], ...]
     role: Role
@@ -80,7 +80,7 @@ class Line:
 
 @dataclass(frozen=True, slots=True)
 class Label:
-    """One line of text; ``y`` is its base line."""
+    """One line of text; ``y`` is its baseline."""
 
     x: float
     y: float
@@ -96,7 +96,7 @@ Shape = Rect | Line | Label
 
 @dataclass(frozen=True, slots=True)
 class Area:
-    """A part of a drawing that can be pointed at, and what it is."""
+    """A region of a drawing with the description shown when it is pointed at."""
 
     x: float
     y: float
@@ -116,7 +116,7 @@ class Scene:
 
 
 def fit(text: str, width: float, size: float, weight: Weight, measure: Measure) -> str:
-    """Return ``text``, cut with an ellipsis where it is wider than ``width``."""
+    """Return ``text``, truncated with an ellipsis if it is wider than ``width``."""
     text = " ".join(text[:400].split())
     if measure(text, size, weight) <= width:
         return text
@@ -131,7 +131,7 @@ def fit(text: str, width: float, size: float, weight: Weight, measure: Measure) 
 
 
 def fit_first(texts: Iterable[str], width: float, size: float, weight: Weight, measure: Measure) -> str:
-    """Return the first of ever shorter texts that is no wider than ``width``, or the last one cut."""
+    """Return the first text that fits ``width``, or the last one truncated."""
     shown = ""
     for text in texts:
         shown = " ".join(text[:400].split())

@@ -1,4 +1,4 @@
-"""The topology of a design as a drawing to scale: nodes, switches, networks, sites and the cables between them."""
+"""The topology drawing, to scale: nodes, switches, networks, sites and cables."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ from wizard.model.text import Text
 WIDTH = 480.0
 """Width of a scene: the text width of an A4 page."""
 PAGE = 600.0
-"""Height of a scene that fits a page at its own size."""
+"""Maximum height at which a scene fits on a page unscaled."""
 _INSET, _LANE, _BETWEEN = 8.0, 4.6, 16.0
 _LEAST_SITE = 200.0
 _WITNESS = 200.0
@@ -27,7 +27,7 @@ _REACHED: Style = ("slate", (2, 3))
 
 @dataclass
 class _Sheet:
-    """What is drawn on a whole picture, in layers."""
+    """The shapes of a whole drawing, in layers."""
 
     width: float
     below: list[Shape] = field(default_factory=list)
@@ -36,10 +36,10 @@ class _Sheet:
     above: list[Shape] = field(default_factory=list)
     areas: list[Area] = field(default_factory=list)
     reached: bool = False
-    """Whether a third site is joined with the others over what is there."""
+    """Whether a third site is linked to the others over existing networks."""
 
     def take(self, block: Block) -> None:
-        """Add what a site draws."""
+        """Add the shapes of a laid-out site."""
         self.below += block.below
         self.lines += block.lines
         self.boxes += block.boxes
@@ -51,10 +51,10 @@ class _Sheet:
 
 
 def topology_scene(design: Design, voice: Voice, measure: Measure, width: float = WIDTH, room: float = PAGE) -> Scene:
-    """Draw a design: every switch, node and cable, each machine as high as it is in the rack.
+    """Draw every switch, node and cable of a design, with machines at their rack height.
 
-    Where that would be higher than ``room``, equal nodes are drawn as one, and equal sites of a fleet; the picture
-    says so.
+    If the drawing would exceed ``max_height``, identical nodes and identical fleet sites are drawn once, and a note
+    states this.
     """
     drawn = plan(design, voice)
     stacks = Plan(tuple(merged(ground, voice) for ground in drawn.grounds), drawn.across)
@@ -89,7 +89,7 @@ def _draw(
 
 
 def _scale(sheet: _Sheet, y: float, voice: Voice, measure: Measure, *, grouped: bool) -> float:
-    """Say what is to scale, and what one machine or site stands for; return where that ends."""
+    """Draw the notes on scale and on merged machines or sites; return their bottom edge."""
     sheet.above.append(Rect(0.5, y - UNIT + 4, 6, UNIT, "surface", "slate", 0, 0.8))
     lines = [
         voice.say(
@@ -111,7 +111,7 @@ def _scale(sheet: _Sheet, y: float, voice: Voice, measure: Measure, *, grouped: 
 
 
 def _sites(sheet: _Sheet, drawn: Plan, voice: Voice, measure: Measure, look: dict[str, Style], *, dense: bool) -> float:
-    """Draw the sites with nodes side by side, those without below them, and the cables between sites above."""
+    """Draw the data sites side by side, sites without nodes below them and inter-site cables above."""
     if len(drawn.grounds) == 1 and not drawn.grounds[0].name:
         block = Block(drawn.grounds[0], voice, measure, look, dense=dense)
         bottom = block.lay_out(0.0, 0.0, sheet.width)
@@ -149,7 +149,7 @@ def _rows(grounds: Sequence[Ground], width: float) -> list[list[Ground]]:
 
 
 def _across(sheet: _Sheet, wires: Sequence[Wire], voice: Voice, measure: Measure, look: dict[str, Style]) -> None:
-    """Draw the cables from site to site above the sites, one line each."""
+    """Draw each inter-site cable as a line above the sites."""
     if not wires:
         return
     words = fit(voice.say(Text("Between sites")), sheet.width, SMALL, "semibold", measure)
@@ -166,7 +166,7 @@ def _across(sheet: _Sheet, wires: Sequence[Wire], voice: Voice, measure: Measure
 
 
 def _reached(others: Sequence[Rect], data: Sequence[Rect], sheet: _Sheet) -> None:
-    """Join a third site with those it votes for: it reaches them over the networks that are there."""
+    """Link a third site to the sites it votes for, which it reaches over existing networks."""
     role, dash = _REACHED
     sheet.reached = bool(others and data)
     for frame in others:

@@ -1,4 +1,4 @@
-"""The sites of a project as a drawing: places with their guests, and the links between them."""
+"""A map of a project's sites, with their guest counts and the links between them."""
 
 from __future__ import annotations
 
@@ -17,18 +17,18 @@ _SMALL, _WORDS = 7.0, 8.5
 _ORDER: Final = ("data", "branch", "witness")
 _ROLE: Final[dict[str, Role]] = {"data": "accent", "branch": "accent-mid", "witness": "amber"}
 _ALONG: Final = (0.5, 0.6, 0.4, 0.7, 0.3)
-"""Where on a link its words are tried, as a share of its length."""
+"""Candidate label positions along a link, as fractions of its length."""
 Place = tuple[float, float]
-"""Middle of a box."""
+"""The centre of a site's box."""
 
 
 def site_scene(project: Project, language: Language, measure: Measure, width: float) -> Scene:
-    """Draw the sites in rows by their role; a link without a known round-trip time is dashed and says so."""
+    """Draw the sites in rows by role; a link with an unknown round-trip time is dashed and labelled so."""
     per_row = max(int((width + _GAP_X) // (_WIDTH + _GAP_X)), 1)
     rows = [row for role in _ORDER for row in _rows([one for one in project.sites if one.role == role], per_row)]
     places: dict[str, Place] = {}
     for number, row in enumerate(rows):
-        # The last row of odd length stands between those above, so that lines do not lie on each other.
+        # A shorter last row is centred between the sites above, so that links do not overlap.
         step = min((width - _WIDTH - 2 * _EDGE) / max(len(row) - 1, 1), _WIDTH + 2 * _GAP_X) if len(row) > 1 else 0
         left = (width - step * (len(row) - 1)) / 2
         for at, site in enumerate(row):
@@ -44,7 +44,7 @@ def site_scene(project: Project, language: Language, measure: Measure, width: fl
 
 
 def site_words(project: Project, language: Language) -> str:
-    """Return the drawing in words, for those who cannot see it."""
+    """Return the alt text of the site map."""
     parts = [Text("{site}: {role}", site=site.name, role=ROLES[site.role]).render(language) for site in project.sites]
     for link in project.site_links:
         a, b = link.between
@@ -92,7 +92,7 @@ def _link(link: SiteLink, places: dict[str, Place]) -> list[Shape]:
 def _labels(
     project: Project, places: dict[str, Place], width: float, language: Language, measure: Measure
 ) -> list[Shape]:
-    """Write on every link where there is room; what finds none stands in the table beside the drawing."""
+    """Label each link where there is room; the table beside the drawing covers the rest."""
     taken = [Rect(x - _WIDTH / 2, y - _HEIGHT / 2, _WIDTH, _HEIGHT) for x, y in places.values()]
     shapes: list[Shape] = []
     for link in project.site_links:
@@ -118,7 +118,7 @@ def _meet(one: Rect, other: Rect) -> bool:
 
 
 def _label(link: SiteLink, middle: Place, language: Language, measure: Measure) -> list[Shape]:
-    """Write on a link; a plate behind the words keeps them apart from the line."""
+    """Draw a link's label on a background that masks the line."""
     x, y = middle
     lines = [_rtt(link).render(language), *([_gbps(link).render(language)] if link.gbps is not None else [])]
     wide = max(measure(line, _SMALL, "semibold") for line in lines) + 6

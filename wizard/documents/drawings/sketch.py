@@ -1,4 +1,4 @@
-"""The topology as a sketch without words, small enough to stand beside its figures: machines, switches and cables."""
+"""A small, unlabelled sketch of a topology for display beside its figures: machines, switches and cables."""
 
 from __future__ import annotations
 
@@ -12,15 +12,15 @@ from wizard.model.assessment import Design
 
 _GAP, _SITE_GAP = 6.0, 14.0
 _NARROW_GAP, _ROOMY = 3.0, 12.0
-"""Space between many machines, and the width of one below which they stand so close."""
+"""The gap between crowded machines, and the machine width below which it applies."""
 _LEAST = 8.0
-"""Width below which a machine is no longer seen as one: then one stands for all that are equal."""
+"""Below this width a machine is unrecognisable, so identical ones are drawn as one."""
 _SWITCH, _BAR, _TOP, _BOX, _FOOT = 40.0, 7.0, 34.0, 30.0, 14.0
 _WIDEST, _MOST_SWITCHES, _MOST_SITES, _TICKS = 30.0, 4, 8, 6
 
 
 def sketch_scene(design: Design, voice: Voice, measure: Measure, width: float) -> Scene:
-    """Draw a design in outlines: what stands where, and what is cabled to what. A fleet is drawn site by site."""
+    """Draw an outline of a design's machines and cables. A fleet is drawn with one box per site."""
     if design.per_site:
         return _fleet(design, measure, width)
     places: Sequence[Ground] = plan(design, voice).grounds
@@ -41,7 +41,7 @@ def sketch_scene(design: Design, voice: Voice, measure: Measure, width: float) -
 
 
 def _each(places: Sequence[Ground], width: float) -> tuple[float, float]:
-    """Return the width of a machine and the space between two, with all of them side by side."""
+    """Return the machine width and gap that fit all machines in one row."""
     count = sum(len(place.machines) for place in places)
     each = 0.0
     for gap in (_GAP, _NARROW_GAP):
@@ -52,7 +52,7 @@ def _each(places: Sequence[Ground], width: float) -> tuple[float, float]:
 
 
 def _lay_out(places: Sequence[Ground], width: float) -> list[Shape]:
-    """Give every machine its place, and each site of several a ground of its own."""
+    """Position every machine; return a background frame per site if there are several."""
     count = sum(len(place.machines) for place in places)
     each, gap = _each(places, width)
     each = max(each, 4.0)
@@ -76,7 +76,7 @@ def _bar_width(switches: int, width: float) -> float:
 
 
 def _switch_places(tops: Sequence[Device], width: float) -> dict[Device, float]:
-    """Return where each switch stands; beyond four, several share a bar."""
+    """Return each switch's x position; beyond four, several switches share a bar."""
     shown = min(len(tops), _MOST_SWITCHES)
     room = _bar_width(len(tops), width) + _SITE_GAP
     left = (width - room * shown + _SITE_GAP) / 2
@@ -101,7 +101,7 @@ def _to_switches(
 
 
 def _between(wires: Sequence[Wire], colours: dict[str, Role]) -> Iterator[Line]:
-    """Yield the cables from machine to machine, as brackets below them."""
+    """Yield the machine-to-machine cables as brackets below the machines."""
     direct = [wire for wire in wires if wire.start.machine and wire.end.machine]
     bottom = _TOP + _BOX
     for number, wire in enumerate(direct):
@@ -133,7 +133,7 @@ def _machine(device: Device, measure: Measure) -> Iterator[Shape]:
 
 
 def _fleet(design: Design, measure: Measure, width: float) -> Scene:
-    """Draw each site of a fleet as one box under a common bar; what has no room is counted."""
+    """Draw each fleet site as a box below a common bar; sites that do not fit are shown as a count."""
     shown = design.per_site[:_MOST_SITES]
     each = min((width - _GAP * (len(shown) - 1)) / len(shown), 44.0)
     x = (width - each * len(shown) - _GAP * (len(shown) - 1)) / 2

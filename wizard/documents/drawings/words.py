@@ -1,4 +1,4 @@
-"""A topology picture in words: for those who do not see it, and for what is pointed at."""
+"""Text descriptions of a topology drawing, for alt text and tooltips."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ _Signature = tuple[tuple[str, int, int, tuple[str, ...]], ...]
 
 
 def span_words(devices: Sequence[Device], voice: Voice) -> str:
-    """Name one device, or the first and the last of several."""
+    """Name one or two devices, or the first and last of more."""
     if len(devices) == 1:
         return devices[0].title
     if len(devices) == 2:
@@ -23,7 +23,7 @@ def span_words(devices: Sequence[Device], voice: Voice) -> str:
 
 
 def device_words(device: Device, ground: Ground, voice: Voice) -> str:
-    """Say what a device is, how high it is, and what is plugged into what."""
+    """Describe a device: its parts, rack height and connections."""
     said = [device.title, *device.parts]
     if device.units:
         said.append(voice.say(Text("{n:rack unit|rack units}", n=device.units)))
@@ -33,7 +33,7 @@ def device_words(device: Device, ground: Ground, voice: Voice) -> str:
 
 
 def topology_words(drawn: Plan, voice: Voice) -> str:
-    """Say which machines hang on which switches by which networks; equal ones are said once."""
+    """Describe which machines connect to which switches over which networks, grouping identical ones."""
     parts = []
     groups: dict[str, list[Ground]] = {}
     for ground in drawn.grounds:
@@ -55,7 +55,7 @@ def topology_words(drawn: Plan, voice: Voice) -> str:
 
 
 def network_words(network: str, wires: Iterable[Wire], voice: Voice) -> str:
-    """Name a network with the speeds and the number of cables that machines have in it."""
+    """Return a network's name with the cable counts and speeds per machine."""
     counts: dict[tuple[object, int], int] = {}
     for wire in wires:
         if wire.network == network:
@@ -69,7 +69,7 @@ def network_words(network: str, wires: Iterable[Wire], voice: Voice) -> str:
 
 
 def _ground_words(ground: Ground, voice: Voice) -> str:
-    """Say what hangs on what at one site."""
+    """Describe the devices and connections at one site."""
     said: list[str] = [ground.note] if ground.note else []
     groups: list[tuple[tuple[object, ...], list[Device]]] = []
     for device in (*ground.machines, *(top for top in ground.tops if top.kind == "switch")):
@@ -90,10 +90,10 @@ def _ground_words(ground: Ground, voice: Voice) -> str:
 
 
 def _signature(device: Device, wires: Iterable[Wire], *, direct: bool, upwards: bool = False) -> _Signature:
-    """Return the cables of a device by network: how many, how fast, and to what.
+    """Return a device's cables by network: count, speed and remote ends.
 
-    ``direct`` says "" for the other nodes of a mesh, so that equal nodes are said alike; ``upwards`` leaves out what is
-    said with the machines.
+    ``anonymise_peers`` replaces the names of other mesh nodes with "", so that identical nodes compare equal.
+    ``uplinks_only`` omits cables that are already described with the machines.
     """
     found: dict[tuple[str, int], tuple[int, list[str]]] = {}
     for wire in wires:

@@ -1,1 +1,1 @@
-"""The files for those who build a design, and the runbook that says in which order."""
+"""The hand-over: configuration files for building a design, and the runbook that orders the steps."""

@@ -1,4 +1,4 @@
-"""Backup Server: datastores with their jobs, an account for each writer, and copies elsewhere and on other media."""
+"""Runbook steps for Backup Server: datastores and jobs, an account per writer, and further copies."""
 
 from __future__ import annotations
 
@@ -45,7 +45,7 @@ def backup(plan: Plan) -> Iterator[Step]:
 
 
 def _afterwards(design: BackupDesign) -> str:
-    """Return the schedule of what follows the daily backup."""
+    """Return the schedule option for jobs that run after the daily backup."""
     return f"--schedule {(_START + 1 + design.backup_window_minutes // MINUTES_PER_HOUR) % HOURS_PER_DAY:02}:00"
 
 
@@ -80,7 +80,7 @@ def _namespace(store: str, name: str) -> str:
 
 
 def token(user: str, path: str, role: str) -> Iterator[str]:
-    """Yield the commands for a user without a password and its token, which may never do more than its user."""
+    """Yield the commands for a passwordless user and its token, whose rights cannot exceed the user's."""
     yield from (f"{PBS} user create {user}@pbs", f"{PBS} user generate-token {user}@pbs api")
     yield from (f"{PBS} acl update {path} {role} --auth-id '{user}@pbs{end}'" for end in ("", "!api"))
     yield f"{PBS} cert info | grep Fingerprint"
@@ -127,7 +127,7 @@ def _jobs(cluster: Installation, design: BackupDesign, plan: Plan) -> Step:
 
 
 def _sync(job: str, target: Target, copy: Machine, design: BackupDesign) -> Iterator[Part]:
-    """Yield a copy of one namespace. Nothing that vanishes at its source is removed at the other end."""
+    """Yield the actions that sync one namespace. Backups deleted at the source are kept on the replica."""
     store, space = target.store, target.namespace
     path, way = f"/datastore/{store}/{space}", "pull" if design.offsite_copy is None else design.offsite_copy.sync
     ends = [(copy, "DatastoreBackup"), (target.server, "DatastoreReader")]
@@ -177,7 +177,7 @@ def _tape(servers: tuple[Machine, ...], stores: list[str], tape: TapeCopy) -> St
     for number in range(tape.drives):
         changer = f"${{CHANGER_PATH:+--changer library --changer-drivenum {number}}}"
         lines += [ask("DRIVE_PATH"), f'proxmox-tape drive create drive{number} --path "$DRIVE_PATH" {changer}']
-    # A set is protected from the start of the next one, and has to be free on the day before its turn.
+    # A set is protected from the start of the next one and must be free on the day before it is reused.
     retention = f"{(tape.sets - 1) * 7 - 1}d" if tape.sets > 1 else "overwrite"
     lines.append(f"proxmox-tape pool create weekly --allocation sat --retention {retention}")
     job = "--pool weekly --drive drive0"

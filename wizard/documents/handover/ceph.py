@@ -1,4 +1,4 @@
-"""Ceph: the mesh, monitors, OSDs, and pools with their rules."""
+"""Runbook steps for Ceph: the mesh, monitors, OSDs, and pools with their rules."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ def ceph(cluster: Installation, plan: Plan) -> Iterator[Step]:
 
 def _mesh(cluster: Installation) -> Step:
     first, create = cluster.nodes[0], "pvesh create /cluster/sdn/fabrics"
-    # With the usual intervals a silent neighbour is noticed after half a minute.
+    # With the default intervals, an unresponsive neighbour is detected only after half a minute.
     quick = "--hello_interval 1 --csnp_interval 2"
     lines = [f"{create}/fabric --id ceph --protocol openfabric --ip_prefix {first.leg('ceph').subnet.prefix} {quick}"]
     for node in cluster.nodes:
@@ -51,7 +51,7 @@ def _monitors(cluster: Installation, plan: Plan) -> Step:
         if one not in cluster.members:
             work += _outside(one, first)
             continue
-        # The first monitor brings its manager.
+        # Creating the first monitor also creates its manager.
         manager = ["pveceph mgr create"] if one is not first and one.role == "compute" else []
         work.append(run(one, f"pveceph mon create --mon-address {one.leg('ceph').address}", *manager))
     expected = Text("The quorum consists of {names}, and one manager is active.", names=names(cluster.monitors, ", "))
@@ -80,7 +80,7 @@ def _outside(monitor: Machine, first: Machine) -> Iterator[Part]:
 
 
 def _class(pool: Pool, plan: Plan) -> str:
-    """Return the device class that keeps the drives of a pool apart from the other's."""
+    """Return the device class that separates a pool's drives from those of the other pool."""
     if pool.drives is not None and drive_kind(pool.drives, plan) == "hdd":
         return "hdd"
     return "ssd" if pool.held.medium == "flash" else pool.name
@@ -94,7 +94,7 @@ def _osds(cluster: Installation, plan: Plan) -> Step:
         create = f'pveceph osd create "${{D[i]}}" --crush-device-class {_class(pool, plan)}'
         if (db := pool.special) is not None:
             sharing = -(-pool.drives.count // db.count)
-            # LVM keeps a little of the drive for itself.
+            # LVM reserves a small part of the drive.
             create += f' --db_dev "${{M[i%{db.count}]:?}}" --db_dev_size {(db.bytes - GIB) // sharing // GIB}'
         lines += [*pick(pool.drives, db, plan), 'for i in "${!D[@]}"', f"do {create}; done"]
     work, first = [run(cluster.nodes, *lines)], cluster.nodes[0]
@@ -109,7 +109,7 @@ def _domain(cluster: Installation) -> str:
 
 
 def _bucket(node: Machine, cluster: Installation) -> str:
-    """Return the site or rack of a node in the CRUSH map. No host has an underscore in its name."""
+    """Return a node's site or rack bucket in the CRUSH map. The underscore avoids clashes with host names."""
     places = list(dict.fromkeys((one.site, one.rack) for one in cluster.nodes))
     return f"{_domain(cluster)}_{places.index((node.site, node.rack)) + 1}"
 
@@ -131,7 +131,7 @@ def stretch_rule(cluster: Installation) -> Iterator[str]:
 
 
 def _stretch(cluster: Installation, third: Machine) -> Step:
-    """Return the steps of Ceph's "Entering Stretch Mode". The third location must be no bucket of the map."""
+    """Return the step for Ceph's "Entering Stretch Mode". The third location must not be a CRUSH bucket."""
     first = cluster.nodes[0]
     words = Text(
         "The rule places half of the replicas at each site. While a site is down, Ceph automatically lowers min_size "

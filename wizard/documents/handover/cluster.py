@@ -1,4 +1,4 @@
-"""Corosync with its links, the QDevice, and the guests with their replicas and rules."""
+"""Runbook steps for Corosync and its links, the QDevice, and the guests with replicas and HA rules."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from wizard.model.units import SECONDS_PER_MINUTE
 
 
 def quorum(cluster: Installation) -> Iterator[Step]:
-    """Yield the steps that make a cluster of the nodes."""
+    """Yield the steps that join the nodes into a cluster."""
     first, *others = cluster.members
     if not others:
         return
@@ -43,7 +43,7 @@ def quorum(cluster: Installation) -> Iterator[Step]:
 
 def _options(cluster: Installation) -> Iterator[str]:
     yield "pvesh set /cluster/options --crs ha=static --ha shutdown_policy=migrate"
-    if (traffic := cluster.design.traffic) is not None:  # replication follows it
+    if (traffic := cluster.design.traffic) is not None:  # replication uses the migration network too
         leg = next(one for one in cluster.nodes[0].legs if one.ports[0].cable.network == traffic.evacuation_network)
         yield f"pvesh set /cluster/options --migration type=secure,network={leg.subnet.prefix}"
 
@@ -77,7 +77,7 @@ def _qdevice(cluster: Installation, voter: Machine) -> Step:
 
 
 def guests(cluster: Installation) -> Iterator[Step]:
-    """Yield the steps that bring the guests and protect them."""
+    """Yield the steps that create or migrate the guests and protect them."""
     first, home = cluster.nodes[0], f"clusters/{cluster.name}"
     words = Text(
         "Create, import or restore the VMs with the IDs, nodes and storage listed in {file}. Use bridge vmbr0 with "
@@ -113,7 +113,7 @@ def guests(cluster: Installation) -> Iterator[Step]:
 
 
 def _overfull(cluster: Installation) -> Iterator[Text]:
-    """Guests are spread by their memory, and the disks of one cannot be shared among the pools of several nodes."""
+    """Warn about overfull ZFS pools: guests are placed by memory, and a guest's disks cannot span nodes."""
     for pool in (one for one in cluster.pools if one.held.kind == "zfs"):
         room = pool.held.usable_bytes * pool.held.copies // len(cluster.nodes)
         for node in cluster.nodes:
@@ -130,7 +130,7 @@ def _overfull(cluster: Installation) -> Iterator[Text]:
 
 
 def script(cluster: Installation) -> Iterator[str]:
-    """Yield the lines of ``guests.sh``. It goes on after an error, so that it can be run again."""
+    """Yield the lines of ``guests.sh``. The script continues after errors, so it can be rerun."""
     yield from ("#!/bin/bash", "# Run on one node, once the VMs of guests.csv are there.")
     for one in cluster.guests:
         for number, node in enumerate(one.nodes[1:]):
@@ -161,7 +161,7 @@ def _rules(cluster: Installation) -> Iterator[str]:
 
 
 def _allowed(guest: Guest, cluster: Installation) -> str:
-    """Return where HA may start a guest: it knows nothing of replicas, nor that a tie-breaker has no room."""
+    """Return the nodes on which HA may start a guest; HA is unaware of replicas and tie-breaker capacity."""
     return names(one for one in cluster.nodes if len(guest.nodes) == 1 or one in guest.nodes)
 
 

@@ -1,4 +1,4 @@
-"""Files that programs read: the installer's answers, interfaces, Corosync, Ansible's inventory."""
+"""Machine-readable configuration: installer answer files, interfaces, Corosync and the Ansible inventory."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ _GROUPS: Final = {"backup": "pbs", "qdevice": "qdevice", "manager": "pdm"}
 
 
 def answer(machine: Machine, plan: Plan) -> Iterator[str]:
-    """Yield the lines of an ``answer.toml``. Until its gaps are filled it matches no drive, and so erases none."""
+    """Yield the lines of an ``answer.toml``. Until its placeholders are filled, it matches and erases no drive."""
     yield "[global]"
     yield f'fqdn = "{plan.fqdn(machine)}"'
     yield from (f'{key} = "{plan.values[key]}"' for key in ("country", "keyboard", "timezone", "mailto"))
@@ -41,7 +41,7 @@ def answer(machine: Machine, plan: Plan) -> Iterator[str]:
 
 
 def _cache(machine: Machine, plan: Plan) -> int:
-    """Return what the sizing leaves to the cache of ZFS; where that holds only the system, the least [bytes]."""
+    """Return the ZFS ARC size from the sizing, or the minimum if ZFS holds only the system [bytes]."""
     for cluster in plan.installations:
         if machine in cluster.nodes and cluster.design.storage.kind in ("zfs", "single-disk"):
             reserved = next(one for one in cluster.design.calculations if one.key == "compute.reserved_memory")
@@ -50,7 +50,7 @@ def _cache(machine: Machine, plan: Plan) -> int:
 
 
 def interfaces(machine: Machine) -> Iterator[str]:
-    """Yield the lines of ``/etc/network/interfaces``: ports, bonds, then the bridge and what is on it."""
+    """Yield the lines of ``/etc/network/interfaces``: ports, bonds, then the bridge and its VLANs."""
     stanzas: dict[str, list[str]] = {port.name: [] for port in machine.ports if port.name.startswith("nic")}
     for leg in machine.legs:
         mtu = [] if leg.subnet.mtu == "1500" else [f"mtu {leg.subnet.mtu}"]
@@ -58,7 +58,7 @@ def interfaces(machine: Machine) -> Iterator[str]:
         if leg.bond:
             stanzas[_carrier(machine, leg)] = [*_bond(leg), *mtu]
     for leg in machine.legs:
-        if leg.meshed:  # its address is the fabric's
+        if leg.meshed:  # the SDN fabric assigns its address
             continue
         name = interface(machine, leg)
         gateway = [f"gateway {machine.gateway}"] if leg is machine.legs[0] else []
@@ -76,7 +76,7 @@ def interfaces(machine: Machine) -> Iterator[str]:
 
 
 def interface(machine: Machine, leg: Leg) -> str:
-    """Return the interface that has the address of a leg."""
+    """Return the name of the interface that carries a leg's address."""
     if not leg.ports:
         return f"vmbr0.{leg.subnet.vlan}"
     return "vmbr0" if leg.subnet.network == "production" and machine.role != "backup" else _carrier(machine, leg)
@@ -89,14 +89,14 @@ def _carrier(machine: Machine, leg: Leg) -> str:
 def _bond(leg: Leg) -> Iterator[str]:
     yield from (f"bond-slaves {' '.join(one.name for one in leg.ports)}", "bond-miimon 100", f"bond-mode {leg.bond}")
     if leg.bond == "802.3ad":
-        # At the slow rate a dead link is noticed after HA has fenced the node.
+        # At the slow rate, a dead link is detected only after HA has fenced the node.
         yield from ("bond-xmit-hash-policy layer3+4", "bond-lacp-rate fast")
     else:
         yield f"bond-primary {leg.ports[0].name}"
 
 
 def corosync(cluster: Installation) -> Iterator[str]:
-    """Yield the lines that the runbook's commands lead to."""
+    """Yield the ``corosync.conf`` lines that the runbook's commands should produce."""
     nodes: list[str] = []
     for number, one in enumerate(cluster.members, 1):
         rings = (f"ring{link}_addr: {one.leg(network).address}" for link, (network, _) in enumerate(LINKS))
@@ -120,7 +120,7 @@ def _section(name: str, *lines: str) -> list[str]:
 
 
 def inventory(plan: Plan) -> Iterator[str]:
-    """Yield the lines of an Ansible inventory. It holds no free text: Ansible would run what looks like a template."""
+    """Yield the lines of an Ansible inventory. It has no free text, which Ansible could run as a template."""
     yield from ("[all:vars]", "ansible_user=root")
     yield from (f"pve_{key}={plan.values[key]}" for key in ("domain", "dns", "ntp", "mailto", "timezone"))
     groups = {f"cluster_{one.name.replace('-', '_')}": one for one in plan.installations}

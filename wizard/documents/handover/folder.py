@@ -1,4 +1,4 @@
-"""The files of a hand-over by their names."""
+"""Build the files of a hand-over folder, by name."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ def contents(plan: Plan, language: Language) -> dict[str, bytes]:
 
 
 def texts(plan: Plan, language: Language) -> dict[str, str]:
-    """Return the files that are text, with the line ends of Linux wherever they are written."""
+    """Return the text files, with Linux line endings on every platform."""
     return {name: "\n".join(lines) + "\n" for name, lines in _lines(plan, Voice(language, plan.offer.currency))}
 
 
@@ -53,7 +53,7 @@ def _lines(plan: Plan, voice: Voice) -> Iterator[tuple[str, Iterable[str]]]:
 
 
 def _csv(listing: Listing, voice: Voice) -> list[str]:
-    """Return a table as a spreadsheet of the reader's country opens it."""
+    """Return a table as CSV in the dialect of the reader's locale."""
     written = io.StringIO()
     writer = csv.writer(written, delimiter=";" if voice.language.usage.decimal == "," else ",")
     writer.writerows(map(csv_text, row) for row in cells(listing, voice))

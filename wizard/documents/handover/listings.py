@@ -29,7 +29,7 @@ def _plain(words: str) -> Text:
 
 
 def machines(plan: Plan, voice: Voice) -> Listing:
-    """Return what stands where, and what is in it."""
+    """List each machine and switch with its location and hardware."""
     rows = []
     for one in plan.machines:
         place = [_plain(cut(one.site, 60))] if one.site else []
@@ -57,7 +57,7 @@ def _hardware(machine: Machine) -> Iterator[Text]:
 
 
 def networks(plan: Plan) -> Listing:
-    """Return the subnets."""
+    """List the subnets."""
     direct = Text("no switch")
     rows = [
         (one.title, str(one.prefix), one.vlan or direct, plan.values.get(f"{one.key}.gateway", "–"), one.mtu)
@@ -70,7 +70,7 @@ def networks(plan: Plan) -> Listing:
 
 
 def addresses(plan: Plan) -> Listing:
-    """Return how each machine is in each of its networks."""
+    """List each machine's address, ports and bond mode in each of its networks."""
     rows = [
         (one.name, leg.subnet.title, leg.cidr, ", ".join(port.name for port in leg.ports) or "–", leg.bond or "–")
         for one in plan.machines
@@ -82,7 +82,7 @@ def addresses(plan: Plan) -> Listing:
 
 
 def cables(plan: Plan, voice: Voice) -> Listing:
-    """Return each cable under its number in the offer, with what the switch's port is set to."""
+    """List each cable by its number in the offer, with the configuration of its switch port."""
     whole = plan.offer.design
     beside = plan.having("backup", "qdevice")
     rows = [
@@ -127,7 +127,7 @@ def _setting(run: CableRun, machine: Machine | None, node: Machine) -> str:
     if machine is None:
         if run.network != "storage":
             return "Trunk"
-        # A port of the storage is in the VLAN that the nodes have on the same switch.
+        # A storage array port is in the VLAN that the nodes use on the same switch.
         switch = (run.end.device, run.end.path) if run.start.device == "array" else (run.start.device, None)
         legs = (leg for leg in node.legs if leg.subnet.network.startswith("storage"))
         same = (leg for leg in legs for one in leg.ports if (one.cable.end.device, one.cable.end.path) == switch)
@@ -141,7 +141,7 @@ def _setting(run: CableRun, machine: Machine | None, node: Machine) -> str:
 
 
 def subscriptions(plan: Plan) -> Listing:
-    """Return a row for each key that has to be filled in."""
+    """List the machines whose subscription keys must be filled in."""
     billed = {line.part for line in plan.offer.design.bill}
     levels = {one.product: one.level.title() for one in plan.catalogue.subscriptions if one.id in billed}
     rows = [
@@ -168,7 +168,7 @@ def subscriptions(plan: Plan) -> Listing:
 
 
 def guests(cluster: Installation) -> Listing:
-    """Return each guest with its number and its place."""
+    """List each guest with its ID and placement."""
     size = Text("{size:size}")
     rows: list[list[str | Text]] = []
     for one in cluster.guests:

@@ -1,4 +1,4 @@
-"""The first steps: from the boxes to installed machines that reach each other."""
+"""The first runbook steps: from unpacking to installed machines that can reach each other."""
 
 from __future__ import annotations
 
@@ -15,12 +15,12 @@ _ICMP_HEADERS = 28
 
 
 def servers(plan: Plan) -> tuple[Machine, ...]:
-    """Return the hardware that a Proxmox installer runs on."""
+    """Return the physical machines on which a Proxmox installer runs."""
     return plan.having("compute", "tie-breaker", "backup")
 
 
 def preparation(plan: Plan, voice: Voice) -> Iterator[Step]:
-    """Yield what is done before anything is installed."""
+    """Yield the steps that precede the installation."""
     yield _agreed(plan)
     mount: list[Part] = [
         listings.machines(plan, voice),
@@ -102,7 +102,7 @@ def _switches(plan: Plan) -> Iterator[Text]:
 
 
 def installation(plan: Plan) -> Iterator[Step]:
-    """Yield the steps that every server goes through."""
+    """Yield the installation steps common to all servers."""
     yield _images(plan)
     boot = Text(
         "Boot each machine from the image named after it, mounted as BMC virtual media. The installer erases the boot "
@@ -167,7 +167,7 @@ def _reach(plan: Plan) -> Iterator[Run]:
 
 
 def pings(legs: list[Leg], *others: str) -> Iterator[str]:
-    """Yield commands that reach each address, with the largest packet where it is a jumbo frame."""
+    """Yield commands that ping each address, with full-size packets on jumbo frame networks."""
     by_mtu = {"1500": list(others)}
     for leg in legs:
         by_mtu.setdefault(leg.subnet.mtu, []).append(leg.address)

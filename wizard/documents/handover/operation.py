@@ -1,4 +1,4 @@
-"""The last steps: accounts, Datacenter Manager, and the trials before the customer takes over."""
+"""The last runbook steps: accounts, Datacenter Manager, and the tests before the customer takes over."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ _REALMS = {
     ),
     "openid": (_OPENID, _OPENID),
 }
-"""Options of Proxmox VE, and those of Backup Server."""
+"""The options for Proxmox VE and for Backup Server, by realm type."""
 _BEFORE_LDAPS = Text(
     "SERVER is the name in the directory server’s certificate. BIND_DN and SECRET belong to an account with read-only "
     "access to the directory."
@@ -39,7 +39,7 @@ _SPLIT = Text(
 
 
 def operation(plan: Plan) -> Iterator[Step]:
-    """Yield what those need who run it."""
+    """Yield the steps that set up accounts, notifications and management for the operators."""
     firsts, servers = [one.nodes[0] for one in plan.installations], plan.having("backup")
     work: list[Part] = [
         Text(
@@ -137,7 +137,7 @@ def _manager(manager: Machine, plan: Plan) -> Step:
 
 
 def acceptance(plan: Plan) -> Iterator[Step]:
-    """Yield the trials, and how the result is recorded."""
+    """Yield the restore test and the step that records the as-built state."""
     if plan.having("backup"):
         words = Text(
             "Run each backup job, then each copy job. Restore one VM to a free ID, start it with no network "
@@ -176,7 +176,7 @@ def acceptance(plan: Plan) -> Iterator[Step]:
 
 
 def failures(cluster: Installation) -> Step:
-    """Return the trial of a cluster, for which it has to be empty still."""
+    """Return the failure test for a cluster, which must not have any guests yet."""
     first, last, design = cluster.nodes[0], cluster.nodes[-1], cluster.design
     work: list[Part] = [
         Text(

@@ -1,4 +1,4 @@
-"""The runbook: all steps in the order of work, as the blocks of a document and as Markdown."""
+"""The runbook: all steps in order, as document blocks and as Markdown."""
 
 from __future__ import annotations
 
@@ -33,9 +33,9 @@ from wizard.model.names import TOPOLOGIES
 from wizard.model.text import Text
 
 _LINE = 100
-"""Letters of a command that a line of the page holds."""
+"""The number of command characters that fit on a line of the page."""
 _WORD = re.compile(r"""(?:--\S+ (?!-))?(?:'[^']*'|"[^"]*"|\$\{[^}]*\}|\S)+""")
-"""What stays on one line: a word of the shell, with the option in front of it."""
+"""An unbreakable unit: a shell word with any option that precedes it."""
 _MARKUP = re.compile(r"[\\`*_\[\]<>|&#~$]")
 _CHECKED = Text("Checked")
 _HOW = Text(
@@ -47,7 +47,7 @@ _HOW = Text(
 
 
 def chapters(plan: Plan, voice: Voice) -> Iterator[tuple[Text, list[Step]]]:
-    """Yield the steps under their headings."""
+    """Yield each chapter's heading and steps."""
     yield Text("Preparation"), list(preparation(plan, voice))
     yield Text("Base installation"), list(installation(plan))
     for one in plan.installations:
@@ -62,7 +62,7 @@ def chapters(plan: Plan, voice: Voice) -> Iterator[tuple[Text, list[Step]]]:
 
 
 def runbook(plan: Plan, voice: Voice) -> Document:
-    """Return the runbook. It has no price."""
+    """Build the runbook document, which contains no prices."""
     say, offer = voice.say, plan.offer
     title, number = say(Text("Runbook")), say(Text("Offer {number}", number=cut(offer.number, 60)))
     about = " · ".join(filter(None, (number, cut(offer.project.customer.name, 80), cut(offer.project.title, 80))))
@@ -83,7 +83,7 @@ def runbook(plan: Plan, voice: Voice) -> Document:
 
 
 def cells(listing: Listing, voice: Voice) -> Iterator[list[str]]:
-    """Yield the headings of a table, then its rows."""
+    """Yield the header row of a listing, then its rows, as strings."""
     for row in ([title for title, _ in listing.columns], *listing.rows):
         yield [cleaned(cut(voice.say(one) if isinstance(one, Text) else one, 1000)) for one in row]
 
@@ -109,7 +109,7 @@ def _code(commands: Run, label: Text, voice: Voice) -> Code:
 
 
 def folded(command: str) -> Iterator[str]:
-    """Yield a command in lines that the shell joins again."""
+    """Wrap a command into lines joined by shell continuations."""
     line, *words = _WORD.findall(command)
     for word in words:
         if len(line) + len(word) >= _LINE:
@@ -120,7 +120,7 @@ def folded(command: str) -> Iterator[str]:
 
 
 def markdown(document: Document) -> Iterator[str]:
-    """Yield the lines of a runbook; nothing in its words is read as markup."""
+    """Yield a runbook as Markdown lines, escaping any markup in its text."""
     for block in document.blocks:
         match block:
             case Heading():

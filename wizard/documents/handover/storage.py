@@ -1,4 +1,4 @@
-"""Where the guests' disks lie: ZFS, a RAID set, or a storage system over several paths."""
+"""Runbook steps for guest storage: ZFS, a RAID set, or a multipath storage system."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ _BLOCK = ("iscsi", "fc", "sas")
 
 
 def storage(cluster: Installation, plan: Plan) -> Iterator[Step]:
-    """Yield the steps that end with a storage entry for each pool."""
+    """Yield the steps that create a storage entry for each pool."""
     held = cluster.design.storage
     if held.kind == "ceph-replicated":
         yield from ceph(cluster, plan)
@@ -91,7 +91,7 @@ def _system(cluster: Installation, plan: Plan) -> Step:
 
 
 def _access(cluster: Installation) -> list[Part]:
-    """Return what nodes and storage system know each other by."""
+    """Return the portal addresses and initiator names that connect the nodes and the storage system."""
     design, first = cluster.design, cluster.nodes[0]
     work: list[Part] = []
     portals = [

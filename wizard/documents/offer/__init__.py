@@ -1,1 +1,1 @@
-"""The offer as neutral blocks: its chapters, and what they stand on."""
+"""Builds the offer's chapters as format-independent blocks."""

@@ -1,4 +1,4 @@
-"""Where the source of a rule is on the web."""
+"""Look up the URL of a rule's cited source."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from wizard.assets import Assets, folder
 
 
 def address_of(source: str) -> str | None:
-    """Return the web address of what a source names, if it has one.
+    """Return the URL of the document cited in ``source``, if it is known.
 
     Examples
     --------

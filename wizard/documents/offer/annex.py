@@ -1,4 +1,4 @@
-"""Findings, the judgement of all topologies, assumptions, calculations, rules and prices."""
+"""Annex chapters: findings, topology comparison, assumptions, calculations, rules and prices."""
 
 from __future__ import annotations
 
@@ -35,7 +35,7 @@ MOST_FINDINGS = 80
 
 
 def findings(source: Source) -> Iterable[Block]:
-    """Return what the checks found: warnings with their remedies, what was accepted knowingly, and advice."""
+    """Yield the findings chapter: warnings with their remedies, accepted findings and advice."""
     say, rows = source.voice.say, tuple(_finding_rows(source))
     if not rows and not source.has("advice"):
         return
@@ -53,7 +53,7 @@ def _finding_rows(source: Source) -> Iterator[Row]:
     remedies = [(letter, one, one.remedy.mends) for letter, one in lettered(choices(source)) if one.remedy]
 
     told = {one.remedy for one in mishaps(offer)} if source.decides and not source.has("advice") else set()
-    # Who does not read the technical advice has read these on the first page, in everyday words.
+    # Editions without the technical advice already report these findings on the first page, in plain language.
     known = [found for one in offer.remedies if one.key in told for found in one.mends]
 
     def of(level: Level) -> Iterator[tuple[Finding, str]]:
@@ -83,7 +83,7 @@ def _finding_rows(source: Source) -> Iterator[Row]:
 
 
 def topologies(source: Source) -> Iterable[Block]:
-    """Return the chapter on the judgement of all topologies."""
+    """Yield the chapter that compares all evaluated topologies."""
     assessment, say = source.offer.assessment, source.voice.say
     yield Heading(1, say(Text("Reasons for choosing this topology")), "topologies")
     if source.offer.topology != assessment.recommended:
@@ -118,7 +118,7 @@ def _judged(judged: JudgedTopology, source: Source) -> Row:
     verdict = voice.name(VERDICTS, judged.verdict)
     chosen = judged.id == source.offer.topology
     words = list(_against(judged.reasons[:4], source))
-    if judged.ranking is not None and not voice.coarse:  # it says prices to the cent
+    if judged.ranking is not None and not voice.coarse:  # The ranking quotes prices to the cent.
         words.insert(0, source.sentence(judged.ranking))
     if judged.missing_net is not None:
         amount = voice.money(judged.missing_net)
@@ -137,7 +137,7 @@ def _judged(judged: JudgedTopology, source: Source) -> Row:
 
 
 def _against(reasons: Iterable[Reason], source: Source) -> Iterable[str]:
-    """Say the reasons of one source behind each other, and name it once, in a document that names sources."""
+    """Yield the reasons as sentences, grouped under one citation per source if the edition cites sources."""
     if not source.has("calculations"):
         yield from (source.sentence(reason.text) for reason in reasons)
         return
@@ -148,7 +148,7 @@ def _against(reasons: Iterable[Reason], source: Source) -> Iterable[str]:
 
 
 def assumptions(source: Source) -> Iterable[Block]:
-    """Return the chapter on what was assumed and changed."""
+    """Yield the chapter on assumptions and overridden rules."""
     assessment, say = source.offer.assessment, source.voice.say
     yield Heading(1, say(Text("Assumptions and changed rules")), "assumptions")
     if assessment.assumptions:
@@ -178,7 +178,7 @@ def assumptions(source: Source) -> Iterable[Block]:
 
 
 def calculation_chapter(source: Source) -> Iterable[Block]:
-    """Return the chapter on every calculation."""
+    """Yield the chapter that lists every calculation."""
     say = source.voice.say
     yield Heading(1, say(Text("Calculations")), "calculations")
     yield Paragraph(say(Text("Every figure in this offer, with its formula, inputs and underlying rules.")))
@@ -220,7 +220,7 @@ def _derivations(calculations: Iterable[Calculation], source: Source) -> Iterabl
 
 
 def used_rules(source: Source) -> list[tuple[str, str, str | None]]:
-    """Return the rules that the calculations name, each once, with its source and where that is on the web."""
+    """Return the id, source and URL of each distinct rule that the calculations use."""
     ids = dict.fromkeys(rule for each in source.calculations for rule in each.rules)
     sources = source.offer.assessment.rule_sources
     named = ((rule, sources.get(rule, "–")) for rule in sorted(ids))
@@ -228,7 +228,7 @@ def used_rules(source: Source) -> list[tuple[str, str, str | None]]:
 
 
 def rules(source: Source) -> Iterable[Block]:
-    """Return the chapter on the rules and their sources."""
+    """Yield the chapter on the rules and their sources."""
     say = source.voice.say
     found = {one.rule: one.source for one in source.offer.sized.findings}
     named = [(rule, source.voice.origin(origin), address_of(origin)) for rule, origin in found.items()]
@@ -241,7 +241,7 @@ def rules(source: Source) -> Iterable[Block]:
 
 
 def prices(source: Source) -> Iterable[Block]:
-    """When each price was found and how long it holds. Where it was found is the vendor's business."""
+    """Yield the chapter on each price's date and validity. Price sources appear only in the internal view."""
     say = source.voice.say
     yield Heading(1, say(Text("Price dates and validity")), "prices")
     label = source.offer.assessment.catalogue_label
@@ -270,7 +270,7 @@ def prices(source: Source) -> Iterable[Block]:
 
 
 def search(source: Source) -> Iterable[Block]:
-    """Return what the search did, for the vendor."""
+    """Yield the search statistics, in the internal view only."""
     if not source.internal:
         return
     voice, say = source.voice, source.voice.say

@@ -1,4 +1,4 @@
-"""The backup chapter: the servers, how long things take, the 3-2-1 rule, and copies elsewhere and on other media."""
+"""The backup chapter: servers, durations, the 3-2-1 rule, off-site copies and other media."""
 
 from __future__ import annotations
 
@@ -14,11 +14,11 @@ from wizard.model.units import MINUTES_PER_HOUR
 
 _LONG = 200
 RULES = "rules"
-"""Where the rules and their sources stand."""
+"""Anchor of the chapter on rules and their sources."""
 
 
 def backup_chapter(source: Source) -> Iterable[Block]:
-    """Return the chapter on backup."""
+    """Yield the backup chapter."""
     backup, say = source.offer.sized.backup, source.voice.say
     yield Heading(1, say(Text("Backup")), "backup")
     if backup is None:
@@ -54,7 +54,7 @@ def backup_chapter(source: Source) -> Iterable[Block]:
 
 
 def kept_facts(backup: BackupDesign, source: Source) -> Iterable[Fact]:
-    """Return what the servers are and keep."""
+    """Yield facts about the backup servers, their retention and their capacity."""
     stored, voice, say = backup.stored, source.voice, source.voice.say
     beside = source.link(backup.side_by_side)
     yield replace(source.fact(Text("Backup servers"), voice.number(backup.servers), backup.servers), link=beside)
@@ -82,7 +82,7 @@ def kept_facts(backup: BackupDesign, source: Source) -> Iterable[Fact]:
 
 
 def time_facts(backup: BackupDesign, source: Source) -> Iterable[Fact]:
-    """Return how long backups and restores take."""
+    """Yield the durations of backup, restore and verification."""
     for title, minutes in (
         (Text("Nightly backup duration"), backup.backup_window_minutes),
         (Text("Restore of the largest VM"), backup.restore_largest_minutes),
@@ -109,7 +109,7 @@ def _machine(backup: BackupDesign, source: Source) -> Iterable[Fact]:
 
 
 def copy_rows(rule: CopyRule, source: Source) -> Iterable[tuple[Cell, ...]]:
-    """Return the digits of the 3-2-1 rule: what is wanted, what there is, and whether that will do."""
+    """Yield a row for each part of the 3-2-1 rule: required count, actual count and whether it is met."""
     voice, say = source.voice, source.voice.say
     kinds = ", ".join(voice.name(MEDIA, kind) for kind in rule.media)
     for name, wanted, there, note in (
@@ -122,7 +122,7 @@ def copy_rows(rule: CopyRule, source: Source) -> Iterable[tuple[Cell, ...]]:
 
 
 def copy_titles() -> tuple[Text, ...]:
-    """Return the headings over :func:`copy_rows`."""
+    """Return the column headings of the 3-2-1 table."""
     return Text("3-2-1 rule"), Text("Recommended"), Text("Available"), Text("Met"), Text("Detail")
 
 
@@ -135,13 +135,13 @@ def _copies(rule: CopyRule, source: Source) -> Table:
         Column(met),
         Column(which, weight=1.6),
     )
-    kinds = source.calculation("backup.copy_rule.media_kinds")  # they are counted by their names
+    kinds = source.calculation("backup.copy_rule.media_kinds")  # Media kinds are counted from their names.
     found = (Row(cells, links=(None, RULES, source.link(cells[2]) or kinds)) for cells in copy_rows(rule, source))
     return Table(columns, tuple(found))
 
 
 def offsite_facts(copy: OffsiteCopy, source: Source) -> Iterable[Fact]:
-    """Return what the copy at another place asks of its line."""
+    """Yield the data volumes, bandwidth and durations of the off-site copy."""
     voice, say = source.voice, source.voice.say
 
     if copy.mode != "object":
@@ -162,7 +162,7 @@ def offsite_facts(copy: OffsiteCopy, source: Source) -> Iterable[Fact]:
 
 
 def _lines(copy: OffsiteCopy, source: Source) -> Iterable[Fact]:
-    """Say which lines are needed, and which one was stated."""
+    """Yield the required and the specified WAN bandwidth."""
     voice, say = source.voice, source.voice.say
     needed, everything = copy.mbps_needed, copy.mbps_everything
     window = say(Text("{mbps} Mbit/s for {hours:hour|hours} a day", mbps=needed, hours=copy.window_hours))
@@ -175,7 +175,7 @@ def _lines(copy: OffsiteCopy, source: Source) -> Iterable[Fact]:
 
 
 def media_facts(backup: BackupDesign, source: Source) -> Iterable[Fact]:
-    """Return what tape, removable disks and an object store consist of."""
+    """Yield facts about tape, removable disks and the object store."""
     voice, say = source.voice, source.voice.say
     tape, removable, store = backup.tape, backup.removable, backup.object_store
     if tape is not None:

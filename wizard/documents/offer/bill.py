@@ -1,6 +1,6 @@
-"""The bill on paper: each position under its heading, and apart from it what the sums do not contain.
+"""The printed bill of materials: lines by group, and a separate table of lines excluded from the totals.
 
-A column is an entry in ``_BILL``, and a cell by its name where the rows are made.
+To add a column, add an entry to ``_BILL_COLUMNS`` and a cell with the same key where the rows are built.
 """
 
 from __future__ import annotations
@@ -39,7 +39,7 @@ def _titled(columns: _Columns, source: Source) -> tuple[Column, ...]:
 
 
 def _cells(columns: _Columns, known: Mapping[str, Cell]) -> tuple[Cell, ...]:
-    """Put cells into their columns; the others stay empty."""
+    """Return the cells in column order, leaving missing ones empty."""
     return tuple(known.get(name, "") for name in columns)
 
 
@@ -48,7 +48,7 @@ def _links(columns: _Columns, **known: str) -> tuple[str | None, ...]:
 
 
 def bill_table(source: Source) -> Table:
-    """List every position under its heading, with discount and sum of the heading."""
+    """Return the table of all bill lines by group, with each group's discounts and subtotals."""
     say = source.voice.say
     rows: list[Row] = []
     for group in (group for group in source.offer.groups if group.key != PACKAGE):
@@ -71,14 +71,14 @@ def bill_table(source: Source) -> Table:
 
 
 def _line_rows(source: Source, group: BillGroup) -> Iterator[Row]:
-    """List the positions of a heading, each with a quiet line below it; no reason is written twice in a row."""
+    """Yield a row with a note for each line of a group, omitting a reason that repeats the previous one."""
     above = ""
     for line in group.lines:
         if line.priced and not line.counted:
             kind = source.voice.say(Text("{kind}: not included in the total, see below", kind=kind_words(source, line)))
             yield replace(_line_row(source, line), note=kind)
             continue
-        # Of a machine the reason says which one it is.
+        # A machine's reason identifies it, so even the short edition shows it.
         wanted = line.priced and (source.edition != "short" or line.article.machine)
         because = source.sentence(line.because) if wanted else ""
         said = (*_details(source, line), "" if because == above else because)
@@ -105,19 +105,19 @@ def _line_row(source: Source, line: OfferLine) -> Row:
 
 
 def _on_request(source: Source, line: OfferLine) -> dict[str, Cell]:
-    """Return what stands in the place of amounts that nobody knows, that a package hides, or of what stays."""
+    """Return the cells that replace the amounts of on-request, packaged and retained items."""
     if line.in_package or line.group == KEPT:
         return {"each": "", "net": ""}
     return {"each": source.voice.say(Text("on request")), "net": None, "changes": None} if line.on_request else {}
 
 
 def _adds(amount: Decimal, per: str) -> tuple[Decimal, Decimal]:
-    """Return what a row adds to the two sums that are carried over: once, and per year."""
+    """Return a row's contribution to the one-off and yearly carry-over sums."""
     return (amount, ZERO) if per == "once" else (ZERO, amount)
 
 
 def discount_rows(source: Source, discounts: Iterable[Discount]) -> Iterator[Row]:
-    """Write a discount on a sum as lines of their own."""
+    """Yield rows for discounts on a sum, separately for one-off and yearly amounts."""
     for one in discounts:
         for amount, per in ((one.once_net, "once"), (one.per_year_net, "year")):
             if amount:
@@ -126,7 +126,7 @@ def discount_rows(source: Source, discounts: Iterable[Discount]) -> Iterator[Row
 
 
 def discount_words(source: Source, one: Discount, per: str) -> str:
-    """Name a discount on a sum; its rate of VAT only where there are several."""
+    """Return the label of a discount on a sum, with its VAT rate if the offer has several rates."""
     say = source.voice.say
     text = Text("Discount of {percent:number} %", percent=one.percent)
     if per == "once":
@@ -139,7 +139,7 @@ def discount_words(source: Source, one: Discount, per: str) -> str:
 
 
 def options(source: Source) -> Iterable[Block]:
-    """List what the sums do not contain, with what each would change."""
+    """Yield the lines excluded from the totals, each with its effect on the total."""
     say = source.voice.say
     members = [line for line in source.offer.lines if line.priced and not line.counted]
     if not members:
@@ -171,9 +171,9 @@ def options(source: Source) -> Iterable[Block]:
 
 
 def line_words(source: Source, line: OfferLine, *, columns: bool = False) -> str:
-    """Describe a position: its text with the marks of its price, note, discount and support.
+    """Describe a bill line: its text with price marks, note, discount and support.
 
-    With ``columns`` numbers, discount and VAT have columns of their own, and are not said.
+    With ``columns``, part numbers, discount and VAT are omitted because they have their own columns.
     """
     instead = kind_words(source, line) if line.kind == "alternative" and line.base else ""
     return _in_a_row((_name(source, line), instead, *_details(source, line, columns=columns)))
@@ -204,7 +204,7 @@ def _details(source: Source, line: OfferLine, *, columns: bool = False) -> Itera
 
 
 def open_words(source: Source) -> Iterator[str]:
-    """Say, of an indication, what nobody has settled yet."""
+    """Yield a notice if a budget indication leaves accessories or warranty unspecified."""
     machines = (line for line in source.offer.lines if line.counted and line.article.machine)
     unsaid = any(line.article.lacks or not (line.article.warranty or line.support) for line in machines)
     if unsaid and source.offer.mode == "indication":
@@ -217,7 +217,7 @@ def open_words(source: Source) -> Iterator[str]:
 
 
 def number_words(source: Source, line: OfferLine) -> Iterator[str]:
-    """Say what a position is ordered by."""
+    """Yield the manufacturer part number and EAN of a bill line."""
     if line.article.number:
         yield source.voice.say(Text("Mfr. no. {number}", number=cut(line.article.number, NAME)))
     if line.article.ean:
@@ -225,7 +225,7 @@ def number_words(source: Source, line: OfferLine) -> Iterator[str]:
 
 
 def article_words(source: Source, line: OfferLine) -> Iterator[str]:
-    """Say what comes with a position, and how soon somebody helps."""
+    """Yield a bill line's included accessories and its warranty or response time."""
     say, article = source.voice.say, line.article
     if article.includes:
         yield say(Text("Included: {things}", things=", ".join(say(ACCESSORIES[one]) for one in article.includes)))
@@ -234,7 +234,7 @@ def article_words(source: Source, line: OfferLine) -> Iterator[str]:
 
 
 def unit_words(source: Source, line: OfferLine) -> str:
-    """Name what the quantity counts, and whether it is paid every year."""
+    """Return the unit of sale, marked as yearly for a recurring line."""
     unit = source.voice.name(UNITS_OF_SALE, line.unit)
     if line.per == "once" or line.unit == "year":
         return unit
@@ -242,7 +242,7 @@ def unit_words(source: Source, line: OfferLine) -> str:
 
 
 def kind_words(source: Source, line: OfferLine) -> str:
-    """Name the kind of a position, and what an alternative stands for."""
+    """Return the kind of a bill line and, for an alternative, the line it replaces."""
     kind = source.voice.name(POSITION_KINDS, line.kind)
     if line.kind == "alternative" and line.base:
         return source.voice.say(Text("{kind} to {base}", kind=kind, base=line.base))
@@ -250,10 +250,10 @@ def kind_words(source: Source, line: OfferLine) -> str:
 
 
 def group_title(source: Source, group: BillGroup) -> str:
-    """Name a heading with its number."""
+    """Return a bill group's number and title."""
     return f"{group.number}  {cut(group.title, NAME) or usual_heading(source, group)}"
 
 
 def usual_heading(source: Source, group: BillGroup) -> str:
-    """Name a heading that has no words of its own."""
+    """Return the title of a bill group that has no custom title."""
     return source.voice.say(TITLE) if group.key == PACKAGE else source.group_title(group.key)

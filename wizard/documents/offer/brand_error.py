@@ -7,7 +7,7 @@ from wizard.model.text import Text
 
 
 class BrandError(FileFault, ValueError):
-    """A branding that cannot be used; ``line`` is that of the template at fault."""
+    """An unusable branding; ``line`` is the line number in the faulty template."""
 
     def __init__(self, fault: Text, line: int | None = None) -> None:
         self.line = line

@@ -1,4 +1,4 @@
-"""Applies a partner's branding: its look is tried before anything is drawn, its texts are filled with the offer."""
+"""Applies a partner's branding: validates its style before rendering and fills in its text templates."""
 
 from __future__ import annotations
 
@@ -25,9 +25,9 @@ from wizard.model.faults import naming
 from wizard.model.text import Text
 
 _LARGEST_LOGO = 4_000
-"""Pixels of the longer side."""
+"""Limit for the longer side."""
 LEAST_CONTRAST = 4.5
-"""Of text on white, as WCAG 2.1 asks (1.4.3)."""
+"""Minimum contrast ratio of text on white (WCAG 2.1, 1.4.3)."""
 BrandColour = Literal["accent", "ink", "quiet"]
 COLOURS: tuple[BrandColour, ...] = get_args(BrandColour)
 _LONGEST, _MOST_PARAGRAPHS = 4_000, 400
@@ -38,12 +38,12 @@ FREE_SOFTWARE = Text(
     "support; if it expires, everything keeps running. Your data is stored in open formats, and you remain free to "
     "choose your hardware and service provider."
 )
-"""What an offer says where the partner has no text of that place."""
+"""Default text, used if the branding has no ``software`` text."""
 
 
 @dataclass(frozen=True)
 class Dress:
-    """What of a branding is drawn."""
+    """The visual parts of a branding: colours, fonts, logo and letterhead."""
 
     look: Look = PLAIN
     logo: ImageReader | None = None
@@ -52,7 +52,7 @@ class Dress:
 
 @lru_cache(maxsize=4)
 def _font(name: str, content: bytes) -> str:
-    """Make a font known to reportlab under a name of its own."""
+    """Register a font with reportlab under a unique name and return that name."""
     known = f"Brand-{hashlib.sha256(content).hexdigest()[:10]}"
     try:
         font = TTFont(known, io.BytesIO(content))
@@ -69,12 +69,12 @@ def _font(name: str, content: bytes) -> str:
 
 
 def dress(brand: Brand | None) -> Dress:
-    """Return how a branding looks.
+    """Return the validated style of a branding.
 
     Raises
     ------
     BrandError
-        If a colour cannot be read on white, or logo or font are not what they should be.
+        If a colour is illegible on white, or the logo or a font is invalid.
     """
     if brand is None:
         return Dress()
@@ -88,7 +88,7 @@ def _dress(brand: Brand) -> Dress:
     if brand.regular is not None and brand.semibold is not None:
         regular = _font(brand.regular.name, brand.regular.content)
         semibold = _font(brand.semibold.name, brand.semibold.content)
-        # Figures stay in Inter: its digits have one width, and columns of numbers stand exactly below each other.
+        # Numbers stay in Inter, whose tabular digits align exactly in columns.
         faces |= {"regular": regular, "semibold": semibold}
     palette = dict(PALETTE)
     for role in COLOURS:
@@ -124,7 +124,7 @@ def _mixed(colour: str, white: float) -> str:
 
 
 def contrast(colour: str) -> float:
-    """Return the contrast of a colour such as ``#0B6B63`` to white (WCAG 2.1)."""
+    """Return the contrast ratio of a colour such as ``#0B6B63`` against white (WCAG 2.1)."""
     linear = []
     for each in _channels(colour):
         share = each / 255
@@ -133,7 +133,7 @@ def contrast(colour: str) -> float:
 
 
 def _logo(file: BrandFile) -> ImageReader:
-    """Return the logo in the colours of the page, whatever it came in."""
+    """Return the logo as RGB on a white background, regardless of its colour mode."""
     try:
         with Image.open(io.BytesIO(file.content), formats=("PNG", "JPEG")) as image:
             if max(image.size) > _LARGEST_LOGO:
@@ -151,26 +151,26 @@ def _logo(file: BrandFile) -> ImageReader:
 
 
 def filled(brand: Brand | None, place: Words, source: Source) -> str:
-    """Return a text of the branding with the values of the offer in it; empty where there is none.
+    """Render one of the branding's text templates with the offer's values; empty if there is none.
 
     Raises
     ------
     BrandError
-        If the template is wrong, names something that does not exist, or does what a text may not.
+        If the template is invalid, uses an unknown placeholder or performs a forbidden operation.
     """
     code = source.voice.language.code
     file = None if brand is None else brand.texts.get((code, place))
     if brand is None or file is None:
         return ""
     with naming(brand.path):
-        from wizard.documents.offer.templating import written  # an offer without such a text is made sooner
+        from wizard.documents.offer.templating import written  # Imported lazily to speed up offers without templates.
 
         return written(file, _values(brand, source))
 
 
 @dataclass(frozen=True)
 class BrandProblem:
-    """What is wrong with one thing of a branding: ``accent``, ``logo``, ``fonts``, or a text such as ``de.letter``."""
+    """A problem with one part of a branding: ``accent``, ``logo``, ``fonts`` or a text such as ``de.letter``."""
 
     place: str
     text: Text
@@ -178,7 +178,7 @@ class BrandProblem:
 
 
 def problems(brand: Brand, sources: Iterable[Source]) -> Iterator[BrandProblem]:
-    """Yield everything that is wrong with a branding, its texts filled with the values of offers."""
+    """Yield every problem with a branding, rendering its texts with the given offers."""
     parts: dict[str, Brand] = {
         **{str(role): replace(Brand(), **{role: getattr(brand, role)}) for role in COLOURS},
         "logo": Brand(logo=brand.logo),
@@ -200,7 +200,7 @@ def problems(brand: Brand, sources: Iterable[Source]) -> Iterator[BrandProblem]:
 
 
 def _values(brand: Brand, source: Source) -> Mapping[str, str]:
-    """Return what a text may name: words, never objects."""
+    """Return the placeholder values for a template: only strings, never objects."""
     offer, voice = source.offer, source.voice
     return {
         "vendor": cut(offer.vendor, 120) or brand.name,
@@ -244,11 +244,11 @@ PLACEHOLDERS = (
     "years",
     "currency",
 )
-"""What a text may name."""
+"""The placeholder names available to a template."""
 
 
 def text_blocks(text: str, anchor: str) -> list[Block]:
-    """Return a text as blocks: paragraphs between empty lines, ``## `` before a heading, ``- `` before a point."""
+    """Parse text into blocks: blank lines separate paragraphs, ``## `` starts a heading, ``- `` a bullet."""
     blocks: list[Block] = []
     for number, part in enumerate(text.replace("\r\n", "\n").split("\n\n")[:_MOST_PARAGRAPHS]):
         words = part.strip()

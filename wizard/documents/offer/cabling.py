@@ -1,4 +1,4 @@
-"""The load on the network, and the cabling table from port to port."""
+"""Network load figures and the port-to-port cabling table."""
 
 from __future__ import annotations
 
@@ -16,13 +16,13 @@ from wizard.model.text import Text
 
 _NAME = 60
 _MOST_DRAWN = 6
-"""Places of a fleet whose cables are drawn; the table has those of all."""
+"""Number of fleet sites that get a cabling drawing; the table covers all sites."""
 MOST_CABLES = 600
-"""Rows that a document prints; the workbook has them all."""
+"""Row limit in a document; the workbook lists every cable."""
 
 
 def traffic(source: Source) -> Iterable[Block]:
-    """Return what maintenance and failures put on the network."""
+    """Yield the network load caused by maintenance and failures."""
     figures, voice, say = source.offer.design.traffic, source.voice, source.voice.say
     ports = say(Text("Ethernet ports in use per node"))
     used = Fact(
@@ -37,7 +37,7 @@ def traffic(source: Source) -> Iterable[Block]:
 
 
 def _maintenance(figures: Traffic, source: Source) -> Iterable[Fact]:
-    """Say how long a node takes to be empty, and its data to be there again."""
+    """Yield the time to evacuate a node and to rebuild its data."""
     voice, say, link = source.voice, source.voice.say, source.link
     port = Text(
         "{network}, {gbps} Gbit/s", network=NETWORKS.get(figures.evacuation_network, ""), gbps=figures.evacuation_gbps
@@ -55,7 +55,7 @@ def _maintenance(figures: Traffic, source: Source) -> Iterable[Fact]:
 
 
 def _loads(figures: Traffic, source: Source) -> Iterable[Fact]:
-    """Say what a rebuild, the guests and a second site ask of the ports."""
+    """Yield the port load caused by a rebuild, by guest writes and by a second site."""
     say, link = source.voice.say, source.link
     if figures.rebuild_gbps is not None and figures.rebuild_link_share is not None:
         load = Text(
@@ -83,14 +83,14 @@ def _loads(figures: Traffic, source: Source) -> Iterable[Fact]:
 
 
 def tables(source: Source) -> list[tuple[str, tuple[CableRun, ...]]]:
-    """Return the cabling by site: of a fleet one table for each, and one for what all share."""
+    """Return the cable runs by site; a fleet has one entry per site and one for shared equipment."""
     design = source.offer.design
     found = [*((one.site, one.design) for one in design.per_site), ("", design)]
     return [(name, _named(built, source)) for name, built in found if built.cabling]
 
 
 def _named(design: Design, source: Source) -> tuple[CableRun, ...]:
-    """Return the cables with the switches at their ends named as in the drawing of the design."""
+    """Return the cable runs with their switches named as in the topology drawing."""
     names = {one.keys[0]: one.title for one in switches(design, source.voice)}
 
     def named(end: PortEnd) -> PortEnd:
@@ -100,7 +100,7 @@ def _named(design: Design, source: Source) -> tuple[CableRun, ...]:
 
 
 def cable_cells(run: CableRun, source: Source) -> tuple[int, str, int, str, str, str]:
-    """Return number, network, speed, both ends and the cable."""
+    """Return the number, network, speed, both ends and description of a cable run."""
     voice = source.voice
     return (
         run.number,
@@ -113,7 +113,7 @@ def cable_cells(run: CableRun, source: Source) -> tuple[int, str, int, str, str,
 
 
 def end_words(end: PortEnd, source: Source) -> str:
-    """Say where a cable ends."""
+    """Describe a cable end by its device and port."""
     say, device = source.voice.say, _device(end.device, source)
     if end.path is not None and end.device == "array":
         return say(Text("{device}, path {path}", device=device, path=end.path))
@@ -127,7 +127,7 @@ def end_words(end: PortEnd, source: Source) -> str:
 
 
 _DEVICES = (("node", "compute"), ("tie-breaker", "tie-breaker"), ("backup", "backup"), ("qdevice", "qdevice"))
-"""How the names of machines begin, and what they are."""
+"""Machine name prefixes and their roles."""
 
 
 def _device(key: str, source: Source) -> str:
@@ -140,7 +140,7 @@ def _device(key: str, source: Source) -> str:
 
 
 def cabling(source: Source) -> Iterable[Block]:
-    """Return the chapter with one row for each cable."""
+    """Yield the cabling chapter, with one row per cable."""
     say, every = source.voice.say, tables(source)
     if not every:
         return
@@ -168,7 +168,7 @@ def cabling(source: Source) -> Iterable[Block]:
 def _places(
     every: Sequence[tuple[str, tuple[CableRun, ...]]], source: Source
 ) -> Iterable[tuple[list[str], tuple[CableRun, ...]]]:
-    """Yield the names of the sites that are cabled alike, with the cables of one of them."""
+    """Yield the names of identically cabled sites with the cable runs of one of them."""
     numbers = {site.site: number for number, site in enumerate(source.offer.design.per_site, start=1)}
     for name, runs in every:
         number = numbers.get(name)
@@ -179,7 +179,7 @@ def _places(
 
 
 def _picture(place: str, runs: Sequence[CableRun], source: Source) -> Iterable[Block]:
-    """Return the drawing of the cables of a place, site by site where there are several."""
+    """Yield a cabling drawing for each site that the runs belong to."""
     say, voice = source.voice.say, source.voice
     for site in dict.fromkeys(run.site for run in runs):
         mine = [run for run in runs if run.site == site]

@@ -1,4 +1,4 @@
-"""What the customer has to decide: remedies, options and alternatives, each with a letter and its price."""
+"""Additions the customer can choose: remedies, options and alternatives, each with a letter and a price."""
 
 from __future__ import annotations
 
@@ -17,12 +17,12 @@ from wizard.model.text import Text
 
 CHOICES = "choices"
 _MOST = 8
-"""What the page holds, and every remedy is among them."""
+"""Number of choices that fit on the page; enough for all remedies."""
 
 
 @dataclass(frozen=True, slots=True)
 class Choice:
-    """Something to add, in the reader's words. An amount is empty where there is none."""
+    """An optional addition, formatted for the reader. An amount that does not apply is an empty string."""
 
     title: str
     note: str
@@ -34,7 +34,7 @@ class Choice:
 
 
 def choices(source: Source) -> list[Choice]:
-    """Return everything that can be added, the remedies first."""
+    """Return all possible additions, remedies first."""
     offer = source.offer
     taken = {position for one in offer.remedies for position in one.positions}
     lines = [line for line in offer.lines if line.priced and line.kind in ("optional", "alternative")]
@@ -45,7 +45,7 @@ def choices(source: Source) -> list[Choice]:
 
 
 def lettered(every: Sequence[Choice]) -> Iterator[tuple[str, Choice]]:
-    """Yield those that the second page shows, with their letters."""
+    """Pair the choices shown on the second page with their letters."""
     return zip(ascii_uppercase[:_MOST], every, strict=False)
 
 
@@ -62,7 +62,7 @@ def _remedy(source: Source, remedy: Remedy) -> Choice:
 
 
 def _option(source: Source, line: OfferLine) -> Choice:
-    """Say what a position changes the sums by, after all discounts."""
+    """Return the choice for an optional or alternative line, priced as its effect after all discounts."""
     offer, voice, say = source.offer, source.voice, source.voice.say
     title, change = cut(source.sentence(line.text), NAME), line.difference_net or ZERO
     base = next((one for one in offer.lines if one.position == line.base), None)
@@ -81,7 +81,7 @@ def _option(source: Source, line: OfferLine) -> Choice:
 
 
 def remedy_words(source: Source, letter: str, choice: Choice) -> str:
-    """Name a remedy by its letter, with its price."""
+    """Return a remedy's letter and price as a label."""
     say = source.voice.say
     yearly = choice.per_year and say(Text("{amount} a year", amount=choice.per_year))
     price = " + ".join(filter(None, (choice.once, yearly))) or source.voice.money(ZERO)
@@ -89,7 +89,7 @@ def remedy_words(source: Source, letter: str, choice: Choice) -> str:
 
 
 def choice_blocks(source: Source, every: Sequence[Choice]) -> Iterator[Block]:
-    """Return the table to tick."""
+    """Yield the table of choices with tick boxes."""
     if not every:
         return
     say = source.voice.say

@@ -1,4 +1,4 @@
-"""What a buyer asks who has another offer beside this one: headroom, cores, time to restore, room in the machines."""
+"""Answers for a buyer who compares offers: headroom, cores, restore time and expandability."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ _USED: dict[Resource, Text] = {
 
 
 def comparing_chapter(source: Source) -> Iterator[Block]:
-    """Return the questions that the records of the offer answer, each with its answer."""
+    """Yield each comparison question that the offer's data can answer, with its answer."""
     asked = (
         (Text("How much headroom is there?"), _headroom),
         (Text("Why this number of cores?"), _cores),

@@ -1,4 +1,4 @@
-"""Where the money goes: the sum over the years by parts of the offer, as a picture."""
+"""The cost breakdown chart, and the price range of a self-assessment."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from wizard.model.text import Text
 
 
 def cost_chapter(source: Source) -> Iterable[Block]:
-    """Return the picture that belongs to the sums."""
+    """Yield the chart of the total cost by bill group."""
     offer, say = source.offer, source.voice.say
     once, yearly = offer.shared("once"), offer.shared("year")
     sums = [(source.group_title(key), once[key] + offer.years * yearly[key]) for key in once]
@@ -28,7 +28,7 @@ def cost_chapter(source: Source) -> Iterable[Block]:
 
 
 def band_chapter(source: Source) -> Iterable[Block]:
-    """Return what a self-assessment says of the price: from, to, and what both hang on."""
+    """Yield a self-assessment's price range and its caveats."""
     say = source.voice.say
     yield Heading(1, say(Text("Estimated price")), "sums")
     yield Paragraph(
@@ -47,7 +47,7 @@ def band_chapter(source: Source) -> Iterable[Block]:
 
 
 def band_figures(source: Source) -> tuple[KeyFigure, ...]:
-    """Return the sums as ranges."""
+    """Return the totals as ranges."""
     offer, say = source.offer, source.voice.say
     return (
         KeyFigure(say(Text("One-off, net")), _band(offer.once_net, source)),

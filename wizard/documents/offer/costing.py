@@ -1,4 +1,4 @@
-"""For the vendor alone: cost, margin and markup of each position, and what stands against sending the offer."""
+"""Internal chapter: cost, margin and markup per bill line, and remarks to resolve before sending."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ from wizard.model.text import Text
 
 
 def costing_chapters(source: Source) -> Iterable[Block]:
-    """Return the vendor's chapter; a customer's offer has no costing, and nothing is written."""
+    """Yield the internal costing chapter; the customer view has none."""
     offer, say = source.offer, source.voice.say
     if not source.internal or offer.costing is None:
         return

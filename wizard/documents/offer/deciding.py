@@ -1,4 +1,4 @@
-"""The two pages that decide: what you get, what it costs and survives; what is included, and where to sign."""
+"""The two opening pages: deliverables, price and failure behaviour, then scope and order form."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ from wizard.model.text import Text
 
 
 def deciding_pages(source: Source, title: str, *, terms: bool) -> Iterator[Block]:
-    """Return both pages; ``terms`` says whether the partner's own stand at the end of the document."""
+    """Yield both pages; ``has_terms`` is true if the partner's terms close the document."""
     every = choices(source)
     yield Paragraph(eyebrow(source), "eyebrow")
     yield Heading(1, title, "front", front=True)
@@ -71,7 +71,7 @@ def _price(source: Source) -> Iterator[Block]:
 
 
 def _vat(offer: Offer, per: Literal["once", "year"]) -> Decimal:
-    """Return the VAT on what is paid once or in a year, rounded for each rate as its invoice will be."""
+    """Return the VAT on the one-off or yearly amount, rounded per rate as on the invoice."""
     if offer.vat.percent is not None:
         return to_cents((offer.once_net if per == "once" else offer.per_year_net) * offer.vat.percent / 100)
     sums: defaultdict[Decimal, Decimal] = defaultdict(Decimal)
@@ -93,7 +93,7 @@ def _conditions(source: Source) -> Iterator[Block]:
         (Text("Payment"), offer.particulars.payment),
         (Text("Warranty"), offer.particulars.warranty),
     )
-    # What is agreed on is never cut short: a long text goes on in further rows.
+    # Contract terms are never truncated; a long text continues in further rows.
     rows = tuple(
         Row(("" if number else say(label), part))
         for label, words in said
@@ -105,7 +105,7 @@ def _conditions(source: Source) -> Iterator[Block]:
 
 
 def _order(source: Source, every: Sequence[Choice], *, terms: bool) -> Iterator[Block]:
-    """Return the lines to sign on; what binds nobody, or is for the vendor alone, has none."""
+    """Yield the order form. Non-binding and internal documents have no signature lines."""
     offer, say = source.offer, source.voice.say
     if offer.mode == "indication":
         yield Heading(2, say(Text("Next step")), "order", front=True)

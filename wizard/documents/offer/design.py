@@ -1,4 +1,4 @@
-"""The recommended design: picture, nodes, storage, compute, racks, with the chapters that have files of their own."""
+"""Chapters on the recommended design: topology, nodes, storage, compute, network, racks and backup."""
 
 from __future__ import annotations
 
@@ -25,11 +25,11 @@ _PLACED = {
     "every guest placed": Text("There is capacity for every VM"),
     "every guest with HA placed": Text("There is capacity for every HA VM; the others may have to wait for the repair"),
 }
-"""The assessment's words are fixed for the programs that read it."""
+"""Reader-facing wording; the assessment's own strings are fixed because programs parse them."""
 
 
 def design_chapters(source: Source) -> Iterable[Block]:
-    """Return the chapters on what is built."""
+    """Yield all chapters that describe a new design."""
     yield from _picture(source)
     yield from _storage(source)
     yield from _compute(source)
@@ -55,7 +55,7 @@ def _picture(source: Source) -> Iterable[Block]:
 
 
 def machines(source: Source) -> Iterable[Block]:
-    """List the machines that are bought."""
+    """Yield the table of machines to be bought."""
     alike, say = _alike(source.offer.sized.nodes), source.voice.say
     rows = [_machine(nodes, source) for nodes in alike[:MOST_ROWS]]
     columns = (
@@ -91,7 +91,7 @@ def _drives(drives: tuple[DriveSet, ...], source: Source) -> str:
 
 
 def _alike(nodes: tuple[NodeSet, ...]) -> list[list[NodeSet]]:
-    """Put machines of the same kind together: a fleet has the same one at many sites."""
+    """Group identical machines; a fleet has the same machine at many sites."""
     kinds: dict[NodeSet, list[NodeSet]] = {}
     for each in nodes:
         kinds.setdefault(replace(each, site=None, count=0), []).append(each)
@@ -104,7 +104,7 @@ def _machine(alike: list[NodeSet], source: Source) -> Row:
     cores = voice.counted(nodes.cores, "cores") if nodes.cores else "–"
     cpu = f"{nodes.sockets} × {cut(nodes.cpu_text, _NAME)}, {cores}" if nodes.sockets and nodes.cpu_text else cores
     name = f"{voice.name(ROLES, nodes.role)}: {cut(voice.part(nodes.platform_text), _NAME)}"
-    memory = nodes.memory_bytes or None  # what nobody has counted is unknown, not zero
+    memory = nodes.memory_bytes or None  # An unspecified size is unknown, not zero.
     sites = voice.say(listed([cut(each.site or "–", _NAME) for each in alike]))
     site = (sites,) if has_sites(source) else ()
     why, each = _reasons(nodes, source)
@@ -113,7 +113,7 @@ def _machine(alike: list[NodeSet], source: Source) -> Row:
 
 
 def _reasons(nodes: NodeSet, source: Source) -> tuple[str | None, str | None]:
-    """Return the calculations that a number of machines and their memory go into."""
+    """Return links to the calculations that use the machine count and the memory size."""
     if source.offer.extension is not None:
         return "bill", "bill"
     design = source.offer.design
@@ -129,7 +129,7 @@ def _reasons(nodes: NodeSet, source: Source) -> tuple[str | None, str | None]:
 
 
 def has_sites(source: Source) -> bool:
-    """Tell whether the design says where its machines stand."""
+    """Return whether any machine is assigned to a site."""
     return any(nodes.site for nodes in source.offer.sized.nodes)
 
 
@@ -160,7 +160,7 @@ def _fleet(source: Source) -> Table:
 
 
 def _fleet_sums(source: Source) -> Iterable[Row]:
-    """Return what the sites share, such as the backup server, and the sum: the price that the sizing compares."""
+    """Yield rows for shared equipment, such as the backup server, and the total that the sizing compares."""
     design, say = source.offer.design, source.voice.say
     total, whole = design.price.total_net, source.link(design.price.total_net)
     shared = total - sum((site.design.price.total_net for site in design.per_site), ZERO)
@@ -188,7 +188,7 @@ def _storage(source: Source) -> Iterable[Block]:
     if len(storage.pools) > 1:
         yield _pools(source)
     if source.offer.design.per_site:
-        return  # each site has its own kind, layout and copies
+        return  # Each site has its own storage kind, layout and copy count.
     facts = [
         Fact(say(Text("Kind")), voice.name(STORAGES, storage.kind)),
         Fact(say(Text("Layout")), cut(voice.layout(voice.name(STORAGES, storage.layout)), 200) or "–"),
@@ -196,7 +196,7 @@ def _storage(source: Source) -> Iterable[Block]:
     if storage.array is not None:
         facts.append(Fact(say(Text("Storage system")), cut(voice.part(storage.array), 200)))
         facts.append(Fact(say(Text("RAID")), " + ".join(voice.layout(one.layout) for one in storage.pools)))
-    if storage.kind != "external":  # how often an array keeps what it holds is its owner's business
+    if storage.kind != "external":  # An external array manages its own redundancy.
         copies = source.link(storage.nominal_bytes)
         facts.append(Fact(say(Text("Replicas")), voice.number(storage.copies), copies))
     if storage.min_size is not None:
@@ -205,7 +205,7 @@ def _storage(source: Source) -> Iterable[Block]:
 
 
 def _pools(source: Source) -> Table:
-    """List the pools: none of them helps another."""
+    """Return the table of storage pools, which do not share capacity."""
     voice, say = source.voice, source.voice.say
     rows = [
         Row(
@@ -224,7 +224,7 @@ def _pools(source: Source) -> Table:
 
 
 def _storage_caption(source: Source) -> Text:
-    """Say what the promise stands on: the storage left after a failure, where one is planned for."""
+    """Return the chart caption: the limiting factor, after the planned failure if there is one."""
     limit = source.sentence(source.offer.design.storage.limited_by)
     if source.plans_failure:
         return Text("Usable capacity: available after the planned failure. Limit: {limit}", limit=limit)
@@ -246,7 +246,7 @@ def _capacity_rows(source: Source) -> Iterable[Row]:
 
 
 def _usable(source: Source) -> Text:
-    """Name what may be filled: only who offers something promises it."""
+    """Return the label for usable capacity; a self-assessment must not word it as a commitment."""
     if source.self_assessed:
         return Text("Usable: up to the fill limit")
     return Text("Usable: the capacity offered")
@@ -285,7 +285,7 @@ def _compute(source: Source) -> Iterable[Block]:
 
 
 def _failure_words(source: Source) -> str:
-    """Say which failure is planned for, and whether every guest has a place after it."""
+    """Describe the planned failure and whether every guest can be placed after it."""
     compute, say = source.offer.design.compute, source.voice.say
     placed = compute.placement_after_failure
     placement = source.sentence(_PLACED.get(placed.template, placed)).rstrip(".")
@@ -315,7 +315,7 @@ def _failure_words(source: Source) -> str:
 
 
 def rack_chapter(source: Source) -> Iterable[Block]:
-    """Return the picture of the racks, where the design knows what is mounted."""
+    """Yield the rack drawing, if the design has rack-mounted equipment."""
     voice, say = source.voice, source.voice.say
     every = racks(source.offer.design, voice)
     if source.offer.design.per_site:

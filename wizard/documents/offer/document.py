@@ -1,7 +1,7 @@
-"""The documents of an offer as neutral blocks: which chapters, in which order, under which name.
+"""Assembles an offer document from blocks: chapter selection, order and title.
 
-All documents come of the same chapters, of which each kind of reader gets some (:mod:`.editions`).
-What only the vendor may see is added for the internal view alone; a document of the customer view never holds it.
+All editions draw on the same chapters, and :mod:`.editions` selects those for each audience. Vendor-only content is
+added only in the internal view; a customer document never contains it.
 """
 
 from __future__ import annotations
@@ -54,7 +54,7 @@ _Make = Callable[[Source], Iterable[Block]]
 
 
 def _chapters(source: Source, brand: Brand | None) -> tuple[tuple[_Make, object], ...]:
-    """Return what makes each chapter, and whether this document has it: first what is bought, then how it works."""
+    """Return each chapter's builder and whether to include it, commercial chapters before technical ones."""
     offer, has, report = source.offer, source.has, source.edition == "self-assessment"
     new, offers, annex = offer.extension is None, source.edition in OFFERS, source.edition == "annex"
     sells = offers and not offer.check_only
@@ -69,7 +69,7 @@ def _chapters(source: Source, brand: Brand | None) -> tuple[tuple[_Make, object]
         (costing_chapters, sells),
         (comparing_chapter, source.decides and has("comparing")),
         (partial(_software, brand), source.decides and has("software")),
-        # Neither sizing by measured use nor a changed rule goes unsaid.
+        # Sizing by measured use and changed rules are always disclosed.
         (request_chapter, has("request") or offer.assessment.demand.reserve_percent is not None),
         (design_chapters, new and has("design")),
         (extension_chapters, has("design") or has("glance") or offer.check_only),
@@ -113,7 +113,7 @@ def offer_document(
     brand: Brand | None = None,
     chapters: frozenset[str] | None = None,
 ) -> Document:
-    """Return a document of an offer in a language, with the texts of a branding. Drawings are fitted by ``measure``."""
+    """Return an offer document in ``language`` with the branding's texts; ``measure`` fits the drawings."""
     source = replace(offer_source(offer, language, measure, edition), says_once=True, chapters=chapters)
     say = source.voice.say
     title = cut(offer.project.title, NAME) or say(usual_title(source))
@@ -147,7 +147,7 @@ def _reminder(source: Source) -> Iterable[Block]:
 def offer_source(
     offer: Offer, language: Language, measure: Measure = fonts.measure, edition: Edition = "complete"
 ) -> Source:
-    """Return what the chapters of a document are written from."""
+    """Return the data source for a document's chapters."""
     coarse = edition == "self-assessment" or offer.self_assessment
     return Source(packaged(offer), Voice(language, offer.assessment.currency, coarse), measure, edition)
 
@@ -160,14 +160,14 @@ def _letter(brand: Brand | None, source: Source) -> Iterable[Block]:
 
 
 def _software(brand: Brand | None, source: Source) -> Iterable[Block]:
-    """Say what free software means for the buyer, in the partner's words if there are some."""
+    """Yield the chapter on free software, using the partner's text if there is one."""
     say = source.voice.say
     yield Heading(1, say(Text("Benefits of free software")), "software")
     yield from text_blocks(filled(brand, "software", source) or say(FREE_SOFTWARE), "software")
 
 
 def _terms(brand: Brand | None, source: Source) -> Iterable[Block]:
-    """Return the partner's own terms; a bid has those of the tender, and own ones would exclude it."""
+    """Yield the partner's terms. A bid is under the tender's terms, and others would disqualify it."""
     if source.edition not in OFFERS or source.bid:
         return
     if terms := text_blocks(filled(brand, "terms", source), "terms"):
@@ -191,7 +191,7 @@ def _numbered(blocks: Iterable[Block]) -> Iterable[Block]:
 
 
 def _captioned(blocks: Iterable[Block], source: Source) -> Iterable[Block]:
-    """Number the drawings under their captions."""
+    """Prefix each figure caption with its number."""
     number = 0
     for block in blocks:
         if isinstance(block, Figure) and block.caption:

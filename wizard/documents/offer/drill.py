@@ -1,4 +1,4 @@
-"""Every failure with what follows from it, as one table, and the minutes without service of a year."""
+"""The failure drill chapter: all failures with their consequences, and the yearly downtime."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ _WEIGHTS = (1.72, 1.12, 1.1, 1.5, 1.26)
 
 
 def drill_chapter(source: Source) -> Iterator[Block]:
-    """Return the chapter, where the failures were played through."""
+    """Yield the failure drill chapter, if failures were simulated."""
     say = source.voice.say
     if source.offer.extension is not None:
         yield Paragraph(say(NO_DRILL), "small")

@@ -1,4 +1,4 @@
-"""Which documents there are, and which chapters each kind of reader gets."""
+"""The document editions and the chapters that each contains."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ EDITIONS: Mapping[Edition, Text] = {
     "self-assessment": Text("Self-assessment"),
 }
 READERS: tuple[Edition, ...] = ("short", "purchasing", "offer")
-"""The documents whose chapters a partner chooses."""
+"""Editions whose chapters a partner can choose."""
 OFFERS: tuple[Edition, ...] = (*READERS, "complete")
 FILE_WORDS: Mapping[Edition, Text] = {
     "offer": Text("technical"),
@@ -46,7 +46,7 @@ CHAPTERS: Mapping[str, Text] = {
     "cabling": Text("Cabling"),
     "prices": Text("Price dates and validity"),
 }
-"""What can be chosen. The two first pages, bill, what the customer provides, warnings and terms are in every offer."""
+"""Every offer also has the two opening pages, the bill, customer obligations, warnings and terms."""
 _TECHNICAL = frozenset(("contents", "request", "design", "drill", "growth", "topologies", "assumptions"))
 USUAL_CHAPTERS: Mapping[Edition, frozenset[str]] = {
     "short": frozenset(("letter", "glance", "comparing", "software")),

@@ -1,6 +1,6 @@
-"""A design in everyday words: what it is, what happens when something breaks, and roughly what it costs.
+"""Describes a design in plain language: its topology, its behaviour on failure and its approximate price.
 
-The window says it to who sizes himself, and the report of his self-assessment says the same.
+The self-assessment window and the self-assessment report both use these texts.
 """
 
 from __future__ import annotations
@@ -49,31 +49,31 @@ _SENTENCES: Final[Mapping[str, Text]] = {
 }
 _HOUR, _DAY = 60, 1440
 _SOME_DAYS = 3
-"""From here on days are exact enough: “about a day” may not stand for forty hours."""
+"""Threshold for rounding to whole days, so that “about a day” never means forty hours."""
 
 
 @dataclass(frozen=True, slots=True)
 class Band:
-    """Between which amounts a price will lie, to two digits that say something."""
+    """The expected range of a price, rounded to two significant digits."""
 
     low: int
     high: int
 
 
 def sentence(topology: Topology) -> Text:
-    """Return what a topology is, in a sentence without a term."""
+    """Return a short, jargon-free description of a topology."""
     return _SENTENCES[topology]
 
 
 @cache
 def band_percent() -> int:
-    """Return how far a price may lie from the computed one, to both sides."""
+    """Return the tolerance on either side of the computed price, in per cent."""
     path = folder(Assets.TEMPLATES) / "offer" / "pages.toml"
     return int(tomllib.loads(path.read_text(encoding="utf-8"))["self_assessment_band_percent"])
 
 
 def price_band(amount: Decimal) -> Band:
-    """Return the band around a computed amount that a self-assessment names instead of one to the cent."""
+    """Return the range that a self-assessment quotes instead of an exact amount."""
     share, exact = Fraction(band_percent(), 100), Fraction(amount)
     return Band(_rounded(exact * (1 - share), ROUND_FLOOR), _rounded(exact * (1 + share), ROUND_CEILING))
 
@@ -85,7 +85,7 @@ def _rounded(amount: Fraction, way: str) -> int:
 
 
 def duration(minutes: Fraction | int) -> Text:
-    """Return a time as one would say it."""
+    """Return a duration rounded to minutes, hours or days, such as “about 3 hours”."""
     if minutes >= _SOME_DAYS * _DAY:
         return Text("about {n:day|days}", n=round(Fraction(minutes) / _DAY))
     if round(Fraction(minutes) / _HOUR) == _DAY // _HOUR:
@@ -96,7 +96,7 @@ def duration(minutes: Fraction | int) -> Text:
 
 
 def consequences(design: Design) -> list[Text]:
-    """Return what a design means for the people who work with it."""
+    """Return plain-language statements on how a design affects its users."""
     nodes = sum(node.count for node in design.nodes if node.role == "compute")
     found = [
         Text("Your applications run on one server.")
@@ -135,7 +135,7 @@ def consequences(design: Design) -> list[Text]:
 
 
 def _after_fire(backup: BackupDesign | None) -> Text:
-    """Say whether anything is left to go on from, once the servers are gone."""
+    """State whether any backup survives the loss of the servers."""
     if backup is None:
         return Text("There are no backups: deleted data cannot be recovered.")
     if backup.copy_rule is not None and backup.copy_rule.offsite:

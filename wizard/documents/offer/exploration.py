@@ -1,4 +1,4 @@
-"""What other answers would change: variants, relaxed requirements, and what moves the price."""
+"""The what-if chapter: variants, relaxed requirements and price sensitivities."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ MOST_ROWS = 20
 
 
 def exploration_chapter(source: Source) -> Iterable[Block]:
-    """Return the chapter, if it was looked around at all."""
+    """Yield the what-if chapter, if an exploration was run."""
     found, say = source.offer.assessment.exploration, source.voice.say
     if found is None:
         return
@@ -122,7 +122,7 @@ def _sensitivities(found: Exploration, source: Source) -> Iterable[Block]:
 
 
 def _other_topologies(moving: Sequence[Sensitivity], found: Exploration, source: Source) -> Iterable[str]:
-    """Say where another topology would be recommended with less or more of an input."""
+    """Yield a sentence for each input change that would lead to a different recommended topology."""
     own = None if found.recommended is None else found.recommended.topology
     for one in moving:
         for topology, words in (

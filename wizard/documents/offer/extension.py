@@ -1,4 +1,4 @@
-"""The chapters of an offer that extends: the servers today, what they are afterwards, and the other ways."""
+"""Chapters of an extension offer: the existing servers, the extended system and the alternatives."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ from wizard.model.text import Text
 
 
 def extension_chapters(source: Source) -> Iterable[Block]:
-    """Return the chapters that stand in the place of those of a new design."""
+    """Yield the chapters that replace the design chapters in an extension offer."""
     way = source.offer.extension
     if way is None:
         return
@@ -69,7 +69,7 @@ def _afterwards(source: Source, way: Extension) -> Iterable[Block]:
 
 
 def ways_chapter(source: Source) -> Iterable[Block]:
-    """Set the extension beside the other ways, and beside buying everything new."""
+    """Yield the comparison of the chosen extension with the alternatives and with a full replacement."""
     offer, say = source.offer, source.voice.say
     rows = tuple(_ways(source)) if offer.extension else ()
     if len(rows) < 2:

@@ -1,4 +1,4 @@
-"""The cover of a report or a bid, and the summary in technical figures."""
+"""The cover page of a report or bid, and the “At a glance” chapter."""
 
 from __future__ import annotations
 
@@ -38,7 +38,6 @@ from wizard.model.text import Text
 
 
 def cover(source: Source, title: str) -> Cover:
-    """Return the first page."""
     offer, say = source.offer, source.voice.say
     unpriced = source.edition == "annex" or offer.check_only
     facts = [Fact(say(Text("Date")), source.day(offer.date))]
@@ -97,7 +96,7 @@ def _sums(source: Source) -> tuple[KeyFigure, ...]:
 
 
 def glance(source: Source) -> Iterable[Block]:
-    """Say what is offered by its name in the field, and in a few figures."""
+    """Yield the “At a glance” chapter: the offered topology and its key figures."""
     offer, say = source.offer, source.voice.say
     yield Heading(1, say(Text("At a glance")), "glance")
     yield Paragraph(source.topology_title(), "lead")
@@ -129,7 +128,7 @@ def glance(source: Source) -> Iterable[Block]:
 
 
 def blockers(source: Source) -> Iterable[Note]:
-    """Return what stands against building it: nobody may overlook that."""
+    """Yield a prominent note for each blocking finding."""
     for finding in source.offer.findings:
         if finding.level is Level.BLOCKER:
             yield Note("blocker", source.voice.name(LEVELS, finding.level), source.sentence(finding.text))
@@ -158,20 +157,20 @@ def _extension(source: Source, way: Extension) -> Iterable[Block]:
 
 
 def _why_words(source: Source) -> str:
-    """Say why this topology: what speaks for the recommended one is not said of another."""
+    """Explain the choice of topology; the recommendation's reasons apply only to the recommended one."""
     assessment, voice = source.offer.assessment, source.voice
     if assessment.recommended in (None, source.offer.topology):
         return voice.say(assessment.recommendation)
     other = voice.name(TOPOLOGIES, str(assessment.recommended))
     words = [voice.say(Text("Chosen on request; our recommendation is: {topology}.", topology=other))]
     ranking = assessment.judged(Topology(source.offer.topology)).ranking
-    if ranking is not None and not voice.coarse:  # it says prices to the cent
+    if ranking is not None and not voice.coarse:  # The ranking quotes prices to the cent.
         words.append(source.sentence(ranking))
     return " ".join(words)
 
 
 def sized_words(source: Source) -> Iterable[Paragraph]:
-    """Say why the price of the sizing is another than that of the offer, where the vendor has added to it."""
+    """Yield a note on why the sizing price differs from the offer total, if the vendor changed the bill."""
     offer, price = source.offer, source.offer.design.price
     if not offer.as_sized:
         words = Text(
@@ -210,7 +209,7 @@ def _key_figures(source: Source) -> Iterable[Block]:
 
 
 def _compute_figures(source: Source) -> Iterable[KeyFigure]:
-    """Cores and memory after the planned failure; where none is planned, as they are."""
+    """Yield the cores and memory left after the planned failure, or the totals if none is planned."""
     compute, voice, say = source.offer.design.compute, source.voice, source.voice.say
     if not source.plans_failure:
         needed = say(Text("{n:is|are} required", n=compute.cores_needed))
@@ -274,7 +273,7 @@ def _service_figures(source: Source) -> KeyFigures:
 
 
 def _parts_table(source: Source) -> Table:
-    """What the offer consists of, group by group."""
+    """Return the table of item counts and amounts per bill group."""
     say = source.voice.say
     rows = [
         Row(
@@ -309,7 +308,7 @@ def _parts_table(source: Source) -> Table:
 
 
 def _amounts(source: Source, group: BillGroup) -> tuple[Cell, Cell]:
-    """Return the sums of a heading; where it has options alone it says so, for they are not free of charge."""
+    """Return a group's subtotals; a group of only options is labelled so that it does not look free."""
     if group.beside is not None:
         return source.voice.name(SHORT_KINDS, group.beside), ""
     if not group.once_net and any(line.on_request for line in group.lines):

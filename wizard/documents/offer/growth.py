@@ -1,4 +1,4 @@
-"""How the demand grows into what there is, and how long that lasts."""
+"""The growth chapter: projected demand against capacity, and the runway."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ _LONGEST = 12
 
 
 def growth_chapter(source: Source) -> Iterable[Block]:
-    """Return the chapter, where the demand grows at all."""
+    """Yield the growth chapter, if demand grows."""
     say = source.voice.say
     rate, horizon = growth_of(source.offer.assessment)
     lines = growth_lines(source, rate, horizon)
@@ -43,7 +43,7 @@ def growth_chapter(source: Source) -> Iterable[Block]:
 
 
 def _lasting(source: Source) -> Iterable[str]:
-    """Say what is used up first, and when; or why nothing can be said."""
+    """State which resource runs out first and when, or why there is no forecast."""
     found, say = source.offer.expansion, source.voice.say
     if found is None:
         return
@@ -81,7 +81,7 @@ def _runway(source: Source, one: Runway) -> Row:
 
 
 def _duration(source: Source, months: int) -> str:
-    """Write months as years and months, without what is none."""
+    """Format a month count as years and months, omitting a part that is zero."""
     voice = source.voice
     years, rest = divmod(months, 12)
     parts = [voice.counted(years, "years")] if years else []
@@ -91,7 +91,7 @@ def _duration(source: Source, months: int) -> str:
 
 
 def growth_lines(source: Source, rate: Fraction, horizon: int) -> list[Growth]:
-    """Return cores, memory and storage as shares of what there is, from today on."""
+    """Return the yearly utilisation of cores, memory and storage, starting today."""
     found, say = loads(source.offer.design), source.voice.say
     last = min(horizon + _AFTER, _LONGEST)
     lines = []

@@ -1,4 +1,4 @@
-"""The first chapter of a self-assessment: the result without a term."""
+"""The first chapter of a self-assessment: the result in plain language."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from wizard.model.text import Text
 
 
 def everyday_chapter(source: Source) -> Iterable[Block]:
-    """Say what is suggested as the window says it to who sizes himself; what follows is for his partner."""
+    """Yield the recommendation as worded in the self-assessment window; later chapters are for the partner."""
     offer, say = source.offer, source.voice.say
     yield Heading(1, say(Text("In brief")), "in-short")
     yield Paragraph(say(sentence(Topology(offer.topology))), "lead")

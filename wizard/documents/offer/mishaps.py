@@ -1,4 +1,4 @@
-"""What the offered machines survive and what they do not, in everyday words and with the remedy beside each gap."""
+"""A plain-language table of failure scenarios and their outcomes, with a remedy for each gap."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ _SITE = 30
 
 @dataclass(frozen=True, slots=True)
 class Mishap:
-    """Something that happens, how grave it is, and what follows from it."""
+    """A failure event with its severity and consequences."""
 
     outcome: Text
     event: Text
@@ -33,7 +33,7 @@ class Mishap:
 
 
 def mishap_blocks(source: Source, every: Sequence[Choice]) -> Iterator[Block]:
-    """Return the table, from the harmless to the grave."""
+    """Yield the table of failure scenarios, least severe first."""
     say, found = source.voice.say, list(mishaps(source.offer))
     remedies = {one.remedy.key: remedy_words(source, letter, one) for letter, one in lettered(every) if one.remedy}
     lines = [
@@ -53,7 +53,7 @@ def mishap_blocks(source: Source, every: Sequence[Choice]) -> Iterator[Block]:
 
 
 def mishaps(offer: Offer) -> Iterator[Mishap]:
-    """Yield what the sizing knows: nothing about a backup or a storage system that the customer has already."""
+    """Yield the scenarios that the sizing can assess; existing backups and storage systems are not assessed."""
     if offer.extension is not None:
         yield from _kept(offer.extension)
         if offer.sized.backup is not None:
@@ -90,7 +90,7 @@ def _drive(offer: Offer, designs: Sequence[Design]) -> Iterator[Mishap]:
 
 
 def _servers(offer: Offer, designs: Sequence[Design]) -> Iterator[Mishap]:
-    """Yield the worst of the sites with a reserve, and the worst of those without one."""
+    """Yield the worst case among sites with a failover reserve, and among those without."""
     for reserve in (True, False):
         alike = [one for one in designs if one.compute.plans_failure == reserve]
         if not alike:

@@ -1,4 +1,4 @@
-"""What a document is called, and what stands on every page about what it binds to."""
+"""Document names and titles, and the status stamp printed on every page."""
 
 from __future__ import annotations
 
@@ -13,20 +13,20 @@ _CHECK = Text("Server check")
 
 
 def number_words(source: Source) -> str:
-    """Write the offer's number with its revision."""
+    """Return the offer number with its revision."""
     return f"{cut(source.offer.number, 60)} Rev. {source.offer.revision}"
 
 
 def contact_words(source: Source) -> str:
-    """Name whom the customer asks at the vendor's, and how."""
+    """Return the name and contact details of the vendor's contact person."""
     return " · ".join(cut(part, NAME) for part in source.offer.contact.said)
 
 
 def document_words(source: Source) -> str:
-    """Name the document by what it is: an indication is never called an offer."""
+    """Return the document's name by type; a budget indication is never called an offer."""
     say, number = source.voice.say, number_words(source)
     if source.edition == "self-assessment":
-        # Nobody has offered anything: the number is that of an offer.
+        # A self-assessment is not an offer, so it has no offer number.
         return say(EDITIONS[source.edition])
     if source.edition == "annex":
         return f"{say(EDITIONS[source.edition])} {number}"
@@ -41,7 +41,7 @@ def document_words(source: Source) -> str:
 
 
 def usual_title(source: Source) -> Text:
-    """Return the title where the project has none."""
+    """Return the title for a project that has none."""
     if source.offer.extension is not None:
         return Text("Your existing servers") if source.offer.check_only else SOLUTIONS[source.offer.topology]
     if source.edition == "self-assessment":
@@ -50,7 +50,7 @@ def usual_title(source: Source) -> Text:
 
 
 def eyebrow(source: Source) -> str:
-    """Name the kind of the document above its title."""
+    """Return the document type shown above the title."""
     say = source.voice.say
     if source.internal:
         return say(Text("Internal copy: do not distribute"))
@@ -62,7 +62,7 @@ def eyebrow(source: Source) -> str:
 
 
 def stamp(source: Source) -> str:
-    """Return what stands on every page: what the document does not promise, and whether it may go out."""
+    """Return the stamp for every page that marks a document as non-binding, internal or a draft."""
     offer, say = source.offer, source.voice.say
     if source.internal:
         return say(Text("Internal copy: do not distribute"))

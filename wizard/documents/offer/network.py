@@ -1,4 +1,4 @@
-"""Networks, quorum, recovery and power: of a fleet for each kind of its sites, since none helps another."""
+"""Chapters on networks, quorum, recovery and power. A fleet's sites are independent and described by type."""
 
 from __future__ import annotations
 
@@ -14,12 +14,12 @@ from wizard.model.names import NETWORKS, TRAFFIC, listed, named
 from wizard.model.text import Text
 
 MOST_KINDS = 12
-"""Kinds of sites that a chapter describes; the calculations have those of all."""
+"""Number of site types that a chapter describes; the calculations cover all of them."""
 _NAME = 80
 
 
 def network_chapter(source: Source) -> Iterable[Block]:
-    """Return the networks of every node; of a fleet, those of each kind of site."""
+    """Yield the chapter on each node's networks, per site type for a fleet."""
     yield Heading(1, source.voice.say(Text("Network")), "network")
     yield from _each_site(source, "network", _networks) if source.offer.design.per_site else _networks(source)
 
@@ -71,7 +71,7 @@ def _contention(one: Contention, source: Source) -> Fact:
 
 
 def recovery_chapter(source: Source) -> Iterable[Block]:
-    """Return who votes, what is lost, and what it takes; of a fleet the worst and the sum, then each kind of site."""
+    """Yield the quorum, recovery and power chapter; for a fleet, worst case and totals, then each site type."""
     design, say = source.offer.design, source.voice.say
     alone = all(one.quorum.votes < 2 for one in (design, *(site.design for site in design.per_site)))
     title = Text("Recovery and power") if alone else Text("Quorum, recovery and power")
@@ -91,7 +91,7 @@ def _recovery(source: Source) -> Iterable[Block]:
 
 
 def _each_site(source: Source, anchor: str, content: Callable[[Source], Iterable[Block]]) -> Iterable[Block]:
-    """Return what each site of a fleet has; sites that are built alike are named together."""
+    """Yield a section for each site of a fleet; identical sites share one."""
     say = source.voice.say
     numbers = [
         number
@@ -109,7 +109,7 @@ def _each_site(source: Source, anchor: str, content: Callable[[Source], Iterable
 
 
 def _votes(quorum: Quorum, source: Source) -> Iterable[Fact]:
-    """Say who votes and what may be lost of it; a machine by itself has nobody to vote with."""
+    """Yield the votes and the failures that quorum tolerates; nothing for a standalone node."""
     say, voice, link = source.voice.say, source.voice, source.link
     if quorum.votes < 2:
         return
@@ -137,7 +137,7 @@ def _votes(quorum: Quorum, source: Source) -> Iterable[Fact]:
 
 
 def _recoveries(recovery: Recovery, source: Source) -> Iterable[Fact]:
-    """Say what is lost, how long it takes to be back, and what both consist of."""
+    """Yield the data loss (RPO) and downtime (RTO), each with its breakdown."""
     say, voice = source.voice.say, source.voice
     lost = source.link(recovery.rpo_minutes)
     back = source.link(recovery.rto_minutes)

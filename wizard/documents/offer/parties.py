@@ -1,4 +1,4 @@
-"""Who offers, to whom, and under which numbers."""
+"""Sender, recipient and reference numbers of an offer."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ _LINES = 5
 
 
 def opening(source: Source) -> Opening:
-    """Return the head of the first page."""
+    """Return the header of the first page."""
     offer, customer, say = source.offer, source.offer.project.customer, source.voice.say
     facts = (
         Fact(say(Text("Offer number")), number_words(source)),
@@ -27,14 +27,14 @@ def opening(source: Source) -> Opening:
 
 
 def sender_lines(source: Source) -> tuple[str, ...]:
-    """Return name, address and tax number of the vendor, as far as they are known."""
+    """Return the vendor's name, address and tax number, where known."""
     said = source.offer.particulars
     tax = said.tax_number and source.voice.say(Text("Tax number {number}", number=cut(said.tax_number, NAME)))
     return tuple(filter(None, (cut(source.offer.vendor, NAME), ", ".join(address_lines(said.address)), tax)))
 
 
 def references(source: Source) -> Iterator[Fact]:
-    """Yield the numbers under which the customer and the inquiry are known."""
+    """Yield the customer number, customer reference and customer tax number, where given."""
     customer = source.offer.project.customer
     for label, value in (
         (Text("Customer number"), customer.number),
@@ -46,7 +46,7 @@ def references(source: Source) -> Iterator[Fact]:
 
 
 def address_lines(address: str) -> tuple[str, ...]:
-    """Return an address line by line; of very many, the last ones share a line."""
+    """Split an address into lines, merging those beyond the limit into one."""
     lines = _said(address.splitlines())
     return _said((*lines[:_LINES], ", ".join(lines[_LINES:])))
 
@@ -56,7 +56,7 @@ def _said(lines: Iterable[str]) -> tuple[str, ...]:
 
 
 def asking_words(source: Source) -> Iterator[str]:
-    """Say whom to ask, where somebody is named."""
+    """Yield the sentence on whom to contact, if a vendor or contact person is known."""
     vendor, contact = cut(source.offer.vendor, NAME), contact_words(source)
     if asked := f"{vendor} ({contact})" if vendor and contact else vendor or contact:
         yield source.voice.say(Text("If you have any questions, please contact {vendor}.", vendor=asked.rstrip(".")))

@@ -1,4 +1,4 @@
-"""What it costs in all: sums, VAT, validity, marks of the prices, what changed since the revision before."""
+"""Price chapters: totals, VAT, validity, price marks and changes since the previous revision."""
 
 from __future__ import annotations
 
@@ -21,12 +21,12 @@ from wizard.documents.offer.source import ESTIMATED, STALE, Source
 from wizard.model.text import Text
 
 SUMS = "sums"
-"""Where the summary of the prices stands."""
+"""Anchor of the price summary."""
 _TEXT = 400
 
 
 def price_chapters(source: Source) -> Iterable[Block]:
-    """Return bill, options and sums."""
+    """Yield the bill of materials, the options and the price summary."""
     say = source.voice.say
     yield Heading(1, say(Text("Bill of materials")), "bill")
     words = (
@@ -45,9 +45,9 @@ def price_chapters(source: Source) -> Iterable[Block]:
 
 
 def counting_words(source: Source, *, columns: bool = False) -> Iterable[str]:
-    """Say which positions the sums contain, where there are some that they do not.
+    """Yield notes on package pricing, lines excluded from the totals and the default VAT rate.
 
-    With ``columns`` the rate of VAT has a column of its own, and is not said.
+    With ``columns``, the VAT rate is omitted because it has its own column.
     """
     if source.offer.packaged:
         yield source.voice.say(Text("The items are sold together at a package price."))
@@ -64,7 +64,7 @@ def counting_words(source: Source, *, columns: bool = False) -> Iterable[str]:
 
 
 def sums_table(source: Source, *, short: bool) -> Table:
-    """Sum up: once, per year, over the years, VAT and gross. ``short`` leaves away what the cover says already."""
+    """Return the one-off, yearly, term, VAT and gross totals; ``short`` omits details for the cover."""
     offer, say = source.offer, source.voice.say
     rows = [] if short or offer.packaged else list(_heading_sums(source))
     rows += [
@@ -87,7 +87,7 @@ def sums_table(source: Source, *, short: bool) -> Table:
 
 def _heading_sums(source: Source) -> Iterator[Row]:
     say = source.voice.say
-    # A short offer has the sums of its headings just above; a discount needs them to be followed.
+    # The short edition shows group subtotals just above; repeat them only to explain a discount.
     for group in source.offer.groups if source.edition != "short" or source.offer.discounts else ():
         title, here = group_title(source, group), (None, group_anchor(group.key))
         if group.once_net:
@@ -101,7 +101,7 @@ def _heading_sums(source: Source) -> Iterator[Row]:
 
 
 def option_rows(source: Source) -> Iterator[tuple[str, Decimal]]:
-    """Return what the options cost and the total with all of them."""
+    """Yield the cost of the options and the total including all of them."""
     offer, say = source.offer, source.voice.say
     if offer.optional_once_net:
         yield say(Text("Options, one-off, net")), offer.optional_once_net
@@ -111,7 +111,7 @@ def option_rows(source: Source) -> Iterator[tuple[str, Decimal]]:
 
 
 def vat_rows(source: Source) -> Iterator[tuple[str, Decimal]]:
-    """Return VAT of each rate."""
+    """Yield the label and VAT amount for each rate."""
     offer, say = source.offer, source.voice.say
     for vat in offer.vat_lines:
         words = Text("VAT {percent} % ({country})", percent=vat.percent, country=vat.country)
@@ -123,7 +123,7 @@ def vat_rows(source: Source) -> Iterator[tuple[str, Decimal]]:
 
 
 def tax_words(source: Source) -> Iterable[str]:
-    """Say who owes the VAT where it is not the vendor, and at which rate another currency was taken."""
+    """Yield notes on reverse charge and on the exchange rate used."""
     offer, say = source.offer, source.voice.say
     if offer.reverse_charge:
         yield say(Text("The recipient of the supply is liable for VAT (reverse charge)."))
@@ -135,7 +135,7 @@ def tax_words(source: Source) -> Iterable[str]:
 
 
 def changes_chapter(source: Source) -> Iterable[Block]:
-    """What changed since the revision before, by cause."""
+    """Yield the changes since the previous revision, by cause."""
     offer, say = source.offer, source.voice.say
     if not offer.changes_since:
         return
@@ -162,12 +162,11 @@ def changes_chapter(source: Source) -> Iterable[Block]:
 
 
 def _begun(sentence: str) -> str:
-    """Begin a line with a capital letter."""
     return sentence[:1].upper() + sentence[1:]
 
 
 def validity_words(source: Source) -> Iterable[str]:
-    """Say how long the offer is valid, what shortened that, and what kind of prices these are."""
+    """Yield notes on the validity period, the price that limits it and whether the document is binding."""
     offer, say = source.offer, source.voice.say
     if offer.check_only:
         yield say(Text("Nothing needs to be ordered."))
@@ -191,7 +190,7 @@ def validity_words(source: Source) -> Iterable[str]:
 
 
 def indicative_words(source: Source) -> Iterable[str]:
-    """Say where indicative prices come from; how the catalogue is to be used is for the vendor alone."""
+    """Yield the origin of indicative prices; the catalogue's usage label is for the internal view only."""
     offer, say = source.offer, source.voice.say
     if not offer.indicative:
         return
@@ -208,7 +207,7 @@ def indicative_words(source: Source) -> Iterable[str]:
 
 
 def mark_words(source: Source) -> Iterable[str]:
-    """Explain the marks that stand in the bill."""
+    """Yield the legend for the price marks used in the bill."""
     offer, say = source.offer, source.voice.say
     if offer.estimated:
         yield say(Text("{mark} estimated: no supplier has confirmed this price yet.", mark=ESTIMATED))

@@ -1,4 +1,4 @@
-"""What was asked: workload, sites, availability, what exists, backup, budget."""
+"""The requirements chapter: workload, sites, availability, existing equipment, backup and budget."""
 
 from __future__ import annotations
 
@@ -16,12 +16,12 @@ from wizard.model.text import Text
 
 MOST_GROUPS = 40
 FEWEST_BRANCHES = 3
-"""Branches that stand together in one row."""
+"""From this count on, branches share one row."""
 _NAME = 80
 
 
 def request_chapter(source: Source) -> Iterable[Block]:
-    """Return the chapter on what was asked."""
+    """Yield the chapter on the customer's requirements."""
     say = source.voice.say
     yield Heading(1, say(Text("Your requirements")), "request")
     yield Heading(2, say(Text("Workload")), "workload")
@@ -36,7 +36,7 @@ def request_chapter(source: Source) -> Iterable[Block]:
 
 
 def _workload(source: Source) -> Table:
-    """List the groups; from the forty-first on only their sums."""
+    """Return the table of guest groups; those beyond the row limit are summed in one row."""
     voice, say = source.voice, source.voice.say
     groups = source.offer.project.workload.groups
     has_sites = any(group.site for group in groups)
@@ -82,7 +82,7 @@ def _workload(source: Source) -> Table:
 
 
 def _used(group: GuestGroup, source: Source) -> str:
-    """Return what was measured of a guest: how busy its vCPUs are, and its memory."""
+    """Format a guest's measured CPU utilisation and memory use."""
     if group.measured is None:
         return "–"
     busy, memory = group.measured.cpu_percent, group.measured.memory
@@ -91,19 +91,19 @@ def _used(group: GuestGroup, source: Source) -> str:
 
 
 def _alike(groups: Sequence[GuestGroup]) -> list[list[GuestGroup]]:
-    """Put groups together that are the same but for their site: each branch of a fleet runs the same."""
+    """Merge guest groups that differ only in their site, as the branches of a fleet do."""
     found: dict[tuple[object, ...], list[GuestGroup]] = {}
     seen: Counter[tuple[object, ...]] = Counter()
     for group in groups:
         shown = (group.name, group.count, group.vcpus, group.memory, group.disk, group.iops, group.measured)
         here = (*shown, group.site)
-        found.setdefault((*shown, seen[here]), []).append(group)  # the second of its kind at a site has its own row
+        found.setdefault((*shown, seen[here]), []).append(group)  # A duplicate at the same site gets its own row.
         seen[here] += 1
     return list(found.values())
 
 
 def _places(members: Sequence[GuestGroup], source: Source) -> str:
-    """Name the site of a group, or how many sites have it."""
+    """Return a group's site, or the number and names of its sites."""
     names = [cut(group.site or "–", _NAME) for group in members]
     if len(names) == 1:
         return names[0]
@@ -132,7 +132,7 @@ def _demand(source: Source) -> Block:
 
 
 def _use(source: Source) -> Iterable[Block]:
-    """Say what the VMs use where that was measured, and which of the two they are sized by."""
+    """Yield the measured use of the VMs, and whether they are sized by use or by allocation."""
     use, reserve = measured_use(source.offer.project.workload.groups), source.offer.assessment.demand.reserve_percent
     if use is None:
         return
@@ -150,7 +150,7 @@ def _use(source: Source) -> Iterable[Block]:
 
 
 def _on_disks(source: Source) -> Iterator[Block]:
-    """Name the guests of which somebody said that hard disks are fast enough; what was assumed stands elsewhere."""
+    """List the guests explicitly allowed on hard disks; assumed ones are listed elsewhere."""
     names = [cut(group.name, _NAME) or "–" for group in source.offer.project.workload.groups if group.storage == "disk"]
     if names:
         text = Text("Hard disks are fast enough for the data of: {names}.", names=listed(list(dict.fromkeys(names))))
@@ -158,7 +158,7 @@ def _on_disks(source: Source) -> Iterator[Block]:
 
 
 def _own_ratios(source: Source) -> Iterator[Block]:
-    """Name the guests that share a core with fewer or more than the others."""
+    """List the guests that have their own vCPU-to-core ratio."""
     ratios: dict[Fraction, list[str]] = {}
     for group in source.offer.project.workload.groups:
         if group.vcpus_per_core is not None:
@@ -185,7 +185,7 @@ def _sites(source: Source) -> Iterable[Block]:
 
 
 def _site_rows(source: Source) -> Iterator[Row]:
-    """Yield the sites; branches, of which there may be many, in one row with their number."""
+    """Yield a row per site, merging many branches into one row with their count."""
     voice, sites = source.voice, source.offer.project.sites
     branches = [site for site in sites if site.role == "branch"]
     merged = len(branches) >= FEWEST_BRANCHES
@@ -198,7 +198,7 @@ def _site_rows(source: Source) -> Iterator[Row]:
 
 
 def _link_rows(source: Source) -> Iterator[Row]:
-    """Yield what joins the sites; links of one site that are the same stand in one row, as those of branches do."""
+    """Yield a row per site link, merging identical links from one site, such as those to branches."""
     found: dict[SiteLink, list[str]] = {}
     for link in source.offer.project.site_links:
         start, end = link.between
@@ -237,7 +237,7 @@ def _availability(source: Source) -> Iterable[Fact]:
 
 
 def _budget(source: Source) -> str:
-    """Write the budget as it was named, and in the currency of the offer where that is another."""
+    """Format the budget as entered, and also in the offer's currency if that differs."""
     budget, voice, taken = source.offer.project.budget, source.voice, source.offer.assessment.budget_net
     assert budget.net is not None
     named = voice.exactly(budget.net, budget.currency)

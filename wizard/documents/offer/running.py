@@ -1,4 +1,4 @@
-"""What it costs over the years, against staying as it is, and what the next expansion costs."""
+"""Chapters on yearly costs compared with the status quo, and on the cost of the next expansion."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ from wizard.model.text import Text
 
 
 def running_chapters(source: Source) -> Iterable[Block]:
-    """Return the costs over the years, and the next expansion."""
+    """Yield the chapters on yearly costs and on the next expansion."""
     say, costs = source.voice.say, source.offer.costs
     if costs is not None and costs.rows:
         yield Heading(1, say(Text("Costs over {years:year|years}", years=costs.years)), "running")
@@ -62,7 +62,7 @@ def _sum(title: str, costs: YearlyCosts, rows: tuple[CostRow, ...]) -> Row:
 
 
 def running_words(costs: YearlyCosts, voice: Voice) -> Iterable[str]:
-    """Yield what the costs were worked out with, and what staying as it is would save."""
+    """Yield the assumptions behind the yearly costs, and the saving or extra cost against the status quo."""
     say = voice.say
     yield say(
         Text(
@@ -89,7 +89,7 @@ _PERIODS: tuple[tuple[Literal["once", "year"], Text], ...] = (("once", Text("one
 
 
 def _parts(source: Source, found: Expansion) -> Table:
-    """List what is added and what it costs."""
+    """Return the table of the expansion's parts and prices."""
     say = source.voice.say
     rows = [_part(source, part) for part in found.parts]
     rows += [

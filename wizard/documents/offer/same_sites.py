@@ -1,4 +1,4 @@
-"""Sites of a fleet that are built alike: a document says once what is the same at each of them."""
+"""Detects identical sites in a fleet so that a document describes them only once."""
 
 from __future__ import annotations
 
@@ -11,13 +11,13 @@ from wizard.model.calculation import Calculation
 
 
 def site_key(key: str) -> tuple[int | None, str]:
-    """Take the number of the site from the key of a calculation; what belongs to no site has none."""
+    """Split a calculation key into its site number (``None`` if it has none) and the rest."""
     number, _, rest = key.partition(".")
     return (int(number), rest) if number.isdecimal() else (None, key)
 
 
 def first_alike(design: Design) -> dict[int, int]:
-    """Return for each site, by number, the first one whose calculations and cables are the same."""
+    """Map each site number to the first site with the same calculations and cables."""
     figures: dict[int, list[Calculation]] = {}
     for each in design.calculations:
         number, rest = site_key(each.key)
@@ -36,5 +36,5 @@ def first_alike(design: Design) -> dict[int, int]:
 
 
 def members(alike: dict[int, int], first: int, names: Sequence[str]) -> list[str]:
-    """Return the names of the sites that a first one stands for, its own among them."""
+    """Return the names of the sites that ``representative`` stands for, including its own."""
     return [names[number - 1] for number, stands_for in alike.items() if stands_for == first]

@@ -1,4 +1,4 @@
-"""What the offer contains, what the customer provides for it, and what is not in it."""
+"""The scope of supply: inclusions, exclusions and the customer's obligations."""
 
 from __future__ import annotations
 
@@ -18,12 +18,12 @@ from wizard.model.text import Text
 _WORK = ("services", "training", "support", "other")
 _MOST_POINTS = 4
 _LAN, _ARRAY = "lan", "array"
-"""The customer's network and storage, as the cabling names them."""
+"""Device keys of the customer's network and storage in the cabling."""
 _MOST_STORES = 6
 
 
 def scope_chapter(source: Source) -> Iterable[Block]:
-    """Return what the customer provides, and what is included where the second page has not said it."""
+    """Yield the customer's obligations, preceded by the scope lists unless the second page shows them."""
     offer, say = source.offer, source.voice.say
     if source.decides:
         yield Heading(1, say(Text("Customer prerequisites")), "scope")
@@ -40,7 +40,7 @@ def scope_chapter(source: Source) -> Iterable[Block]:
 
 
 def scope_lists(source: Source) -> Lists:
-    """Return what the price includes beside what it does not."""
+    """Return the side-by-side lists of included and excluded items."""
     say = source.voice.say
     both = (
         (say(Text("Included in the price")), tuple(_included(source))),
@@ -72,7 +72,7 @@ def _forum_only(source: Source) -> bool:
 
 
 def _promise(source: Source, lines: Iterable[OfferLine]) -> Iterator[str]:
-    """Say a warranty or a response time where all these items share it; the bill has those of each."""
+    """Yield the warranty or response time if all lines share it; the bill shows it per line."""
     said = {source.sentence(line.article.promise) if line.article.promise else "" for line in lines}
     if len(said) == 1 and all(said):
         yield said.pop()
@@ -118,7 +118,7 @@ def _connections(source: Source) -> Iterator[Fact]:
 
 
 def _free_ports(runs: Iterable[CableRun], device: str) -> list[tuple[int, int]]:
-    """Count the cables that end in what is there already, the fastest first."""
+    """Return (speed, count) of the cables that end at an existing device, fastest first."""
     wanted = Counter(run.gbps for run in runs for end in (run.start, run.end) if end.device == device)
     return sorted(wanted.items(), reverse=True)
 

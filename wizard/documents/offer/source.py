@@ -1,4 +1,4 @@
-"""What every chapter of a document is written from."""
+"""The data source shared by all chapters of a document."""
 
 from __future__ import annotations
 
@@ -28,18 +28,18 @@ ESTIMATED, STALE = "†", "‡"
 
 @dataclass(frozen=True)
 class Source:
-    """An offer, the voice that tells it, and the measure of its drawings."""
+    """An offer with the formatter, text measurement and edition needed to render it."""
 
     offer: Offer
     voice: Voice
     measure: Measure
     edition: Edition = "complete"
     says_once: bool = False
-    """Whether sites that are built alike share one calculation; in a workbook each has its own, to be changed."""
+    """Whether identical sites share one calculation. In a workbook each site has its own, editable one."""
     site: int | None = None
-    """Number of the site of a fleet that this is about, and whose calculations its figures lead to."""
+    """Number of the fleet site being described; figures link to that site's calculations."""
     chapters: frozenset[str] | None = None
-    """Unset are the usual ones of the edition."""
+    """The selected chapters, or ``None`` for the edition's defaults."""
 
     def __post_init__(self) -> None:
         # Every file with prices is written from a Source, so this guard covers them all.
@@ -51,33 +51,33 @@ class Source:
             raise InputFault(Text("offer: {reason}", reason=reason))
 
     def has(self, chapter: str) -> bool:
-        """Tell whether a chapter was chosen."""
+        """Return whether a chapter is selected."""
         if chapter == "topologies" and self.bid:
             return False
         return chapter in (USUAL_CHAPTERS[self.edition] if self.chapters is None else self.chapters)
 
     @property
     def bid(self) -> bool:
-        """Whether it answers a tender: then it names no other solution than the one offered."""
+        """Whether the document answers a tender, and so names no solution but the offered one."""
         return self.offer.mode == "tender"
 
     @property
     def decides(self) -> bool:
-        """Whether it begins with the two pages to order from: a bid follows the buyer's forms instead."""
+        """Whether the document opens with the two order pages; a bid follows the buyer's forms instead."""
         return self.edition in OFFERS and not (self.self_assessed or self.offer.check_only or self.bid)
 
     def amount(self, value: Decimal | None) -> Decimal | str | None:
-        """Return an amount for a column of money: exact, or about, as the document promises."""
+        """Return an amount for a money column: exact, or as rounded text in an approximate document."""
         return self.voice.money(value) if value is not None and self.voice.coarse else value
 
     @property
     def self_assessed(self) -> bool:
-        """Whether this is a report that the customer made himself: it promises nothing."""
+        """Whether this is a non-binding report that the customer created."""
         return self.edition == "self-assessment" or self.offer.self_assessment
 
     @cached_property
     def calculations(self) -> tuple[Calculation, ...]:
-        """The calculations of the demand, of the design that is offered, and of what the offer says beside it."""
+        """All calculations: demand, offered design, downtime, costs, expansion and alternatives."""
         offer = self.offer
         beside = () if offer.costs is None else offer.costs.calculations
         ahead = () if offer.expansion is None else offer.expansion.calculations
@@ -89,11 +89,11 @@ class Source:
 
     @property
     def downtime(self) -> Downtime | None:
-        """The minutes without service; a bid has none, for they would be read as a promise."""
+        """The expected downtime; omitted from a bid, where it would be read as a commitment."""
         return None if self.bid or self.offer.extension else self.offer.design.downtime
 
     def _sizing(self) -> Iterable[Calculation]:
-        """Return those of what is offered; an extension has the same figures before and after it."""
+        """Return the offered system's calculations; for an extension, those before and after it."""
         way = self.offer.extension
         if way is None:
             return self.offer.sized.calculations
@@ -106,7 +106,7 @@ class Source:
         )
 
     def _other_prices(self) -> Iterator[Calculation]:
-        """Yield how the prices of the other topologies and of the other ways to extend came about."""
+        """Yield the price calculations of the other topologies and extension options."""
         if self.offer.check_only or self.bid:
             return
         assessment = self.offer.assessment
@@ -122,33 +122,33 @@ class Source:
                 yield replace(made.renamed(_of(judged.id)), title=title)
 
     def total_of(self, judged: JudgedTopology) -> Decimal | None:
-        """Return what a topology costs over the years, as a figure that leads to its own calculation here."""
+        """Return a topology's total over the term, as a figure linked to its calculation in this document."""
         if judged.design is None or judged.id == self.offer.topology:
             return None if judged.design is None else judged.design.price.total_net
         total: Decimal = renamed(judged.design.price.total_net, _of(judged.id))
         return total
 
     def total_by(self, way: Extension) -> Decimal:
-        """Return the same of a way to extend."""
+        """Return an extension option's total over the term, linked to its calculation."""
         total: Decimal = way.price.total_net if way.chosen else renamed(way.price.total_net, _of(way.way))
         return total
 
     @property
     def standing(self) -> Standing:
-        """The verdict on the customer's servers, which every offer of an extension has."""
+        """The assessment of the customer's servers, which every extension offer has."""
         assert self.offer.assessment.existing is not None
         return self.offer.assessment.existing
 
     def link(self, figure: object) -> str | None:
-        """Return where the calculation of a figure stands, if it is the result of one."""
+        """Return the anchor of the calculation that produced a figure, if there is one."""
         return self.calculation(figure.key) if isinstance(figure, Known) else None
 
     def fact(self, title: Text, value: str, figure: object) -> Fact:
-        """Return a label with the words that say a figure, which lead to its calculation."""
+        """Return a labelled value that links to the calculation of ``figure``."""
         return Fact(self.voice.say(title), value, self.link(figure), figure if isinstance(figure, Known) else None)
 
     def calculation(self, key: str) -> str:
-        """Return where a calculation stands; sites that are alike share one."""
+        """Return the anchor of a calculation; identical sites share one."""
         if self.site is not None:
             return calculation_anchor(f"{self.site}.{key}")
         number, rest = site_key(key)
@@ -156,74 +156,74 @@ class Source:
 
     @cached_property
     def alike(self) -> dict[int, int]:
-        """For each site, by number, the one whose calculations and cables stand for its own."""
+        """Maps each site number to the site whose calculations and cables represent it."""
         if self.offer.extension is not None:
             return {}
         design = self.offer.design
         return first_alike(design) if self.says_once else {n: n for n in range(1, len(design.per_site) + 1)}
 
     def at(self, number: int) -> Source:
-        """Return what is written from about one site of a fleet."""
+        """Return a copy restricted to one site of a fleet."""
         design = self.offer.design.per_site[number - 1].design
         return replace(self, offer=replace(self.offer, sized=design), site=self.alike.get(number, number))
 
     def alike_names(self, first: int) -> list[str]:
-        """Return the names of the sites that one stands for."""
+        """Return the names of the sites that ``representative`` stands for."""
         return members(self.alike, first, [site.site for site in self.offer.design.per_site])
 
     def alike_words(self, names: list[str]) -> str:
-        """List sites that are the same."""
+        """Return a sentence that lists identical sites."""
         return self.voice.say(Text("Identical at each of these sites: {sites}.", sites=cut(", ".join(names), SENTENCE)))
 
     @property
     def plans_failure(self) -> bool:
-        """Whether the design has to carry guests after a node has failed."""
+        """Whether the design must keep guests running after a node failure."""
         return self.offer.design.compute.plans_failure
 
     @property
     def internal(self) -> bool:
-        """Whether the vendor reads this, and not the customer."""
+        """Whether this is the vendor's view rather than the customer's."""
         return self.offer.view == "internal"
 
     def day(self, value: date | None) -> str:
-        """Write a date as the language does; unknown is a dash."""
+        """Format a date for the document's language, or a dash if it is unknown."""
         return UNKNOWN if value is None else self.voice.language.day(value)
 
     def sentence(self, text: Text) -> str:
-        """Write a sentence of the assessment, which may hold foreign names of any length."""
+        """Translate and truncate an assessment text, which may contain user-supplied names of any length."""
         return cut(self.voice.say(text), SENTENCE)
 
     def assumed(self, value: str) -> str:
-        """Write the value of an assumption in the reader's language."""
+        """Translate the value of an assumption."""
         words = {"true": Text("yes"), "false": Text("no"), "unknown": Text("not known"), "none": Text("not known")}
         return self.voice.say(words[value]) if value in words else value
 
     def topology_title(self) -> str:
-        """Name the topology or the extension that is offered."""
+        """Return the title of the offered topology or extension."""
         return self.sentence(self.offer.title)
 
     def group_title(self, key: str) -> str:
-        """Name a group of the bill."""
+        """Return the default title of a bill group."""
         return self.voice.name(BILL_GROUPS, key)
 
     def marks(self, line: OfferLine) -> str:
-        """Return the marks of a price: estimated, run out."""
+        """Return the marks for an estimated or expired price."""
         return (ESTIMATED if line.price_estimated else "") + (STALE if line.price_stale else "")
 
     @cached_property
     def usual_rate(self) -> Decimal | None:
-        """The rate of VAT that most positions have."""
+        """The most common VAT rate among the bill lines."""
         rates = Counter(line.vat_percent for line in self.offer.lines if line.priced)
         return rates.most_common(1)[0][0] if rates else None
 
     @cached_property
     def several_rates(self) -> bool:
-        """Whether positions have different rates of VAT."""
+        """Whether the bill lines have different VAT rates."""
         return len({line.vat_percent for line in self.offer.lines if line.priced}) > 1
 
     @cached_property
     def shared_support(self) -> dict[str, str]:
-        """What is promised for every position of a heading alike, by the heading's key."""
+        """The support terms shared by all lines of a bill group, by group key."""
         shared = {}
         for group in self.offer.groups:
             members = [line for line in group.lines if line.priced]
@@ -233,7 +233,7 @@ class Source:
         return shared
 
     def support_words(self, line: OfferLine) -> Iterator[str]:
-        """Say what is promised for a position: support, its years, when it comes."""
+        """Yield a bill line's support level, support period and lead time."""
         say = self.voice.say
         if line.support:
             yield say(Text("Support: {support}", support=cut(line.support, NAME)))
@@ -244,5 +244,5 @@ class Source:
 
 
 def _of(other: str) -> Callable[[str], str]:
-    """Return what names the calculations of a topology or a way that is not the one offered."""
+    """Return a function that prefixes the calculation keys of an alternative topology or extension."""
     return f"{other}.{{}}".format

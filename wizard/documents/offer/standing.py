@@ -1,4 +1,4 @@
-"""The verdict on the customer's servers in words and tables, for paper and workbook alike."""
+"""Texts and tables on the assessment of existing servers, shared by documents and the workbook."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ LASTING_TITLES = (
 
 
 def verdict_words(source: Source) -> Iterator[str]:
-    """Say what was found about the servers, where the project names or keeps some."""
+    """Yield the verdict on the existing servers, if the project lists or keeps any."""
     standing = source.offer.assessment.existing
     if standing is None or not source.offer.project.existing.servers:
         if source.offer.extension is not None:
@@ -37,7 +37,7 @@ def verdict_words(source: Source) -> Iterator[str]:
 
 
 def servers_table(servers: Sequence[Server], source: Source) -> Table:
-    """List servers as they were described."""
+    """Return the table of existing servers as entered."""
     say = source.voice.say
     columns = (
         Column(say(Text("Count")), "number"),
@@ -58,7 +58,7 @@ def servers_table(servers: Sequence[Server], source: Source) -> Table:
 
 
 def resource_words(one: Lasting, source: Source) -> str:
-    """Name a resource with the failure under which it is counted."""
+    """Return a resource's name with the number of server failures assumed."""
     name = _RESOURCES[one.resource]
     return source.voice.say(
         Text("{name}, {n:server|servers} down", name=name, n=one.failures) if one.failures else name
@@ -66,14 +66,14 @@ def resource_words(one: Lasting, source: Source) -> str:
 
 
 def until_words(one: Lasting, source: Source) -> str:
-    """Say until when a resource suffices."""
+    """Format the month in which a resource runs out."""
     if one.short_today:
         return source.voice.say(Text("already insufficient"))
     return source.voice.say(Text("no limit reached")) if one.until is None else source.voice.month(one.until)
 
 
 def lasting_table(lasting: Iterable[Lasting], source: Source) -> Table:
-    """Set what is needed against what is there; what runs out in the planning period stands out."""
+    """Return the table of demand against capacity, highlighting shortfalls within the planning period."""
     voice, rows = source.voice, []
     for one in lasting:
         figures = (int(one.today), one.needed, one.available)

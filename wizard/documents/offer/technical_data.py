@@ -1,4 +1,4 @@
-"""The technical data of a bid: every figure that an answer to the buyer may name, printed once and easy to find."""
+"""The technical data chapter of a bid: lists once each figure that an answer to the buyer may cite."""
 
 from __future__ import annotations
 
@@ -21,12 +21,12 @@ _TITLES: Mapping[str, Text] = {
 
 
 def proof_anchor(chapter: str) -> str:
-    """Return the name of the place where figures of a kind are printed."""
+    """Return the anchor of a section of the technical data."""
     return f"data-{chapter}"
 
 
 def proof_chapter(source: Source) -> Iterable[Block]:
-    """Return the technical data, which only a bid needs."""
+    """Yield the technical data chapter, which only a bid has."""
     if not (source.bid and source.offer.matches_design):
         return
     say = source.voice.say

@@ -1,4 +1,4 @@
-"""Fills a partner's text with the values of an offer, in a sandbox: it comes from a file, and can say anything."""
+"""Renders a partner's text templates in a sandbox, because template files are untrusted."""
 
 from __future__ import annotations
 
@@ -18,15 +18,15 @@ _TEXT = 100_000
 
 
 def written(file: BrandFile, values: Mapping[str, str]) -> str:
-    """Return a template with these values in it.
+    """Render a template file with ``values``.
 
     Raises
     ------
     BrandError
-        If it is wrong, names something that does not exist, or does what a text may not.
+        If the template is invalid, uses an unknown placeholder or performs a forbidden operation.
     """
     environment = _Sandbox(undefined=StrictUndefined, autoescape=False, keep_trailing_newline=False)
-    environment.globals.clear()  # a text counts and loops over nothing of its own
+    environment.globals.clear()  # No built-in globals such as ``range`` for a template to loop over.
     try:
         template = environment.from_string(file.content.decode("utf-8"))
         written = "".join(_bounded(template.generate(**values)))
@@ -47,11 +47,11 @@ def written(file: BrandFile, values: Mapping[str, str]) -> str:
 
 _UNDEFINED = re.compile(r"'(.+)' is undefined", re.DOTALL)
 _OF_A_TEMPLATE = (TypeError, ValueError, ArithmeticError, LookupError, AttributeError, RecursionError, MemoryError)
-"""What the expressions of a text may cause."""
+"""Exceptions that a template's expressions can raise."""
 
 
 class _Sandbox(SandboxedEnvironment):
-    """Refuses a power, which one short line can make endless."""
+    """Rejects the power operator, with which one short line can compute almost forever."""
 
     intercepted_binops = frozenset({"**"})
 
@@ -60,7 +60,7 @@ class _Sandbox(SandboxedEnvironment):
 
 
 def _line_of(error: BaseException) -> int | None:
-    """Return the line of the template at fault: its compiler says it, and Jinja rewrites the frames of what it runs."""
+    """Return the template line of an error, from the compiler or from the traceback that Jinja rewrites."""
     line: int | None = getattr(error, "lineno", None)
     frame = error.__traceback__
     while frame is not None:

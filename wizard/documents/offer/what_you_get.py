@@ -1,4 +1,4 @@
-"""What is offered in everyday words and in one picture."""
+"""Summarises the offered system in plain language and one drawing."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ _Kind = tuple[int, Text, Text]
 
 
 def what_you_get(source: Source) -> Iterator[Block]:
-    """Return a few sentences, and the machines that they speak of."""
+    """Yield a short summary and a drawing of the machines it mentions."""
     offer, say = source.offer, source.voice.say
     words = map(say, _new_words(offer)) if offer.extension is None else _added_words(source, offer.extension)
     yield Paragraph(" ".join(words), "opening")
@@ -40,7 +40,7 @@ def what_you_get(source: Source) -> Iterator[Block]:
 
 
 def _sites(offer: Offer) -> Counter[str]:
-    """Count the new servers for VMs at each site."""
+    """Count the new compute nodes at each site."""
     return Counter(one.site or "" for one in offer.sized.nodes if one.role == "compute" for _ in range(one.count))
 
 
@@ -117,6 +117,7 @@ def _others(offer: Offer) -> Iterator[_Kind]:
         if external := [one for one in stores if one.kind == "external"]:
             name = Text("Your storage system") if all(one.existing for one in external) else Text("Storage system")
             yield len(external), name, Text("for your data")
-        roles["qdevice"] = roles["qdevice"] or int(offer.design.quorum.qdevice)  # also where none is bought
+        # Count a QDevice even if none is bought.
+        roles["qdevice"] = roles["qdevice"] or int(offer.design.quorum.qdevice)
     yield roles["qdevice"] + roles["tie-breaker"], Text("Witness"), Text("decides on failover")
     yield roles["backup"], Text("{n:backup server|backup servers}", n=roles["backup"]), Text("for daily backups")

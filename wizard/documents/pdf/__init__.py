@@ -1,4 +1,4 @@
-"""The PDF of an offer: pages, tags and archive form."""
+"""The PDF of an offer: page layout, tagging and archival conformance."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ __all__ = ["pdf"]
 
 
 def __getattr__(name: str) -> Any:
-    """Load what draws pages when it is asked for: reading a PDF needs none of it."""
+    """Import the renderer lazily, since reading a PDF does not need it."""
     if name != "pdf":
         raise AttributeError(name)
     from wizard.documents.pdf.document import pdf

@@ -1,4 +1,4 @@
-"""Makes a PDF fit for archives (PDF/A), for screen readers (PDF/UA-1), and its text fit for searching."""
+"""Post-processes a PDF for archiving (PDF/A), screen readers (PDF/UA-1) and text search."""
 
 from __future__ import annotations
 
@@ -20,9 +20,9 @@ from wizard.documents.progress import Progress, quiet
 
 _MAPPING = re.compile(rb"<([0-9A-Fa-f]{2})> <([0-9A-Fa-f]{4,6})>")
 _ARCHIVING, _PACKING = 0.12, 0.13
-"""Shares of the time until the tree stands, and until the file is packed."""
+"""Shares of the total time spent on building the structure tree and on saving the file."""
 _PRINTED = 4
-"""Flag of a link that is neither hidden nor left out on paper."""
+"""Annotation flag for a link that is visible and printed."""
 _SRGB = "sRGB IEC61966-2.1"
 _XMP = """<?xpacket begin="\ufeff" id="W5M0MpCehiHzreSzNTczkc9d"?>
 <x:xmpmeta xmlns:x="adobe:ns:meta/">
@@ -59,7 +59,7 @@ _XMP = """<?xpacket begin="\ufeff" id="W5M0MpCehiHzreSzNTczkc9d"?>
 </rdf:RDF>
 </x:xmpmeta>
 <?xpacket end="w"?>"""
-"""Metadata as PDF/A asks. The second part says what the identifier of PDF/UA is: PDF/A itself does not know it."""
+"""The XMP metadata that PDF/A requires. The second part declares the PDF/UA schema, unknown to PDF/A."""
 
 
 def archive(
@@ -69,10 +69,10 @@ def archive(
     attachment: Attachment | None = None,
     progress: Progress | None = None,
 ) -> bytes:
-    """Add what PDF/A and PDF/UA ask for: colour profile, metadata, the tree of what the pages mean.
+    """Add the colour profile, metadata and structure tree that PDF/A and PDF/UA require.
 
-    With an attachment the file is PDF/A-3a, without one PDF/A-2a, which every archive takes. How letters are found
-    again is corrected too.
+    The result is PDF/A-3a with an attachment, otherwise the universally accepted PDF/A-2a. The ToUnicode maps are also
+    corrected for text search.
     """
     target = io.BytesIO()
     with pikepdf.open(io.BytesIO(content)) as file:
@@ -98,12 +98,12 @@ def archive(
 
 
 def _searchable(mapping: bytes) -> bytes:
-    """Write characters beyond U+FFFF as UTF-16, and joined Arabic letters as the letters that one types."""
+    """Encode characters beyond U+FFFF as UTF-16, and map Arabic presentation forms to their base letters."""
 
     def correct(match: re.Match[bytes]) -> bytes:
         character = chr(int(match[2], 16))
         if "\ufb1d" <= character <= "\ufdff" or "\ufe70" <= character <= "\ufefc":
-            # A ligature is drawn from right to left, and read again in the order of drawing.
+            # A ligature is drawn right to left and extracted in drawing order.
             character = unicodedata.normalize("NFKC", character)
         return b"<%s> <%s>" % (match[1], character.encode("utf-16-be").hex().upper().encode())
 
@@ -111,7 +111,7 @@ def _searchable(mapping: bytes) -> bytes:
 
 
 def _printable(text: str) -> str:
-    """Leave out what XML cannot hold."""
+    """Remove characters that XML does not allow."""
     return "".join(c for c in text if c >= " " and not "\ud800" <= c <= "\udfff" and c not in "\ufffe\uffff")
 
 
@@ -121,7 +121,7 @@ def _profile() -> bytes:
 
 
 def _add_output_intent(file: pikepdf.Pdf) -> None:
-    """Say what the colours mean."""
+    """Declare sRGB as the output colour space."""
     content = bytearray(_profile())
     content[24:36] = (2026).to_bytes(2, "big") + (1).to_bytes(2, "big") + (1).to_bytes(2, "big") + bytes(6)
     profile = file.make_stream(bytes(content), N=3)
@@ -137,7 +137,7 @@ def _add_output_intent(file: pikepdf.Pdf) -> None:
 
 
 def _add_metadata(file: pikepdf.Pdf, document: Document, part: str) -> None:
-    """Write the properties twice, as PDF/A asks: in the document information and as XMP."""
+    """Write the properties both as document information and as XMP, as PDF/A requires."""
     made = datetime.combine(document.date, time(), UTC)
     stamp = made.strftime("D:%Y%m%d%H%M%S+00'00'")
     producer = "Rackwright"

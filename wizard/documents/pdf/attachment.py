@@ -1,4 +1,4 @@
-"""A file that travels inside a PDF, such as the project that an offer was made of."""
+"""Embeds a file in a PDF, such as the offer's project, and extracts it again."""
 
 from __future__ import annotations
 
@@ -13,14 +13,14 @@ from wizard.model.faults import FileFault, cleaned
 from wizard.model.text import Text
 
 PROJECT = "project.rackwright.json"
-"""Name of the project in the PDF."""
+"""Name of the embedded project file."""
 _LARGEST = 50_000_000
 _ROWS = 50
 
 
 @dataclass(frozen=True, slots=True)
 class Attachment:
-    """A file to embed: its name, what it is, what it says."""
+    """A file to embed, with its name, description, content and MIME type."""
 
     name: str
     description: str
@@ -29,7 +29,7 @@ class Attachment:
 
 
 def attach(file: pikepdf.Pdf, attachment: Attachment, day: date) -> None:
-    """Embed a file as PDF/A-3 asks: named, dated, with its relationship to the document."""
+    """Embed a file as PDF/A-3 requires: with a name, dates and its relationship to the document."""
     stamp = day.strftime("D:%Y%m%d000000+00'00'")
     stream = file.make_stream(
         attachment.content,
@@ -54,12 +54,12 @@ def attach(file: pikepdf.Pdf, attachment: Attachment, day: date) -> None:
 
 
 def embedded_project(content: bytes) -> bytes:
-    """Return the project that one of our PDFs holds.
+    """Return the project embedded in a Rackwright PDF.
 
     Raises
     ------
     FileFault
-        If it is no PDF that can be read, or holds no project.
+        If the PDF is unreadable or contains no project.
     """
     try:
         with pikepdf.open(io.BytesIO(content)) as file:
@@ -80,7 +80,7 @@ def _project_of(file: pikepdf.Pdf) -> bytes:
 
 
 def _bytes_of(stream: pikepdf.Object) -> bytes:
-    """Return what a stream holds, but no more than a project may: a small stream can pretend to be huge."""
+    """Return a stream's content, with a size limit against decompression bombs."""
     raw = stream.read_raw_bytes()
     if stream.get("/Filter") is None:
         return raw

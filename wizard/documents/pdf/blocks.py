@@ -1,6 +1,6 @@
-"""Turns blocks into what a page is made of, and into the tree that says what it means.
+"""Converts document blocks into reportlab flowables and the PDF structure tree.
 
-A heading never stands alone at the foot of a page.
+A heading is never left alone at the bottom of a page.
 """
 
 from __future__ import annotations
@@ -53,17 +53,17 @@ _TONES: dict[str, tuple[Role, Role]] = {
     "blocker": ("amber-soft", "red"),
 }
 _COMPOSING = 0.1
-"""Share of the time that making the flow of a document takes."""
+"""Share of the total time spent on building the flowables."""
 _HARDLY_BEGUN = TEXT_HEIGHT * 0.6
-"""Room that is left on such a page."""
+"""A soft page break is skipped if at least this much of the page is free."""
 _LONG_TITLE = 60
 _LONGEST = 4_000
 _RESULT = 170.0
-"""Width of the result of a calculation."""
+"""Width of a calculation's result column."""
 
 
 class HeadingText(Flowable):
-    """A heading that reports itself to the contents and the outline of the file."""
+    """A heading that is entered in the table of contents and the PDF outline."""
 
     def __init__(self, heading: Heading, text: Words) -> None:
         super().__init__()
@@ -71,31 +71,31 @@ class HeadingText(Flowable):
         self.spaceBefore, self.spaceAfter = text.style.spaceBefore, text.style.spaceAfter
 
     def wrap(self, width: float, height: float) -> tuple[float, float]:
-        """Take what the words take."""
+        """Return the size of the heading's paragraph."""
         self.width, self.height = self.words.wrap(width, height)
         return self.width, self.height
 
     def draw(self) -> None:
-        """Draw the words."""
+        """Draw the heading's paragraph."""
         self.words.drawOn(self.canv, 0, 0)
 
 
 class Composer:
-    """Makes the flow of a document. ``root`` is the tree of what it means, in the order of reading."""
+    """Builds a document's flowables and, under ``root``, its structure tree in reading order."""
 
     def __init__(self, language: Language, look: Look, progress: Progress | None = None) -> None:
         self.language, self.look = language, look
         self.progress = progress or quiet()
         self.root = Element("Document")
         self.letterhead = self.root.add("Sect")
-        """Who sends the document: drawn with the head of the first page, and read out before everything else."""
+        """The sender's element: drawn with the first page's header and read out first."""
         self._chapter = self._place = self.root
         self._links = Links()
         self.lines: list[ContentsLine] = []
-        """The lines of the contents, whose pages are known when all is drawn."""
+        """The table of contents' lines, whose page numbers are known only after layout."""
 
     def story(self, blocks: Sequence[Block], first_page: float = TEXT_HEIGHT) -> list[Flowable]:
-        """Return the flow of the blocks; ``first_page`` is the room on that page."""
+        """Return the flowables for the blocks, given the height available on the first page."""
         headings = [block for block in blocks if isinstance(block, Heading) and not block.front]
         self._links = Links(blocks)
         self.progress.stage(_COMPOSING, sum(_steps(block) for block in blocks))
@@ -103,7 +103,7 @@ class Composer:
         for index, block in enumerate(blocks):
             made.append(self._flowables(block, headings))
             if closes(blocks, made, index):
-                made[-2][0].close(made[-1].pop())  # type: ignore[attr-defined]  # rows, followed by words
+                made[-2][0].close(made[-1].pop())  # type: ignore[attr-defined]  # Rows, then a paragraph
             self.progress.step(_steps(block))
         for figure in fit_front(blocks, made, first_page):
             self.root.remove(figure.element)
@@ -159,7 +159,7 @@ class Composer:
                 return [self._code(block)]
 
     def _code(self, block: Code) -> Flowable:
-        """Commands stay on one page with the label that says where they run, if a page holds them."""
+        """Build a command block, kept on one page with its host label if it fits."""
         inner, place, fill = TEXT_WIDTH - 2 * PAD, self._place.add("Div"), self.look.colour("surface")
         label = self._words(cut(block.label, _LONGEST), "note-label", inner, place.add("P"), "slate")
         rows = [RowOfCells([Cell(PAD, inner, (label,))], 4, 2, fill)]
@@ -175,7 +175,7 @@ class Composer:
         return Rows(rows, TEXT_WIDTH, whole=True, page_height=TEXT_HEIGHT, before=0, after=5)
 
     def _heading(self, block: Heading) -> Flowable:
-        """A chapter begins a section of the tree, a heading of the second level one within it."""
+        """Build a heading and open a structure section: top-level for a chapter, nested otherwise."""
         if block.level == 1:
             self._chapter = self._place = self.root.add("Sect")
         else:
@@ -220,7 +220,7 @@ class Composer:
             cells.append(Cell(number * each + 10, width, parts))
         labels = [cell.words[0].wrap(width, TEXT_HEIGHT)[1] for cell in cells]
         for cell, height in zip(cells, labels, strict=True):
-            cell.down = max(labels) - height  # the figures stand on one line
+            cell.down = max(labels) - height  # Align the values on one line.
         edges = [Rule("left", self.look.colour("accent-mid"), 1.6, n * each + 0.8) for n in range(len(block.figures))]
         return Rows([RowOfCells(cells, 2, 2, rules=edges)], TEXT_WIDTH, before=4, after=10)
 
@@ -243,7 +243,7 @@ class Composer:
         return Rows([RowOfCells([Cell(12, inner, parts)], 5, 6, fill=ground, rules=rules)], TEXT_WIDTH, after=6)
 
     def _derivation(self, block: Derivation) -> Flowable:
-        """Title and result on one line; below them formula and inputs, and the rules with links to their sources."""
+        """Build a calculation: title and result, then formula, inputs and the linked rules."""
         left, right = TEXT_WIDTH - _RESULT - 2 * PAD, _RESULT - 2 * PAD
         place = self._place.add("Div")
         title = self._words(cut(block.title, 200), "cell-strong", left, place.add("P"))
@@ -294,5 +294,5 @@ class Composer:
 
 
 def _steps(block: Block) -> int:
-    """Return how much there is to set: a table has as many steps as rows."""
+    """Return a block's number of progress steps: one, plus one per table row."""
     return len(block.rows) + 1 if isinstance(block, Table) else 1

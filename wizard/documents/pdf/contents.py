@@ -1,4 +1,4 @@
-"""A line of the table of contents. The number of its page is drawn when all pages are."""
+"""A line of the table of contents, whose page number is filled in after layout."""
 
 from __future__ import annotations
 
@@ -14,17 +14,16 @@ from wizard.documents.pdf.scene import draw_text
 from wizard.documents.pdf.tags import Element, TaggedCanvas
 
 _NUMBER = 40.0
-"""Width of the page number."""
 _INDENT = 30.0
-"""Where the titles begin, behind the numbers."""
+"""Offset of the titles, after the chapter numbers."""
 _BASE = 4.0
-"""Base line of the words above the rule."""
+"""Height of the text baseline above the rule."""
 _CLOSEST = 0.8
-"""Share of their usual height that lines have at least: below it, a second page is better than a crowd."""
+"""Minimum share of the normal line height; below it, a second page is better than crowding."""
 
 
 def spread(lines: Sequence[ContentsLine], room: float) -> None:
-    """Set lines closer where they have all but room enough on one page."""
+    """Reduce the line spacing if that is enough to fit the lines on one page."""
     share = room / sum(line.getSpaceBefore() + line.style.leading for line in lines) if lines else 1.0
     if _CLOSEST <= share < 1:
         for line in lines:
@@ -32,7 +31,7 @@ def spread(lines: Sequence[ContentsLine], room: float) -> None:
 
 
 class ContentsLine(Flowable):
-    """Title and page of a heading, both one link to it."""
+    """A heading's title and page number, as a single link to the heading."""
 
     def __init__(self, heading: Heading, look: Look, element: Element) -> None:
         super().__init__()
@@ -40,7 +39,7 @@ class ContentsLine(Flowable):
         self.element = element.add("Reference").add("Link")
         self.style = look.style(f"contents-{heading.level}")
         self.spread = 1.0
-        """Share of its usual height and of the space above it."""
+        """Factor applied to the line height and the space above."""
         self._slot: int | None = None
 
     @property
@@ -48,16 +47,16 @@ class ContentsLine(Flowable):
         return _BASE * self.spread
 
     def getSpaceBefore(self) -> float:  # noqa: N802 - reportlab asks by this name
-        """Return the space above, as the style has it."""
+        """Return the style's space above, scaled by the spacing factor."""
         return float(self.style.spaceBefore) * self.spread
 
     def wrap(self, width: float, height: float) -> tuple[float, float]:
-        """Take one line."""
+        """Return the size of one line."""
         self.width, self.height = width, float(self.style.leading) * self.spread
         return self.width, self.height
 
     def draw(self) -> None:
-        """Draw the title and a fine line to the number, and keep its place."""
+        """Draw the title and a thin rule, and reserve a slot for the page number."""
         canvas: Any = self.canv
         if not isinstance(canvas, TaggedCanvas):
             self._title(canvas)
@@ -73,7 +72,7 @@ class ContentsLine(Flowable):
         canvas.jump(self.element, self.heading.anchor, self.heading.text, (0, 0, TEXT_WIDTH, self.height))
 
     def fill(self, canvas: TaggedCanvas, page: int) -> None:
-        """Draw the number of the page."""
+        """Draw the page number into the reserved slot."""
         if self._slot is not None:
             style = self.look.style(f"page-{self.heading.level}")
             role: Role = "ink" if self.heading.level == 1 else "quiet"

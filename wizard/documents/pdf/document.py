@@ -1,8 +1,8 @@
-"""Writes an offer as PDF: A4, with outline, contents, links and embedded fonts, for archives and for screen readers.
+"""Writes an offer as an archivable, accessible A4 PDF with outline, contents, links and embedded fonts.
 
-Every file satisfies PDF/UA-1 and PDF/A-3a, or PDF/A-2a where nothing is attached. The same offer gives the same bytes:
-no clock, no random number, the date is the offer's. Pages are drawn once; what is known only at the end (the number of
-pages, the pages of the contents) is drawn into places that were kept for it.
+Every file conforms to PDF/UA-1 and PDF/A-3a, or PDF/A-2a without an attachment. Output is reproducible: it uses the
+offer's date and no clock or random numbers. Pages are drawn in one pass; the page count and the page numbers in the
+contents are filled into reserved slots at the end.
 """
 
 from __future__ import annotations
@@ -40,13 +40,12 @@ from wizard.model.text import Language
 
 _PLAIN = Dress()
 _DRAWING = 0.65
-"""Share of the time that drawing the pages takes."""
+"""Share of the total time spent on drawing the pages."""
 _NO_HEAD = 18
-"""How much higher a first page without a logo begins."""
+"""Extra text height on a first page without a logo."""
 _LETTERHEAD = 9
-"""Height of one of its lines."""
 _LOGO = (170.0, 36.0)
-"""Room of a logo on the first page."""
+"""Width and height available for the logo on the first page."""
 
 
 def pdf(
@@ -58,9 +57,9 @@ def pdf(
     tell: Tell | None = None,
     chapters: frozenset[str] | None = None,
 ) -> bytes:
-    """Return a document of the offer as a PDF file, with a file in it and in a partner's branding if one is given.
+    """Return an offer document as a PDF, optionally with an attachment and a partner's branding.
 
-    ``tell`` is told the share that is done, at every page and often between. ``chapters`` replace the usual ones.
+    ``tell`` receives the completed fraction at least once per page. ``chapters`` replaces the edition's defaults.
 
     Raises
     ------
@@ -75,11 +74,11 @@ def pdf(
 def document_pdf(
     document: Document, attachment: Attachment | None = None, dressed: Dress = _PLAIN, tell: Tell | None = None
 ) -> bytes:
-    """Return a document as a PDF file."""
+    """Render a document as a PDF file."""
     progress = Progress(tell)
     fonts.register()
     rl_config.invariant = 1
-    rl_config.useA85 = 0  # streams as letters: larger, slower, and nobody needs it
+    rl_config.useA85 = 0  # ASCII85 streams are larger, slower and unnecessary.
     composer = Composer(document.language, dressed.look, progress)
     story = composer.story(document.blocks, _first_page(dressed)[1])
     target = io.BytesIO()
@@ -90,7 +89,7 @@ def document_pdf(
 
 
 def _first_page(dressed: Dress) -> tuple[float, float]:
-    """Return lower edge and height of the text between logo and letterhead."""
+    """Return the bottom edge and height of the text area between logo and letterhead."""
     foot = max(_LETTERHEAD * len(dressed.letterhead) - 6, 0)
     return BOTTOM + foot, TEXT_HEIGHT - foot + (_NO_HEAD if dressed.logo is None else 0)
 
@@ -100,7 +99,7 @@ def _frame(bottom: float, height: float) -> Frame:
 
 
 class _Template(BaseDocTemplate):
-    """Pages with a running head and foot."""
+    """A document template with running headers and footers."""
 
     def __init__(
         self, target: io.BytesIO, document: Document, dressed: Dress, composer: Composer, story: list[Flowable]
@@ -114,9 +113,9 @@ class _Template(BaseDocTemplate):
         )
         self.document, self.dressed, self.look, self.composer = document, dressed, dressed.look, composer
         self._waiting, self._all = story, len(story)
-        """What is still to be drawn: reportlab takes from the front."""
+        """The flowables still to be drawn; reportlab consumes this list from the front."""
         self.numbers: list[int] = []
-        """Places kept for the number of each page."""
+        """The slot reserved for each page's number."""
         self.anchors: dict[str, int] = {}
         self.addPageTemplates(
             [
@@ -126,7 +125,7 @@ class _Template(BaseDocTemplate):
         )
 
     def afterFlowable(self, flowable: Any) -> None:  # noqa: N802 - reportlab calls it by this name
-        """Enter a heading into the outline, and remember its page for the contents."""
+        """Add a heading to the outline and record its page for the table of contents."""
         if isinstance(flowable, HeadingText):
             heading = flowable.heading
             self.canv.bookmarkHorizontal(heading.anchor, 0, getattr(self.frame, "_y", 0.0) + flowable.height + 14)
@@ -135,12 +134,12 @@ class _Template(BaseDocTemplate):
             self.anchors[heading.anchor] = self.page
 
     def handle_flowable(self, flowables: list[Flowable]) -> None:
-        """Draw what comes next, and say how much is drawn."""
+        """Draw the next flowable and report progress."""
         super().handle_flowable(flowables)
         self.composer.progress.at(self._all - len(self._waiting))
 
     def _endBuild(self) -> None:  # noqa: N802 - reportlab calls it by this name
-        """Draw what is known only now, and write the file."""
+        """Fill in the page numbers and save the file."""
         self._doSave = 0
         super()._endBuild()  # type: ignore[misc]  # the published types lack it
         canvas: Any = self.canv
@@ -154,7 +153,7 @@ class _Template(BaseDocTemplate):
         canvas.save()
 
     def _dress(self, canvas: Any, template: Any) -> None:
-        """Draw head and foot of a page; the cover has a band of colour instead of the head."""
+        """Draw a page's header and footer; the first page has a colour band instead of the header."""
         canvas.saveState()
         with canvas.artifact("header"):
             self._head(canvas)
@@ -188,12 +187,12 @@ class _Template(BaseDocTemplate):
         canvas.line(MARGIN, head - 7, PAGE_WIDTH - MARGIN, head - 7)
 
     def _letterhead(self, canvas: TaggedCanvas) -> None:
-        """Draw the partner's logo at the top of the first page, and his lines above its foot."""
+        """Draw the partner's logo at the top of the first page and the letterhead lines above the footer."""
         if self.dressed.logo is not None:
             width, height = self.dressed.logo.getSize()
             factor = min(_LOGO[0] / width, _LOGO[1] / height)
             size = width * factor, height * factor
-            with canvas.artifact("header"):  # his name stands on the page, and is read out there
+            with canvas.artifact("header"):  # The partner's name is on the page as text and is read out there.
                 canvas.drawImage(self.dressed.logo, MARGIN, PAGE_HEIGHT - 26 - size[1], *size)
         y = BOTTOM - 10 + _LETTERHEAD * len(self.dressed.letterhead)
         for line in self.dressed.letterhead:
@@ -203,7 +202,7 @@ class _Template(BaseDocTemplate):
                 draw_text(canvas, words, MARGIN, y, self.look.faces["regular"], SMALL, self.look, "quiet")
 
     def _stamp(self, canvas: TaggedCanvas, y: float) -> float:
-        """Say at the right of the head what the document does not promise; return the width that this takes."""
+        """Draw the status stamp at the right of the header and return the width it occupies."""
         if not self.document.stamp:
             return 0.0
         stamp = fit(self.document.stamp, TEXT_WIDTH / 2, SMALL, "semibold", self.look.measure)

@@ -1,4 +1,4 @@
-"""Labels with their values: short ones two on a line, long ones across the page."""
+"""Lays out label-value pairs: short ones in two columns, long ones across the page."""
 
 from __future__ import annotations
 
@@ -15,25 +15,25 @@ from wizard.documents.pdf.tags import Element
 from wizard.documents.pdf.words import words
 
 _LABEL = 190.0
-"""Width of a label that stands alone on its line."""
+"""Label width in a single-column layout."""
 _GUTTER = 18.0
 _HALF = (TEXT_WIDTH - _GUTTER) / 2
 _HALF_LABEL = 146.0
 _FEWEST = 4
-"""Short facts in a row that are worth two columns."""
+"""Number of consecutive short facts that justifies two columns."""
 _LONGEST = 500
 _KEPT = 6
-"""Lines that stay on one page."""
+"""Blocks with up to this many rows stay on one page."""
 
 
 def facts(block: Facts, look: Look, parent: Element, links: Links) -> Rows:
-    """Set labels with their values, and add them to the tree in the order of the block."""
+    """Lay out label-value pairs and add them to the structure tree in block order."""
     return _Setter(block, look, links).rows(parent.add("Table").add("TBody"))
 
 
 @dataclass(frozen=True)
 class _Setter:
-    """Sets the facts of one block."""
+    """Lays out the facts of one block."""
 
     block: Facts
     look: Look
@@ -59,7 +59,7 @@ class _Setter:
             yield self._row(self._fact(fact, body, 0, label, TEXT_WIDTH), (0.0, TEXT_WIDTH))
 
     def _columns(self, members: Sequence[Fact], body: Element) -> Iterator[RowOfCells]:
-        """Set two facts beside each other, line by line: so they are read out as well."""
+        """Yield two facts per row, in the order in which they are read out."""
         right = _HALF + _GUTTER
         for number in range(0, len(members), 2):
             cells = self._fact(members[number], body, 0, _HALF_LABEL, _HALF)

@@ -1,4 +1,4 @@
-"""Each of the two pages that decide is one page: with air where there is little on it, closer where there is much."""
+"""Fits each of the two decision pages on one page by loosening or tightening its spacing."""
 
 from __future__ import annotations
 
@@ -11,13 +11,13 @@ from wizard.documents.pdf.rows import Rows
 from wizard.documents.pdf.scene import SceneFigure
 
 _CLOSEST, _WIDEST = -1.4, 2.8
-"""Points that are added above and below each row."""
+"""Limits of the extra space above and below each row, in points."""
 _SECTION = 5
-"""How many times as much is added between sections."""
+"""Multiplier for the extra space between sections."""
 
 
 def fit_front(blocks: Sequence[Block], made: Sequence[list[Any]], first_page: float) -> list[SceneFigure]:
-    """Change the space in what was made of the blocks; return the pictures that had to give way to the words."""
+    """Adjust the spacing of the front pages in place; return the figures dropped to make room for text."""
     start, dropped = 0, []
     for end, block in enumerate(blocks):
         if isinstance(block, PageBreak):

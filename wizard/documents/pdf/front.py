@@ -1,4 +1,4 @@
-"""What the first two pages of an offer are set of: the head of a letter, plain tables, lists and lines to sign on."""
+"""Layout of the blocks on an offer's first two pages: letter head, plain tables, lists and signature lines."""
 
 from __future__ import annotations
 
@@ -19,13 +19,13 @@ _GAP, _GUTTER, _POINT = 8.0, 22.0, 4.0
 _HALF = (TEXT_WIDTH - _GUTTER) / 2
 _LABEL, _VALUE, _CONTACT = 80.0, 140.0, 170.0
 _PEN = 36.0
-"""Room to write in above a line."""
+"""Space for handwriting above a signature line."""
 _BESIDE_HEADING = -15.0
 
 
 @dataclass(frozen=True)
 class Front:
-    """Sets blocks below one element of the tree."""
+    """Lays out front-page blocks under one element of the structure tree."""
 
     look: Look
     language: Language
@@ -40,7 +40,7 @@ class Front:
         return Rule(side, self.look.colour("line"), 0.5, x, length)
 
     def opening(self, block: Opening) -> Rows:
-        """Set the sender above, and the recipient beside number and dates."""
+        """Lay out the sender on top, and below it the recipient next to the number and dates."""
         rows = []
         if block.sender or block.contact:
             sender = zip_longest(block.sender, ["h2"], fillvalue="")
@@ -68,7 +68,7 @@ class Front:
             yield from pair
 
     def lists(self, block: Lists) -> Rows:
-        """Set lists side by side; each is read out by itself."""
+        """Lay out lists side by side; each is read out separately."""
         width = (TEXT_WIDTH + _GUTTER) / len(block.lists) - _GUTTER
         cells, rules = [], []
         for number, (title, points) in enumerate(block.lists):
@@ -83,7 +83,7 @@ class Front:
         return Rows([RowOfCells(cells, rules=rules)], TEXT_WIDTH, before=12, after=4)
 
     def signature(self, block: Signature) -> Rows:
-        """Set what is signed and the lines for it, never apart."""
+        """Lay out the declaration and its signature lines, kept on one page."""
         edge, ground = 12.0, self.look.colour("surface")
         inner = TEXT_WIDTH - 2 * edge
         width = (inner + edge) / len(block.labels) - edge
@@ -101,7 +101,7 @@ class Front:
         return Rows(rows, TEXT_WIDTH, after=0, whole=True, page_height=TEXT_HEIGHT)
 
     def table(self, block: Table) -> Rows:
-        """Set a plain table. The titles of its columns stand on the line of the heading before it."""
+        """Lay out a plain table, with its column titles level with the preceding heading."""
         element, heads = self.place.add("Table"), []
         if any(column.title for column in block.columns):
             head, cells = element.add("THead").add("TR"), []
@@ -127,7 +127,7 @@ class Front:
                 cells.append(Cell(x, width, (first, words(row.note, below, width, element=place.add("P"), link=link))))
             else:
                 cells.append(Cell(x, width, (words(text, style, width, element=place, link=link),)))
-        # Where the first column names groups of rows, the line runs through it between groups only.
+        # If the first column labels groups of rows, the rule crosses it only between groups.
         grouped = block.columns[0].strong and not row.cells[0] and row.role == "body"
         line = self._line("above", cells[1].x if grouped else 0.0)
         return RowOfCells(cells, 3, 3.4, rules=(line,), bottom=row.role == "lead", glued=row.role == "total")
@@ -146,7 +146,7 @@ class Front:
 
 
 def _places(block: Table) -> list[tuple[float, float]]:
-    """Share the width by the weights alone: tables below each other keep one grid."""
+    """Return each column's x and width from the weights alone, so that stacked tables share one grid."""
     unit = (TEXT_WIDTH + _GAP) / sum(column.weight for column in block.columns)
     widths = [column.weight * unit for column in block.columns]
     return [(x, width - _GAP) for x, width in zip(accumulate(widths, initial=0.0), widths, strict=False)]

@@ -1,4 +1,4 @@
-"""What stays together on a page: a heading with what it heads, a drawing with its table, a last word with its rows."""
+"""Page-break rules that keep headings with their content, figures with tables and closing notes with rows."""
 
 from __future__ import annotations
 
@@ -14,26 +14,26 @@ from wizard.documents.pdf.rows import Rows
 
 _SHORT_SECTION = TEXT_HEIGHT * 0.28
 _SHORT_WITH_FIGURE = TEXT_HEIGHT * 0.42
-"""The same for a section with a drawing: it cannot be broken, and parted from its table it leaves a hole."""
+"""The limit for a section with a figure, which cannot be split and leaves a gap if moved off its table."""
 _TOGETHER = TEXT_HEIGHT * 0.61
-"""Most that a heading waits for so that a drawing and a table below it stand on one page."""
+"""Maximum height reserved so that a figure and the table below it share a page."""
 _LEAST = 90.0
 _STRONG = 9
 _ROWS, _ROWS_HIGH = 4, 130.0
-"""Rows of a table that a heading waits for, and how high they are at most."""
+"""Number of table rows kept with a heading, and their maximum total height."""
 _CLOSING = 42.0
-"""Height of a closing word: three lines."""
+"""Maximum height of a closing note: three lines."""
 
 
 def heads(block: Block) -> int | None:
-    """Return the level of what heads the blocks below it: a heading, or a strong line as the lowest of them."""
+    """Return a block's heading level, if it has one; a strong paragraph counts as the lowest level."""
     if isinstance(block, Heading):
         return block.level
     return _STRONG if isinstance(block, Paragraph) and block.style == "strong" else None
 
 
 def room_below(blocks: Sequence[Block], made: Sequence[Sequence[Flowable]]) -> float:
-    """Return the room that a heading, the first block, wants: a short section whole, of a long one the beginning."""
+    """Return the height that the heading ``blocks[0]`` needs: all of a short section, the start of a long one."""
     whole = beginning = together = 0.0
     begun, kinds = False, set()
     for index, (block, flowables) in enumerate(zip(blocks, made, strict=True)):
@@ -49,7 +49,7 @@ def room_below(blocks: Sequence[Block], made: Sequence[Sequence[Flowable]]) -> f
         if not begun and not isinstance(block, Heading | Paragraph):
             beginning, begun = whole + _first(block, flowables, height), True
         whole += height
-        if not begun:  # headings and an introduction stay with what they introduce
+        if not begun:  # Headings and introductory paragraphs stay with the content that follows.
             beginning = whole
         kinds |= {type(block)} & {Figure, Table}
         if len(kinds) == 2 and not together:
@@ -62,7 +62,7 @@ def room_below(blocks: Sequence[Block], made: Sequence[Sequence[Flowable]]) -> f
 
 
 def closes(blocks: Sequence[Block], made: Sequence[Sequence[Flowable]], index: int) -> bool:
-    """Tell whether a block is a short last word to the rows before it, such as what a table leaves unsaid."""
+    """Return whether a block is a short note, such as a table footnote, that belongs with the preceding rows."""
     block, before = blocks[index], made[index - 1] if index else ()
     if not isinstance(block, Paragraph) or len(before) != 1 or not isinstance(before[0], Rows):
         return False
@@ -73,13 +73,13 @@ def closes(blocks: Sequence[Block], made: Sequence[Sequence[Flowable]], index: i
 
 
 def _drawn(blocks: Sequence[Block]) -> bool:
-    """Whether the section that a heading begins has a drawing."""
+    """Return whether the section that starts at ``blocks[0]`` contains a figure."""
     section = takewhile(lambda block: heads(block) is None, blocks[1:])
     return any(isinstance(block, Figure) for block in section)
 
 
 def _first(block: Block, flowables: Sequence[Any], height: float) -> float:
-    """Return how much of its first block a heading waits for: a drawing cannot be broken, so that it waits for all."""
+    """Return the height of the first block to keep with its heading; a figure is kept whole."""
     if isinstance(block, Figure):
         return height
     rows = _row_heights(flowables) if isinstance(block, Table) else ()
@@ -87,7 +87,7 @@ def _first(block: Block, flowables: Sequence[Any], height: float) -> float:
 
 
 def _row_heights(flowables: Sequence[Any]) -> Sequence[float]:
-    """Return the first rows of a table that may be broken."""
+    """Return the heights of the first rows of a table that can be split."""
     return [row.height for row in flowables[0].shown[:_ROWS]] if flowables and not flowables[0].look.whole else ()
 
 

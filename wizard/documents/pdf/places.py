@@ -1,4 +1,4 @@
-"""On which page of a finished PDF each chapter begins: what an answer gives as its evidence."""
+"""Finds each chapter's page in a finished PDF, so that tender answers can cite it as evidence."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from wizard.documents.blocks import Document, Heading, cut
 
 
 def chapter_pages(document: Document, content: bytes) -> dict[str, tuple[str, int]]:
-    """Return title and page of each chapter, by its anchor."""
+    """Return each chapter's title and page number, by anchor."""
     titles = {cut(block.text, 120): block.anchor for block in document.blocks if isinstance(block, Heading)}
     found: dict[str, tuple[str, int]] = {}
     with pikepdf.open(io.BytesIO(content)) as file, file.open_outline() as outline:

@@ -1,4 +1,4 @@
-"""Rows of cells, from which tables, notes and key figures are made: one way to lay out, draw and split them."""
+"""Rows of cells: the shared layout, drawing and splitting code for tables, notes and key figures."""
 
 from __future__ import annotations
 
@@ -18,14 +18,14 @@ _HAIR = 0.01
 
 @dataclass(slots=True)
 class Cell:
-    """Paragraphs one below the other, at a place of their row. ``anchor`` is a place that links lead to."""
+    """Stacked paragraphs at a position in a row; ``anchor`` names a link target."""
 
     x: float
     width: float
     words: Sequence[Words]
     anchor: str | None = None
     down: float = 0.0
-    """How far below the top of its row it begins."""
+    """Distance from the top of the row."""
 
     def height(self) -> float:
         """Return the height of the paragraphs."""
@@ -34,7 +34,7 @@ class Cell:
 
 @dataclass(frozen=True, slots=True)
 class Rule:
-    """A straight line in a row: below it or above it from ``x`` on, all across without ``length``; or down at ``x``."""
+    """A line in a row: horizontal from ``x`` (full width without ``length``), or vertical at ``x``."""
 
     side: str
     colour: Color
@@ -42,14 +42,14 @@ class Rule:
     x: float = 0.0
     length: float | None = None
     down: float = 0.0
-    """Of one ``within`` the row: how far below the top of its cells."""
+    """For a ``within`` rule, the distance from the top of the cells."""
 
 
 @dataclass(slots=True)
 class RowOfCells:
-    """One row: its cells, the space around them, and what lies behind and around them.
+    """A row of cells with its padding, background and rules.
 
-    ``glued`` keeps it on one page with the row before it. ``sums`` are the amounts that a carry-over adds up.
+    ``keep_with_previous`` prevents a page break before the row. ``carry_amounts`` are added to the carry-over.
     """
 
     cells: Sequence[Cell]
@@ -64,7 +64,7 @@ class RowOfCells:
 
     @property
     def height(self) -> float:
-        """Height with the space around the cells."""
+        """Height including the padding."""
         if self._height is None:
             self._height = max((cell.height() for cell in self.cells), default=0.0) + self.above + self.below
         return self._height
@@ -74,7 +74,7 @@ class RowOfCells:
         self.above, self.below, self._height = self.above + air, self.below + air, None
 
     def draw_ground(self, canvas: Any, x: float, y: float, width: float) -> None:
-        """Draw background and lines; ``y`` is the lower edge."""
+        """Draw the background and rules; ``y`` is the bottom edge."""
         if self.fill is not None:
             canvas.setFillColor(self.fill)
             canvas.rect(x, y, width, self.height, stroke=0, fill=1)
@@ -103,12 +103,12 @@ class RowOfCells:
 
 
 CarryOver = Callable[[tuple[Any, ...]], RowOfCells]
-"""Makes the row that carries sums over to the next page."""
+"""Builds the row that carries running totals to the next page."""
 
 
 @dataclass
 class _Look:
-    """What all parts of a table share."""
+    """Settings shared by all parts of a split table."""
 
     width: float
     heads: Sequence[RowOfCells]
@@ -119,22 +119,22 @@ class _Look:
 
 
 _LAST = 3
-"""Rows of a table that stand on its last page at least, where it has as many before."""
+"""Minimum number of rows on a table's last page, provided as many precede them."""
 
 
 class Rows(Flowable):
-    """Rows below each other; on a new page the heads stand again, and sums are carried over.
+    """A stack of rows that repeats its header rows and carries totals over after a page break.
 
     Parameters
     ----------
     rows, heads
-        The rows, and those that stand on every page.
+        The body rows, and the rows repeated on every page.
     width
-        Width of all.
+        Total width.
     carry
-        Makes the row that carries the sums of ``RowOfCells.sums`` over a break.
+        Builds the row that carries the rows' running totals across a page break.
     whole
-        Whether all rows ask for one page, if it can hold them.
+        Whether to keep all rows on one page if they fit on one.
     """
 
     def __init__(
@@ -157,18 +157,18 @@ class Rows(Flowable):
 
     @property
     def shown(self) -> list[RowOfCells]:
-        """The rows as they stand on the page."""
+        """The rows as drawn: header rows, the carry-over row and the body."""
         carry = self.look.carry
         brought = [] if self.brought is None or carry is None else [carry(self.brought)]
         return [*self.look.heads, *brought, *self.rows]
 
     def wrap(self, width: float, height: float) -> tuple[float, float]:
-        """Take the height of all rows."""
+        """Return the width and the total height of the rows."""
         self.width, self.height = self.look.width, sum(row.height for row in self.shown)
         return self.width, self.height
 
     def split(self, width: float, height: float) -> list[Flowable]:
-        """Return what fits, and the rest with the heads again; nothing where not even one row fits."""
+        """Split into the rows that fit and the rest with repeated headers; return nothing if no row fits."""
         if self.look.whole and sum(row.height for row in self.shown) <= self.look.page_height:
             return []
         at = self._last_fitting(height)
@@ -185,16 +185,16 @@ class Rows(Flowable):
         return [first, rest]
 
     def close(self, words: Words) -> None:
-        """Let a last paragraph stand with the last row: by itself it would stand at the top of a page."""
+        """Attach a closing paragraph to the last row so that it cannot start a page on its own."""
         ending = Cell(0, self.look.width, (words,))
         self.rows.append(RowOfCells((ending,), self.look.after, float(words.getSpaceAfter()), glued=True))
         self.spaceAfter = self.look.after = 0.0
 
     def _last_fitting(self, height: float) -> int:
-        """Return how many rows fit, none of them separated from the one that it belongs to."""
+        """Return how many rows fit without separating rows that must stay together."""
         used = sum(row.height for row in self.shown) - sum(row.height for row in self.rows)
         if self.look.carry is not None:
-            used += self.look.carry(self._sums(self.rows)).height  # the highest that it can become
+            used += self.look.carry(self._sums(self.rows)).height  # Reserve the carry-over row's maximum height.
         fitting = 0
         for row in self.rows:
             used += row.height
@@ -203,7 +203,7 @@ class Rows(Flowable):
             fitting += 1
         least = len(self.rows) - _LAST
         if _LAST <= least < fitting < len(self.rows):
-            fitting = least  # the last rows do not stand on a page all but alone
+            fitting = least  # Avoid leaving only one or two rows on the last page.
         while 0 < fitting < len(self.rows) and self.rows[fitting].glued:
             fitting -= 1
         return fitting
@@ -218,7 +218,7 @@ class Rows(Flowable):
         return Rows(rows, look.width, heads=look.heads, carry=look.carry, after=look.after, before=0)
 
     def draw(self) -> None:
-        """Draw the rows: first what lies behind the words, which nobody reads out."""
+        """Draw the backgrounds and rules as artifacts, then the text."""
         canvas: Any = self.canv
         shown = self.shown
         places, y = [], self.height

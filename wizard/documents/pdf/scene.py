@@ -17,7 +17,7 @@ _LARGEST = 1.2
 
 
 class SceneFigure(Flowable):
-    """A scene in the flow of a page, scaled to the width that there is, with its caption below."""
+    """A flowable that draws a scene scaled to the available width, with its caption below."""
 
     def __init__(self, scene: Scene, look: Look, element: Element, caption: Words | None = None) -> None:
         super().__init__()
@@ -26,7 +26,7 @@ class SceneFigure(Flowable):
         self.below = 0.0
 
     def wrap(self, width: float, height: float) -> tuple[float, float]:
-        """Take the width of the frame, but never more than the height of a page."""
+        """Scale to the frame's width without exceeding the height of a page."""
         self.factor = min(width / self.scene.width, _HIGHEST / self.scene.height, _LARGEST)
         if self.caption is not None:
             space = self.caption.getSpaceBefore() + self.caption.getSpaceAfter()
@@ -89,9 +89,9 @@ def _line(canvas: Any, line: Line, height: float, look: Look) -> None:
 def draw_text(
     canvas: Any, text: str, x: float, y: float, font: str, size: float, look: Look, role: Role, anchor: str = "start"
 ) -> None:
-    """Draw one line of text, each stretch in a font that has its letters.
+    """Draw one line of text, each run in a font that has its glyphs.
 
-    A space behind it, which nobody sees, parts it from the next one for whoever reads out what was drawn.
+    An invisible trailing space separates it from the next text for screen readers.
     """
     text = fonts.visual(text)
     if anchor != "start":

@@ -1,4 +1,4 @@
-"""Writes the tree of what a document means into its file."""
+"""Writes a document's structure tree into its PDF file."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ _ELEMENT = pikepdf.Name.StructElem
 
 
 def write_structure(file: pikepdf.Pdf, root: Element, progress: Progress) -> None:
-    """Add the tree, and let every mark and every link of the pages find its element."""
+    """Add the structure tree and map all marked content and links to their elements."""
     _Writer(file, progress).write(root)
 
 
@@ -22,9 +22,9 @@ class _Writer:
         self.file, self._progress = file, progress
         self.pages = [page.obj for page in file.pages]
         self.parents: dict[int, dict[int, pikepdf.Object]] = defaultdict(dict)
-        """Of each page, the element of each mark."""
+        """Parent element by page and marked-content id."""
         self.jumps: list[tuple[pikepdf.Object, pikepdf.Object]] = []
-        """Links, each with its element."""
+        """Link annotations with their parent elements."""
 
     def write(self, root: Element) -> None:
         tree = self.file.make_indirect(pikepdf.Dictionary(Type=pikepdf.Name.StructTreeRoot))
@@ -46,7 +46,7 @@ class _Writer:
         if (attributes := _attributes(element)) is not None:
             made.A = attributes
         if len(element.content) == 1 and not element.children and isinstance(mark := element.content[0], Mark):
-            # The usual case, in its short form: one stretch of one page.
+            # Short form for the common case of one marked-content sequence on one page.
             self.parents[mark.page][mark.number] = made
             made.Pg, made.K = self.pages[mark.page], mark.number
             return made
@@ -84,7 +84,7 @@ class _Writer:
 
 
 def _empty(element: Element) -> bool:
-    """Tell whether nothing of an element was drawn. The empty cell of a table keeps its place."""
+    """Return whether nothing was drawn for an element. Table cells are kept even if empty."""
     if element.kind in ("TD", "TH"):
         return False
     return not element.content and all(_empty(child) for child in element.children)

@@ -1,4 +1,4 @@
-"""Tables on paper: widths from what the cells hold, heads repeated on every page, sums carried over."""
+"""PDF tables, with content-based column widths, repeated header rows and carried-over totals."""
 
 from __future__ import annotations
 
@@ -17,33 +17,31 @@ from wizard.documents.pdf.words import Target, words
 from wizard.model.text import Language
 
 CELL = 700
-"""Longest text of a cell on paper."""
+"""Maximum number of characters printed in a cell."""
 _SHORT = 160
-"""The same in a row that would not fit on a page."""
+"""The limit for a row that would otherwise not fit on a page."""
 _UNBROKEN = TEXT_HEIGHT * 0.22
-"""Height up to which a table is not broken: two rows of five on the next page are no table."""
+"""Tables up to this height are not split, to avoid fragments of a few rows."""
 _NARROWEST = 34.0
 _WORD = 90.0
-"""Width up to which a word is not broken."""
 _HEAD = 62.0
-"""Width up to which the head of a column stays on one line."""
 
 
 class Links:
-    """The places of a document that links may lead to: a link to nowhere is no link."""
+    """Resolves anchors to the link targets in a document; links to missing anchors are dropped."""
 
     def __init__(self, blocks: Iterable[Block] = ()) -> None:
         self._titles = dict(_places(blocks))
 
     def known(self, anchor: str | None) -> Target | None:
-        """Return the place with its name if the document has it; an address of the web leads out of it."""
+        """Return the target for an existing anchor or an external URL, otherwise ``None``."""
         if anchor is not None and anchor.startswith("https://"):
             return Target(anchor, anchor)
         return None if anchor is None or anchor not in self._titles else Target(anchor, self._titles[anchor])
 
 
 def _places(blocks: Iterable[Block]) -> Iterator[tuple[str, str]]:
-    """Yield the places of a document that can be linked to, and what stands there."""
+    """Yield the anchor and title of every link target in the blocks."""
     for block in blocks:
         if isinstance(block, Heading):
             yield block.anchor, block.text
@@ -54,18 +52,18 @@ def _places(blocks: Iterable[Block]) -> Iterator[tuple[str, str]]:
 
 
 def _row_title(row: Row) -> str:
-    """Name a row by what it begins with, such as its position and its part."""
+    """Return a row's leading cells, such as item number and part, as its title."""
     return cut(" ".join(cell for cell in row.cells[: 1 if row.role == "group" else 2] if isinstance(cell, str)), 120)
 
 
 def table(block: Table, language: Language, look: Look, element: Element, links: Links) -> Rows:
-    """Set a table: its rows are added to its element of the tree."""
+    """Lay out a table and add its rows to ``element`` in the structure tree."""
     return _Setter(block, language, look, column_widths(block, language, TEXT_WIDTH, look), links).table(element)
 
 
 @dataclass(frozen=True)
 class _Setter:
-    """Sets the rows of one table."""
+    """Lays out the rows of one table."""
 
     block: Table
     language: Language
@@ -103,7 +101,7 @@ class _Setter:
         cells = []
         for column, x, width in self._places():
             style = self.look.style("head" if column.kind == "text" else "head-right")
-            # The corner over the heads of the rows has no words, and heads nothing.
+            # The empty corner above the row headers is not a header cell.
             place = element.add("TH", scope="Column") if column.title else element.add("TD")
             cells.append(Cell(x, width, (words(column.title, style, width, element=place, repeated=True),)))
         return RowOfCells(cells, rules=(Rule("below", self.look.colour("ink"), 0.8),), bottom=True)
@@ -127,7 +125,7 @@ class _Setter:
         return RowOfCells(cells, rules=self._rules(row), fill=self._fill(row), sums=row.adds)
 
     def _meaning(self, row: Element, number: int) -> Element:
-        """The cell that names a row is its head."""
+        """Add a cell's structure element: a row header for the naming column, otherwise a data cell."""
         return row.add("TH", scope="Row") if number == self.block.naming else row.add("TD")
 
     def _group(self, row: Row, element: Element) -> RowOfCells:
@@ -156,7 +154,7 @@ class _Setter:
         return (line,)
 
     def _carry(self) -> CarryOver:
-        """Return what makes a carry-over: it belongs to the page, and nobody reads it out."""
+        """Return a builder for carry-over rows, which are page artifacts and not read out."""
         named, line = self.block.naming, Rule("below", self.look.colour("slate"), 0.6)
 
         def carried(sums: tuple[Decimal, ...]) -> RowOfCells:
@@ -183,9 +181,9 @@ class _Setter:
 
 
 def column_widths(block: Table, language: Language, width: float, look: Look) -> list[float]:
-    """Give columns of figures what they need, and share the rest among the columns of text.
+    """Give numeric columns their natural width and divide the rest among the text columns.
 
-    A column of short texts gets no more than its longest text.
+    A column of short texts gets no more than the width of its longest text.
     """
     natural = [_natural(block, index, column, language, look) for index, column in enumerate(block.columns)]
     widths = [need if column.kind != "text" else 0.0 for need, column in zip(natural, block.columns, strict=True)]
@@ -195,7 +193,7 @@ def column_widths(block: Table, language: Language, width: float, look: Look) ->
         weights = sum(block.columns[index].weight for index in open_columns)
         short = [i for i in open_columns if natural[i] <= free * block.columns[i].weight / weights]
         if len(short) == len(open_columns):
-            # All of them fit: the one that matters most takes what is left over.
+            # All columns fit: the one with the largest weight gets the remaining width.
             widest = max(open_columns, key=lambda index: block.columns[index].weight)
             for index in open_columns:
                 widths[index] = natural[index]
@@ -217,7 +215,7 @@ def column_widths(block: Table, language: Language, width: float, look: Look) ->
 
 
 def _longest_word(block: Table, index: int, language: Language, look: Look) -> float:
-    """Return the width of the longest word in a column, where it is no more than a word."""
+    """Return the width of a column's longest word, up to the limit for an unbroken word."""
     style, font = look.style("cell"), look.faces["regular"]
     texts = {cut(cell_text(row.cells[index], "text", language), 200) for row in block.rows if row.role != "group"}
     lengths = (fonts.width(word, font, style.fontSize) for text in texts for word in text.split())
@@ -225,7 +223,7 @@ def _longest_word(block: Table, index: int, language: Language, look: Look) -> f
 
 
 def _natural(block: Table, index: int, column: Column, language: Language, look: Look) -> float:
-    """Return the width that a column needs to hold its widest cell on one line, or its widest word in the head."""
+    """Return the width that fits a column's widest cell on one line and its header's widest word."""
     head = look.style("head")
     widest = max((fonts.width(word, head.fontName, head.fontSize) for word in column.title.split()), default=0.0)
     widest = max(widest, min(fonts.width(column.title, head.fontName, head.fontSize), _HEAD))
@@ -238,6 +236,6 @@ def _natural(block: Table, index: int, column: Column, language: Language, look:
 
 
 def _carried(block: Table) -> Iterable[Decimal]:
-    """Yield the most that can stand in the rows that carry sums over: each sum over all rows."""
+    """Yield the largest possible carry-over amounts: the totals over all rows."""
     adding = [row.adds for row in block.rows if row.adds]
     return (sum(column, Decimal(0)) for column in zip(*adding, strict=True))

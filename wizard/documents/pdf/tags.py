@@ -1,8 +1,7 @@
-"""What the content of a page means: a tree of elements, as assistive programs read it (PDF/UA), and the marks on the
-pages that belong to it.
+"""PDF/UA tagging: the structure tree that assistive software reads, and the marked content it refers to.
 
-The tree is made with the flow of the document, in the order of reading. Whatever draws says to which element its words
-belong; the rest of a page (lines, backgrounds, running heads) is an artifact, which nobody reads out.
+The tree is built together with the flowables, in reading order. Each flowable marks its text with its element. All
+other content (rules, backgrounds, running headers) is an artifact and is not read out.
 """
 
 from __future__ import annotations
@@ -30,7 +29,7 @@ _SLOT = re.compile(r"%later-(\d+)%")
 
 @dataclass(frozen=True, slots=True)
 class Mark:
-    """Content of an element: the numbered stretch of a page, counted from 0."""
+    """A marked-content sequence of an element; page and id count from 0."""
 
     page: int
     number: int
@@ -38,7 +37,7 @@ class Mark:
 
 @dataclass(frozen=True, slots=True)
 class Jump:
-    """A link of an element: which annotation of a page, and where it leads, in words."""
+    """A link of an element: its page, its annotation index and a description of its target."""
 
     page: int
     number: int
@@ -47,7 +46,7 @@ class Jump:
 
 @dataclass(eq=False, slots=True)
 class Element:
-    """A node of the tree: its standard type, what it consists of, and what a screen reader says of it."""
+    """A node of the structure tree, with its standard type, content and alt text."""
 
     kind: str
     children: list[Element] = field(default_factory=list)
@@ -64,24 +63,24 @@ class Element:
         return child
 
     def remove(self, element: Element) -> None:
-        """Take an element out, wherever it is below this one."""
+        """Remove a descendant at any depth."""
         next(one for one in self.everything() if element in one.children).children.remove(element)
 
     def size(self) -> int:
-        """Return how many elements there are, this one and all below it."""
+        """Return the number of elements in this subtree, including this one."""
         return sum(1 for _ in self.everything())
 
     def everything(self) -> Iterator[Element]:
-        """Yield this element and all below it, in the order of reading."""
+        """Yield this element and all its descendants in reading order."""
         yield self
         for child in self.children:
             yield from child.everything()
 
 
 class TaggedCanvas(pdf_canvas.Canvas):
-    """A canvas whose content is marked, and some of whose words are known only when all pages are drawn.
+    """A canvas with marked content, and with slots for text that is known only after all pages are drawn.
 
-    It begins every page in the document's font: reportlab's own choice would stand in the file, not embedded.
+    Every page starts in the document's font; reportlab's default font would be referenced but not embedded.
     """
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
@@ -100,7 +99,7 @@ class TaggedCanvas(pdf_canvas.Canvas):
 
     @contextmanager
     def marked(self, element: Element, instead: str = "") -> Iterator[None]:
-        """Make what is drawn meanwhile the content of an element; ``instead`` is read out in its place."""
+        """Mark the drawing inside the block as content of ``element``; ``actual_text`` is read out instead."""
         page = self.page_index
         number = self._marks.get(page, 0)
         self._marks[page] = number + 1
@@ -113,13 +112,13 @@ class TaggedCanvas(pdf_canvas.Canvas):
 
     @contextmanager
     def artifact(self, kind: Artifact = "layout") -> Iterator[None]:
-        """Make what is drawn meanwhile something that nobody reads out."""
+        """Mark the drawing inside the block as an artifact, which is not read out."""
         self._code.append(_ARTIFACTS[kind])
         yield
         self._code.append("EMC")
 
     def jump(self, element: Element, anchor: str, words: str, box: tuple[float, float, float, float]) -> None:
-        """Make a place of the page a link to an anchor, or to an address of the web."""
+        """Make a rectangle of the page a link to an anchor or a URL."""
         element.content.append(Jump(self.page_index, len(self._annotationrefs), words))
         if anchor.startswith("https://"):
             self.linkURL(anchor, box, relative=1)
@@ -127,7 +126,7 @@ class TaggedCanvas(pdf_canvas.Canvas):
             self.linkRect(words, anchor, box, relative=1)
 
     def reserve(self) -> int:
-        """Keep a place in what is drawn for :meth:`fill`; return its number."""
+        """Reserve a slot in the page's content for :meth:`fill` and return its number."""
         self._later.append("")
         number = len(self._later) - 1
         self._code.append(f"%later-{number}%")
@@ -135,7 +134,7 @@ class TaggedCanvas(pdf_canvas.Canvas):
 
     @contextmanager
     def fill(self, number: int) -> Iterator[None]:
-        """Draw into a place that was reserved, on the page where it stands."""
+        """Redirect the drawing inside the block into a reserved slot, on that slot's page."""
         kept, self._code = self._code, []
         self.saveState()
         yield
@@ -143,7 +142,7 @@ class TaggedCanvas(pdf_canvas.Canvas):
         self._later[number], self._code = "\n".join(self._code), kept
 
     def save(self) -> None:
-        """Put what was drawn later into its places, and write the file."""
+        """Insert the slots' content into the pages and write the file."""
         for page in self._doc.Pages.pages:
             page.stream = _SLOT.sub(lambda match: self._later[int(match[1])], page.stream)
         super().save()
@@ -151,8 +150,8 @@ class TaggedCanvas(pdf_canvas.Canvas):
 
 @contextmanager
 def marked(canvas: Any, element: Element | None, instead: str = "") -> Iterator[None]:
-    """Mark what is drawn as content of an element, or as an artifact where there is none."""
-    if not isinstance(canvas, TaggedCanvas):  # somebody draws our flowables on a canvas of their own
+    """Mark the drawing inside the block as content of ``element``, or as an artifact if that is ``None``."""
+    if not isinstance(canvas, TaggedCanvas):  # The flowables also work on a plain canvas.
         yield
     elif element is None:
         with canvas.artifact():

@@ -1,4 +1,4 @@
-"""Text on a page: plain words that nothing reads as markup, marked with what they mean."""
+"""Tagged paragraphs of plain text that is never parsed as markup."""
 
 from __future__ import annotations
 
@@ -15,22 +15,22 @@ from wizard.documents import fonts
 from wizard.documents.pdf.tags import Element, TaggedCanvas, marked
 
 _LINK_ABOVE = 2.0
-"""Room of a link beyond its words."""
+"""Vertical padding of a link's clickable area."""
 
 
 class Target(NamedTuple):
-    """A place that a link leads to, and what stands there."""
+    """A link's destination anchor and title."""
 
     anchor: str
     title: str = ""
 
     def named(self, words: str) -> str:
-        """Return the name of a link with these words: by itself, in a list of links, a figure says nothing."""
+        """Return the link text with the target's title, since a bare figure is meaningless in a list of links."""
         return f"{words}: {self.title}" if self.title and self.title != words else words
 
 
 class _Reading:
-    """How far a text has been written, and whether its words end there: not where a long word was broken."""
+    """Tracks how much of a text is drawn, to tell line breaks between words from those inside a word."""
 
     def __init__(self, text: str) -> None:
         self.text = text
@@ -38,24 +38,23 @@ class _Reading:
         self._ends: frozenset[int] | None = None
 
     def begin(self) -> None:
-        """Write the text from its beginning."""
+        """Restart at the beginning of the text."""
         self._said = 0
 
     def after(self, written: str) -> str:
-        """Return what parts a line that ends now from the next one: a space, or nothing within a word."""
+        """Count a finished line and return its separator: a space, or nothing if it ends inside a word."""
         self.goes_on(written)
-        if self._ends is None:  # counted in letters: how many spaces stand between two words is left to the lines
+        if self._ends is None:  # Count only non-space characters, because line breaking changes the spaces.
             self._ends = frozenset(accumulate(len(word) for word in self.text.split()[:-1]))
         return " " if self._said in self._ends and not written.endswith(" ") else ""
 
     def goes_on(self, written: str) -> None:
-        """Count what stands on a line."""
+        """Count the non-space characters of drawn text."""
         self._said += sum(map(len, written.split()))
 
 
 class _Lines(PDFTextObject):
-    """The lines of a paragraph. Whoever reads them out or copies them joins them: so the space between the last word
-    of a line and the first of the next one is written too, where nobody sees it."""
+    """A text object that ends lines with an invisible space, so that copied or spoken words stay separate."""
 
     def __init__(self, canvas: Any, x: float, y: float, reading: _Reading) -> None:
         super().__init__(canvas, x, y)
@@ -70,9 +69,9 @@ class _Lines(PDFTextObject):
 
 
 class Words(Paragraph):
-    """A paragraph. ``element`` is what its words belong to; with ``link`` the whole of it leads to its target.
+    """A paragraph tagged as content of ``element``; with ``link`` the whole paragraph is a link.
 
-    Words whose place is drawn twice (the head of a table on its second page) count only once.
+    Text that is drawn more than once, such as a repeated table header, is tagged only the first time.
     """
 
     element: Element | None = None
@@ -81,20 +80,20 @@ class Words(Paragraph):
     reading: _Reading
     """Shared by the parts of a paragraph that was split."""
     instead: str = ""
-    """What is read out, where the letters do not stand in the order of reading."""
+    """Text to read out if the glyphs are not drawn in reading order."""
     _continued: bool = False
     _origin: tuple[float, float] = (0.0, 0.0)
     _wrapped: tuple[float, tuple[float, float]] | None = None
 
     def wrap(self, availWidth: float, availHeight: float) -> tuple[float, float]:  # noqa: N803 - reportlab's names
-        """Break into lines; the same width gives the same lines."""
+        """Break the text into lines, caching the result for the last width."""
         if self._wrapped is None or self._wrapped[0] != availWidth:
             width, height = super().wrap(availWidth, availHeight)
             self._wrapped = (availWidth, (float(width), float(height)))
         return self._wrapped[1]
 
     def split(self, availWidth: float, availHeight: float) -> list[Flowable]:  # noqa: N803 - reportlab's names
-        """Split between lines; both parts mean the same."""
+        """Split between lines; both parts keep the element and the link."""
         self._wrapped = None
         self.wrap(availWidth, availHeight)
         parts: list[Any] = super().split(availWidth, availHeight)
@@ -106,7 +105,7 @@ class Words(Paragraph):
         return list(parts)
 
     def drawOn(self, canvas: Any, x: float, y: float, _sW: float = 0) -> None:  # noqa: N802, N803 - reportlab's names
-        """Draw at a place. Our canvas needs no new origin for it: that would cost more than the words."""
+        """Draw at a position. On a tagged canvas, skip the translation, which would cost more than the text."""
         if not isinstance(canvas, TaggedCanvas):
             super().drawOn(canvas, x, y, _sW)  # type: ignore[call-arg]  # the stubs leave out _sW
             return
@@ -116,7 +115,7 @@ class Words(Paragraph):
         self._origin = (0.0, 0.0)
 
     def beginText(self, x: float, y: float) -> Any:  # noqa: N802 - reportlab asks by this name
-        """Begin the lines where the paragraph stands."""
+        """Start a text object at the paragraph's position."""
         if not self._continued:
             self.reading.begin()
         return _Lines(self.canv, x + self._origin[0], y + self._origin[1], self.reading)
@@ -147,7 +146,7 @@ def words(
     link: Target | None = None,
     repeated: bool = False,
 ) -> Words:
-    """Return a text as a paragraph for a line of ``width``."""
+    """Return a tagged paragraph of ``content`` for a line width of ``width``."""
     frags = [
         _frag(text, font, style, colour, broken=broken)
         for text, font, broken in fonts.stretches(content, style.fontName, style.fontSize, width)

@@ -1,4 +1,4 @@
-"""The blocks of a document as a Word file, for who has to edit it."""
+"""Renders a document's blocks as an editable Word file."""
 
 from wizard.documents.word.document import document_word
 

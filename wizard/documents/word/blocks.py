@@ -1,4 +1,4 @@
-"""Turns each kind of block into paragraphs and tables of a Word file."""
+"""Converts each kind of block into Word paragraphs and tables."""
 
 from __future__ import annotations
 
@@ -44,12 +44,11 @@ _PARAGRAPHS = {
 }
 _TONES: Mapping[str, Role] = {"plain": "surface", "advice": "accent-soft"}
 _PEN = 36
-"""Room to sign in."""
 
 
 @dataclass
 class Writer:
-    """Adds the blocks of a document to a file."""
+    """Adds a document's blocks to a Word file."""
 
     file: Any
     document: Document
@@ -58,7 +57,7 @@ class Writer:
     _marks: int = 0
 
     def write(self) -> None:
-        """Add all of them; calculations that follow each other share a table."""
+        """Add all blocks; consecutive calculations share one table."""
         for kind, blocks in groupby(self.document.blocks, type):
             shared = grid(self.file, (2, 1)) if kind is Derivation else None
             for block in blocks:
@@ -127,7 +126,7 @@ class Writer:
         made.append(element("bookmarkEnd", id=self._marks))
 
     def _contents(self, title: str) -> None:
-        """List the headings as links, in a field: the pages are known to Word alone, which adds them on an update."""
+        """Add the headings as links in a TOC field; Word adds the page numbers when the field is updated."""
         self._say(title, "Title")
         headings = (one for one in self.document.blocks if isinstance(one, Heading) and not one.front)
         lines = [self._say(one.text, f"toc {one.level}")._p for one in headings]

@@ -1,4 +1,4 @@
-"""Writes a document as a Word file: A4, with head and foot. The same document gives the same bytes."""
+"""Writes a document as an A4 Word file with header and footer. Output is reproducible byte for byte."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ _LONGEST_PROPERTY = 255
 
 
 def document_word(document: Document, dressed: Dress = _PLAIN) -> bytes:
-    """Return a document as a Word file, with the logo, colours and letterhead of a branding."""
+    """Render a document as a Word file with a branding's logo, colours and letterhead."""
     file = docx.Document()
     define(file.styles, dressed.look, document.language.tag)
     _pages(file, document, dressed)
@@ -66,7 +66,7 @@ def _pages(file: Any, document: Document, dressed: Dress) -> None:
 
 
 def _properties(file: Any, document: Document) -> None:
-    """Replace what the library's empty file says of itself: author, date, preview, and being one of Word 2010."""
+    """Replace the python-docx template's author, dates, thumbnail and Word 2010 compatibility mode."""
     about = file.core_properties
     said = (document.title, document.author, document.subject)
     about.title, about.author, about.subject = (cut(legible(text), _LONGEST_PROPERTY) for text in said)

@@ -1,4 +1,4 @@
-"""Drawings and the logo as pictures of the Word file."""
+"""Embeds drawings and the logo in a Word file as images."""
 
 from __future__ import annotations
 
@@ -17,11 +17,11 @@ from wizard.documents.pdfium import pdfium
 from wizard.documents.word.styles import legible
 
 _DOTS = 3
-"""For each point: 216 dpi."""
+"""Equivalent to 216 dpi."""
 
 
 def drawn(scene: Scene, look: Look) -> Image.Image:
-    """Return a scene as the PDF shows it."""
+    """Render a scene as an image, exactly as the PDF shows it."""
     canvas: Any = Canvas(io.BytesIO(), (scene.width + 2, scene.height + 2))
     canvas.translate(1, 1)
     draw_scene(canvas, scene, look)
@@ -37,7 +37,7 @@ def drawn(scene: Scene, look: Look) -> Image.Image:
 
 
 def add_picture(paragraph: Any, image: Image.Image, room: tuple[float, float], words: str) -> None:
-    """Put a picture into a paragraph, as large as the room [points] allows, with the words for a screen reader."""
+    """Add an image with alt text to a paragraph, scaled to fit ``max_size`` in points."""
     content = io.BytesIO()
     image.save(content, "PNG")
     shape = paragraph.add_run().add_picture(content, Pt(min(room[0], room[1] * image.width / image.height)))

@@ -1,4 +1,4 @@
-"""Named styles of the Word file: who changes one changes it everywhere. And words in such a style."""
+"""Named Word styles, so that an edit applies throughout the file, and helpers for styled text."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from docx.shared import Pt, RGBColor
 from wizard.documents.look import PAD, Look
 
 _FONT = "Arial"
-"""One that every reader has: the file carries none."""
+"""A font that is installed everywhere, because the file embeds none."""
 _LIKE: Mapping[str, str] = {
     "Normal": "cell",
     "Body Text": "body",
@@ -43,35 +43,36 @@ _LIKE: Mapping[str, str] = {
     "toc 1": "strong",
     "toc 2": "contents-2",
 }
-"""Each style by its name in Word, with that of the PDF which it looks like."""
+"""The PDF style that each Word style imitates."""
 _LEADING = ("Title", "Heading 1", "Heading 2", "Section", "Lead In", "Cell Group", "Cell Head", "Amount Head")
 _NO_XML = re.compile("[\x00-\x08\x0b\x0c\x0e-\x1f\ud800-\udfff\ufffe\uffff]")
 RULED, OPEN = "Ruled", "Open"
-"""Styles of tables: with lines between the rows, and without."""
+"""Table styles with and without lines between the rows."""
 
 
 def element(tag: str, *children: Any, **values: object) -> Any:
-    """Return an element of WordprocessingML that python-docx has no name for."""
+    """Create a WordprocessingML element for which python-docx has no API."""
     made = OxmlElement(f"w:{tag}", {qn(f"w:{name}"): str(value) for name, value in values.items()})
     made.extend(children)
     return made
 
 
 def legible(text: str) -> str:
-    """Return a text without the characters that XML cannot hold."""
+    """Replace characters that XML does not allow with spaces."""
     return _NO_XML.sub(" ", text)
 
 
 def write(paragraph: Any, text: str, style: str) -> Any:
-    """Put words into a paragraph and return it."""
-    paragraph._p.style = style.replace(" ", "")  # by name, the library searches all styles for every cell
+    """Set a paragraph's style, append the text and return the paragraph."""
+    # Set the style id; a lookup by name would scan all styles for every cell.
+    paragraph._p.style = style.replace(" ", "")
     if text:
         paragraph.add_run(legible(text))
     return paragraph
 
 
 def define(styles: Any, look: Look, language: str) -> None:
-    """Give a file the type scale and the colours of the PDF, and the language to check its spelling in."""
+    """Define the Word styles from the PDF's fonts and colours, and set the spell-check language."""
     for default in styles.element.xpath("w:docDefaults//w:lang"):
         default.set(qn("w:val"), language)
     for name, like in _LIKE.items():

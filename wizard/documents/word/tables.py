@@ -1,4 +1,4 @@
-"""Tables of the Word file: heads repeat on every page, and no row is broken."""
+"""Word tables, with repeated header rows and no page breaks inside a row."""
 
 from __future__ import annotations
 
@@ -14,14 +14,14 @@ from wizard.documents.word.styles import RULED, element, write
 from wizard.model.text import Language
 
 Lines = Sequence[tuple[str, str]]
-"""What stands in a cell: words with their style, a paragraph each."""
+"""A cell's content as (text, style) pairs, one per paragraph."""
 _LONGEST_WORD = 20
 _OTHER_FONT = 1.15
-"""No amount may break where the reader's program takes a wider font."""
+"""Keeps amounts from wrapping if the viewer substitutes a wider font."""
 
 
 def grid(file: Any, shares: Sequence[float], style: str = RULED) -> Any:
-    """Add a table without rows, as wide as the text."""
+    """Add a table without rows that spans the text width."""
     made = file.add_table(0, len(shares), style)
     made.autofit = False
     for column, share in zip(made.columns, shares, strict=True):
@@ -32,7 +32,7 @@ def grid(file: Any, shares: Sequence[float], style: str = RULED) -> Any:
 
 
 def add_row(made: Any, *cells: Lines, fill: str = "", keep: bool = False) -> Any:
-    """Add a row; a single cell runs across. ``keep`` holds it on the page of the next."""
+    """Add a row; a single cell spans all columns. ``keep_with_next`` prevents a page break after it."""
     row = made.add_row()
     row._tr.get_or_add_trPr().append(element("cantSplit"))
     places = row.cells
@@ -49,7 +49,7 @@ def add_row(made: Any, *cells: Lines, fill: str = "", keep: bool = False) -> Any
 
 
 def table(file: Any, block: Table, language: Language, fill: str) -> None:
-    """Add a table of the document; ``fill`` is the colour behind head and totals."""
+    """Add a table block; ``fill`` is the background colour of the header and total rows."""
     if not block.rows:
         return
     texts = [_texts(block, row, language) for row in block.rows]
@@ -81,7 +81,7 @@ def _style(column: Column, row: Row) -> str:
 
 
 def _widths(block: Table, texts: Sequence[Sequence[str]]) -> list[float]:
-    """Give each column room for its longest word or figure; those whose lines break share the rest by their weights."""
+    """Fit each column to its longest word or number; wrapping columns share the rest by weight."""
     if block.plain:
         return [column.weight for column in block.columns]
     least, weights = [], []

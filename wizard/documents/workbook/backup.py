@@ -1,4 +1,4 @@
-"""The sheet on backup: figures, the 3-2-1 rule, and copies elsewhere and on other media."""
+"""The backup sheet: figures, the 3-2-1 rule, off-site copies and other media."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ from wizard.model.units import GIB, TIB
 
 
 def write_backup(book: Book) -> None:
-    """Write the sheet, if there is a backup."""
+    """Write the backup sheet, if the offer includes a backup."""
     backup, source = book.source.offer.sized.backup, book.source
     if backup is None:
         return
@@ -38,7 +38,7 @@ def write_backup(book: Book) -> None:
 
 
 def _facts(sheet: Worksheet, book: Book, facts: Sequence[Fact]) -> int:
-    """Write names and values; beside a calculated value the figure that it says, live."""
+    """Write labels and values, with a live figure next to each calculated value."""
     book.heads(
         sheet, 2, [book.say(each) for each in (Text("Figure"), Text("Value"), Text("Result"), Text("Unit"))], (2,)
     )
@@ -56,7 +56,7 @@ def _facts(sheet: Worksheet, book: Book, facts: Sequence[Fact]) -> int:
 
 
 def _stored(sheet: Worksheet, book: Book, backup: BackupDesign, row: int) -> int:
-    """Write what the backups take beside what there is for them, live, with a chart."""
+    """Write the space used by backups against the usable space, as live cells with a chart."""
     say, stored = book.say, backup.stored
     titles = (Text("Stored"), Text("Bytes"), Text("TiB"), Text("Used"))
     for column, title in enumerate(titles):

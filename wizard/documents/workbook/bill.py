@@ -1,7 +1,7 @@
-"""The sheet with the bill: quantities times prices, discounts, sums, VAT, all as formulas.
+"""The bill sheet: quantities times prices, discounts, totals and VAT, all as formulas.
 
-What counts stands in the columns of the sums; options, alternatives and positions on demand have their amounts on a
-sheet of their own (``workbook_options``), so that no sum can catch them by mistake.
+Only lines that count towards the totals have amounts in the total columns. Options, alternatives and on-demand lines
+have theirs on the options sheet, so that no sum includes them by mistake.
 """
 
 from __future__ import annotations
@@ -22,19 +22,19 @@ from wizard.model.text import Text
 
 HEAD = 2
 ALLOWED = {"format_columns": True, "format_rows": True, "sort": True, "autofilter": True}
-"""What protection leaves open: it keeps formulas from being overwritten by accident, and nothing secret."""
+"""Actions allowed on a protected sheet. Protection only prevents accidental overwriting of formulas."""
 
 
 Area = tuple[int, int, str | None]
-"""First and last row, and the percentage of the discount on them as a formula."""
+"""First row, last row and the formula for the discount percentage on those rows."""
 
 
 @dataclass(frozen=True)
 class Where:
-    """Cells of the bill that other sheets refer to, as formulas without the sign of equality."""
+    """References to the bill's cells for formulas on other sheets, without a leading ``=``."""
 
     sums: tuple[tuple[BillGroup, str, str], ...]
-    """Each group with the cells of its sums, once and per year."""
+    """Each group with the cells of its one-off and yearly subtotals."""
     once: str
     per_year: str
     years: str
@@ -42,21 +42,21 @@ class Where:
     vat: str
     gross: str
     discounts: tuple[tuple[Discount, int], ...] = ()
-    """Each discount on the offer with its row."""
+    """Each offer-level discount with its row."""
     lines: Mapping[str, int] = field(default_factory=dict)
-    """Row of each position on the sheet."""
+    """The row of each bill line, by position number."""
     sheet: str = ""
-    """Name of the sheet, as formulas write it."""
+    """The quoted sheet name."""
     areas: Mapping[str, Area] = field(default_factory=dict)
-    """What a discount is on: the positions of each heading, and under no name all that a discount on the offer is."""
+    """The rows that each group's discount applies to; the key ``""`` is for the offer-level discount."""
 
     def cell(self, position: str, column: int) -> str | None:
-        """Return a cell of a position for formulas of other sheets."""
+        """Return a reference to a bill line's cell, or ``None`` if the line is not on the sheet."""
         row = self.lines.get(position)
         return None if row is None else self.at(row, column)
 
     def counted(self, group: str, column: int, rate: str) -> str:
-        """Add up what counts at a rate of VAT in a heading, or in all of them, for formulas of other sheets."""
+        """Return a formula that sums a column at one VAT rate, for one group or for all."""
         if group not in self.areas:
             return "0"
         first, last, _ = self.areas[group]
@@ -64,33 +64,33 @@ class Where:
         return f"SUMIFS({area},{rates},{rate})"
 
     def at(self, row: int, column: int) -> str:
-        """Return a cell of the sheet for formulas of other sheets."""
+        """Return a sheet-qualified absolute reference to a cell of the bill."""
         return f"{self.sheet}!{at(row, column, True, True)}"
 
 
 def rate_name(number: int) -> str:
-    """Return the name of the cell with a rate of VAT, counted from 1."""
+    """Return the defined name of a VAT rate's cell; ``number`` counts from 1."""
     return f"VAT_rate_{number}"
 
 
 @dataclass
 class _Rows:
-    """Where things stand in the bill while it is written."""
+    """Row numbers collected while the bill is written."""
 
     next: int
     sums: list[tuple[BillGroup, int]]
-    """Rows of the sums of headings."""
+    """Each group with the row of its subtotal."""
     first: int
-    """First row of a position, for sums over whole columns."""
+    """The first row of the bill's body, for sums over whole columns."""
     rates: dict[Decimal, str]
-    """Name of the cell of each rate of VAT."""
+    """The defined name of each VAT rate's cell."""
     lines: dict[str, int] = field(default_factory=dict)
-    """Row of each position."""
+    """The row of each bill line, by position number."""
     areas: dict[str, Area] = field(default_factory=dict)
 
 
 def write_bill(sheet: Worksheet, book: Book) -> Where:
-    """Write the bill; return where its sums are."""
+    """Write the bill and return references to its cells."""
     source = book.source
     words = (
         book.say(Text("All prices in {currency}, net of VAT.", currency=source.offer.currency)),
@@ -114,7 +114,7 @@ def write_bill(sheet: Worksheet, book: Book) -> Where:
 
 
 def _write_group(sheet: Worksheet, book: Book, group: BillGroup, rows: _Rows) -> None:
-    """Write heading, lines, discount and sum of a group."""
+    """Write a group's title, lines, discounts and subtotal."""
     band = book.format(bold=True, font_color=PALETTE["accent"], bg_color=PALETTE["accent-soft"], indent=1, align="left")
     _band(sheet, rows.next, band)
     book.text(sheet, rows.next, Bill.POSITION, group_title(book.source, group), band)
@@ -145,7 +145,7 @@ def _write_group(sheet: Worksheet, book: Book, group: BillGroup, rows: _Rows) ->
 
 
 def _percent(sheet: Worksheet, book: Book, group: str, row: int | None) -> str | None:
-    """Return the discount on a heading or on the offer: its cell, or its value where nothing has it but an option."""
+    """Return the cell of a group's or the offer's discount, or its value if it applies only to options."""
     if row is not None:
         return f"{book.quoted(sheet)}!{at(row, Bill.DISCOUNT, True, True)}"
     terms = book.source.offer.project.offer
@@ -158,13 +158,13 @@ def _percent(sheet: Worksheet, book: Book, group: str, row: int | None) -> str |
 
 
 def _counted_sum(first: int, last: int, column: int, rate: str = '">=0"') -> str:
-    """Add up a column over some rows: only what has a rate of VAT is a position or a discount, sums have none."""
+    """Return a formula that sums the rows with a VAT rate: lines and discounts, but not subtotals."""
     area = f"{at(first, column, True, True)}:{at(last, column, True, True)}"
     return f"SUMIFS({area},{at(first, Bill.VAT, True, True)}:{at(last, Bill.VAT, True, True)},{rate})"
 
 
 def _among(top: int, row: int) -> str:
-    """Count in how many rows above, from ``top`` on, the rate of VAT is that of this row."""
+    """Return a formula that counts the rows above, starting at ``top``, with this row's VAT rate."""
     return f"COUNTIF({at(top, Bill.VAT, True, True)}:{at(row - 1, Bill.VAT, True, True)},{at(row, Bill.VAT)})"
 
 
@@ -197,7 +197,7 @@ def _write_line(
 
 
 def _write_rate(sheet: Worksheet, book: Book, row: int, percent: Decimal, rates: Mapping[Decimal, str]) -> None:
-    """Write the rate of VAT of a row: it is that of one of the rows below the bill, and follows it."""
+    """Write a row's VAT rate as a reference to the editable rate below the bill."""
     if percent in rates:
         book.formula(sheet, row, Bill.VAT, f"={rates[percent]}", percent, num_format=NUMBER)
     else:
@@ -205,7 +205,7 @@ def _write_rate(sheet: Worksheet, book: Book, row: int, percent: Decimal, rates:
 
 
 def write_prices(sheet: Worksheet, book: Book, line: OfferLine, row: int) -> None:
-    """Write part, quantity and the prices of one, in the columns that bill and options share."""
+    """Write a line's part, quantity and unit prices in the columns shared by bill and options."""
     book.text(sheet, row, Bill.PART, line.part)
     book.text(sheet, row, Bill.NUMBER, line.article.number)
     book.text(sheet, row, Bill.EAN, line.article.ean)
@@ -227,9 +227,9 @@ def _discount(percent: int | Decimal) -> Text:
 def _write_discount(
     sheet: Worksheet, book: Book, one: Discount, row: int, rows: tuple[int, int, int], rates: Mapping[Decimal, str]
 ) -> None:
-    """Write a discount on what stands at one rate of VAT: from a row to another; the first discount has the third.
+    """Write the discount for one VAT rate; ``rows`` is (first line, last line, first discount).
 
-    Where two rates are made equal, the first discount is on the positions of both.
+    If the user makes two rates equal, the first discount covers the lines of both.
     """
     first, last, top = rows
     book.figure(sheet, row, Bill.DISCOUNT, one.percent, NUMBER, **INPUT)
@@ -244,7 +244,7 @@ def _write_discount(
 
 
 def _write_totals(sheet: Worksheet, book: Book, rows: _Rows) -> Where:
-    """Write discount on the offer, once, per year, years, total, VAT of each rate and gross, with names."""
+    """Write and name the offer discount, one-off and yearly totals, term, net total, VAT and gross total."""
     offer, say = book.source.offer, book.say
     last = max(rows.next - 1, rows.first)
     discount_rows = range(rows.next, rows.next + len(offer.discounts))
@@ -283,7 +283,7 @@ def _tax(country: str, percent: int | Decimal) -> Text:
 
 
 def _write_taxes(sums: _Sums, rows: _Rows, end: int, years: str) -> Iterator[str]:
-    """Write VAT of each rate, which can be changed there; two rates that are made equal are not counted twice."""
+    """Write each editable VAT rate and its amount; rates that are made equal are not counted twice."""
     sheet, book = sums.sheet, sums.book
     top = sums.row
     for number, vat in enumerate(book.source.offer.vat_lines, start=1):
@@ -300,14 +300,14 @@ def _write_taxes(sums: _Sums, rows: _Rows, end: int, years: str) -> Iterator[str
 
 
 class _Sums:
-    """The rows below the bill: a label and a formula each."""
+    """Writes the rows below the bill, each with a label and a formula."""
 
     def __init__(self, sheet: Worksheet, book: Book, row: int) -> None:
         self.sheet, self.book, self.row = sheet, book, row
         self.label = book.format(indent=1, align="left")
 
     def add(self, words: Text, formula: str, value: Decimal, *, strong: bool = False) -> str:
-        """Write one sum; return its cell."""
+        """Write a total and return its cell."""
         self.book.text(self.sheet, self.row, Bill.DESCRIPTION, self.book.say(words), self._label(strong=strong))
         return self._sum(formula, value, strong=strong)
 
@@ -320,7 +320,7 @@ class _Sums:
         *,
         strong: bool = False,
     ) -> str:
-        """Write one sum whose label follows a cell; return its cell."""
+        """Write a total whose label includes another cell's value, and return the total's cell."""
         self.book.live_words(self.sheet, self.row, Bill.DESCRIPTION, words, [follows], self._label(strong=strong))
         return self._sum(formula, value, strong=strong)
 

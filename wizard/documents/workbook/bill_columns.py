@@ -1,4 +1,4 @@
-"""Columns of the bill in the workbook, from left to right: each is a line here, and a cell where rows are written."""
+"""The bill sheet's columns from left to right. A new one needs a member here and a cell in the row writer."""
 
 from __future__ import annotations
 
@@ -8,14 +8,14 @@ from wizard.model.text import Text
 
 
 class Bill(IntEnum):
-    """A column: its number, title and width, and whether figures stand in it."""
+    """A column's index, title and width, and whether it is numeric."""
 
     title: Text
     width: float
     figures: bool
 
     def __new__(cls, title: Text, width: float, figures: bool = False) -> Bill:
-        """Number the columns as they come."""
+        """Number the columns in definition order."""
         column = int.__new__(cls, len(cls.__members__))
         column._value_ = len(cls.__members__)
         column.title, column.width, column.figures = title, width, figures

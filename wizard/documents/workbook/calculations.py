@@ -1,4 +1,4 @@
-"""The sheet with every calculation, live: change an input, and the figures that follow from it change everywhere."""
+"""The calculations sheet, with live formulas: changing an input updates every dependent figure."""
 
 from __future__ import annotations
 
@@ -16,10 +16,10 @@ from wizard.documents.workbook.styles import INPUT, NUMBER, WHOLE, Book, Workshe
 from wizard.model.text import Text
 
 _TITLE, _UNIT, _FORMULA, _RULES, _LIST = 0, 2, 3, 4, 6
-"""Columns; from the last one on stand the values of lists."""
+"""Column indexes; list values start in the last one."""
 _WIDTHS = (46, 20, 10, 60, 44, 3)
 _MOST = 4_000
-"""Longest list that is written value by value."""
+"""Longest list that is written with one cell per value."""
 
 
 def write_calculations(sheet: Worksheet, book: Book) -> None:
@@ -36,7 +36,7 @@ def write_calculations(sheet: Worksheet, book: Book) -> None:
 
 
 def calculation_sheet(book: Book) -> Worksheet:
-    """Add the sheet; it is filled when the other sheets have said which cells are inputs of calculations."""
+    """Add the empty sheet; it is filled after the other sheets have registered their input cells."""
     return book.sheet(SHEET, _WIDTHS)
 
 
@@ -79,7 +79,7 @@ def _write(sheet: Worksheet, book: Book, place: Place) -> None:
 
 
 def _formula(formula: str, cells: dict[str, str | None]) -> str | None:
-    """Return a formula over cells, if every name of it has one."""
+    """Return the formula in cell references, or ``None`` if one of its names has no cell."""
     try:
         return cell_formula(formula, {name: cell for name, cell in cells.items() if cell is not None})
     except KeyError:
@@ -87,7 +87,7 @@ def _formula(formula: str, cells: dict[str, str | None]) -> str | None:
 
 
 def _write_input(sheet: Worksheet, book: Book, place: Place, row: int, name: str, value: Any) -> str | None:
-    """Write an input: as what another cell says, or as a figure that can be changed. Return where it stands."""
+    """Write an input as a reference or an editable value; return its cell or range if it is numeric."""
     quiet = book.format(indent=3, align="left", font_color=PALETTE["quiet"])
     book.text(sheet, row, _TITLE, name, quiet)
     sheet.set_row(row, None, None, {"level": 1})
@@ -102,7 +102,7 @@ def _write_input(sheet: Worksheet, book: Book, place: Place, row: int, name: str
 
 
 def _write_value(sheet: Worksheet, book: Book, row: int, column: int, value: int | Fraction | Decimal) -> None:
-    """Write a number: as what the cell says that has it, or to be changed here."""
+    """Write a number as a reference to its source cell, or as an editable value if it has none."""
     refers = book.plan.cell(value)
     if refers is None:
         book.figure(sheet, row, column, value, _number(value), **INPUT)
@@ -111,7 +111,7 @@ def _write_value(sheet: Worksheet, book: Book, row: int, column: int, value: int
 
 
 def _write_list(sheet: Worksheet, book: Book, row: int, values: Sequence[Any]) -> str | None:
-    """Write the values of a list side by side, and how many there are."""
+    """Write a list's length and its values side by side; return their range."""
     known = [value for value in values if isinstance(value, int | Fraction | Decimal) and not isinstance(value, bool)]
     if not values or len(known) < len(values) or len(values) > _MOST:
         book.text(sheet, row, RESULT, "; ".join(str(value) for value in values[:12]))
@@ -125,5 +125,5 @@ def _write_list(sheet: Worksheet, book: Book, row: int, values: Sequence[Any]) -
 
 
 def _number(value: Any) -> str:
-    """Choose the format of a number: whole, or with as many places as it has."""
+    """Return the number format for a value's type: integer, money or decimal."""
     return WHOLE if isinstance(value, int) else "#,##0.00" if isinstance(value, Decimal) else NUMBER

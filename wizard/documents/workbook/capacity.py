@@ -1,4 +1,4 @@
-"""The sheet on capacity: from raw to usable, before and after a failure, and over the years; live, with charts."""
+"""The capacity sheet: raw and usable storage, compute after a failure, and growth; live, with charts."""
 
 from __future__ import annotations
 
@@ -19,7 +19,6 @@ _CHART = {"x_offset": 6, "y_offset": 10}
 
 
 def write_capacity(book: Book) -> None:
-    """Write the sheet."""
     sheet = book.sheet(Text("Capacity"), _WIDTHS)
     row = _storage(sheet, book, 2)
     row = _compute(sheet, book, row + 1)
@@ -30,7 +29,7 @@ def write_capacity(book: Book) -> None:
 
 
 def _storage(sheet: Worksheet, book: Book, row: int) -> int:
-    """Write the steps from raw to usable as bytes, with the sizes and shares that follow from them, and the bar."""
+    """Write the steps from raw to usable capacity in bytes, the derived sizes and shares, and the chart."""
     storage, say, voice = book.source.offer.design.storage, book.say, book.source.voice
     layout = voice.layout(voice.name(STORAGES, storage.layout))
     raw, nominal = Text("Raw: total of all drives"), Text("Nominal: raw divided by the redundancy factor")
@@ -62,7 +61,7 @@ def _storage(sheet: Worksheet, book: Book, row: int) -> int:
 
 
 def _pools(sheet: Worksheet, book: Book, row: int) -> int:
-    """Write the pools of a node, where there are several: none of them helps another."""
+    """Write the storage pools if there are several; they do not share capacity."""
     pools, say = book.source.offer.design.storage.pools, book.say
     if len(pools) < 2:
         return row
@@ -87,7 +86,7 @@ def _pools(sheet: Worksheet, book: Book, row: int) -> int:
 
 
 def _parts(sheet: Worksheet, book: Book, row: int) -> int:
-    """Write what the bar consists of, and the bar."""
+    """Write the segments of the capacity bar and its chart."""
     storage, say = book.source.offer.design.storage, book.say
     raw = storage.raw_bytes or storage.usable_bytes
     nominal = storage.nominal_bytes or storage.usable_bytes
@@ -130,7 +129,7 @@ def _parts(sheet: Worksheet, book: Book, row: int) -> int:
 
 
 def _compute(sheet: Worksheet, book: Book, row: int) -> int:
-    """Write cores and memory, needed and there, before and after the planned failure."""
+    """Write required and available cores and memory, before and after the planned failure."""
     compute, say = book.source.offer.design.compute, book.say
     titles = (Text("Compute"), Text("Required"), Text("Available"), Text("Used"), Text("Spare"))
     for column, title in enumerate(titles):
@@ -162,7 +161,7 @@ def _compute(sheet: Worksheet, book: Book, row: int) -> int:
 
 
 def _growth(sheet: Worksheet, book: Book, row: int) -> int:
-    """Write the shares that are used, year by year: the growth can be changed, and table and chart follow."""
+    """Write the utilisation per year; table and chart follow an editable growth rate."""
     rate, horizon = growth_of(book.source.offer.assessment)
     lines = growth_lines(book.source, rate, horizon)
     if not rate or not lines:
@@ -192,7 +191,7 @@ def _growth(sheet: Worksheet, book: Book, row: int) -> int:
 
 
 def _shares(sheet: Worksheet, book: Book, row: int) -> list[str]:
-    """Write what is needed and what there is, and return the formulas of their shares, in the order of the lines."""
+    """Write demand and capacity, and return the utilisation formulas in series order."""
     found = loads(book.source.offer.design)
     units = {"cores": (WHOLE, 1), "memory": (_SIZE, GIB), "storage": (_SIZE, TIB)}
     book.text(sheet, row, 0, book.say(Text("Required at the end of the planning period")))

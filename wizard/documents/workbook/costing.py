@@ -1,4 +1,4 @@
-"""The sheet of the internal workbook with cost, margin and markup of each position; no customer's workbook has it."""
+"""The internal costing sheet: cost, margin and markup per bill line. Customer workbooks never contain it."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ _HEAD = 2
 
 
 def write_costing(book: Book, where: Where) -> None:
-    """Write the vendor's calculation, if this is the vendor's workbook."""
+    """Write the costing sheet, in the internal view only."""
     costing = book.source.offer.costing
     if costing is None or not book.source.internal:
         return
@@ -59,7 +59,7 @@ def write_costing(book: Book, where: Where) -> None:
 
 
 def _left(book: Book, line: LineCost, where: Where) -> str:
-    """Return the factor that the discount on its heading leaves of a position; that on the offer is on all alike."""
+    """Return the formula factor for a line's group discount; the offer discount affects all lines equally."""
     group = next(one.key for one in book.source.offer.groups if line.position.startswith(f"{one.number}."))
     percent = where.areas[group][2]
     return "" if percent is None else f"*(100-{percent})/100"
@@ -98,7 +98,7 @@ def _percent(part: str, whole: str) -> str:
 
 
 def _write_remarks(sheet: Worksheet, book: Book, costing: Costing, row: int) -> None:
-    """Write what has to be known before the offer goes out."""
+    """Write the remarks to review before the offer is sent."""
     style = book.format(text_wrap=True, indent=1, align="left")
     if costing.unknown:
         words = Text("Items without a known purchase price: {n}", n=costing.unknown)

@@ -1,7 +1,7 @@
-"""Writes an offer as a workbook whose sums live: change a quantity and every total follows.
+"""Writes an offer as a workbook with live totals: changing a quantity updates every total.
 
-A formula is written only here; text from outside is always written as text. Every formula carries its value, so
-that readers which do not calculate (previews, importers) show the same figures as the PDF.
+Only the program's own formulas are written as formulas; external text is always written as text. Every formula has a
+cached value, so that readers that do not calculate (previews, importers) show the same figures as the PDF.
 """
 
 from __future__ import annotations
@@ -36,7 +36,7 @@ _SAFE = {"strings_to_formulas": False, "strings_to_urls": False, "strings_to_num
 
 
 _WRITING = 0.5
-"""Share of the time until the file is packed."""
+"""Share of the total time spent before the file is compressed."""
 
 
 def workbook(offer: Offer, language: Language, tell: Tell | None = None) -> bytes:

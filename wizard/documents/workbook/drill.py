@@ -1,4 +1,4 @@
-"""The failures with all their figures, and the minutes without service, which follow their calculations."""
+"""The failure drill sheet with all figures, and the downtime sheet linked to its calculations."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ _FIGURES = (
 
 
 def write_drill(book: Book) -> None:
-    """Write both sheets, where the failures were played through."""
+    """Write the failure and downtime sheets, if failures were simulated."""
     if failures := book.source.offer.design.failures:
         _write_failures(book, failures)
     if book.source.downtime is not None:

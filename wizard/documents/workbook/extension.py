@@ -1,4 +1,4 @@
-"""The sheets of an extension: how long the servers last before and after it, and the other ways."""
+"""The sheets of an extension offer: the runway before and after the extension, and the alternatives."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ _UNITS = {"cores": (1, ""), "memory": (GIB, " (GiB)"), "storage": (TIB, " (TiB)"
 
 
 def write_extension(book: Book, way: Extension) -> None:
-    """Write the sheets that stand in the place of capacity and network of a new design."""
+    """Write the sheets that replace a new design's capacity and network sheets."""
     if way.lasting:
         _write_capacity(book, way)
     if not book.source.offer.check_only and not book.source.bid:

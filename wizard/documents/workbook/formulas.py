@@ -1,4 +1,4 @@
-"""Writes the formula of a calculation as a workbook computes it."""
+"""Translates a calculation's formula into a spreadsheet formula."""
 
 from __future__ import annotations
 
@@ -15,23 +15,23 @@ _FUNCTIONS: dict[str, str] = {
     "sum": "SUM({})",
     "ln": "LN({})",
 }
-"""A workbook reckons with some fifteen digits: what should be whole is rounded to six places before it is cut."""
+"""Spreadsheets keep about fifteen digits, so values are rounded to six places before truncation."""
 
 
 def cell_formula(formula: str, cells: Mapping[str, str]) -> str:
-    """Return the formula over cells, without the sign of equality.
+    """Return the formula in cell references, without a leading ``=``.
 
     Parameters
     ----------
     formula
-        As the calculation has it.
+        The calculation's formula.
     cells
-        Cell, or range of cells, of each name in it.
+        The cell or range for each name in the formula.
 
     Raises
     ------
     KeyError
-        If the formula uses what a workbook has no word for here.
+        If the formula uses a name, function or operator that has no translation.
 
     Examples
     --------

@@ -1,4 +1,4 @@
-"""The sheets on network and cabling: what each node has, and one row for each cable, to filter and to count."""
+"""The network sheet with each node's ports, and the cabling sheet with one filterable row per cable."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ _HEAD = 2
 
 
 def write_network(book: Book) -> None:
-    """Write both sheets."""
+    """Write the network and cabling sheets."""
     _network(book)
     _cabling(book)
 
@@ -61,7 +61,7 @@ def _network(book: Book) -> None:
 
 
 def _networks(source: Source) -> list[tuple[Network, dict[int, str]]]:
-    """Return the networks; of a fleet those of each site, equal ones once with the sites that have them, by number."""
+    """Return each network with its sites by number; fleet sites with identical networks are grouped."""
     design = source.offer.design
     if not design.per_site:
         return [(network, {}) for network in design.networks]
@@ -98,7 +98,7 @@ def _cabling(book: Book) -> None:
     place = f"{at(_HEAD + 1, 6, True, True)}:{at(last, 6, True, True)}"
     for row, (kind, number) in enumerate(kinds.items(), start=_HEAD + 1):
         book.text(sheet, row, 8, kind)
-        # SUMPRODUCT compares the words themselves: COUNTIF would read signs in them as a pattern.
+        # SUMPRODUCT compares literally; COUNTIF would treat some characters as wildcards.
         formula = f"=SUMPRODUCT(--({place}={at(row, 8)}))"
         book.formula(sheet, row, 9, formula, number, num_format=WHOLE)
     total = _HEAD + 1 + len(kinds)

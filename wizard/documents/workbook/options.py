@@ -1,4 +1,4 @@
-"""The sheet with what the sums of the bill do not contain: options, alternatives, positions on demand."""
+"""The options sheet: options, alternatives and on-demand items, which the bill's totals exclude."""
 
 from __future__ import annotations
 
@@ -16,11 +16,11 @@ from wizard.model.text import Text
 OPTION_WIDTHS = (11, 24, 52, 18, 9, 12, 12, 10, 13, 15, 15, 8, 15, 2, Bill.NUMBER.width, Bill.EAN.width)
 _OPTION_ONCE, _OPTION_YEAR, _OPTION_VAT, _OPTION_CHANGE = 9, 10, 11, 12
 _PERS = ((_OPTION_ONCE, Bill.ONCE), (_OPTION_YEAR, Bill.YEAR))
-"""Columns of the amounts here and in the bill."""
+"""Pairs of (options column, bill column) for one-off and yearly amounts."""
 
 
 def write_options(sheet: Worksheet, book: Book, where: Where) -> None:
-    """Write what the sums do not contain, and the total with all options."""
+    """Write the lines excluded from the totals, and the total with all options."""
     offer, say, source = book.source.offer, book.say, book.source
     titles = (
         Text("Item"),
@@ -73,7 +73,7 @@ def write_options(sheet: Worksheet, book: Book, where: Where) -> None:
 
 
 def _write_change(sheet: Worksheet, book: Book, line: OfferLine, row: int, where: Where) -> None:
-    """Write what the total over the years changes by when an option or alternative is taken."""
+    """Write the change in the term total if an option or alternative is ordered."""
     if line.difference_net is None:
         return
     mine, theirs = _PERS[line.per == "year"]
@@ -93,7 +93,7 @@ def _write_change(sheet: Worksheet, book: Book, line: OfferLine, row: int, where
 
 
 def _discounted(where: Where, group: str, column: int, rate: str, amount: str) -> str:
-    """Return what is left of a further amount once the discount on a heading, or on the offer, is rounded anew."""
+    """Return the formula for an added amount net of the group or offer discount, rounded as on the bill."""
     percent = where.areas[group][2]
     if percent is None:
         return amount
@@ -106,7 +106,7 @@ def _with_options(years: int | Decimal) -> Text:
 
 
 def _option_sum(where: Where, members: Sequence[OfferLine], mine: int, theirs: int) -> str:
-    """Add up all options after the discounts: by rate of VAT, and in it by heading, as the bill rounds them."""
+    """Return the formula for all options after discounts, rounded by VAT rate and group as on the bill."""
     rows = {HEAD + 1 + number: line for number, line in enumerate(members)}
     first = {(line.vat_percent, line.group): row for row, line in reversed(rows.items()) if line.kind == "optional"}
 

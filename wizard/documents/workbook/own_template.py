@@ -1,7 +1,7 @@
-"""Fills a partner's own workbook: cells that have a name we know, and a table of positions. Nothing else is touched.
+"""Fills the known named cells and the bill table of a partner's workbook, and changes nothing else.
 
-A workbook with something that would be lost when it is written again (shapes, pivot tables, macros) is refused with
-the name of what it is, so that no partner finds out by what is missing.
+A workbook with content that saving would lose (shapes, pivot tables, macros) is rejected with an error that names it,
+so that nothing disappears silently.
 """
 
 from __future__ import annotations
@@ -31,7 +31,7 @@ from wizard.model.offer import OfferLine
 from wizard.model.text import Text
 
 TABLE = "Bill"
-"""Name of the table that gets the positions."""
+"""Name of the table that receives the bill lines."""
 _KEPT = re.compile(
     r"(\[Content_Types\]\.xml|_rels/.*|docProps/.*|xl/(workbook|styles|sharedStrings|calcChain|metadata)\.xml|xl/_rels/.*"
     r"|xl/worksheets/(sheet[^/]*\.xml|_rels/.*)|xl/theme/.*|xl/tables/.*|xl/media/.*|xl/printerSettings/.*"
@@ -45,12 +45,13 @@ Value = str | int | Decimal | datetime | None
 
 
 def fill_template(content: bytes, source: Source) -> bytes:
-    """Return the workbook with the figures of an offer in it.
+    """Return the template workbook filled with an offer's values.
 
     Raises
     ------
     FileFault
-        If it is no workbook, holds what would be lost, has neither a known name nor the table, or too little room.
+        If the file is not a workbook, has content that would be lost, has no known name or table, or has too few free
+        rows.
     """
     _check(content)
     try:
@@ -66,7 +67,7 @@ def fill_template(content: bytes, source: Source) -> bytes:
             names=", ".join(_values(source)),
         )
         raise FileFault.inside(words)
-    # The library writes formulas without results; whoever opens the file computes them all.
+    # openpyxl writes formulas without cached values, so force a recalculation on opening.
     book.calculation.fullCalcOnLoad = True
     target = io.BytesIO()
     book.save(target)
@@ -74,7 +75,7 @@ def fill_template(content: bytes, source: Source) -> bytes:
 
 
 def _check(content: bytes) -> None:
-    """Refuse what is no workbook, pretends to be small, or would lose something."""
+    """Reject a file that is not a workbook, is too large packed or unpacked, or would lose content."""
     try:
         with zipfile.ZipFile(io.BytesIO(content)) as package:
             if len(content) > _LARGEST or sum(part.file_size for part in package.infolist()) > _UNPACKED:
@@ -91,7 +92,7 @@ def _check(content: bytes) -> None:
 
 
 def _values(source: Source) -> Mapping[str, Value]:
-    """Return what a name may stand for: nothing of it is for the vendor alone."""
+    """Return the value for each supported name; none of them is vendor-only."""
     offer = source.offer
     return {
         "Offer_number": offer.number,
@@ -145,7 +146,7 @@ def _fill_names(book: openpyxl.Workbook, values: Mapping[str, Value]) -> int:
 
 
 def _write(cell: Any, value: Value) -> int:
-    """Write a value, a text as a text whatever it begins with; the format of the cell stays."""
+    """Write a value, keeping the cell's format and never treating text as a formula; return 1 if written."""
     if isinstance(cell, MergedCell) or not isinstance(cell, Cell):
         return 0
     kept = cell.number_format
@@ -172,13 +173,13 @@ _COLUMNS: tuple[tuple[Text, _Column], ...] = (
     (Text("VAT"), lambda source, line: line.vat_percent),
     (Text("Reason"), lambda source, line: source.voice.say(line.because)),
 )
-"""Columns of the table by their heading, in English or in the language of the document."""
+"""The table's columns by heading, which may be in English or in the document's language."""
 _EARLIER = {"position": Text("Item"), "because": Text("Reason"), "weil": Text("Reason")}
-"""Headings that older templates have."""
+"""Headings used by older templates."""
 
 
 def _fill_table(sheet: Worksheet, table: Table, source: Source) -> int:
-    """Fill the table with the positions; it grows or shrinks, its own columns and formulas go along."""
+    """Fill and resize the table of bill lines, extending the template's own columns and formulas."""
     left, top, right, bottom = (int(edge or 1) for edge in range_boundaries(str(table.ref)))
     lines = [line for line in source.offer.lines if line.priced]
     needed = max(len(lines), 1)
@@ -224,7 +225,7 @@ def _known(source: Source, heads: Sequence[str]) -> dict[int, _Column]:
 
 
 def _like(first: Any, cell: Any) -> None:
-    """Make a cell of a further row like that of the first: its look, and its formula for the new row."""
+    """Copy the first row's cell style and formula to a cell in a later row, adjusting references."""
     cell._style = copy(first._style)
     if isinstance(first.value, str) and first.data_type == "f":
         cell.value = Translator(first.value, first.coordinate).translate_formula(cell.coordinate)

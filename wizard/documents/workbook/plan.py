@@ -1,6 +1,6 @@
-"""Where figures stand: a cell that shows one refers to the cell that has it.
+"""Maps each figure to its source cell, so that other cells can refer to it.
 
-Each calculation has its row before it is written, so that the other sheets can refer to it.
+Calculation rows are assigned before they are written, so that earlier sheets can refer to them.
 """
 
 from __future__ import annotations
@@ -12,7 +12,7 @@ from wizard.model.calculation import Calculation, Known
 from wizard.model.text import Text
 
 HEAD = 2
-"""Row of the heads of the columns, counted from 0."""
+"""Counted from 0."""
 RESULT = 1
 """Column of results and inputs."""
 SHEET = Text("Calculations")
@@ -27,13 +27,13 @@ class Place:
 
 
 class Plan:
-    """The rows of the sheet: each calculation, and below it its inputs."""
+    """Assigns rows on the calculations sheet: each calculation, followed by its inputs."""
 
     def __init__(self, source: Source) -> None:
         self.places: list[Place] = []
         self._first: dict[str, Place] = {}
         self._elsewhere: dict[str, str] = {}
-        """Cells of other sheets that have what calculations start from."""
+        """Cells on other sheets that hold calculation inputs, by key."""
         self._sheet = source.voice.say(SHEET)[:31].replace("'", "''")
         row = HEAD + 1
         for each in source.calculations:
@@ -44,22 +44,22 @@ class Plan:
         self.end = row
 
     def put(self, figure: object, cell: str) -> None:
-        """Say that another sheet has what calculations start from; ``cell`` may be a formula."""
+        """Record that an input figure is on another sheet; ``cell`` may be a formula."""
         if isinstance(figure, Known):
             self._elsewhere[figure.key] = cell
 
     def cell(self, figure: object) -> str | None:
-        """Return the cell of a figure as the sheet of the calculations writes it, if it has one."""
+        """Return a figure's reference for use on the calculations sheet, if it has one."""
         if not isinstance(figure, Known):
             return None
         found = self._first.get(figure.key)
         return self._elsewhere.get(figure.key) if found is None else f"${chr(ord('A') + RESULT)}${found.row + 1}"
 
     def link(self, figure: object) -> str | None:
-        """Return the cell of a calculation's result as other sheets write it."""
+        """Return the sheet-qualified reference to a calculation's result, if it has one."""
         here = isinstance(figure, Known) and figure.key in self._first
         return f"'{self._sheet}'!{self.cell(figure)}" if here else None
 
     def first(self, place: Place) -> bool:
-        """Tell whether no calculation before has the same key."""
+        """Return whether an entry is the first with its calculation key."""
         return self._first[place.calculation.key] is place

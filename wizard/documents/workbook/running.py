@@ -1,4 +1,4 @@
-"""The sheet with the costs over the years: what the bill sums up to, energy and the rise, all live."""
+"""The yearly costs sheet: bill totals, energy and cost increases, all as live formulas."""
 
 from __future__ import annotations
 
@@ -17,32 +17,31 @@ from wizard.model.text import Text
 
 _LABEL, _FIRST = 0, 1
 _INPUTS = 1
-"""Row of the first input."""
 _ALLOWED = {"format_columns": True, "format_rows": True}
 
 
 class _Sheet:
-    """The sheet while it is written."""
+    """State of the yearly costs sheet while it is written."""
 
     def __init__(self, sheet: Worksheet, book: Book, costs: YearlyCosts, shares: Shares) -> None:
         self.sheet, self.book, self.costs, self.shares = sheet, book, costs, shares
         self.cells: dict[str, str] = {}
-        """Inputs by name."""
+        """Cell references by input name."""
         self.rows: dict[str, int] = {}
-        """Rows of costs by their keys."""
+        """Row numbers by cost key."""
         self.last = costs.years
-        """Column of the last year; the sum stands right of it."""
+        """The total is in the next column."""
 
     def years(self, row: int) -> str:
-        """Return the cells of all years of a row."""
+        """Return the range of a row's yearly cells."""
         return f"{at(row, _FIRST)}:{at(row, self.last)}"
 
     def sum_up(self, row: int, total: Decimal, **style: object) -> None:
-        """Write the sum of all years of a row."""
+        """Write a row's total over all years."""
         self.book.formula(self.sheet, row, self.last + 1, f"=SUM({self.years(row)})", total, **style)
 
     def put(self, one: CostRow, row: int, watts: str = "watts") -> None:
-        """Say that what the calculation of a row starts from stands here."""
+        """Register this sheet's cells as the inputs of a cost row's calculation."""
         if one.calculation is None:
             return
         name, inputs, plan = self.book.quoted(self.sheet), one.calculation.inputs, self.book.plan
@@ -55,7 +54,7 @@ class _Sheet:
 
 
 def write_running(book: Book, where: Where) -> None:
-    """Write inputs, a row for each kind of cost, sums and a chart."""
+    """Write the inputs, a row per cost category, the totals and a chart."""
     costs = book.source.offer.costs
     if costs is None or not costs.rows:
         return
@@ -124,7 +123,7 @@ def _write_row(made: _Sheet, one: CostRow, row: int) -> None:
     for year, amount in enumerate(one.amounts):
         column = _FIRST + year
         if one.key == "expansion" or (book.source.offer.packaged and one.key in ("hardware", "replacement")):
-            # It comes from another sizing, or from prices that no cell has.
+            # The amount comes from another sizing, or from prices that are not in the workbook.
             book.figure(sheet, row, column, amount, MONEY, **INPUT)
             continue
         if one.key == "replacement":
@@ -158,7 +157,7 @@ def _write_sum(made: _Sheet, title: Text, rows: Sequence[CostRow], first: int, r
 
 
 def _write_today(made: _Sheet, row: int, total: int) -> int:
-    """Write the customer's own figures, and what is saved."""
+    """Write the customer's current costs and the savings."""
     book, sheet, costs = made.book, made.sheet, made.costs
     strong = book.format(bold=True, indent=1, align="left")
     book.text(sheet, row, _LABEL, book.say(Text("Status quo")), strong)
@@ -181,7 +180,7 @@ def _write_today(made: _Sheet, row: int, total: int) -> int:
 
 
 def _write_present(made: _Sheet, one: CostRow, item: CostItem | None, row: int) -> None:
-    """Write a row of the customer's own: what he pays every year and once stands right of it, to be changed."""
+    """Write a row of current costs, with its editable yearly and one-off amounts to the right."""
     book, sheet = made.book, made.sheet
     yearly, once, when = (at(row, made.last + 3 + number, False, True) for number in range(3))
     made.put(one, row, "today")
@@ -196,7 +195,7 @@ def _write_present(made: _Sheet, one: CostRow, item: CostItem | None, row: int) 
 
 
 def _write_chart(made: _Sheet, head: int, first: int, row: int) -> None:
-    """Draw the rows as stacked columns: a real chart, which follows the cells."""
+    """Add a native stacked column chart that follows the cost cells."""
     book, sheet, costs = made.book, made.sheet, made.costs
     chart = book.file.add_chart({"type": "column", "subtype": "stacked"})
     name = sheet.get_name()

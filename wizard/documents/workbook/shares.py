@@ -1,4 +1,4 @@
-"""What the headings of the bill come to after the discount on the whole offer: the costs over the years begin there."""
+"""The bill groups' totals after the offer-level discount, from which the yearly costs are derived."""
 
 from __future__ import annotations
 
@@ -18,17 +18,17 @@ Per = Literal["once", "year"]
 
 @dataclass(frozen=True)
 class Shares:
-    """Cells of the headings' sums, by heading and by when they are paid."""
+    """The cells of the discounted group totals, by group and payment period."""
 
     cells: Mapping[tuple[str, Per], str]
 
     def sum(self, keys: Iterable[str], per: Per) -> str:
-        """Return the formula that adds up some headings; empty if there are none."""
+        """Return the formula that adds the given groups' totals; empty if there are none."""
         return "+".join(self.cells[key, per] for key in keys if (key, per) in self.cells)
 
 
 def write_shares(sheet: Worksheet, book: Book, where: Where, row: int, column: int) -> Shares:
-    """Write the headings beside the costs: their sums, less their share of the discounts on the offer."""
+    """Write each group's total, less its share of the offer discounts, next to the costs."""
     titles = (Text("After all discounts"), Text("One-off, net"), Text("Per year, net"))
     for number, title in enumerate(titles):
         book.text(sheet, row, column + number, book.say(title), book.head(right=number > 0))
@@ -56,7 +56,7 @@ def write_shares(sheet: Worksheet, book: Book, where: Where, row: int, column: i
 
 
 def _shared(sums: list[Decimal], whole: Decimal) -> tuple[list[Decimal], int]:
-    """Return each sum with its share of the discounts, and which one takes what rounding leaves over."""
+    """Scale the sums to ``total``; return them and the index that absorbs the rounding difference."""
     before = sum(sums, ZERO)
     shared = [to_cents(each * whole / before) if before else each for each in sums]
     largest = max(range(len(shared)), key=lambda number: abs(shared[number]), default=0)

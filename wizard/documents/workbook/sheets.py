@@ -1,4 +1,4 @@
-"""The other sheets: summary, capacity, network, assumptions, calculations, prices."""
+"""The summary, assumptions, prices and search sheets."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ from wizard.model.text import Text
 
 
 def write_summary(sheet: Worksheet, book: Book, where: Where) -> None:
-    """Write what the cover says; the sums refer to the bill."""
+    """Write the cover's information, with totals that refer to the bill."""
     offer, say, source = book.source.offer, book.say, book.source
     head = (
         (Text("Project"), offer.project.title),
@@ -106,7 +106,7 @@ def _with_rate(text: Text, vat: Decimal | None) -> Text:
 
 
 def _totals(sheet: Worksheet, book: Book, where: Where, row: int) -> int:
-    """Write the sums of the bill; the years in their names follow the bill too."""
+    """Write the bill's totals; the term in their labels also follows the bill."""
     offer = book.source.offer
     strong = {"bold": True, "bg_color": PALETTE["accent-soft"]}
     sums: list[tuple[Text | Callable[..., Text], str, Decimal, dict[str, Any]]] = [
@@ -128,7 +128,7 @@ def _totals(sheet: Worksheet, book: Book, where: Where, row: int) -> int:
 
 
 def _budget(sheet: Worksheet, book: Book, where: Where, row: int) -> int:
-    """Compare with the budget, if there is one. The difference is the workbook's own; nothing prints it elsewhere."""
+    """Write the budget, if there is one, and the difference to the total, which only the workbook shows."""
     budget = book.source.offer.assessment.budget_net
     if budget is None:
         return row
@@ -165,7 +165,7 @@ def _rows(
 
 
 def write_assumptions(book: Book) -> None:
-    """Write what was assumed and changed."""
+    """Write the assumptions and changed rules."""
     assessment, say = book.source.offer.assessment, book.say
     sheet = book.sheet(Text("Assumptions"), (18, 70, 24, 44))
     rows = [
@@ -180,7 +180,7 @@ def write_assumptions(book: Book) -> None:
 
 
 def write_prices(book: Book) -> None:
-    """When each price was found; where it was found is only in the internal copy."""
+    """Write each price's date and validity; its source appears only in the internal view."""
     source, say = book.source, book.say
     internal = source.internal
     sheet = book.sheet(Text("Price sources") if internal else Text("Price dates"), (12, 56, 18, 24, 18, 50, 12))
@@ -195,7 +195,7 @@ def write_prices(book: Book) -> None:
 
 
 def write_search(book: Book) -> None:
-    """Write what the search did, for the vendor."""
+    """Write the search statistics for the vendor."""
     voice = book.source.voice
     sheet = book.sheet(Text("Internal search"), (40, 16, 10, 20, 24))
     rows = [

@@ -1,4 +1,4 @@
-"""Sheets with the same look, and cells that cannot become formulas by accident."""
+"""Writes consistently styled sheets, with text cells that cannot become formulas by accident."""
 
 from __future__ import annotations
 
@@ -24,25 +24,25 @@ __all__ = ["INPUT", "MONEY", "WHOLE", "Book", "Follow", "Format", "Workbook", "W
 
 MONEY, WHOLE, NUMBER = "#,##0.00", "#,##0", "#,##0.####"
 INPUT: dict[str, Any] = {"bg_color": "#FFF8E1", "locked": False}
-"""Cells in which the reader may try other figures."""
+"""Style of the cells that the reader may edit."""
 _LOCAL = (MONEY, WHOLE, NUMBER, "#,##0.##", "0.0 %")
-"""Formats of numbers whose separators follow the country of the document."""
+"""Number formats whose separators follow the document's locale."""
 _ALLOWED = {"format_columns": True, "format_rows": True, "sort": True, "autofilter": True}
-"""What protection leaves open."""
+"""Actions allowed on a protected sheet."""
 _LONGEST = 32_000
 """A cell holds 32,767 characters."""
 _A4, _WIDEST = 9, 40
 _MOST_LINES = 12
 _MARK = 987_654_321
-"""Stands for a figure in a sentence until it is known where the figure stands."""
+"""Placeholder used to locate a number in a translated sentence."""
 
 
 Follow = tuple[str, int | Decimal]
-"""A cell that a sentence follows, and its value now."""
+"""A cell whose value appears in a sentence, with its current value."""
 
 
 class Book:
-    """A workbook with its formats. A format is made once for each combination that is used."""
+    """Wraps a workbook with cell-writing helpers and a cache of formats."""
 
     def __init__(self, file: Workbook, source: Source) -> None:
         self.file = file
@@ -52,14 +52,14 @@ class Book:
         self._lines: dict[tuple[str, int], int] = {}
         self.progress = quiet()
         self.plan = Plan(source)
-        """Where figures stand."""
+        """The source cell of each figure."""
 
     def say(self, text: Text) -> str:
-        """Write a sentence in the language of the document."""
+        """Render a text in the document's language."""
         return self.source.voice.say(text)
 
     def format(self, **properties: Any) -> Format:
-        """Return a cell format."""
+        """Return the cached cell format for these properties."""
         if properties.get("num_format") in _LOCAL:
             properties["num_format"] = self.source.voice.language.usage.sheet_number + str(properties["num_format"])
         key = tuple(sorted(properties.items()))
@@ -71,22 +71,21 @@ class Book:
 
     @property
     def title(self) -> Format:
-        """Format of a sheet's title."""
         return self.format(bold=True, font_size=15, font_color=PALETTE["accent"])
 
     def head(self, *, right: bool = False) -> Format:
-        """Return the format of the head of a column."""
+        """Return the format of a column header."""
         place = {"align": "right"} if right else {"align": "left", "indent": 1}
         return self.format(bold=True, font_color=PALETTE["quiet"], bottom=1, text_wrap=True, valign="bottom", **place)
 
     @property
     def wrapped(self) -> Format:
-        """Format of running text."""
+        """Format of wrapped body text."""
         return self.format(text_wrap=True, indent=1, align="left")
 
     def sheet(self, title: Text, widths: Sequence[float]) -> Worksheet:
         """Add a sheet: A4 landscape, one page wide, title in the first row."""
-        self.progress.step()  # the sheet before is done
+        self.progress.step()  # The previous sheet is finished.
         name = self.say(title)
         sheet = self.file.add_worksheet(name[:31])
         for column, width in enumerate(widths):
@@ -106,18 +105,18 @@ class Book:
 
     @staticmethod
     def header_text(text: str) -> str:
-        """Return a text for the footer, where a digit after a size would be read as part of it."""
+        """Prefix a space to a leading digit, which would otherwise extend the preceding font size code."""
         return f" {text}" if text[:1].isdigit() else text
 
     def text(self, sheet: Worksheet, row: int, column: int, text: str, style: Format | None = None) -> None:
-        """Write a text as a text, whatever it begins with."""
+        """Write a string cell, never interpreting it as a formula."""
         clean = "".join(c for c in text if c in "\n\t" or (c >= " " and not "\ud800" <= c <= "\udfff"))
         sheet.write_string(row, column, clean[:_LONGEST], style or self.wrapped)
         if style is None or style.text_wrap:
             self._grow(sheet, row, column, len(clean))
 
     def _grow(self, sheet: Worksheet, row: int, column: int, length: int) -> None:
-        """Make a row as high as its longest text needs: not every program does so by itself."""
+        """Size a row for its longest text, because not every spreadsheet program does so itself."""
         widths = self._widths.get(sheet.get_name())
         if widths is None or column >= len(widths):
             return
@@ -127,9 +126,9 @@ class Book:
         sheet.set_row(row, 12.5 * self._lines[key] + 4)
 
     def heads(self, sheet: Worksheet, row: int, titles: Sequence[str], figures: Collection[int] = ()) -> None:
-        """Write the heads of the columns, keep them in sight and repeat them on paper.
+        """Write the header row, freeze it and repeat it on printed pages.
 
-        ``figures`` are the columns of numbers, whose heads stand right as the numbers do.
+        The headers of ``numeric_columns`` are right-aligned like their numbers.
         """
         for column, title in enumerate(titles):
             self.text(sheet, row, column, title, self.head(right=column in figures))
@@ -137,11 +136,11 @@ class Book:
         sheet.repeat_rows(row)
 
     def guard(self, sheet: Worksheet) -> None:
-        """Keep a sheet from being overwritten by accident. There is no password: nothing on it is secret."""
+        """Protect a sheet against accidental edits. There is no password, as nothing on it is secret."""
         sheet.protect("", _ALLOWED)
 
     def quoted(self, sheet: Worksheet) -> str:
-        """Return the name of a sheet as formulas write it."""
+        """Return a sheet's name quoted for use in formulas."""
         name = str(sheet.get_name()).replace("'", "''")
         return f"'{name}'"
 
@@ -150,7 +149,7 @@ class Book:
         self.file.define_name(name, f"={self.quoted(sheet)}!{at(row, column, True, True)}")
 
     def date(self, sheet: Worksheet, row: int, column: int, day: date | None, **style: Any) -> None:
-        """Write a day as a day, so that it can be sorted and compared."""
+        """Write a real date value, so that it can be sorted and compared."""
         if day is None:
             self.text(sheet, row, column, "–")
             return
@@ -168,7 +167,7 @@ class Book:
         number: str = NUMBER,
         **style: Any,
     ) -> None:
-        """Write a number; unknown stays empty."""
+        """Write a number; ``None`` leaves the cell blank."""
         style = {"num_format": number, "align": "right", **style}
         if value is None:
             sheet.write_blank(row, column, None, self.format(**style))
@@ -178,7 +177,7 @@ class Book:
     def formula(
         self, sheet: Worksheet, row: int, column: int, formula: str, value: Decimal | Fraction | int, **style: Any
     ) -> None:
-        """Write a formula of ours, with the value that it has now."""
+        """Write a trusted formula with its current value."""
         style = {"num_format": MONEY, "align": "right", **style}
         sheet.write_formula(row, column, formula, self.format(**style), plain(value))
 
@@ -191,9 +190,9 @@ class Book:
         follows: Sequence[Follow],
         style: Format | None = None,
     ) -> None:
-        """Write a sentence whose figures follow cells.
+        """Write a sentence as a formula whose numbers come from other cells.
 
-        ``words`` makes the sentence of its figures; ``follows`` has for each the cell and what it is now.
+        ``build_text`` builds the sentence from its numbers; ``linked_cells`` has each number's cell and current value.
         """
         language = self.source.voice.language
         marks = [_MARK + number for number in range(len(follows))]
@@ -216,9 +215,9 @@ class Book:
         unit: int = 1,
         **style: Any,
     ) -> None:
-        """Write a figure that a calculation gives: it follows the cell there, and leads to it.
+        """Write a calculated figure as a reference and hyperlink to its cell on the calculations sheet.
 
-        ``unit`` is what the result is divided by.
+        The result is divided by ``unit``.
         """
         cell = self.plan.link(value)
         if cell is None:
@@ -243,5 +242,5 @@ def _quoted(text: str) -> str:
 
 
 def plain(value: int | Fraction | Decimal) -> int | float:
-    """Return a number as a workbook stores it."""
+    """Convert a number to the ``int`` or ``float`` that a workbook stores."""
     return value if isinstance(value, int) else float(value)

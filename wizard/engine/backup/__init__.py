@@ -1,1 +1,1 @@
-"""The backup server, what it keeps, and the copies at other places."""
+"""Sizing of backup servers, retention and off-site copies."""

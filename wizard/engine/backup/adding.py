@@ -1,4 +1,4 @@
-"""More room for backups with the servers that were sold: groups of drives in free bays, or more such servers."""
+"""Expansion of sold backup servers: more drive groups in free bays, or more identical servers."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ from wizard.model.text import Text
 
 
 def backup_added(sold: BackupPlan, workshop: Workshop) -> BackupPlan | None:
-    """Return the cheapest backup servers for a later demand that have every part of the sold ones; None if none do."""
+    """Return the cheapest backup plan for a later demand that keeps all sold parts, or None."""
     if sold.server is None:
         return backup_plan(workshop)
     context = workshop.context
@@ -39,7 +39,7 @@ def backup_added(sold: BackupPlan, workshop: Workshop) -> BackupPlan | None:
 
 
 def backup_full(context: Context) -> Reason:
-    """Return the reason where :func:`backup_added` finds nothing."""
+    """Return the reason to report when :func:`expand_backup` finds no plan."""
     most = context.rules.whole("backup.servers_of_a_place")
     text = Text("The backups do not fit on {n:backup server|backup servers} of this type.", n=most)
     return context.reason("backup.servers_of_a_place", text)
@@ -57,7 +57,7 @@ def _media(sold: Media, share: int, context: Context) -> Media:
 
 
 def _server(sold: BackupServer, share: int, copies: Media, workshop: Workshop) -> BackupServer | None:
-    """Return a sold server with the groups of drives, and the memory for them, that hold so many bytes."""
+    """Return a sold server with enough drive groups and memory for ``stored_bytes``, or None."""
     old, variant, rules = sold.store, sold.variant, workshop.context.rules
     most = (variant.bays(old.drive) - copies.bays(old.drive)) // old.width
     pool = max(old.pool, pool_needed(share + copies.cache).value(rules))
@@ -72,7 +72,7 @@ def _server(sold: BackupServer, share: int, copies: Media, workshop: Workshop) -
 
 
 def _larger(old: Datastore, groups: int, context: Context) -> Datastore:
-    """Return a datastore with so many groups, and as many mirrors for their metadata as these take."""
+    """Return the datastore with ``groups`` drive groups and enough metadata mirrors for them."""
     rules = context.rules
     pool = zfs.pool(old.layout, old.width, groups, old.drive.bytes, rules).pool_bytes
     if old.special is None:

@@ -1,4 +1,4 @@
-"""The 3-2-1 rule, digit by digit, and one copy that nobody can delete from outside."""
+"""The 3-2-1 backup rule, plus one copy that an intruder cannot delete."""
 
 from __future__ import annotations
 
@@ -13,19 +13,19 @@ from wizard.model.text import Text
 
 
 def copy_rule(plan: BackupPlan, keeps_up: bool, context: Context, ledger: Ledger) -> CopyRule:
-    """Count copies, kinds of media, copies elsewhere and copies out of reach.
+    """Count the copies, media kinds, off-site copies and offline copies of a backup plan.
 
-    Production counts once, each backup server, tape, removable sets and object store once. Replicas, RAID and
-    snapshots are no copies, and an object store cannot be reached across an air gap. Tape and removable disks never
-    count as elsewhere by themselves, since nobody has said where they are kept.
+    Production data, each backup server, tape, removable sets and the object store count once each. Replicas, RAID and
+    snapshots are not copies, and an object store is unreachable across an air gap. Tape and removable disks never count
+    as off-site, because the project does not state where they are kept.
 
     Parameters
     ----------
     plan
-        Servers and media of the bill; all places but the first are elsewhere, and so is a provider.
+        Servers and media on the bill. Every location but the first is off-site, as is a hosting provider.
     keeps_up
-        Whether the line to the other place carries the daily changes, or is not known: a copy that falls further
-        behind every day is none.
+        Whether the off-site link carries the daily changes, or has an unknown bandwidth. A copy that falls further
+        behind every day does not count.
 
     References
     ----------
@@ -72,7 +72,7 @@ def copy_rule(plan: BackupPlan, keeps_up: bool, context: Context, ledger: Ledger
 
 
 def missing(rule: CopyRule) -> Iterator[tuple[str, Text]]:
-    """Yield the rule and the sentence of each digit that is not met."""
+    """Yield the rule id and message for each unmet part of the copy rule."""
     if rule.copies < rule.copies_wanted:
         yield (
             "backup.copies",

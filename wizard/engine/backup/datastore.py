@@ -1,4 +1,4 @@
-"""The datastore of a backup server: its drives, what they hold, and the metadata beside hard disks."""
+"""The datastore of a backup server: drives, capacity, and metadata drives for hard disks."""
 
 from __future__ import annotations
 
@@ -15,30 +15,30 @@ from wizard.model.units import smallest
 SPECIAL = Formula("domains * base + ceil(pool * share)")
 USABLE = Formula("floor(pool * fill_limit)")
 POOL = Formula("ceil(stored / fill_limit)")
-"""The other way round: the smallest pool in which so much is usable."""
+"""Inverse of the usable size: the smallest pool that holds the stored bytes."""
 
 
 @dataclass(frozen=True, slots=True)
 class Datastore:
-    """Equal groups of drives in a pool. ``special`` drives hold the metadata beside hard disks."""
+    """A ZFS pool of identical drive groups. ``special`` drives hold the metadata of a hard disk pool."""
 
     drive: Drive
     layout: str
     width: int
     groups: int
     pool: int
-    """What ``zfs list`` shows of it when it is empty [bytes]."""
+    """Size of the empty pool as ``zfs list`` shows it [bytes]."""
     special: Drive | None
     specials: int
 
     @property
     def drives(self) -> int:
-        """Drives of the pool, without those of the metadata."""
+        """Number of data drives, excluding metadata drives."""
         return self.width * self.groups
 
     @property
     def parts(self) -> tuple[tuple[Drive, int], ...]:
-        """All drives, those of the metadata too."""
+        """Each drive model with its quantity, including metadata drives."""
         own = (self.drive, self.drives)
         return (own,) if self.special is None else (own, (self.special, self.specials))
 
@@ -49,7 +49,7 @@ class Datastore:
 
 
 def layouts(rules: Rulebook) -> list[tuple[str, int]]:
-    """Return the layouts of a group, each with its number of drives."""
+    """Return the permitted vdev layouts, each with its width in drives."""
     widths = range(rules.whole("backup.raidz_width_minimum"), rules.whole("backup.raidz_width_maximum") + 1)
     return [("mirror", 2), *(("raidz2", width) for width in widths)]
 
@@ -57,7 +57,7 @@ def layouts(rules: Rulebook) -> list[tuple[str, int]]:
 def datastore(
     drive: Drive, layout: str, width: int, groups: int, variant: Variant, context: Context
 ) -> Datastore | None:
-    """Return a datastore in a platform, or None where hard disks find no bays for the mirror of their metadata."""
+    """Build a datastore for a platform; None if a hard disk pool has no bays for its metadata mirror."""
     pool = zfs.pool(layout, width, groups, drive.bytes, context.rules).pool_bytes
     if drive.kind != "hdd":
         return Datastore(drive, layout, width, groups, pool, None, 0)
@@ -69,16 +69,16 @@ def datastore(
 def fewest_groups(
     needed: int, drive: Drive, layout: str, width: int, most: int, feed: int, rules: Rulebook
 ) -> int | None:
-    """Return the fewest groups of drives whose pool is large enough and keeps tape drives busy.
+    """Return the fewest drive groups whose pool is large enough and keeps tape drives streaming.
 
     Parameters
     ----------
     needed
-        Size of the pool [bytes].
+        Required pool size [bytes].
     most
-        Groups that there are bays for.
+        Number of groups that fit in the available bays.
     feed
-        Rate that the pool must give [bytes/s].
+        Read rate that the pool must sustain [bytes/s].
     """
     if most < 1 or not (drive.power_loss_protection or drive.kind == "hdd"):
         return None
@@ -87,33 +87,33 @@ def fewest_groups(
         fast = not feed or groups * width * rules(chunk_rule(drive)) >= feed
         return fast and zfs.pool(layout, width, groups, drive.bytes, rules).pool_bytes >= needed
 
-    # A group holds less than its drives: where to begin.
+    # A group holds less than its raw size, which gives a lower bound to start from.
     return smallest(max(1, -(-needed // (width * drive.bytes))), most, serves)
 
 
 def chunk_rule(drive: Drive) -> str:
-    """Return the rule of the rate at which a drive of a datastore reads or writes chunks."""
+    """Return the id of the rule for the rate at which a datastore drive reads or writes chunks."""
     return "backup.rate_chunk_hdd" if drive.kind == "hdd" else "backup.rate_chunk_flash"
 
 
 def usable_bytes(pool: int) -> Amount:
-    """Return the backups that a pool holds within the fill limit [bytes]."""
+    """Return the backup capacity of a pool within the fill limit [bytes]."""
     return Amount(USABLE, {"pool": (pool, "bytes")}, fill_limit="backup.fill_limit")
 
 
 def pool_needed(stored: int) -> Amount:
-    """Return the smallest pool that holds so many backups within the fill limit [bytes]."""
+    """Return the smallest pool size that holds ``stored_bytes`` within the fill limit [bytes]."""
     return Amount(POOL, {"stored": (stored, "bytes")}, fill_limit="backup.fill_limit")
 
 
 def special_needed(pool: int, domains: int) -> Amount:
-    """Return the size of the special device of a pool with so many datastores [bytes]."""
+    """Return the special device size for a pool with ``domains`` datastores [bytes]."""
     given = {"domains": (domains, ""), "pool": (pool, "bytes")}
     return Amount(SPECIAL, given, base="backup.special_base", share="backup.special_share")
 
 
 def _special(pool: int, number: int, variant: Variant, context: Context) -> Drive | None:
-    """Return the cheapest flash drive that holds the metadata of hard disks, if there are bays for its mirror."""
+    """Return the cheapest flash drive that holds the pool's metadata and has enough bays for its mirror."""
     needed = special_needed(pool, context.answers.backup.domains).value(context.rules)
     fitting = [
         one

@@ -1,4 +1,4 @@
-"""The backup servers of a design in figures: what they keep, how long it takes, and where copies go."""
+"""Figures of a design's backup servers: stored data, durations and copies."""
 
 from __future__ import annotations
 
@@ -27,15 +27,15 @@ RESTORE = "ceil(data / servers / min(gbps * giga / bits * link_share, rate, driv
 RESTORE_ONTO = (
     "ceil(data / min(target, servers * min(gbps * giga / bits * link_share, rate, drives * chunks)) / minute)"
 )
-"""The same where it is known what the drives of the nodes take."""
+"""Restore time when the write rate of the nodes' drives is known."""
 VERIFY = "ceil(stored / min(drives * chunks, threads * thread) / minute)"
 TAPE_HOURS = "ceil(stored / min(mb_s * mega, disks * chunks) / hour)"
 
 
 def meeting_gbps(ports: Mapping[str, int], context: Context, sites: int = 1) -> int:
-    """Return the speed at which nodes with such ports, by network, meet the backup servers [Gbit/s].
+    """Return the speed between the backup servers and nodes with these port speeds by network [Gbit/s].
 
-    Without a backup network the existing switches are between them; with one, only the line between two sites.
+    Without a backup network the existing switches limit it; with one, only the link between two sites does.
     """
     if "backup" not in ports:
         lan = whole(context.answers.switch_gbps)
@@ -52,16 +52,16 @@ def backup_design(
     target: int | None = None,
     fleet: bool = False,
 ) -> BackupDesign | None:
-    """Describe the backup servers in figures.
+    """Calculate the figures of the backup servers.
 
     Times are lower bounds at the planned rates; ``minutes`` are whole and rounded up.
 
     Parameters
     ----------
     node_gbps
-        Speed that the nodes send backups at, as of :func:`meeting_gbps`.
+        Speed at which the nodes send backups; see :func:`backup_link_gbps`.
     target
-        What the drives of the nodes take [bytes/s], if it is known.
+        Write rate of the nodes' drives [bytes/s], if known.
     fleet
         Whether branches send their backups to headquarters.
     """
@@ -248,7 +248,7 @@ def _offsite(
         mode = "object"
     if mode == "none":
         return None
-    # Where one place has all servers, nothing is there to pull from: the other sites send their backups themselves.
+    # If all servers are at one location there is no server to pull from, so the other sites push their backups.
     sync = "push" if plan.places == 1 else context.answers.backup.sync
     return offsite(mode, sync, server, context, ledger)
 

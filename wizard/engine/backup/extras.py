@@ -1,4 +1,4 @@
-"""What a design has besides its compute nodes: backup servers, a machine for the QDevice, a tie-breaker."""
+"""Machines of a design other than its compute nodes: backup servers, QDevice host and tie-breaker."""
 
 from __future__ import annotations
 
@@ -30,49 +30,49 @@ class BackupPlan:
 
     server: BackupServer | None
     places: int
-    """Where backups are kept: one, and a second where a copy leaves the site."""
+    """Number of backup locations: one, or two with an off-site server."""
     each: int
-    """Equal servers at a place, which share the guests among them."""
+    """Identical servers per location; the guests are divided among them."""
     stored: BackupRange
-    """What one place keeps."""
+    """Backup data stored at one location."""
     calculations: tuple[Calculation, ...]
     media: Media = field(default_factory=Media)
-    """What each server of the first place has besides: tape, removable disks, an object store's cache."""
+    """Additional media of each server at the first location: tape, removable disks, object store cache."""
     elsewhere: bool = False
-    """Whether they are paid by another part of the design, as for the sites of a fleet."""
+    """Whether another part of the design is billed for the servers, as with the sites of a fleet."""
     remote: bool = False
-    """Whether they stand at another site, as for the branches of a fleet."""
+    """Whether the servers are at another site, as with the branches of a fleet."""
     line_mbps: Fraction | None = None
-    """The line to that site, if it is known [Mbit/s]."""
+    """Bandwidth of the link to that site, if known [Mbit/s]."""
     hosted: HostedBackup | None = None
-    """Room at a provider, in place of a second server."""
+    """Storage rented from a provider instead of a second server."""
 
     @property
     def servers(self) -> int:
-        """Servers at all places."""
+        """Number of servers at all locations."""
         return self.places * self.each
 
     @property
     def share(self) -> int:
-        """What one server typically keeps [bytes]."""
+        """Typical backup data stored on one server [bytes]."""
         typical = self.stored.typical_bytes
         return typical if self.each == 1 else -(-typical // self.each)
 
     @property
     def cents(self) -> int:
-        """Price of the servers with their subscriptions over the years [cents]."""
+        """Price of the servers, including subscriptions for the whole term [cents]."""
         return 0 if self.server is None else self.servers * self.server.cents + self.each * self.media.cents
 
 
 def backup_plan(workshop: Workshop) -> BackupPlan | None:
-    """Size the backup servers, if backups are wanted: at one place, and at a second where a copy leaves the site.
+    """Size the backup servers, if backups are wanted, at one location or, with an off-site copy, at two.
 
-    Of what one machine cannot hold, several side by side keep equal shares; no more of them than have to be.
+    Data that exceeds one machine is divided equally among the fewest servers that hold it.
 
     Returns
     -------
     BackupPlan or None
-        With no server in it if even the most servers of a place are too small.
+        The plan has no server if even the maximum number of servers per location is too small.
     """
     context = workshop.context
     if not context.answers.backup_wanted:
@@ -85,7 +85,7 @@ def backup_plan(workshop: Workshop) -> BackupPlan | None:
         plan = BackupPlan(None, places, each, kept, tuple(ledger.calculations), hosted=hosted)
         copies = media(plan.share, context)
         server = cheapest_server(plan.share, workshop, copies)
-        if server is None and copies.removable is not None:  # too many disks of a set for the bays of any server
+        if server is None and copies.removable is not None:  # no server has enough bays for a removable set
             copies = replace(copies, removable=None)
             server = cheapest_server(plan.share, workshop, copies)
         if server is not None:
@@ -94,7 +94,7 @@ def backup_plan(workshop: Workshop) -> BackupPlan | None:
 
 
 def own_networks(shape: Shape, plan: BackupPlan | None, context: Context) -> tuple[NetworkNeed, ...]:
-    """Return the separate networks that are asked for; one for backup only where backup servers stand."""
+    """Return the requested separate networks; a backup network only at a site with backup servers."""
     found = networks.management(context)
     if not context.answers.backup.own_network or plan is None or plan.server is None or plan.remote:
         return found
@@ -103,13 +103,13 @@ def own_networks(shape: Shape, plan: BackupPlan | None, context: Context) -> tup
 
 
 def with_own_networks(shapes: Sequence[Shape], plan: BackupPlan | None, context: Context) -> Sequence[Shape]:
-    """Return the shapes of one topology with their :func:`own_networks`."""
+    """Return the shapes of one topology with their :func:`separate_networks` added."""
     own = own_networks(shapes[0], plan, context) if shapes else ()
     return [replace(shape, networks=(*shape.networks, *own)) for shape in shapes] if own else shapes
 
 
 def hosted_units(stored: int, part: HostedBackup) -> Amount:
-    """Return how often a provider's room is rented for so many bytes."""
+    """Return the number of storage units to rent from a provider for ``stored_bytes``."""
     return Amount(HOSTED, {"stored": (stored, "bytes"), "each": (part.bytes, "bytes")})
 
 
@@ -121,7 +121,7 @@ def _hosted(stored: int, context: Context) -> HostedBackup | None:
 
 
 def quorum_host(context: Context) -> QuorumHost | None:
-    """Return the machine that the bill needs for a QDevice, if the customer has none."""
+    """Return the cheapest QDevice host for the bill, or None if the customer already has one."""
     if context.answers.quorum_host:
         return None
     return min(context.catalogue.quorum_hosts, key=lambda host: (host.cents, host.id), default=None)
@@ -129,7 +129,7 @@ def quorum_host(context: Context) -> QuorumHost | None:
 
 @dataclass(frozen=True, slots=True)
 class Extras:
-    """What is added to the chosen nodes."""
+    """Machines that a design needs in addition to its compute nodes."""
 
     backup: BackupPlan | None = None
     quorum_host: QuorumHost | None = None
@@ -137,15 +137,15 @@ class Extras:
 
     @property
     def own_backup(self) -> BackupPlan | None:
-        """The backup servers that belong to the design itself."""
+        """The backup plan, if its servers are on this design's bill."""
         if self.backup is None or self.backup.server is None or self.backup.elsewhere:
             return None
         return self.backup
 
     def restore_source(self, node_gbps: int | None, target: int | None) -> RestoreSource | None:
-        """Return where a lost node is restored from, for nodes with such ports and a rate of drives [bytes/s].
+        """Return the restore source for nodes with this port speed and drive write rate [bytes/s].
 
-        None without a backup server.
+        Return None if there is no backup server.
         """
         if self.backup is None or self.backup.server is None:
             return None

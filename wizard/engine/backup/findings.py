@@ -1,4 +1,4 @@
-"""What has to be said about the backup of a design."""
+"""Findings about the backup of a design."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ from wizard.model.units import HOURS_PER_DAY, MINUTES_PER_HOUR, count
 def backup_findings(
     plan: BackupPlan | None, design: BackupDesign | None, nodes: int, context: Context
 ) -> tuple[Finding, ...]:
-    """Return the findings of the backup servers that belong to a design of so many nodes."""
+    """Return the findings for the backup servers of a design with ``nodes`` nodes."""
     if plan is None or design is None:
         return ()
     return (
@@ -94,7 +94,7 @@ def _times(design: BackupDesign, nodes: int, context: Context) -> Iterator[Findi
 
 
 def _slow_network(plan: BackupPlan, design: BackupDesign, nodes: int, context: Context) -> Iterator[Finding]:
-    """Say what holds back a restore that takes more than a day."""
+    """Report the bottleneck of a full restore that takes more than a day."""
     if design.gbps is None or design.restore_all_minutes <= HOURS_PER_DAY * MINUTES_PER_HOUR:
         return
     own = 0 if plan.server is None else min(kind.gbps for _, kind in plan.server.network.ports)
@@ -309,7 +309,7 @@ def _keys(design: BackupDesign, context: Context) -> Iterator[Finding]:
 
 
 def missing_backup(candidate: Candidate, extras: Extras, context: Context) -> Iterator[Finding]:
-    """Say what is missing where no backup is in the design."""
+    """Warn if the design has no backup server, or omits a requested backup feature."""
     if not context.answers.backup_wanted:
         text = Text("No backup is planned: neither replicas nor HA can replace one.")
         yield context.finding(Level.WARNING, "recovery.backup_interval_minutes", text)

@@ -1,4 +1,4 @@
-"""Copies on tape, on removable disks and in an object store: the parts they need, before there is a server for them."""
+"""Parts for copies on tape, on removable disks and in an object store, chosen before the server."""
 
 from __future__ import annotations
 
@@ -13,12 +13,12 @@ from wizard.model.units import MB, SECONDS_PER_HOUR
 CARTRIDGES = Formula("ceil(stored / (native * fill))")
 DISKS = Formula("ceil(stored / (disk * fill))")
 HELD = Formula("floor(per_set * disk * fill)")
-"""What so many removable disks hold: :data:`DISKS` the other way round."""
+"""Capacity of a removable set: the inverse of :data:`REMOVABLE_DISKS_FORMULA`."""
 
 
 @dataclass(frozen=True, slots=True)
 class TapeChoice:
-    """A tape device with its cartridges and the card that it is connected to."""
+    """A tape device with its cartridges and host adapter."""
 
     device: TapeDrive
     media: TapeMedia
@@ -30,24 +30,24 @@ class TapeChoice:
 
     @property
     def cartridges(self) -> int:
-        """Cartridges of all sets."""
+        """Number of cartridges in all sets."""
         return self.per_set * self.sets
 
     @property
     def by_hand(self) -> bool:
-        """Whether a set has more cartridges than the device has slots for them."""
+        """Whether a set has more cartridges than the device has data slots."""
         return self.per_set > data_slots(self.device)
 
     @property
     def cents(self) -> int:
-        """Price of all of it [cents]."""
+        """Total price of the device, adapters and cartridges [cents]."""
         cleaning = 0 if self.cleaning is None else self.cleaning.cents
         return self.device.cents + self.adapters * self.adapter.cents + self.cartridges * self.media.cents + cleaning
 
 
 @dataclass(frozen=True, slots=True)
 class RemovableChoice:
-    """Disks that are put into free bays of the backup server and taken out again."""
+    """Rotating sets of removable disks, used in free bays of the backup server."""
 
     drive: Drive
     per_set: int
@@ -61,7 +61,7 @@ class RemovableChoice:
 
 @dataclass(frozen=True, slots=True)
 class Media:
-    """What a backup server gets besides its datastore. ``cache`` is for an object store [bytes]."""
+    """Media of a backup server in addition to its datastore. ``cache`` is for an object store [bytes]."""
 
     tape: TapeChoice | None = None
     removable: RemovableChoice | None = None
@@ -69,16 +69,16 @@ class Media:
 
     @property
     def feed(self) -> int:
-        """Rate that the datastore must give, or tape stops and starts [bytes/s]."""
+        """Read rate that the datastore must sustain to keep the tape streaming [bytes/s]."""
         return 0 if self.tape is None else self.tape.device.mb_s * MB
 
     @property
     def slots(self) -> int:
-        """Slots of the server for the cards of tape drives."""
+        """Number of server slots used by tape adapters."""
         return 0 if self.tape is None else self.tape.adapters
 
     def bays(self, drive: Drive) -> int:
-        """Return the bays that removable disks take from those for a drive."""
+        """Return the number of bays of this drive's form factor that removable disks occupy."""
         taken = self.removable
         return taken.per_set if taken is not None and taken.drive.form == drive.form else 0
 
@@ -89,12 +89,12 @@ class Media:
 
 
 def media(stored: int, context: Context) -> Media:
-    """Choose the cheapest parts for the copies that were asked for.
+    """Choose the cheapest parts for the requested copies.
 
     Parameters
     ----------
     stored
-        Backups of the datastore, typically [bytes].
+        Typical size of the backups in the datastore [bytes].
     context
         Answers, parts and rules.
     """
@@ -107,12 +107,12 @@ def media(stored: int, context: Context) -> Media:
 
 
 def data_slots(device: TapeDrive) -> int:
-    """Return the slots for data: of several, one is the cleaning cartridge's."""
+    """Return the number of data slots; a device with several slots reserves one for cleaning."""
     return max(1, device.slots - 1)
 
 
 def cartridges_per_set(stored: int, native: int) -> Amount:
-    """Return the cartridges that a media set fills. Native capacity: what is stored is compressed already.
+    """Return the cartridges per media set, at native capacity because backups are already compressed.
 
     References
     ----------
@@ -122,15 +122,15 @@ def cartridges_per_set(stored: int, native: int) -> Amount:
 
 
 def disks_per_set(stored: int, disk: int) -> Amount:
-    """Return the removable disks that a set fills."""
+    """Return the number of removable disks per set."""
     return Amount(DISKS, {"stored": (stored, "bytes"), "disk": (disk, "bytes")}, fill="backup.fill_limit")
 
 
 def tape(stored: int, context: Context) -> TapeChoice | None:
-    """Return the cheapest device that holds a set without a hand and writes it in time; else what comes closest.
+    """Return the cheapest device that writes a set unattended and in time, or else the closest match.
 
-    A tape job writes with one drive, however many the device has.
-    Drives that are built in need a bay that no platform states, so they are left out.
+    A tape job writes with one drive, however many the device has. Internal drives are excluded, because they need a bay
+    that no platform specifies.
     """
     choices = [
         choice
@@ -167,7 +167,7 @@ def _with_media(device: TapeDrive, stored: int, context: Context) -> TapeChoice 
 
 
 def removable(stored: int, context: Context) -> RemovableChoice | None:
-    """Return the cheapest disks for the sets: each disk is a datastore of its own, the guests shared among them."""
+    """Return the cheapest removable sets; each disk is a separate datastore for a share of the guests."""
     sets = context.answers.backup.removable_sets
     if sets is None:
         return None

@@ -1,4 +1,4 @@
-"""Copies at another place: what goes over the line every day, the first copy, and the way back."""
+"""Off-site copies: daily transfer, initial seed and restore over the link."""
 
 from __future__ import annotations
 
@@ -25,25 +25,26 @@ SEED = "ceil(data * share / compression / max(1, dedup / domains))"
 def offsite(
     mode: str, sync: Literal["pull", "push"], server: BackupServer, context: Context, ledger: Ledger
 ) -> OffsiteCopy:
-    """Describe the copy to another place in figures.
+    """Calculate the figures of the off-site copy.
 
     Parameters
     ----------
     mode
         ``one-way``, ``two-way``, ``many-to-one``, ``hosted``, or ``object`` for a provider's store.
     sync
-        Who starts it: the server that gets the copy, or who has the data.
+        Which end starts the sync: the target (``pull``) or the source (``push``).
     server
-        The one at either end: its port and its drives limit a copy as well.
+        The server at either end; its port and drives also limit the transfer.
     context
         Answers, demand and rules.
     ledger
-        Keeps the calculations.
+        Records the calculations.
 
     Returns
     -------
     OffsiteCopy
-        Only changed chunks travel, compressed. Rates in Mbit/s, sizes in bytes; unknown without a stated line.
+        Only changed chunks are sent, compressed. Rates in Mbit/s, sizes in bytes; durations are None if the link
+        bandwidth is unspecified.
 
     References
     ----------
@@ -116,7 +117,7 @@ def _first_copy(data: int, busiest: Fraction, domains: int, ledger: Ledger) -> i
 
 
 def shares(mode: str, context: Context) -> tuple[Fraction, Fraction]:
-    """Return the share of all data that goes over the busiest line, and over all lines together.
+    """Return the share of all data sent over the busiest link, and over all links together.
 
     Guests without a site count at the first data site, which is headquarters.
     """
@@ -141,7 +142,7 @@ def _place(group: GuestGroup, context: Context) -> str:
 
 
 def _largest(mode: str, context: Context) -> int:
-    """Return the largest guest that comes back over the line [bytes]; headquarters' own are beside their backup."""
+    """Return the size of the largest guest restored over the link [bytes]; headquarters restores locally."""
     behind = [
         group.disk for group in context.answers.groups if _place(group, context) != context.answers.headquarters.name
     ]
@@ -149,10 +150,10 @@ def _largest(mode: str, context: Context) -> int:
 
 
 def line_mbps(mode: str, context: Context) -> Fraction | None:
-    """Return the line of a copy [Mbit/s]: what is stated for it, else the slowest stated link that it goes over.
+    """Return the off-site bandwidth [Mbit/s]: the specified value, else the slowest known link on the way.
 
-    Branches reach headquarters over the links between all sites; a second server stands at another site with guests
-    of its own, or elsewhere, like an object store: then nothing is known of its line.
+    Branches reach headquarters over the links between all sites. A second server is either at another site that has
+    guests or, like an object store, at an external location with an unknown link.
     """
     stated = context.answers.backup.offsite_mbps
     if stated is not None:

@@ -1,4 +1,4 @@
-"""Which backups are kept: the selection of Proxmox Backup Server, and what a history looks like after a time."""
+"""Backup retention: the prune algorithm of Proxmox Backup Server and the history it leaves."""
 
 from __future__ import annotations
 
@@ -17,18 +17,18 @@ _PERIODS: tuple[tuple[str, Callable[[datetime], Hashable]], ...] = (
     ("monthly", lambda moment: (moment.year, moment.month)),
     ("yearly", lambda moment: moment.year),
 )
-"""Options in the order in which they are processed, and what makes two backups belong to one period."""
+"""Keep options in processing order, each with the function that maps a backup time to its period."""
 
 
 def prune(moments: Sequence[datetime], keep: Keep) -> list[datetime]:
-    """Return the backups that one run keeps, newest first.
+    """Return the backups that one prune run keeps, newest first.
 
     Parameters
     ----------
     moments
         Times of the backups, newest first.
     keep
-        How many are kept per period. Without any number all are.
+        Number of backups to keep per period. If no number is set, all are kept.
 
     Notes
     -----
@@ -70,7 +70,7 @@ def _select(
 
 
 def history(end: datetime, step: timedelta, runs: int, keep: Keep) -> list[datetime]:
-    """Return what is kept, newest first, after so many backups with a prune after each.
+    """Return the backups left after ``runs`` backups, each followed by a prune, newest first.
 
     Parameters
     ----------
@@ -79,9 +79,9 @@ def history(end: datetime, step: timedelta, runs: int, keep: Keep) -> list[datet
     step
         Time between two backups.
     runs
-        Number of backups that were made.
+        Number of backups taken.
     keep
-        How many are kept per period.
+        Number of backups to keep per period.
     """
     kept: list[datetime] = []
     for number in range(runs - 1, -1, -1):
@@ -96,7 +96,7 @@ def daily_gaps(keep: Keep, days: int) -> tuple[int, ...]:
     Parameters
     ----------
     keep
-        How many are kept per period.
+        Number of backups to keep per period.
     days
         Days of history: long enough for the oldest backup that is kept.
     """

@@ -1,4 +1,4 @@
-"""The backup server: the cheapest machine whose datastore holds what is kept."""
+"""Selection of the cheapest backup server whose datastore holds the retained backups."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ CORES = Formula("cores + max(0, streams - base) * per_stream")
 
 @dataclass(frozen=True, slots=True)
 class BackupServer:
-    """A machine with its datastore."""
+    """A backup machine with its datastore."""
 
     variant: Variant
     cpu: Cpu
@@ -36,7 +36,7 @@ class BackupServer:
     boots: int
     network: Cabling
     usable: int
-    """Backups that it holds within the fill limit [bytes]."""
+    """Backup capacity within the fill limit [bytes]."""
     cents: int
 
 
@@ -58,7 +58,7 @@ def server_shape(context: Context) -> Shape:
 
 
 def _for_new_switches(need: NetworkNeed, context: Context) -> NetworkNeed:
-    """Return a network with the slowest kind of port that is fast enough, and that cards and whole switches have."""
+    """Return ``need`` with the slowest sufficient port type that cards and a switch's main ports offer."""
     catalogue = context.catalogue
     cards = {(one.ports.gbps, one.ports.connector) for one in catalogue.adapters if one.ports.gbps >= need.gbps}
     switches = sorted((one for one in catalogue.switches if one.role == "ethernet"), key=lambda one: one.cents)
@@ -77,7 +77,7 @@ def cheapest_server(typical_bytes: int, workshop: Workshop, media: Media | None 
     workshop
         Parts and rules.
     media
-        What takes slots, bays and space of it besides.
+        Additional media that occupy slots, bays and datastore space.
     """
     media, context = media or Media(), workshop.context
     rules, wiring = context.rules, workshop.wiring(server_shape(context))
@@ -96,7 +96,8 @@ def cheapest_server(typical_bytes: int, workshop: Workshop, media: Media | None 
             continue
         for drive in workshop.plain_drives:
             bays = variant.bays(drive) - media.bays(drive)
-            # A pool holds less than its drives: where they are too few or too dear, no layout has to be tried.
+            # A pool holds less than its raw size: skip all layouts if even that many drives do not fit or cost too
+            # much.
             least = -(-pool // drive.bytes)
             if least > bays or beaten(variant, least * drive.cents):
                 continue
@@ -114,7 +115,7 @@ def cheapest_server(typical_bytes: int, workshop: Workshop, media: Media | None 
 def around(
     store: Datastore, variant: Variant, processor: Cpu, media: Media, wiring: Wiring, context: Context
 ) -> BackupServer | None:
-    """Return the machine around a datastore, if the platform has the memory and the slots for it."""
+    """Build the server for a datastore; None if the platform lacks the memory or the slots."""
     needed = memory_needed(store.pool).value(context.rules)
     memory = next((one for one in variant.memories if one.bytes >= needed), None)
     sata = sum(number for drive, number in store.parts if wants_controller(StorageKind.ZFS, drive))
@@ -135,7 +136,7 @@ def around(
 
 
 def cores_needed(streams: int | None) -> Amount:
-    """Return the cores for so many simultaneous backups: the recommended ones, and more for each further stream."""
+    """Return the cores for ``streams`` concurrent backups: the recommended base plus more per extra stream."""
     return Amount(
         CORES,
         {"streams": (streams, "streams")},
@@ -146,7 +147,7 @@ def cores_needed(streams: int | None) -> Amount:
 
 
 def memory_needed(pool: int) -> Amount:
-    """Return the memory of a server with a pool of this size [bytes]."""
+    """Return the memory that a server with this pool size needs [bytes]."""
     return Amount(
         MEMORY,
         {"pool": (pool, "bytes"), "tib": (TIB, "")},
@@ -157,6 +158,6 @@ def memory_needed(pool: int) -> Amount:
 
 
 def _full(media: Media, variant: Variant) -> bool:
-    """Whether a platform has no bays for the removable disks."""
+    """Return whether a platform has too few bays for a removable set."""
     removable = media.removable
     return removable is not None and variant.bays(removable.drive) < removable.per_set

@@ -1,4 +1,4 @@
-"""What a datastore holds after a time: what guests have written, what changes, and which backups are kept."""
+"""Long-term datastore usage, estimated from used disk space, change rate and retention."""
 
 from __future__ import annotations
 
@@ -21,9 +21,9 @@ STORED = Formula("ceil(data / compression * (1 / max(1, dedup / domains) + sum(c
 
 
 def gaps_days(keep: Keep, rules: Rulebook) -> tuple[int, ...]:
-    """Return the days between each kept backup and the next older one, with one backup a day for long enough."""
+    """Return the days between consecutive kept backups, in the steady state with one backup a day."""
     year = rules.whole("backup.days_per_year")
-    # Every year after the second is like it: no need to live through them.
+    # Every year after the second is identical, so only two are simulated.
     lived = keep.model_copy(update={"yearly": min(keep.yearly, 2)})
     span = (
         1
@@ -44,9 +44,9 @@ def changed_share(change: Fraction, days: int, spread: Fraction) -> Fraction:
     Parameters
     ----------
     change
-        Share that changes in a day.
+        Share of the data that changes per day.
     days
-        Days between the two.
+        Days between the two backups.
     spread
         0 if the same blocks are written again each day, 1 if each day's changes are independent.
 
@@ -64,18 +64,18 @@ def changed_share(change: Fraction, days: int, spread: Fraction) -> Fraction:
 
 
 def used_bytes(context: Context) -> int:
-    """Return what guests have written on their disks [bytes]: the rest takes no room in a backup."""
+    """Return the used space on the guests' disks [bytes]; unused space takes no room in a backup."""
     disks, share = context.demand.disk_bytes, context.rules("backup.used_share")
     return disks if share == 1 else count(disks * share)
 
 
 def stored(context: Context, ledger: Ledger) -> BackupRange:
-    """Estimate what the datastore holds at the horizon: with little, typical and much change [bytes].
+    """Estimate datastore usage at the planning horizon for low, typical and high change [bytes].
 
     Returns
     -------
     BackupRange
-        The retention with monthly backups makes the range wide; a measured change narrows it.
+        Monthly retention widens the range; a measured change rate narrows it.
     """
     keep, change = context.answers.keep, context.answers.daily_change
     spans = gaps_days(keep, context.rules)

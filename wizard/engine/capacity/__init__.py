@@ -1,1 +1,1 @@
-"""From raw to usable bytes, and what is left after a failure, per storage technology."""
+"""Raw and usable capacity, before and after a failure, for each storage technology."""

@@ -1,4 +1,4 @@
-"""How much data any placement of copies could hold: exact bounds over hosts and sites.
+"""Exact upper bounds on the data that any placement of copies over hosts and sites can hold.
 
 A cluster is a tuple of sites, a site a tuple of hosts, a host a tuple of OSD sizes in bytes. A pool without copies
 per site sees all hosts as one site.
@@ -15,7 +15,7 @@ Site = tuple[Host, ...]
 
 @dataclass(frozen=True, slots=True)
 class Placement:
-    """What a pool keeps of each block: ``copies`` in all, ``per_site`` of them in each site, ``data`` chunks' worth."""
+    """Redundancy of a pool: ``copies`` per block, ``per_site`` of them in each site, ``data`` data chunks."""
 
     copies: int
     per_site: int
@@ -23,20 +23,20 @@ class Placement:
 
     @property
     def sites(self) -> int:
-        """Sites that hold copies of one block."""
+        """Number of sites that hold copies of one block."""
         return self.copies // self.per_site
 
 
 def exact_bound(capacities: Iterable[int | Fraction], copies: int) -> Fraction:
-    """Return the largest amount D with one copy per domain: the sum of min(c, D) reaches copies × D."""
-    common = lcm(*range(1, copies + 1))  # with it, only the least has to be divided
+    """Return the largest D such that sum(min(c, D)) reaches copies × D, with one copy per failure domain."""
+    common = lcm(*range(1, copies + 1))  # with a common denominator only the minimum is divided
     return Fraction(min((rest * (common // left) for rest, left in terms(capacities, copies)), default=0), common)
 
 
 def terms(capacities: Iterable[int | Fraction], copies: int) -> list[tuple[int | Fraction, int]]:
-    """Return, for each number of largest domains left out, what the others hold and the copies left for them.
+    """Return (remaining capacity, remaining copies) for each number of largest domains excluded.
 
-    The least of the quotients is the bound; the list is empty where there are fewer domains than copies.
+    The smallest quotient is the bound. The list is empty if there are fewer domains than copies.
     """
     ordered = sorted(capacities, reverse=True)
     if len(ordered) < copies:
@@ -50,7 +50,7 @@ def terms(capacities: Iterable[int | Fraction], copies: int) -> list[tuple[int |
 
 
 def cluster_bound(sites: Sequence[Site], placement: Placement) -> Fraction:
-    """Return the client data that any placement could hold [bytes, exact]."""
+    """Return the most client data that any placement could hold [bytes, exact]."""
     return _of_totals(_totals(sites), placement)
 
 
@@ -64,14 +64,14 @@ def _totals(sites: Sequence[Site]) -> list[list[int]]:
 
 
 def healing_losses(hosts: int, kept: int, failures: int) -> int:
-    """Return how many of the planned lost hosts of a site heal: as many as leave a host for each copy."""
+    """Return how many planned host failures a site can recover from while keeping a host per copy."""
     return max(0, min(failures, hosts - kept))
 
 
 def after_host_loss(sites: Sequence[Site], placement: Placement, failures: int) -> Fraction | None:
-    """Return the bound after the worst loss of hosts of one site that heals; None where no site has a spare host.
+    """Return the bound after the worst recoverable host loss in one site; None if no site has a spare host.
 
-    Losing the largest hosts of a site is always the worst choice in that site.
+    Within a site, losing the largest hosts is always the worst case.
     """
     totals = _totals(sites)
     worst: Fraction | None = None
@@ -86,9 +86,10 @@ def after_host_loss(sites: Sequence[Site], placement: Placement, failures: int) 
 
 
 def after_osd_loss(sites: Sequence[Site], placement: Placement) -> Fraction:
-    """Return the bound after the worst loss of one OSD: the largest OSD of the host where it hurts most.
+    """Return the bound after the worst single OSD loss: the largest OSD of the most affected host.
 
-    With its only OSD a host is lost: where no other one can take its copies, nothing is made again and nothing filled.
+    Losing a host's only OSD loses the host. If no other host can take its copies, nothing is rebuilt and no other OSD
+    fills up.
     """
     totals = _totals(sites)
     worst: Fraction | None = None

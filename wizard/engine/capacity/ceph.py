@@ -1,4 +1,4 @@
-"""Ceph: from OSDs in hosts and sites to the client data that is safe to promise."""
+"""Ceph capacity: from OSDs in hosts and sites to the client data that can be stored safely."""
 
 from collections.abc import Sequence
 from fractions import Fraction
@@ -23,7 +23,7 @@ def bound(capacities: Sequence[int], copies: int) -> int:
     capacities
         Capacity of each failure domain, shape (domains,) [bytes].
     copies
-        Copies, each in another domain [count].
+        Number of copies, each in a different domain [count].
 
     Raises
     ------
@@ -32,8 +32,9 @@ def bound(capacities: Sequence[int], copies: int) -> int:
 
     Notes
     -----
-    The largest D with sum(min(c, D)) = copies × D or more; its closed form is the least, over the j largest domains
-    left out, of what the others hold divided by the copies left. Hall's condition for one copy per domain.
+    The largest D with sum(min(c, D)) >= copies × D. Its closed form is the minimum, over the j largest domains
+    excluded, of the remaining capacity divided by the remaining copies. This is Hall's condition for one copy per
+    domain.
 
     Examples
     --------
@@ -55,7 +56,7 @@ def bound_erasure(hosts: Sequence[Sequence[int]], data: int, coding: int, chunks
     data, coding
         Chunks of a block [count].
     chunks_per_host
-        Chunks that a host takes, each on another OSD [count]; one unless the CRUSH rule says otherwise.
+        Chunks per host, each on a different OSD [count]; one unless the CRUSH rule specifies otherwise.
 
     Examples
     --------
@@ -78,11 +79,12 @@ def bound_sites(sites: Sequence[Sequence[int]], copies_per_site: int, copies: in
     sites
         Host capacities of each site, shape (sites, hosts of the site) [bytes].
     copies_per_site, copies
-        Copies in each site that holds the block, and in all [count].
+        Copies in each site that holds the block, and in total [count].
 
     Examples
     --------
-    One large host in a site helps nobody: 8 and 24 beside 16 and 16, two copies in each:
+    One large host in a site adds no capacity. Hosts of 8 and 24 in one site, 16 and 16 in the other, two copies in
+    each:
 
     >>> bound_sites([[8, 24], [16, 16]], 2, 4)
     8
@@ -94,7 +96,7 @@ def bound_sites(sites: Sequence[Sequence[int]], copies_per_site: int, copies: in
 def homogeneous(
     hosts: int, osds: int, osd_bytes: int, copies: int, sites: int, rules: Rulebook, failures: int = 1
 ) -> int:
-    """Return the client data that equal hosts promise [bytes]: what :func:`capacity` says of them, for the search.
+    """Return the usable capacity of identical hosts [bytes]; the search's fast path for :func:`ceph_capacity`.
 
     Parameters
     ----------
@@ -139,7 +141,7 @@ def homogeneous(
 
 @lru_cache(maxsize=4096)
 def usable_share(hosts: int, copies: int, sites: int, rules: Rulebook, failures: int) -> Fraction:
-    """Return the share of the raw space that :func:`homogeneous` never goes above, whichever OSDs the hosts have."""
+    """Return an upper bound on :func:`homogeneous_usable_bytes` as a share of raw space, for any OSDs."""
     here, kept = hosts // sites, copies // sites
     if here < kept:
         return Fraction(0)
@@ -154,18 +156,18 @@ def usable_share(hosts: int, copies: int, sites: int, rules: Rulebook, failures:
 
 
 def equal_balanced(ideal: int, osds: int, copies: int, smallest: int, raw: int, rules: Rulebook) -> int:
-    """Return what equal hosts hold: the balancer leaves the smallest OSD a placement group or so above its share."""
+    """Return the capacity of equal hosts, with the smallest OSD about one placement group above its share."""
     groups, deviation = crush.placement_groups(osds, copies, rules), rules.whole("ceph.crush.deviation")
     return int(BALANCED(ideal=ideal, groups=groups, copies=copies, smallest=smallest, deviation=deviation, raw=raw))
 
 
 def capacity(layout: CephLayout, rules: Rulebook) -> CephCapacity:
-    """Return what a Ceph cluster of any shape holds, with what limits it, findings and calculations.
+    """Return the capacity of any Ceph cluster, with its limiting factor, findings and calculations.
 
     Parameters
     ----------
     layout
-        Hosts with OSD sizes [bytes], one pool, and what is lost.
+        Hosts with OSD sizes [bytes], one pool, and the lost hosts and OSDs.
     rules
         Rulebook.
 
@@ -221,12 +223,12 @@ def capacity(layout: CephLayout, rules: Rulebook) -> CephCapacity:
 
 
 def placement_of(layout: CephLayout) -> Placement:
-    """Return what the pool keeps of each block.
+    """Return how the pool places the copies or chunks of each block.
 
     Raises
     ------
     ValueError
-        If the copies do not divide into the sites, or a host names no site where copies per site are asked for.
+        If the copies do not divide into the sites, or copies per site are requested and a host has no site.
     """
     pool = layout.pool
     if isinstance(pool, ErasurePool):
@@ -249,12 +251,12 @@ def placement_of(layout: CephLayout) -> Placement:
 
 
 def clusters(layout: CephLayout) -> tuple[tuple[Site, ...], tuple[tuple[crush.Host, ...], ...]]:
-    """Return the hosts by site as installed, and with what is lost taken out.
+    """Return the hosts by site, both as installed and without the lost hosts and OSDs.
 
     Raises
     ------
     ValueError
-        If two hosts have one name, or something is lost that is not there.
+        If two hosts share a name, or a lost host or OSD does not exist.
     """
     names = [host.name for host in layout.hosts]
     for number, name in enumerate(names):
@@ -298,10 +300,10 @@ def _balanced(
     placement: Placement,
     rules: Rulebook,
 ) -> tuple[int, bool]:
-    """Return what the balancer reaches, and whether by the closed form for equal hosts or by the prediction.
+    """Return the capacity that the balancer reaches, and whether the closed form for equal hosts was used.
 
-    Where the full redundancy cannot be kept, it is what the copies hold that can still be placed: after a loss, and
-    as long as the pool accepts writes with them.
+    If full redundancy cannot be kept after a loss, return the capacity with the copies that can still be placed,
+    provided that the pool accepts writes with them.
     """
     every = [osd for site in sites for host in site for osd in host]
     lost = len(every) < sum(len(host) for site in installed for host in site)
@@ -314,7 +316,7 @@ def _balanced(
 
 
 def _writable(layout: CephLayout, sites: tuple[Site, ...], placement: Placement) -> bool:
-    """Say whether enough copies can be placed for writes; erasure code asks for one chunk above the data, if it can."""
+    """Return whether enough copies can be placed for writes; erasure coding needs data + 1 chunks if it can."""
     placed = sum(sorted((min(len(site), placement.per_site) for site in sites), reverse=True)[: placement.sites])
     pool = layout.pool
     if isinstance(pool, ErasurePool):

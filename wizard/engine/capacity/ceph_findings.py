@@ -1,4 +1,4 @@
-"""What is to be said about the shape of a Ceph cluster."""
+"""Findings about the layout of a Ceph cluster."""
 
 from collections.abc import Iterator
 from fractions import Fraction

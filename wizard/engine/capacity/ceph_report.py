@@ -1,4 +1,4 @@
-"""What is shown with the figures of a Ceph cluster: the limit in words and the calculation."""
+"""Report of a Ceph cluster's capacity: the limiting factor and the calculations."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass
@@ -16,28 +16,28 @@ from wizard.model.text import Text
 
 @dataclass(frozen=True, slots=True)
 class Figures:
-    """Everything that the report of one cluster prints; sizes in bytes."""
+    """Values for the capacity report of one cluster; sizes in bytes."""
 
     layout: CephLayout
     placement: Placement
     sites: tuple[Site, ...]
-    """OSDs that are left, by site and host."""
+    """Remaining OSDs by site and host."""
     raw: int
     left: int
     ideal: int
     balanced: int
     equal: bool
-    """Nothing is lost and all hosts are equal."""
+    """Whether nothing is lost and all hosts are equal."""
     terms: Terms
 
     @property
     def hosts(self) -> int:
-        """Hosts with OSDs that are left."""
+        """Number of hosts that still have OSDs."""
         return sum(len(site) for site in self.sites)
 
 
 def limit(figures: Figures, rules: Rulebook) -> Text:
-    """Return which term limits the promise, in figures."""
+    """Describe the term that limits the usable capacity."""
     placement, counted = figures.placement, figures.terms
     match counted.limit(figures.balanced, rules):
         case "hosts":
@@ -81,7 +81,7 @@ def limit(figures: Figures, rules: Rulebook) -> Text:
 
 
 def calculations(figures: Figures, rules: Rulebook) -> tuple[Calculation, ...]:
-    """Return how raw, nominal, ideal, balanced, nearfull and usable bytes came about."""
+    """Return the calculations of the raw, nominal, ideal, balanced, nearfull and usable bytes."""
     hosts = {"hosts": (_host_sizes(figures), "bytes")}
     raw = calculated("storage.raw", Text("Raw capacity"), "sum(hosts)", "bytes", hosts)
     ideal = _ideal(figures)
@@ -126,7 +126,7 @@ def _host_sizes(figures: Figures) -> list[int]:
 
 
 def _ideal(figures: Figures) -> Calculation:
-    """Write the bound: per site, what the hosts hold without the j largest, by the copies left for them."""
+    """Build the bound's calculation: per site, capacity without the j largest hosts over remaining copies."""
     placement = figures.placement
     inputs: dict[str, tuple[int | Fraction, str]] = {"data": (placement.data, "copies")}
     formula = "0"

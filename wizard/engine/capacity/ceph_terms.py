@@ -1,4 +1,4 @@
-"""The terms of a Ceph promise: what is safe before a failure, after a lost host and after a lost OSD."""
+"""Terms of Ceph's usable capacity: before a failure, after a host loss and after an OSD loss."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -22,11 +22,11 @@ LIMITS = {
     "osd": Formula("backfillfull*heal_osd*after_osd"),
     "host": Formula("backfillfull*heal_host*after_host"),
 }
-"""What may be promised before a failure, and after that of a drive or a host: the least of it is safe."""
+"""Capacity limits before a failure and after a drive or host failure; the smallest one applies."""
 
 
 BALANCED = Formula("ideal*groups*copies*smallest//(groups*copies*smallest+deviation*raw)")
-"""What equal hosts hold before the first OSD is full."""
+"""Capacity of equal hosts until the first OSD is full."""
 
 
 def _least(*names: str) -> Formula:
@@ -38,21 +38,21 @@ USABLE, USABLE_UNHEALED = _least(*LIMITS), _least("nearfull", "balanced", "osd")
 
 @dataclass(frozen=True, slots=True)
 class Terms:
-    """How a cluster counts: bounds in bytes of client data, and the rules for the share that Ceph reaches."""
+    """A cluster's capacity bounds in bytes of client data, and the rules for the share that Ceph reaches."""
 
     counted: str
-    """``unequal`` hosts; equal ones with ``mixed`` OSDs; or ``equal`` in both."""
+    """``unequal`` hosts, equal hosts with ``mixed`` OSDs, or ``equal`` hosts and OSDs."""
     ideal: int
     balance: str
     after_host: int | None
     hosts_lost: int
-    """Hosts that ``after_host`` does without: those of the planned failure that heal."""
+    """Number of lost hosts that ``after_host_loss`` assumes: the recoverable part of the planned failure."""
     heal_host: str
     after_osd: int
     heal_osd: str
 
     def usable(self, balanced: int) -> Amount:
-        """Return the safe data where the first OSD is full at ``balanced`` bytes."""
+        """Return the usable capacity, given that the first OSD is full at ``balanced`` bytes."""
         given = {"ideal": self.ideal, "balanced": balanced, "after_osd": self.after_osd}
         rules = {
             "reserve": "ceph.capacity.bluestore_reserve",
@@ -67,7 +67,7 @@ class Terms:
         return Amount(formula, {name: (size, "bytes") for name, size in given.items()}, **rules)
 
     def limit(self, balanced: int, rules: Rulebook) -> str:
-        """Return which of :data:`LIMITS` the safe data is, or ``hosts`` where there are fewer of them than copies."""
+        """Return the key of the smallest of :data:`LIMIT_FORMULAS`, or ``hosts`` if copies outnumber hosts."""
         if not self.ideal:
             return "hosts"
         inputs = self.usable(balanced).inputs(rules)
@@ -76,7 +76,7 @@ class Terms:
 
 
 def equal_cluster(sites: Sequence[Site], placement: Placement) -> bool:
-    """Say whether all hosts are equal in size, all sites in hosts, and there are enough of both."""
+    """Return whether hosts are equal in size, sites are equal in host count, and there are enough of both."""
     return (
         bool(sites)
         and len(sites) == placement.sites
@@ -87,14 +87,14 @@ def equal_cluster(sites: Sequence[Site], placement: Placement) -> bool:
 
 
 def terms_of(sites: Sequence[Site], placement: Placement, failures: int, rules: Rulebook) -> Terms:
-    """Return how a cluster counts: as equal hosts, or with the poor balance that Ceph reaches on unequal ones.
+    """Return the capacity terms of a cluster, allowing for Ceph's poor balance on unequal hosts.
 
     Parameters
     ----------
     sites
         OSD sizes by site and host [bytes].
     placement
-        Copies in all and in each site.
+        Copies in total and per site.
     failures
         Hosts whose loss is planned for [count].
     rules
@@ -102,8 +102,8 @@ def terms_of(sites: Sequence[Site], placement: Placement, failures: int, rules: 
 
     Notes
     -----
-    An unequal cluster is promised less than the equal one inside it would be: the balancer gives up on it, and only
-    changed CRUSH weights would make it the equal one. So a larger host can lower the promise.
+    An unequal cluster gets less usable capacity than the largest equal cluster it contains: the balancer cannot even it
+    out, and only adjusted CRUSH weights would. A larger host can therefore lower the result.
 
     References
     ----------
@@ -140,7 +140,7 @@ def _terms(sites: Sequence[Site], placement: Placement, counted: str, failures: 
 
 
 def heal_osd_rule(copies_equal_hosts: bool, equal_osds: bool) -> str:
-    """Return the rule for the share that is reached after the loss of one OSD."""
+    """Return the id of the rule for the fill share reached after the loss of one OSD."""
     if copies_equal_hosts:
         return "ceph.heal.osd_copies_equal_hosts"
     return "ceph.heal.osd" if equal_osds else "ceph.heal.osd_mixed"

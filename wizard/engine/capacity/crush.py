@@ -1,11 +1,11 @@
-"""What CRUSH with the upmap balancer holds before its first OSD is full: a prediction by expectation and spread.
+"""Statistical prediction of the capacity of CRUSH with the upmap balancer until the first OSD is full.
 
-CRUSH draws hosts without replacement, by weight, and then one OSD inside each. The number of placement groups on an
-OSD therefore scatters around an expectation, and the upmap balancer moves placement groups from OSDs above their
-share of the weight to OSDs below it. Where every OSD of a host is above its share (a host that is small beside
-another, a site that is small beside the other, copies that have nowhere else to go) nothing can be moved inside it,
-and the scatter stays. The prediction follows these two steps with the mean and the expected extreme of the scatter,
-so that it does not depend on the accident of host numbers.
+CRUSH draws hosts by weight without replacement, then one OSD in each. The number of placement groups on an OSD
+therefore scatters around an expected value, and the upmap balancer moves placement groups from OSDs above their share
+of the weight to OSDs below it. If every OSD of a host is above its share (a relatively small host or site, or copies
+that have no other host to go to), nothing can be moved within that host and the scatter remains. The prediction models
+both steps with the mean and the expected extreme of the scatter, so it does not depend on how the hosts happen to be
+numbered.
 """
 
 from collections import Counter
@@ -23,20 +23,20 @@ _NORMAL = NormalDist()
 
 @dataclass(frozen=True, slots=True)
 class Host:
-    """A host with what is left of it: its weight in the CRUSH map, and the OSDs that are in, in bytes."""
+    """A host's weight in the CRUSH map and the sizes of its OSDs that are ``in`` [bytes]."""
 
     weight: int
     osds: tuple[int, ...]
 
     @property
     def size(self) -> int:
-        """Bytes of the OSDs that are in."""
+        """Total size of the OSDs that are ``in`` [bytes]."""
         return sum(self.osds)
 
 
 @dataclass(frozen=True, slots=True)
 class _Group:
-    """OSDs of one size in hosts of one kind, in placement groups: their share, expectation and what became of it."""
+    """Equal OSDs in equal hosts, with their target, drawn and balanced placement group counts."""
 
     size: int
     number: int
@@ -44,11 +44,11 @@ class _Group:
     drawn: float
     moved: float
     stuck: float
-    """Share of the placement groups on such an OSD that cannot move: the hosts with room hold a copy already."""
+    """Share of an OSD's placement groups that cannot move, because hosts with room already hold a copy."""
     groups: float
 
     def fullest(self, spread: float) -> float:
-        """Return the placement groups of the fullest of these OSDs, ``spread`` deviations above the mean."""
+        """Return the placement group count of the fullest OSD, ``deviations`` above the mean."""
         scatter = spread * sqrt(max(0.0, self.drawn * (1 - self.drawn / self.groups)))
         above = self.drawn - self.share
         if above <= 0:
@@ -57,7 +57,7 @@ class _Group:
 
 
 def placement_groups(osds: int, copies: int, rules: Rulebook) -> int:
-    """Return the placement groups of a pool: a power of two that gives each OSD its number of them, or more.
+    """Return a pool's placement group count: a power of two that gives each OSD at least its target.
 
     Examples
     --------
@@ -79,8 +79,8 @@ def inclusion(weights: Sequence[float], draws: int, budget: int) -> list[float]:
     draws
         Hosts drawn [count].
     budget
-        Largest number of states that are followed exactly; above it the draws are approximated by independent ones
-        with the same expectation.
+        Maximum number of states for the exact calculation; above it the draws are approximated by independent ones with
+        the same expectation.
 
     Notes
     -----
@@ -105,7 +105,7 @@ def inclusion(weights: Sequence[float], draws: int, budget: int) -> list[float]:
 
 
 def _exact(kinds: list[tuple[float, int]], draws: int) -> dict[float, float]:
-    """Follow all ways to draw, by how many hosts of each kind were drawn."""
+    """Return exact inclusion probabilities, tracking how many hosts of each weight have been drawn."""
     total = sum(weight * number for weight, number in kinds)
     states: dict[tuple[int, ...], float] = {(0,) * len(kinds): 1.0}
     for _ in range(draws):
@@ -126,7 +126,7 @@ def _exact(kinds: list[tuple[float, int]], draws: int) -> dict[float, float]:
 
 
 def _independent(kinds: list[tuple[float, int]], draws: int) -> dict[float, float]:
-    """Draw each host by itself, with the common rate that gives the right number of hosts on average."""
+    """Approximate inclusion by independent draws, at the rate that gives ``draws`` hosts on average."""
     low, high = 0.0, 1.0 / min(weight for weight, _ in kinds)
     while sum(number * (1 - exp(-weight * high)) for weight, number in kinds) < draws:
         high *= 2
@@ -139,14 +139,14 @@ def _independent(kinds: list[tuple[float, int]], draws: int) -> dict[float, floa
 
 
 def expected(sites: Sequence[Site], placement: Placement, rules: Rulebook) -> Fraction:
-    """Return what plain CRUSH holds on average, without scatter [bytes].
+    """Return the mean capacity of plain CRUSH, ignoring scatter [bytes].
 
     Parameters
     ----------
     sites
         OSD sizes by site and host [bytes].
     placement
-        Copies in all and in each site.
+        Copies in total and per site.
     rules
         Rulebook.
 
@@ -176,25 +176,24 @@ def predict(sites: Sequence[Sequence[Host]], placement: Placement, erasure: bool
     Parameters
     ----------
     sites
-        Hosts by site, with lost OSDs left out of :attr:`Host.osds` but not of :attr:`Host.weight`.
+        Hosts by site; lost OSDs are excluded from :attr:`CrushHost.osds` but not from :attr:`CrushHost.weight`.
     placement
-        Copies in all and in each site.
+        Copies in total and per site.
     erasure
-        Whether the pool is erasure-coded: then CRUSH tries a host with lost OSDs again before it takes another.
+        Whether the pool is erasure-coded, in which case CRUSH retries a host with lost OSDs before choosing another.
     rules
         Rulebook.
 
     Returns
     -------
     Fraction
-        Zero if nothing is left to hold data. Where there are fewer hosts than copies it is what the copies that can
-        be placed hold.
+        Zero if no OSD remains. With fewer hosts than copies, the capacity with the copies that can be placed.
 
     Notes
     -----
-    Weil et al., "CRUSH", SC 2006; Ceph OSDMap::calc_pg_upmaps. Against placements of Ceph 19.2.3 with many numberings
-    of hosts it is within 1 % of the mean for equal hosts and within a few per cent for others; one numbering of
-    unequal hosts differs from the next by more than that.
+    Weil et al., "CRUSH", SC 2006; Ceph OSDMap::calc_pg_upmaps. Compared with placements of Ceph 19.2.3 over many host
+    numberings, the result is within 1 % of the mean for equal hosts and within a few per cent otherwise; two numberings
+    of the same unequal hosts differ by more than that.
 
     Examples
     --------
@@ -225,7 +224,7 @@ def predict(sites: Sequence[Sequence[Host]], placement: Placement, erasure: bool
 
 
 def _extreme(number: int, rules: Rulebook) -> float:
-    """Return how many deviations the largest of ``number`` normal draws lies above the mean, after Blom."""
+    """Return how many deviations the largest of ``samples`` normal draws lies above the mean, after Blom."""
     offset = float(rules("ceph.crush.blom"))
     return max(0.0, _NORMAL.inv_cdf((number - offset) / (number + 1 - 2 * offset)))
 
@@ -233,7 +232,7 @@ def _extreme(number: int, rules: Rulebook) -> float:
 def _site_groups(
     site: tuple[Host, ...], draws: int, erasure: bool, groups: float, per_byte: float, rules: Rulebook
 ) -> Iterator[_Group]:
-    """Yield the OSDs of a site by size and kind of host, with the placement groups that balancing leaves on them."""
+    """Yield a site's OSD classes, by size and kind of host, with their placement groups after balancing."""
     tries = rules.whole("ceph.crush.leaf_tries") if erasure else 1
     accepted = [host.weight * (1 - (1 - host.size / host.weight) ** tries) if host.weight else 0.0 for host in site]
     drawn = [groups * share for share in inclusion(accepted, draws, rules.whole("ceph.crush.exact_states"))]
@@ -251,10 +250,10 @@ def _site_groups(
 def _balance(
     site: tuple[Host, ...], drawn: list[float], shares: list[float], groups: float, tolerance: float
 ) -> tuple[list[float], float]:
-    """Move placement groups from OSDs above their share to OSDs below, no host taking one group twice.
+    """Move placement groups from OSDs above their share to those below, at most one copy per host.
 
-    Returns what is then on each host, and the part of the groups of a full OSD that could not move. Where a host
-    cannot take its share, because it would need two copies of a group, the rest stays where it is.
+    Return the resulting count per host, and the share of a full OSD's groups that could not move. If a host cannot take
+    its share because it would need two copies of a group, the rest stays in place.
     """
     rooms, excesses, known = [], [], {}
     for host, mean, share in zip(site, drawn, shares, strict=True):
@@ -276,7 +275,7 @@ def _balance(
 
 
 def _room(host: Host, mean: float, share: float, groups: float) -> float:
-    """Return the placement groups that the OSDs of a host lack on average, each scattering around its mean."""
+    """Return the expected placement group deficit of a host's OSDs, each scattering around its mean."""
     room = 0.0
     for osd, number in Counter(host.osds).items():
         expectation, wanted = mean * osd / host.size, share * osd / host.size

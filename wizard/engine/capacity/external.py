@@ -1,4 +1,4 @@
-"""Shared storage: what guests may use of it, and what a volume group must offer to hold them."""
+"""Usable capacity of shared external storage, allowing for the fill limit and snapshots."""
 
 from dataclasses import dataclass
 from fractions import Fraction
@@ -9,12 +9,12 @@ from wizard.model.rulebook import Rulebook
 from wizard.model.text import Text
 
 BLOCK_KINDS = ("iscsi", "fc", "sas")
-"""Kinds that are shared as LVM on a LUN; the others keep files or, with Ceph, objects."""
+"""Kinds that are shared as LVM on a LUN; the others store files or, with Ceph, objects."""
 
 
 @dataclass(frozen=True, slots=True)
 class Shared:
-    """Guest data that a shared storage is planned to hold; sizes in bytes."""
+    """Planned capacity of a shared storage for guest data; sizes in bytes."""
 
     stated_bytes: int
     usable_bytes: int
@@ -23,7 +23,7 @@ class Shared:
 
 
 def share(kind: str, rules: Rulebook) -> Fraction:
-    """Return the share of its size that :func:`usable` plans a storage to hold, for the search."""
+    """Return the usable share of a storage's size; the search's fast path for :func:`shared_storage_capacity`."""
     return rules("lvm.external.fill_limit") / (1 + _full_snapshots(kind, rules, None))
 
 
@@ -41,12 +41,12 @@ def usable(kind: str, stated_bytes: int, rules: Rulebook, snapshots: int | None 
     kind
         ``nfs``, ``cifs``, ``ceph``, or, with LVM on a LUN, ``iscsi``, ``fc`` or ``sas``.
     stated_bytes
-        Usable size that its owner states [bytes].
+        Usable size as stated by the customer [bytes].
     rules
         Rulebook with the fill limit.
     snapshots
-        Snapshots of each disk kept at a time [count]; None takes the rulebook's number. They count on block storage
-        only, where each is a volume of the full size of the disk.
+        Concurrent snapshots per disk [count]; None uses the rulebook's number. They count only on block storage, where
+        each is a volume of the disk's full size.
     other_bytes
         Space that other data takes up [bytes].
 

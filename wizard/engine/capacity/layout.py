@@ -1,4 +1,4 @@
-"""What one concrete storage layout holds: the answer of ``rackwright capacity``."""
+"""Capacity of one concrete storage layout, as reported by ``rackwright capacity``."""
 
 from wizard.engine.capacity import ceph, zfs
 from wizard.model.layout import CephCapacity, CephLayout, ZfsCapacity, ZfsLayout
@@ -6,7 +6,7 @@ from wizard.model.rulebook import Rulebook
 
 
 def answer(layout: CephLayout | ZfsLayout, rules: Rulebook) -> CephCapacity | ZfsCapacity:
-    """Return what a storage layout holds.
+    """Return the capacity of a storage layout.
 
     Parameters
     ----------
@@ -18,7 +18,7 @@ def answer(layout: CephLayout | ZfsLayout, rules: Rulebook) -> CephCapacity | Zf
     Raises
     ------
     InputFault
-        ``field.path: reason`` if the layout contradicts itself or names something that is not there.
+        ``field.path: reason`` if the layout contradicts itself or refers to something that does not exist.
 
     Notes
     -----

@@ -1,4 +1,4 @@
-"""Hardware RAID and LVM-thin: what a RAID set offers, how the installer divides it, and what guests get of it."""
+"""Capacity of hardware RAID with LVM-thin: RAID set size, installer partitioning and space for guests."""
 
 from dataclasses import dataclass
 
@@ -19,14 +19,14 @@ class ThinPool:
     root_bytes: int
     free_bytes: int
     metadata_bytes: int
-    """One of the metadata volumes."""
+    """Size of one metadata volume."""
     pool_bytes: int
     usable_bytes: int
     calculations: tuple[Calculation, ...]
 
 
 def minimum_drives(level: str, rules: Rulebook, groups: int = 2) -> int:
-    """Return the fewest drives of a RAID level [count], hot spares apart.
+    """Return the minimum number of drives for a RAID level, excluding hot spares [count].
 
     Raises
     ------
@@ -49,7 +49,7 @@ def minimum_drives(level: str, rules: Rulebook, groups: int = 2) -> int:
 
 
 def tolerated(level: str, drives: int) -> int:
-    """Return how many drives may fail, whichever they are [count].
+    """Return how many arbitrary drives may fail without loss of data [count].
 
     Examples
     --------
@@ -62,27 +62,27 @@ def tolerated(level: str, drives: int) -> int:
 
 
 def data_drives(level: str, drives: int, groups: int = 2) -> int:
-    """Return the drives' worth of data of a RAID set [count]."""
+    """Return the capacity of a RAID set in units of one drive [count]."""
     parity = {"raid0": 0, "raid1": drives - 1, "raid5": 1, "raid6": 2, "raid50": groups, "raid60": 2 * groups}
     return drives // 2 if level == "raid10" else drives - parity[level]
 
 
 def thin_pool(disk_bytes: int, memory_bytes: int, rules: Rulebook) -> ThinPool:
-    """Return how the Proxmox VE installer divides a disk or RAID set, and what guests get of the thin pool.
+    """Return the Proxmox VE installer's layout of a disk or RAID set, with the thin pool's usable size.
 
     Parameters
     ----------
     disk_bytes
         Size of the disk or RAID set [bytes].
     memory_bytes
-        Memory of the node [bytes]; swap follows it.
+        Memory of the node [bytes]; it determines the swap size.
     rules
-        Rulebook with the sizes of the installer and the fill limit.
+        Rulebook with the installer's sizes and the fill limit.
 
     Raises
     ------
     ValueError
-        If the disk is so small that the installer divides it in another way.
+        If the disk is so small that the installer uses a different layout.
 
     Notes
     -----
@@ -119,7 +119,7 @@ def thin_pool(disk_bytes: int, memory_bytes: int, rules: Rulebook) -> ThinPool:
 
 
 def data_pool(disk_bytes: int, rules: Rulebook) -> ThinPool:
-    """Return a thin pool that has a disk or RAID set of its own, with the metadata that the installer would make.
+    """Return a thin pool on a dedicated disk or RAID set, with the installer's metadata size.
 
     Parameters
     ----------

@@ -1,4 +1,4 @@
-"""ZFS: from the drives of a pool to the guest data that it holds, with the allocation arithmetic of OpenZFS itself."""
+"""ZFS capacity: from a pool's drives to usable guest data, using the allocation arithmetic of OpenZFS."""
 
 from dataclasses import dataclass
 from fractions import Fraction
@@ -15,7 +15,7 @@ from wizard.model.units import KIB, SECTOR_BYTES
 
 @dataclass(frozen=True, slots=True)
 class Pool:
-    """The space of an empty pool, all in bytes unless named otherwise."""
+    """Space accounting of an empty pool; sizes in bytes."""
 
     vdev_bytes: int
     metaslab_bytes: int
@@ -29,7 +29,7 @@ class Pool:
 
 
 def block_bytes(vdev: Vdev, block: int, rules: Rulebook) -> int:
-    """Return what a block occupies on disk, parity and padding included and mirror copies not.
+    """Return the on-disk size of a block, including parity and padding but not mirror copies.
 
     Parameters
     ----------
@@ -65,7 +65,7 @@ def block_bytes(vdev: Vdev, block: int, rules: Rulebook) -> int:
 
 
 def _vdev_bytes(vdev: Vdev, disk_bytes: int, rules: Rulebook) -> int:
-    """Return the space of one vdev: labels off each disk, for dRAID whole rows and whole groups."""
+    """Return the size of one vdev without labels; dRAID is rounded down to whole rows and groups."""
     align = rules.whole("zfs.label_alignment")
     disk = disk_bytes // align * align - rules.whole("zfs.labels")
     if disk <= 0:
@@ -81,7 +81,7 @@ def _vdev_bytes(vdev: Vdev, disk_bytes: int, rules: Rulebook) -> int:
 
 
 def _metaslab_bytes(vdev_bytes: int, rules: Rulebook) -> int:
-    """Return the size of a metaslab: a power of two, about two hundred of them, within bounds."""
+    """Return the metaslab size: a power of two, within bounds, that gives about 200 metaslabs."""
     size = rules.whole("zfs.metaslab.default_bytes")
     fewest, most = rules.whole("zfs.metaslab.min_count"), rules.whole("zfs.metaslab.default_count")
     if vdev_bytes // size < fewest:
@@ -101,7 +101,7 @@ def _power_above(amount: int) -> int:
 
 
 def _metaslab_space(vdev: Vdev, size: int, count: int, rules: Rulebook) -> tuple[int, int]:
-    """Return what the first metaslab and all of them offer: dRAID aligns both ends of each to whole stripes."""
+    """Return the space of the first metaslab and of all; dRAID aligns both ends of each to whole stripes."""
     if vdev.kind != "draid":
         return size if count else 0, size * count
     stripe = (vdev.data + vdev.parity) * rules.whole("zfs.sector")
@@ -116,13 +116,13 @@ def pool(layout: str, disks: int, vdevs: int, disk_bytes: int, rules: Rulebook) 
     Parameters
     ----------
     layout
-        ``mirror``, ``raidz1``, ``raidz2``, ``raidz3`` or ``draid2:8d:24c:2s`` and its like.
+        ``mirror``, ``raidz1``, ``raidz2``, ``raidz3`` or a dRAID layout such as ``draid2:8d:24c:2s``.
     disks
         Disks of one vdev [count].
     vdevs
-        Equal vdevs of the pool [count].
+        Number of identical vdevs in the pool [count].
     disk_bytes
-        Size of the part of each disk that the pool gets [bytes].
+        Size of the pool's partition on each disk [bytes].
     rules
         Rulebook with the constants of OpenZFS.
 
@@ -134,7 +134,7 @@ def pool(layout: str, disks: int, vdevs: int, disk_bytes: int, rules: Rulebook) 
     Notes
     -----
     OpenZFS 2.4: vdev.c ``vdev_metaslab_set_size`` and ``vdev_set_deflate_ratio``, vdev_draid.c ``vdev_draid_open``,
-    spa_misc.c ``spa_get_slop_space``. 119 pools made with OpenZFS 2.4.4 agree to the byte.
+    spa_misc.c ``spa_get_slop_space``. 119 pools created with OpenZFS 2.4.4 agree to the byte.
 
     Examples
     --------
@@ -179,11 +179,11 @@ def usable(
     Raises
     ------
     ValueError
-        If the layout or the number of disks cannot be used.
+        If the layout or the number of disks is invalid.
 
     Examples
     --------
-    Four drives of 3.84 TB in two mirrors show 6.844 TiB; 80 % of what fits in blocks of 16 KiB is promised:
+    Four drives of 3.84 TB in two mirrors show 6.844 TiB; 80 % of the data that fits in 16 KiB blocks is usable:
 
     >>> from wizard.persistence.rulebook import bundled_rulebook
     >>> usable("mirror", 2, 2, 3840755982336, 16, bundled_rulebook())
@@ -216,7 +216,7 @@ def metadata_share(volblocksize_kib: int, rules: Rulebook) -> Fraction:
 
 
 def tolerated(layout: str, disks: int) -> int:
-    """Return how many drives of a pool may fail, wherever they are, without loss of data.
+    """Return how many arbitrary drives of a pool may fail without loss of data.
 
     Examples
     --------
@@ -245,7 +245,7 @@ def minimum_disks(layout: str, rules: Rulebook) -> int:
 
 
 def capacity(layout: ZfsLayout, rules: Rulebook) -> ZfsCapacity:
-    """Return what a ZFS pool holds, with its calculation and what is to be said about it.
+    """Return the capacity of a ZFS pool, with its calculations and findings.
 
     Parameters
     ----------

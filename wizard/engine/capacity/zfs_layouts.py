@@ -1,4 +1,4 @@
-"""The words for a ZFS vdev: mirror, raidz1 to raidz3, and dRAID with its data disks and spares."""
+"""Parser for ZFS vdev layouts: mirror, raidz1 to raidz3, and dRAID with data disks and spares."""
 
 import re
 from dataclasses import dataclass
@@ -24,24 +24,24 @@ class Vdev:
 
     @property
     def tolerated(self) -> int:
-        """Drives that may fail anywhere without loss of data."""
+        """Number of arbitrary drives that may fail without loss of data."""
         return self.disks - 1 if self.kind == "mirror" else self.parity
 
 
 def parse(layout: str, disks: int | None) -> Vdev:
-    """Read a layout.
+    """Parse a vdev layout.
 
     Parameters
     ----------
     layout
-        As ``zpool create`` spells it.
+        Layout in the syntax of ``zpool create``.
     disks
-        Disks of one vdev [count]; None where a dRAID layout names its children itself.
+        Disks of one vdev [count]; None if a dRAID layout specifies its number of children.
 
     Raises
     ------
     InputFault
-        ``layout: …`` or ``disks: …`` if the words or the numbers cannot be used.
+        ``layout: …`` or ``disks: …`` if the syntax or the numbers are invalid.
 
     Examples
     --------
@@ -68,7 +68,7 @@ def parse(layout: str, disks: int | None) -> Vdev:
 
 
 def _draid(layout: str, parity: int, options: str, disks: int | None) -> Vdev:
-    """Read the options of dRAID: data disks of a stripe, children, distributed spares."""
+    """Parse the dRAID options: data disks per stripe, children and distributed spares."""
     numbers = {option[-1]: int(option[:-1]) for option in options.split(":") if option}
     if len(numbers) != options.count(":"):
         raise InputFault(Text("layout: {layout} specifies an option twice", layout=layout))

@@ -1,4 +1,4 @@
-"""What is shown with the figures of a ZFS pool: the limit in words, findings, and the calculation."""
+"""Report of a ZFS pool's capacity: the limiting factor, findings and calculations."""
 
 from collections.abc import Iterator
 from dataclasses import dataclass
@@ -13,13 +13,13 @@ from wizard.model.text import Text
 from wizard.model.units import KIB, SECTOR_BYTES
 
 ZVOL = Formula("floor(pool*block*sector/(block_on_disk*visible_per_sector)/(1+metadata))")
-"""Guest data in a pool: a block takes more on disk than it holds, and metadata on top."""
+"""Guest data that fits in a pool, allowing for per-block allocation overhead and metadata."""
 USABLE = Formula("floor(zvol*fill)")
 
 
 @dataclass(frozen=True, slots=True)
 class Figures:
-    """Everything that the report of one pool prints; sizes in bytes."""
+    """Values for the capacity report of one pool; sizes in bytes."""
 
     vdev: Vdev
     vdevs: int
@@ -46,7 +46,7 @@ class Figures:
 
     @property
     def ideal(self) -> Fraction:
-        """The same without padding."""
+        """Efficiency without padding."""
         if self.vdev.kind == "mirror":
             return self.efficiency
         working = Fraction(self.vdev.disks - self.vdev.spares, self.vdev.disks)
@@ -54,7 +54,7 @@ class Figures:
 
 
 def limit(figures: Figures, rules: Rulebook) -> Text:
-    """Return what keeps the usable capacity below the raw one, in figures."""
+    """Describe why the usable capacity is below the raw capacity."""
     if figures.efficiency < figures.ideal:
         return Text(
             "a {block:size} block occupies {disk:size} with parity and padding, and the pool is filled to "
@@ -71,7 +71,7 @@ def limit(figures: Figures, rules: Rulebook) -> Text:
 
 
 def findings(figures: Figures, rules: Rulebook) -> tuple[Finding, ...]:
-    """Return what is to be said about the layout."""
+    """Return the findings for the layout."""
     return tuple(Finding(level, rule, text, rules[rule].source) for level, rule, text in _remarks(figures, rules))
 
 
@@ -158,7 +158,7 @@ def _draid_remarks(vdev: Vdev, rules: Rulebook) -> Iterator[tuple[Level, str, Te
 
 
 def calculations(figures: Figures, rules: Rulebook) -> tuple[Calculation, ...]:
-    """Return how raw, pool, zvol and usable bytes came about."""
+    """Return the calculations of the raw, pool, zvol and usable bytes."""
     vdev = figures.vdev
     fill = rules("zfs.fill_limit")
     pool = recorded(

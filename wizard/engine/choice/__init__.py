@@ -1,1 +1,1 @@
-"""The cheapest design of a topology: which parts are tried, in which order, and why others fall out."""
+"""Search for the cheapest design of a topology: candidate parts, search order and exclusion reasons."""

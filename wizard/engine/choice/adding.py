@@ -1,6 +1,7 @@
-"""The cheapest parts that, added to sold nodes, carry a later demand: the search, with nothing left to exchange.
+"""Search for the cheapest parts to add to sold nodes for a later demand, without replacing any.
 
-Nodes stay equal. They keep platform, processors, modules, drives, controller, cards and switches, and get more of them.
+Nodes stay identical. They keep their platform, processors, modules, drives, controller, cards and switches, and only
+get more of the same.
 """
 
 from __future__ import annotations
@@ -27,21 +28,22 @@ _NETWORK = Text("the network would need different cards or switches")
 
 
 def added(sold: Candidate, shapes: Sequence[Shape], workshop: Workshop) -> Candidate | Text:
-    """Find the cheapest candidate that has the parts of a sold one.
+    """Find the cheapest candidate that contains all parts of a sold one.
 
     Parameters
     ----------
     sold
-        What is there.
+        The installed design.
     shapes
-        At least one, by rising node count, none with fewer nodes than were sold.
+        At least one shape, by ascending node count, none with fewer nodes than were sold.
     workshop
         Parts, rules and the later demand.
 
     Returns
     -------
     Candidate or Text
-        Its ``cents`` are those of everything that was ever bought for it. Or why even the most nodes do not suffice.
+        The candidate, whose ``cents`` include all earlier purchases, or the reason why even the maximum node count is
+        not enough.
     """
     best: Candidate | None = None
     why = _NETWORK
@@ -57,7 +59,7 @@ def added(sold: Candidate, shapes: Sequence[Shape], workshop: Workshop) -> Candi
 
 
 def _ways(sold: Candidate, plain: Shape, workshop: Workshop) -> Iterator[Candidate | Text]:
-    """Yield for each set of drives the cheapest candidate of a shape, or what stands against it."""
+    """Yield, for each drive set, the cheapest candidate of a shape or the reason why there is none."""
     context = workshop.context
     shape = rebuild.in_time(plain, context)
     if shape is None:
@@ -108,7 +110,7 @@ def _network(sold: Candidate, shape: Shape, option: StorageOption, workshop: Wor
 
 
 def _network_cents(sold: Candidate, network: Cabling, workshop: Workshop) -> int:
-    """Return the price of a network with the sold cables that it leaves over: nobody takes them back [cents]."""
+    """Return the price of a network plus the sold cables it leaves unused, which are not refunded [cents]."""
     had, has = (Counter({one.part: one.count for one in each.cables}) for each in (sold.network, network))
     parts = workshop.context.catalogue.parts
     return network.cents + sum(number * parts[part].cents for part, number in (had - has).items())

@@ -1,8 +1,8 @@
-"""The cheapest design of a topology, exactly.
+"""Exact search for the cheapest design of a topology.
 
-Price adds up and the constraints couple through few variables, so the optimum is found by elimination: for a node
-count the drives decide what the host keeps of memory and threads; that decides the least memory and cores; each of
-these then has a cheapest part. A candidate counts only after the real guests were placed.
+Prices are additive and the constraints are coupled through few variables, so the optimum is found by elimination. For a
+node count, the drives determine the memory and threads reserved for the host; these determine the minimum memory and
+cores, each of which has a cheapest part. A candidate is accepted only after the actual guests have been placed.
 """
 
 from __future__ import annotations
@@ -31,7 +31,7 @@ from wizard.model.catalogue import Cpu
 
 @dataclass(frozen=True, slots=True)
 class Found:
-    """The cheapest candidate, if any; how many were judged; the guest that found no place, if that stood in the way."""
+    """The cheapest candidate, if any, the number evaluated, and the guest that could not be placed, if any."""
 
     candidate: Candidate | None
     judged: int
@@ -56,16 +56,16 @@ def cheapest(shapes: Iterable[Shape], workshop: Workshop, once_cents: int = 0) -
     Parameters
     ----------
     shapes
-        By rising node count.
+        Shapes by ascending node count.
     workshop
         Parts, demand and rules.
     once_cents
-        Price of what every shape needs besides, such as a tie-breaker [cents]; it does not change the choice.
+        Price of the extras that every shape needs, such as a tie-breaker [cents]; it does not affect the choice.
 
     Returns
     -------
     Found
-        Of equally cheap designs the one with fewer nodes, then the one whose platform comes first.
+        Ties go to the design with fewer nodes, then to the platform that comes first.
     """
     state = _State()
     context = workshop.context
@@ -94,7 +94,7 @@ def cheapest(shapes: Iterable[Shape], workshop: Workshop, once_cents: int = 0) -
 
 
 def qdevice_cents(context: Context) -> int:
-    """Return the price of a machine for the QDevice and its cable, if the customer has none [cents]."""
+    """Return the price of a QDevice host and its cable, or 0 if the customer has one [cents]."""
     if context.answers.quorum_host or not context.catalogue.quorum_hosts:
         return 0
     cable = quorum_cable(context)
@@ -102,7 +102,7 @@ def qdevice_cents(context: Context) -> int:
 
 
 def _floors(shape: Shape, need: NodeNeed, workshop: Workshop) -> list[int]:
-    """Return for each platform the least price of a node that meets the need, without drives and cards [cents]."""
+    """Return, per platform, the lowest price of a node that meets the need, without drives and cards [cents]."""
     memory = need.memory + storage_floor.least_reserve(shape, workshop.context)
     return [variant.cents_with(need.cores, memory) for variant in workshop.compute]
 
@@ -119,7 +119,7 @@ def _search_shape(
     if not choices:
         return
     faster: Shape | None = None
-    # What can be cheapest comes first: the sooner a good design is known, the less is left to look at.
+    # Try the potentially cheapest platforms first: an early good design prunes more of the search.
     cheap_first = sorted(zip(floors, workshop.compute, strict=True), key=lambda pair: pair[0])
     for floor, variant in with_checkpoints(cheap_first):
         for option in choices:
@@ -139,7 +139,7 @@ def _search_shape(
 
 
 def fits(variant: Variant, option: StorageOption) -> bool:
-    """Whether a platform has the bays, ports and lanes for a set of drives."""
+    """Return whether a platform has the bays, ports and lanes for a set of drives."""
     if "compute" not in variant.platform.roles and not option.hard_disks:
         return False
     if not variant.holds(option.bays) or option.onboard > variant.platform.sata_ports:
@@ -169,7 +169,7 @@ def _complete(
     workshop: Workshop,
     state: _State,
 ) -> None:
-    """Add processors and memory in the order of their price until the guests fit, or it costs more than the best."""
+    """Try processors and memory by ascending price until the guests fit or the best price is exceeded."""
     for cents, cpu, memory in _pairs(shape, need, variant, option, fixed, state):
         if not state.beats(cents, shape.nodes):
             return
@@ -186,7 +186,7 @@ def _complete(
 def _pairs(
     shape: Shape, need: NodeNeed, variant: Variant, option: StorageOption, fixed: int, state: _State
 ) -> Iterator[tuple[int, Cpu, MemorySet]]:
-    """Yield processors with memory that meet the sums, cheapest first."""
+    """Yield the processor and memory combinations that meet the node's totals, cheapest first."""
     enough = [one for one in variant.memories if option.guest_memory(one.bytes) >= need.memory]
     cpus = [cpu for cpu in variant.cpus if serves(cpu, variant.sockets, need, option)]
     state.judged += len(enough) * len(cpus)
@@ -210,14 +210,14 @@ def _pairs(
 
 
 def serves(cpu: Cpu, sockets: int, need: NodeNeed, option: StorageOption) -> bool:
-    """Whether the processors of a node leave its guests the cores that they need."""
+    """Return whether a node's processors leave enough cores and threads for its guests."""
     return cpu.threads * sockets >= need.threads and option.guest_cores(cpu, sockets) >= need.cores
 
 
 def unplaced(candidate: Candidate, workshop: Workshop) -> Unplaced | None:
-    """Place all guests on all nodes, and the surviving ones on the nodes that are left; return who found no place.
+    """Place all guests on all nodes and HA guests on the surviving nodes; return a guest that does not fit.
 
-    Where everyone survives, a place on the nodes that are left is one on all nodes too: they come first.
+    The surviving nodes are tried first: if all guests have HA, that placement also proves the one on all nodes.
     """
     shape, memory = candidate.shape, candidate.guest_memory
     vcpus = candidate.guest_cores * workshop.context.demand.vcpus_per_core

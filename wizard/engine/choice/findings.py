@@ -1,4 +1,4 @@
-"""What has to be checked of the chosen parts, because their catalogue does not say it."""
+"""Findings about the chosen parts: unspecified catalogue data, power supplies and room for expansion."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ if TYPE_CHECKING:
 
 
 def chassis(candidate: Candidate, extras: Extras, context: Context) -> Iterator[Finding]:
-    """Name what a chassis may not carry: the heat of a processor, or cards in slots that one processor leaves dead."""
+    """Warn if the catalogue omits the chassis's CPU cooling limit or its slots with a single processor."""
     variant, cpu = candidate.variant, candidate.cpu
     platform = Text("{name:part}", name=called(variant.platform))
     if variant.platform.maximum_cpu_watts is None:
@@ -42,7 +42,7 @@ def chassis(candidate: Candidate, extras: Extras, context: Context) -> Iterator[
 
 
 def supplies(candidate: Candidate, extras: Extras, context: Context) -> Iterator[Finding]:
-    """Name the smallest power supplies of which one carries a node."""
+    """Report the smallest power supply size that can power a node alone."""
     watts = drawn(candidate).value(context.rules)
     size = min((one for one in candidate.variant.platform.supply_watts if one >= watts), default=None)
     text = Text("A node draws up to {watts} W: order it with two power supplies of at least {size} W each.")
@@ -54,7 +54,7 @@ def supplies(candidate: Candidate, extras: Extras, context: Context) -> Iterator
 
 
 def room(candidate: Candidate, extras: Extras, context: Context) -> Iterator[Finding]:
-    """Say, where the demand grows, what can be added to the machines; or that they are full, and what follows."""
+    """If growth is planned, report the free memory slots and bays, or how to expand without them."""
     if context.answers.growth:
         for text in (_slots(candidate, context), _bays(candidate, context)):
             if text is not None:
@@ -62,7 +62,7 @@ def room(candidate: Candidate, extras: Extras, context: Context) -> Iterator[Fin
 
 
 def _last_node(candidate: Candidate, context: Context) -> bool:
-    """Whether the project, the topology or the ports of a storage system allow no further node."""
+    """Return whether the project, the topology or a storage system's ports rule out another node."""
     shape, array = candidate.shape, candidate.array
     if array is not None and array.part.ports.medium != "ethernet" and shape.nodes >= array.part.ports.count:
         return True
@@ -113,7 +113,7 @@ def _bays(candidate: Candidate, context: Context) -> Text | None:
 
 
 def efficiency_cores(cpu: str, share: Fraction, context: Context) -> Finding:
-    """Return the warning on a processor whose cores count as a share of one."""
+    """Return the warning for a processor whose cores each count as a fraction of a full core."""
     text = Text(
         "Each {cpu} core counts as {share:percent} of a two-thread core: it suits many small VMs, but not databases."
     )
@@ -121,7 +121,7 @@ def efficiency_cores(cpu: str, share: Fraction, context: Context) -> Finding:
 
 
 def processors(candidate: Candidate, extras: Extras, context: Context) -> Iterator[Finding]:
-    """Say what cores without a second thread are worth."""
+    """Warn about processors whose cores have no second thread."""
     cpu = candidate.cpu
     if cpu.core_share != 1:
         yield efficiency_cores(cpu.name, cpu.core_share, context)

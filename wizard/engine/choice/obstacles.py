@@ -1,4 +1,4 @@
-"""Why no design of a topology was found, in figures."""
+"""Reasons, with figures, why the search found no design for a topology."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ from wizard.model.units import count, whole
 
 
 def too_slow(shapes: Sequence[Shape], context: Context) -> Reason:
-    """Return the reason where no node count restarts the guests in time: the quickest takes so long."""
+    """Return the reason, with the shortest restart time, when no node count restarts the guests in time."""
     quickest = min(restart_minutes(shape, context).value(context.rules) for shape in shapes)
     return context.reason(
         "recovery.release_s",
@@ -33,12 +33,12 @@ def too_slow(shapes: Sequence[Shape], context: Context) -> Reason:
 
 
 def why_not(found: Found, last: Shape, workshop: Workshop) -> Reason:
-    """Return the reason why the catalogue gives no design, from the largest shape that was tried.
+    """Return the reason why the catalogue yields no design, based on the largest shape tried.
 
     Parameters
     ----------
     found
-        What the search reports.
+        Result of the search.
     last
         Largest shape.
     workshop
@@ -71,7 +71,7 @@ def why_not(found: Found, last: Shape, workshop: Workshop) -> Reason:
 
 
 def _no_machine(last: Shape, context: Context) -> Text:
-    """Return what a node needs that no machine has all of; many operations take drives that the data do not."""
+    """Describe the node requirements that no machine meets together; high IOPS can add drives."""
     need = node_need(last, context.demand)
     text = Text(
         "Each node needs cores ({cores}), memory ({memory:size}) and drives ({data:size}) for VMs, plus network ports "

@@ -1,4 +1,4 @@
-"""Choices that a project pins: the rest is sized around them, and an impossible one says why in figures."""
+"""Choices pinned by a project: the rest is sized around them, and impossible pins get a reason."""
 
 from __future__ import annotations
 
@@ -23,12 +23,12 @@ from wizard.model.text import Text
 
 
 def refuse_unknown(preferences: Preferences, catalogue: Catalogue) -> None:
-    """Refuse pinned parts that the catalogue does not have.
+    """Reject pinned parts that are not in the catalogue.
 
     Raises
     ------
     InputFault
-        With the field's path, and the nearest id that is known.
+        With the field's path and the closest known id.
     """
     known: Mapping[str, tuple[Text, Sequence[Part]]] = {
         "platform": (Text("platform"), catalogue.platforms),
@@ -54,12 +54,12 @@ def refuse_unknown(preferences: Preferences, catalogue: Catalogue) -> None:
 
 
 def against(kind: Kind, context: Context) -> tuple[Reason, ...]:
-    """Return what speaks against a topology because of the pinned node count or copies.
+    """Return the reasons why the pinned node count or copies exclude a topology.
 
     Parameters
     ----------
     kind
-        A topology that the requirements themselves allow.
+        A topology that the requirements alone allow.
     context
         Answers with the pins.
     """
@@ -88,7 +88,7 @@ def _with_nodes(shapes: Iterable[Shape], context: Context) -> Iterator[Shape]:
 
 
 def _keeps_copies(shape: Shape) -> bool:
-    """Whether the copies of a shape can be chosen: a stretch cluster has two per site, a single node one."""
+    """Return whether a shape's copies can be pinned; stretch clusters and single nodes have a fixed number."""
     return shape.storage in (StorageKind.CEPH, StorageKind.ZFS) and shape.sites == 1 and shape.nodes > 1
 
 
@@ -159,7 +159,7 @@ def _too_few_nodes(every: Sequence[Shape], context: Context) -> Reason | None:
 
 
 def obstacle(last: Shape, workshop: Workshop) -> Reason | None:
-    """Return the reason why pinned parts give no design, or nothing if the pins are not what stands in the way.
+    """Return the reason why the pinned parts yield no design, or None if the pins are not the cause.
 
     Parameters
     ----------
@@ -216,7 +216,7 @@ def _no_socket(cpu: Cpu, context: Context) -> Reason:
 
 
 def _no_node(platform: Platform, context: Context) -> Reason:
-    """Say why a platform carries no guests, whatever is put into it."""
+    """Return the reason why a platform cannot host guests in any configuration."""
     if "compute" not in platform.roles:
         text = Text("{platform} is built for hard disks; these VMs need flash storage.", platform=platform.name)
     else:
@@ -246,7 +246,7 @@ def _unfit(drive: Drive, context: Context) -> Reason | None:
 
 
 def _too_few_bays(last: Shape, workshop: Workshop) -> Reason | None:
-    """Return the reason where the largest shape needs more drives in a node than the platforms have bays for."""
+    """Return a reason if the largest shape needs more drives per node than any platform has bays."""
     context = workshop.context
     found = [
         max(((pool.drives - variant.bays(pool.drive), pool, variant) for pool in option.pools), key=itemgetter(0))
@@ -277,7 +277,7 @@ def _bays(last: Shape, pool: Pool, variant: Variant, context: Context) -> Reason
 
 
 def _any_number(shape: Shape, context: Context) -> list[StorageOption]:
-    """Return the sets of drives that would serve if nodes had bays without end; none if even many do not serve."""
+    """Return the drive sets that would suffice with unlimited bays; empty if even the search limit fails."""
     most, limit = most_drives(context.catalogue), context.rules("choice.bays_imagined")
     while most <= limit:
         found = storage.options(shape, context, most)

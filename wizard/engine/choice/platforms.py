@@ -1,4 +1,4 @@
-"""Which processors and memory of a catalogue go with which platform: sorted once, for every search."""
+"""Compatible processors and memory for each platform of a catalogue, sorted once for all searches."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ NEVER = sys.maxsize
 
 @dataclass(frozen=True, slots=True)
 class Wanted:
-    """What machines are for, and which parts the project insists on."""
+    """The role of the machines to build, and the parts that the project pins."""
 
     roles: tuple[str, ...]
     product: str
@@ -31,15 +31,15 @@ class Wanted:
     cpu_vendor: str | None = None
     cpu: str | None = None
     room: bool = False
-    """Whether slots and bays are left free where that costs little.
+    """Whether to leave slots and bays free if that costs little.
 
-    Parts are compared for this, never designs: what may be chosen is the same for any demand, so more never costs less.
+    This compares parts, never designs. The choices are the same for any demand, so more demand never costs less.
     """
 
 
 @dataclass(frozen=True, slots=True)
 class Variant:
-    """A platform with a number of sockets filled, and what fits it, cheapest first."""
+    """A platform with a number of populated sockets and its compatible parts, cheapest first."""
 
     platform: Platform
     sockets: int
@@ -48,31 +48,31 @@ class Variant:
     lanes: int
     subscription: Subscription
     cents: int
-    """Price of one node before processors, memory, drives and cards; with its subscriptions."""
+    """Price of one node with subscriptions, without processors, memory, drives and cards."""
     most_cores: tuple[int, ...]
     most_memory: tuple[int, ...]
-    """Most cores of a processor, and most memory [bytes], up to each place in the order of prices."""
+    """Running maxima of cores per processor and of memory [bytes], in price order."""
     pcie_slots: int
     ocp_slots: int
-    """Slots that its processors open."""
+    """Slots that are usable with this number of processors."""
     bay_counts: Counter[BayKind]
     """Bays by form and interface."""
     most_drives: int
-    """Bays that a new design may fill."""
+    """Number of bays that a new design may fill."""
 
     @property
     def least_cents(self) -> int:
-        """Price of the cheapest node that can be made of it without drives and cards."""
+        """Price of the cheapest node on this variant, without drives and cards."""
         return self.cents + self.sockets * self.cpus[0].cents + self.memories[0].cents
 
     def bays(self, drive: Drive) -> int:
-        """Return the bays that take a drive."""
+        """Return the number of bays that accept a drive."""
         return self.bay_counts[drive.form, drive.interface]
 
     def holds(self, wanted: Mapping[BayKind, int], *, trays: bool = True) -> bool:
-        """Whether there are bays for so many drives of each form and interface; a bay may take several interfaces.
+        """Return whether there are bays for these drive counts; a bay may accept several interfaces.
 
-        With ``trays`` a bay for 3.5in takes a 2.5in drive too.
+        With ``trays``, a 3.5in bay also accepts a 2.5in drive.
         """
         if len(wanted) == 1 and all(number <= self.bay_counts[kind] for kind, number in wanted.items()):
             return True
@@ -83,7 +83,7 @@ class Variant:
         )
 
     def _room(self, kinds: tuple[BayKind, ...], trays: bool) -> int:
-        """Return the bays that take a drive of any of these kinds."""
+        """Return the number of bays that accept a drive of any of these kinds."""
         return sum(
             bay.count
             for bay in self.platform.bays
@@ -94,7 +94,10 @@ class Variant:
         )
 
     def cents_with(self, cores: int, memory: int) -> int:
-        """Return the least price of a node with so many cores and bytes, without drives and cards; or :data:`NEVER`."""
+        """Return the lowest price of a node with these cores and memory [bytes], without drives and cards.
+
+        Return :data:`INFEASIBLE_CENTS` if no such node can be built.
+        """
         cpu = bisect_left(self.most_cores, -(-cores // self.sockets))
         module = bisect_left(self.most_memory, memory)
         if cpu == len(self.cpus) or module == len(self.memories):
@@ -103,7 +106,7 @@ class Variant:
 
 
 def variants(catalogue: Catalogue, rules: Rulebook, wanted: Wanted) -> tuple[Variant, ...]:
-    """Return what machines of a role can be made of, cheapest first."""
+    """Return the platform variants that match ``criteria``, cheapest first."""
     found = list(_variants(catalogue, rules, wanted))
     if wanted.room:
         free, dearer = count(rules("expansion.free_bays")), 1 + rules("expansion.room_share")
@@ -119,7 +122,7 @@ def variants(catalogue: Catalogue, rules: Rulebook, wanted: Wanted) -> tuple[Var
 
 
 def _roomier(other: Variant, one: Variant, bays: int) -> bool:
-    """Whether a machine takes whatever another one does, and has so many bays more."""
+    """Return whether ``other`` accepts every part that ``variant`` does and has ``extra_bays`` more bays."""
     new, old = other.platform, one.platform
     return (
         other.most_drives >= one.most_drives + bays
@@ -166,7 +169,7 @@ def _variants(catalogue: Catalogue, rules: Rulebook, wanted: Wanted) -> Iterator
 
 
 def _open(every: int, of_one: int | None, sockets: int) -> int:
-    """Return the slots that so many processors open: all, where nobody has said what a single one does."""
+    """Return the slots usable with ``sockets`` processors; all if the single-CPU count is unspecified."""
     return every if of_one is None or sockets > 1 else of_one
 
 
@@ -191,9 +194,9 @@ def _fitting(platform: Platform, sockets: int, cpus: Iterable[Cpu], wanted: Want
 
 
 def _useful(cpus: Iterable[Cpu]) -> tuple[Cpu, ...]:
-    """Leave out processors that another one beats or equals in price and in everything the search asks for."""
+    """Drop processors that another one equals or beats in price and in every searched property."""
     kept: list[Cpu] = []
-    # Whatever beats a processor stands before it; being beaten is handed on, so that the kept ones suffice.
+    # A dominating processor sorts first, and dominance is transitive, so comparing with the kept ones is enough.
     for cpu in sorted(cpus, key=lambda one: (one.cents, -one.full_cores, -one.threads, -one.maximum_memory, one.id)):
         if not any(
             other.full_cores >= cpu.full_cores

@@ -1,4 +1,4 @@
-"""Verdicts and the order of the sized topologies: the cheapest that meets every hard requirement and the budget."""
+"""Verdicts and ranking of sized topologies; the cheapest that meets all requirements and the budget wins."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from wizard.model.text import Text
 
 
 def judge(topology: Topology, design: Design, candidates: int) -> JudgedTopology:
-    """Give a sized topology its verdict, whatever the budget is: a design with a blocker is not offered."""
+    """Return the verdict on a sized topology, ignoring the budget; a blocker excludes the design."""
     blockers = [finding for finding in design.findings if finding.level is Level.BLOCKER]
     if blockers:
         reasons = tuple(Reason(finding.rule, finding.text, finding.source) for finding in blockers)
@@ -23,16 +23,16 @@ def judge(topology: Topology, design: Design, candidates: int) -> JudgedTopology
 
 
 Total = Callable[[Design], Decimal]
-"""What is paid for a design in all."""
+"""Returns the total price of a design."""
 
 
 def parts_alone(design: Design) -> Decimal:
-    """Return what a design costs where nothing else is offered with it."""
+    """Return the net price of a design without any other offer positions."""
     return design.price.total_net
 
 
 def paid_from(judged: JudgedTopology, budget: Decimal | None, total: Total = parts_alone) -> JudgedTopology:
-    """Return the verdict with a budget: a design that costs more says by how much."""
+    """Return the verdict under a budget, with the shortfall if the design exceeds it."""
     if judged.design is None or budget is None:
         return judged
     missing = total(judged.design) - budget
@@ -43,7 +43,7 @@ def paid_from(judged: JudgedTopology, budget: Decimal | None, total: Total = par
 
 
 def rank(judged: Iterable[JudgedTopology]) -> tuple[JudgedTopology, ...]:
-    """Number the sized topologies by price; the order of the list stays."""
+    """Assign ranks to the sized topologies by price, keeping the order of the list."""
     judged = tuple(judged)
     sized = sorted((one for one in judged if one.design is not None), key=_price)
     place = {one.id: number for number, one in enumerate(sized, start=1)}
@@ -51,7 +51,7 @@ def rank(judged: Iterable[JudgedTopology]) -> tuple[JudgedTopology, ...]:
 
 
 def explained(judged: Iterable[JudgedTopology], answers: Answers) -> tuple[JudgedTopology, ...]:
-    """Say of each ranked topology what it costs more than the cheapest."""
+    """Add to each ranked topology how much more it costs than the cheapest."""
     judged = tuple(judged)
     least = min((_price(one)[0] for one in judged if one.design is not None), default=Decimal(0))
     return tuple(one if one.design is None else replace(one, ranking=_why(one, least, answers)) for one in judged)
@@ -64,7 +64,7 @@ def _price(one: JudgedTopology) -> tuple[Decimal, int]:
 
 
 def _by_hand(one: JudgedTopology, answers: Answers) -> bool:
-    """Whether a site's loss, which has to be survived, is so only by restoring its guests at another one."""
+    """Return whether a required site loss is survived only by restoring the guests at another site."""
     return answers.survive_site_loss and one.design is not None and not one.design.recovery.site_loss_survived
 
 
@@ -82,10 +82,10 @@ def _why(one: JudgedTopology, least: Decimal, answers: Answers) -> Text:
 
 
 def recommend(judged: tuple[JudgedTopology, ...], answers: Answers) -> tuple[Topology | None, Text]:
-    """Return the recommended topology and why.
+    """Return the recommended topology and the reason.
 
-    The topology that the project names, if it can be sized; else the cheapest within the budget; else the cheapest
-    that meets the requirements, with the amount that is missing; else none.
+    In order of preference: the pinned topology, if it can be sized; the cheapest within the budget; the cheapest that
+    meets the requirements, with its shortfall; None.
     """
     sized = sorted((one for one in judged if one.design is not None), key=lambda one: one.rank or 0)
     pinned = next((one for one in sized if one.id is answers.pinned), None)
@@ -112,7 +112,7 @@ def recommend(judged: tuple[JudgedTopology, ...], answers: Answers) -> tuple[Top
 
 
 def _cheapest(sized: list[JudgedTopology], answers: Answers) -> tuple[Topology | None, Text]:
-    """Return the first of the ranked topologies, the cheapest that meets the requirements, and why; else none."""
+    """Return the top-ranked topology, or None if there is none, and the reason."""
     if not sized:
         return None, Text("No topology meets every requirement; the reasons show which requirement each one fails.")
     first, fitting = sized[0], [one for one in sized if one.verdict is Verdict.FITS]
@@ -129,7 +129,7 @@ def _for_first(first: JudgedTopology, fitting: list[JudgedTopology], answers: An
         if answers.budget_net is None:
             return Text("The only topology that meets every requirement.")
         return Text("The only topology that meets every requirement within budget.")
-    if _price(first)[0] > min(_price(one)[0] for one in fitting):  # prices of positions were set by hand
+    if _price(first)[0] > min(_price(one)[0] for one in fitting):  # position prices were overridden manually
         return Text("One of {n} topologies that meet every requirement.", n=len(fitting))
     if answers.budget_net is None:
         return Text("The cheapest of {n} topologies that meet every requirement.", n=len(fitting))

@@ -1,4 +1,4 @@
-"""What follows from a catalogue and a rulebook alone: kept from one assessment to the next, as both never change."""
+"""Cache of results that depend only on an immutable catalogue and rulebook, shared between assessments."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ from wizard.model.rulebook import Rulebook
 
 
 class Stock:
-    """Machines, cards, switches and networks that were asked for before: the same question, the same answer."""
+    """Cached platform variants, cards, switches and networks for one catalogue and rulebook."""
 
     def __init__(self, catalogue: Catalogue, rules: Rulebook) -> None:
         self.catalogue, self.rules = catalogue, rules
@@ -26,19 +26,19 @@ class Stock:
         self._wiring = lru_cache(maxsize=4096)(self._wire)
         self._variants = lru_cache(maxsize=256)(self._sorted)
         self.priced = lru_cache(maxsize=4)(self._priced)
-        """The catalogue with other net prices, in the order of its lists."""
+        """Returns the catalogue with other net prices, given in the order of its lists."""
         self.useful = lru_cache(maxsize=16)(partial(useful, catalogue))
-        """The catalogue without parts that others beat, but for those that are wanted by their ids."""
+        """Returns the catalogue without dominated parts, except those with the given ids."""
 
     @cached_property
     def texts(self) -> tuple[str, str]:
-        """Catalogue and rules as they are written into a fingerprint."""
+        """The catalogue and the rules, serialised for the fingerprint."""
         rules = {id: str(rule.value) for id, rule in self.rules.items()}
         return as_json(_told(self.catalogue)), as_json(rules)
 
     @cached_property
     def plain_drives(self) -> tuple[Drive, ...]:
-        """The cheapest drives of each kind and size, cheapest first: what backups need, whatever else they do."""
+        """The cheapest drive of each kind and size, cheapest first; other properties do not matter for backups."""
         found: dict[tuple[object, ...], Drive] = {}
         for drive in sorted(self.catalogue.drives, key=lambda one: (one.cents, one.id)):
             found.setdefault((drive.kind, drive.form, drive.bytes, drive.power_loss_protection), drive)
@@ -52,14 +52,14 @@ class Stock:
         return self.catalogue.replaced({name: tuple(part.at(next(prices)) for part in parts) for name, parts in lists})
 
     def variants(self, wanted: Wanted) -> tuple[Variant, ...]:
-        """Return what machines of a role can be made of, cheapest first."""
+        """Return the platform variants that match ``criteria``, cheapest first."""
         return self._variants(wanted)
 
     def _sorted(self, wanted: Wanted) -> tuple[Variant, ...]:
         return variants(self.catalogue, self.rules, wanted)
 
     def wiring(self, shape: Shape, existing_gbps: int) -> Wiring:
-        """Return the networks of a shape, beside switches of the customer with such a speed."""
+        """Return the cabling planner for a shape, given the speed of the customer's switches."""
         return self._wiring(shape, existing_gbps)
 
     def _wire(self, shape: Shape, existing_gbps: int) -> Wiring:
@@ -67,10 +67,10 @@ class Stock:
 
 
 def _told(catalogue: Catalogue) -> dict[str, Any]:
-    """Return what customers may know of a catalogue: who has its fingerprint can try out what he guesses."""
+    """Return the catalogue data that customers may know, since a fingerprint lets them test guesses."""
     told = catalogue.model_dump(mode="json")
     if not catalogue.indicative:
-        told["label"] = ""  # the name of a price list is often that of who sells
+        told["label"] = ""  # a price list is often named after its supplier
         for name, parts in catalogue.groups.items():
             for part, written in zip(parts, told[name], strict=True):
                 written["price"] |= dict.fromkeys(("source", "list_net", "discount_percent", "purchase_net"))
@@ -80,7 +80,7 @@ def _told(catalogue: Catalogue) -> dict[str, Any]:
 
 
 def as_json(value: object) -> str:
-    """Return the one way to write a value: the same value is always the same text."""
+    """Serialise a value as canonical JSON, so that equal values give the same text."""
     return json.dumps(value, sort_keys=True, ensure_ascii=True, separators=(",", ":"))
 
 
@@ -88,7 +88,7 @@ _stocks: list[Stock] = []
 
 
 def stock_of(catalogue: Catalogue, rules: Rulebook) -> Stock:
-    """Return the stock of this very catalogue and rulebook; comparing their contents would cost more than it saves."""
+    """Return the cache for this catalogue and rulebook, matched by identity because comparison is too slow."""
     for stock in tuple(_stocks):
         if stock.catalogue is catalogue and stock.rules is rules:
             return stock

@@ -1,4 +1,4 @@
-"""Power supplies of a node: of the two, one alone has to carry everything in it."""
+"""Power supply sizing: each of a node's two supplies must power it alone."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ DRAWN = Formula("ceil(tdp * cpu_share + board * board_share + parts)")
 
 
 def drawn(candidate: Candidate) -> Amount:
-    """Return what the parts of one node draw at most, behind the power supply [watts]."""
+    """Return the maximum power that one node's parts draw from the power supply [watts]."""
     option, variant = candidate.storage, candidate.variant
     parts: list[tuple[Part | None, int]] = [
         (candidate.memory.module, candidate.memory.count),
@@ -29,6 +29,6 @@ def drawn(candidate: Candidate) -> Amount:
 
 
 def supplied(candidate: Candidate, rules: Rulebook) -> bool:
-    """Whether the platform can be had with a supply that carries the node, or its catalogue does not say."""
+    """Return whether the platform offers a supply that can power the node, or lists no supplies."""
     offered = candidate.variant.platform.supply_watts
     return not offered or drawn(candidate).value(rules) <= max(offered)

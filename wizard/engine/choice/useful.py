@@ -1,7 +1,7 @@
-"""Parts that another one beats in every respect: no cheapest design needs them, so the search need not look at them.
+"""Removal of dominated parts, which no cheapest design needs, before the search.
 
-A price list of a partner has many makers for the same thing. Two parts are compared where whatever decides which other
-parts they go with is equal; then one is left out if another costs no more and gives no less.
+A partner's price list has equivalent parts from many makers. Two parts are compared only if all properties that
+determine compatibility are equal. One is dropped if the other costs no more and performs no worse.
 """
 
 from __future__ import annotations
@@ -27,7 +27,7 @@ from wizard.model.catalogue import (
 )
 
 Respects = Callable[[Any], tuple[tuple[object, ...], tuple[float, ...]]]
-"""What has to be equal for a comparison, and what is better the more there is of it."""
+"""Returns the properties that must be equal for a comparison, and the scores for which higher is better."""
 
 
 def _cpu(one: Cpu) -> tuple[tuple[object, ...], tuple[float, ...]]:
@@ -37,7 +37,7 @@ def _cpu(one: Cpu) -> tuple[tuple[object, ...], tuple[float, ...]]:
 
 def _drive(one: Drive) -> tuple[tuple[object, ...], tuple[float, ...]]:
     rates = one.read_iops, one.write_iops, one.read_mb_s, one.write_mb_s, one.dwpd
-    # What is not known limits nothing, so it is neither more nor less than what is.
+    # An unknown rate imposes no limit, so it is not comparable with a known one.
     known = tuple(rate is None for rate in rates)
     gives = one.power_loss_protection, *(0 if rate is None else rate for rate in rates)
     return (one.kind, one.form, one.bytes, known), tuple(map(float, gives))
@@ -76,14 +76,14 @@ _RESPECTS: Mapping[type[Part], Respects] = {
 
 
 def useful(catalogue: Catalogue, wanted: frozenset[str]) -> Catalogue:
-    """Return a catalogue without the parts that others beat; those that are ``wanted`` by their ids stay."""
+    """Return the catalogue without dominated parts, except those in ``keep_ids``."""
     groups = {name: tuple(_unbeaten(parts, wanted)) for name, parts in catalogue.groups.items()}
     changed = any(len(groups[name]) < len(parts) for name, parts in catalogue.groups.items())
     return catalogue.replaced(groups) if changed else catalogue
 
 
 def _unbeaten(parts: Iterable[Part], wanted: frozenset[str]) -> Iterator[Part]:
-    """Yield parts in their order: of equal ones the cheapest, then the one that the search would have taken."""
+    """Yield the undominated parts in their original order; ties go to the cheapest, then the lowest id."""
     parts = tuple(parts)
     kept: dict[tuple[object, ...], list[tuple[float, ...]]] = {}
     beaten: set[str] = set()

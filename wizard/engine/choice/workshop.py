@@ -1,4 +1,4 @@
-"""What one assessment looks up again and again: parts, the guests to place, the networks of shapes."""
+"""Per-assessment cache of parts, guest placements and cablings."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ from wizard.model.units import whole
 
 
 class Workshop:
-    """It only remembers; it decides nothing."""
+    """Platforms, placements and cablings cached for one assessment."""
 
     def __init__(self, context: Context) -> None:
         self.context = context
@@ -33,7 +33,7 @@ class Workshop:
 
     @cached_property
     def compute(self) -> tuple[Variant, ...]:
-        """What a node for the guests can be made of: with data for hard disks also of what is built for these."""
+        """Platform variants for compute nodes, including backup platforms if some data suits hard disks."""
         asked = self.context.answers
         roles = ("compute",) if self.context.demand.disk is None else ("compute", "backup")
         room = bool(asked.growth and asked.years)
@@ -43,26 +43,26 @@ class Workshop:
 
     @cached_property
     def arrays(self) -> tuple[Filled, ...]:
-        """New storage systems that serve the guests."""
+        """New storage systems that meet the guests' demand."""
         return cheapest_arrays(self.context)
 
     def array(self, shape: Shape) -> Filled | None:
-        """Return the storage system that is bought for a shape."""
+        """Return the new storage system of a shape, if it has one."""
         return None if shape.array is None else next(one for one in self.arrays if one.part.id == shape.array)
 
     @cached_property
     def backup(self) -> tuple[Variant, ...]:
-        """What a backup server can be made of."""
+        """Platform variants for a backup server."""
         return self._variants(("backup",), "pbs")
 
     @property
     def plain_drives(self) -> tuple[Drive, ...]:
-        """Drives for backups: see :attr:`Stock.plain_drives`."""
+        """Drives for backups; see :attr:`CatalogueCache.backup_drives`."""
         return self._stock.plain_drives
 
     @cached_property
     def witness(self) -> tuple[Variant, ...]:
-        """What a tie-breaker can be made of: the processor that is pinned for the guests is not for it."""
+        """Platform variants for a tie-breaker; a processor pinned for the guests does not apply."""
         asked = self.context.answers
         platform = asked.platform if asked.cpu is None else None
         return self._variants(("compute",), "pve", platform=platform, cpu_vendor=asked.cpu_vendor)
@@ -77,11 +77,11 @@ class Workshop:
         return self._stock.variants(Wanted(roles, product, answers.subscription, answers.subscription_years, **asked))
 
     def roomiest_cabling(self, shape: Shape) -> Cabling | None:
-        """Return the cheapest networks of a shape, as if each node had the slots of the roomiest platform."""
+        """Return the cheapest cabling of a shape, assuming the most slots that any platform has."""
         return self.wiring(shape).cheapest(*self._most_slots)
 
     def wiring(self, shape: Shape) -> Wiring:
-        """Return the networks of a shape, whatever slots its nodes have."""
+        """Return the cabling planner for a shape, which is independent of the nodes' slots."""
         networks = _networks_key(shape)
         if networks not in self._wirings:
             self._wirings[networks] = self._stock.wiring(shape, whole(self.context.answers.switch_gbps))
@@ -89,10 +89,10 @@ class Workshop:
 
 
 def _networks_key(shape: Shape) -> tuple[object, ...]:
-    """What the networks of a shape depend on."""
+    """Return the properties of a shape that determine its cabling."""
     return shape.topology, shape.nodes, shape.array, tuple((one.name, one.gbps, one.servers) for one in shape.networks)
 
 
 def cheapest_subscription(context: Context, product: str, sockets: int = 1) -> Subscription | None:
-    """Return the smallest key of the chosen level that covers the sockets of a machine."""
+    """Return the cheapest subscription of the chosen level that covers the sockets of a machine."""
     return smallest_key(context.catalogue, product, context.answers.subscription, sockets)

@@ -1,1 +1,1 @@
-"""Cores and memory of the nodes, and a place for every guest when some of them fail."""
+"""Node cores and memory, and guest placement before and after node failures."""

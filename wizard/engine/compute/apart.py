@@ -1,4 +1,4 @@
-"""Guests that must not share a node: how many nodes they need at least."""
+"""Anti-affinity: the minimum node count for guests that must not share a node."""
 
 from __future__ import annotations
 
@@ -17,14 +17,14 @@ NODES = Formula("max(ceil(guests / per_node), ceil(surviving / per_node) + failu
 
 @dataclass(frozen=True, slots=True)
 class Label:
-    """Guests of one label: all of them, and those that HA restarts after a failure."""
+    """Guests with one anti-affinity label: their total, and how many HA restarts after a failure."""
 
     name: str
     guests: int
     surviving: int
 
     def nodes(self, failures: int) -> Amount:
-        """Return the fewest nodes: one for each guest, and for each that survives one after the failures."""
+        """Return the minimum node count: one per guest, and one per HA guest after the failures."""
         given = {
             "guests": (self.guests, "guests"),
             "surviving": (self.surviving, "guests"),
@@ -34,7 +34,7 @@ class Label:
 
 
 def labels(context: Context) -> tuple[Label, ...]:
-    """Return the labels of a project, in the order in which they appear."""
+    """Return the anti-affinity groups of a project in order of appearance."""
     guests: dict[str, int] = {}
     surviving: dict[str, int] = {}
     for one in context.demand.classes:
@@ -59,7 +59,7 @@ def kept_apart(shapes: Sequence[Shape], context: Context) -> list[Shape]:
 
 
 def too_close(shapes: Sequence[Shape], context: Context) -> Reason:
-    """Return why none of the shapes, the largest last, has enough nodes for the guests that stay apart."""
+    """Return the reason why no shape has enough nodes for anti-affinity; the largest shape comes last."""
     largest = shapes[-1]
     needed, worst = max(
         ((label.nodes(largest.failures).value(context.rules), label) for label in labels(context)),
@@ -80,7 +80,7 @@ def too_close(shapes: Sequence[Shape], context: Context) -> Reason:
 
 
 def apart_figures(shape: Shape, context: Context, ledger: Ledger) -> None:
-    """Note how many nodes each label needs."""
+    """Record the node count that each anti-affinity group needs."""
     for number, label in enumerate(labels(context), start=1):
         ledger.amount(
             f"compute.apart_nodes.{number}",

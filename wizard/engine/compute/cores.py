@@ -1,4 +1,4 @@
-"""Cores of a node: what the host keeps for itself, what each node must give to guests."""
+"""Node CPU sizing: threads reserved for the host and cores required for guests."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from wizard.model.catalogue import Drive
 
 @dataclass(frozen=True, slots=True)
 class NodeNeed:
-    """What each compute node must give to guests: cores, memory [bytes], and threads for the largest guest."""
+    """Guest resources required of each compute node: cores, memory [bytes] and the largest guest's threads."""
 
     cores: int
     memory: int
@@ -25,19 +25,19 @@ MEMORY = Formula("max(ceil(surviving / survivors), ceil(all_guests / nodes), lar
 
 
 def node_need(shape: Shape, demand: Demand) -> NodeNeed:
-    """Return what one node must give so that the sums fit, before and after the planned failure.
+    """Return the resources per node that cover the total demand, before and after the planned failure.
 
     Parameters
     ----------
     shape
         Node count and planned failures.
     demand
-        Sums at the horizon.
+        Totals at the planning horizon.
 
     Returns
     -------
     NodeNeed
-        Necessary, not sufficient: the placement proves it with the real guests.
+        Necessary but not sufficient: only placing the actual guests proves that they fit.
 
     References
     ----------
@@ -69,7 +69,7 @@ GUEST_CORES = Formula("floor((threads - reserved) * cores / threads)")
 
 
 def reserved_threads(storage: StorageKind, drives: Sequence[tuple[Drive, int]]) -> Amount:
-    """Return the threads of a node that its host keeps.
+    """Return the threads of a node that are reserved for the host.
 
     References
     ----------
@@ -82,7 +82,7 @@ def reserved_threads(storage: StorageKind, drives: Sequence[tuple[Drive, int]]) 
     given = {"osds": (number, "drives")}
     if not others:
         return Amount(RESERVED_CEPH, given, osd_threads=f"host.osd_threads_{osd_kind(drive)}", **rules)
-    ((other, more),) = others  # flash beside hard disks
+    ((other, more),) = others  # flash and hard disks in one node
     rules |= {
         "osd_threads": f"host.osd_threads_{osd_kind(drive)}",
         "disk_threads": f"host.osd_threads_{osd_kind(other)}",
@@ -91,5 +91,5 @@ def reserved_threads(storage: StorageKind, drives: Sequence[tuple[Drive, int]]) 
 
 
 def osd_kind(drive: Drive) -> str:
-    """Return the word that the rules on OSDs have for a drive."""
+    """Return the drive kind as it is spelled in the ids of the OSD rules."""
     return {"nvme": "nvme", "sata-ssd": "sata", "hdd": "hdd"}[drive.kind]

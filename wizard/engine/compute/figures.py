@@ -17,13 +17,13 @@ from wizard.model.text import Text
 
 ALL_PLACED = Text("every guest placed")
 HA_PLACED = Text("every guest with HA placed")
-"""The others stay down with their node, or give way on those that are left."""
+"""Guests without HA stay down with their node, or are stopped to free room on the surviving nodes."""
 
 
 def compute_figures(candidate: Candidate, left: Unplaced | None, context: Context, ledger: Ledger) -> Compute:
-    """Return what all nodes give to guests, what the guests need, and whether each of them has a place.
+    """Return the available and required cores and memory, and whether every guest can be placed.
 
-    ``left`` is the first guest that has none after the planned failure.
+    ``unplaced_guest`` is the first guest that does not fit after the planned failure.
     """
     shape = candidate.shape
     demand = context.demand
@@ -62,7 +62,7 @@ def compute_figures(candidate: Candidate, left: Unplaced | None, context: Contex
 
 
 def _after(*, planned: bool) -> tuple[Text, Text, Text, Text]:
-    """Name cores and memory after a failure, given and needed: where none is planned for, the names say so."""
+    """Return the titles for available and required cores and memory after a planned or unplanned failure."""
     if planned:
         return (
             Text("Cores for VMs after the planned failure"),

@@ -1,4 +1,4 @@
-"""What has to be said about guests that stay, wait, or must not meet."""
+"""Findings about guests that cannot migrate, have no HA or need anti-affinity."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ if TYPE_CHECKING:
 
 
 def guests(candidate: Candidate, extras: Extras, context: Context) -> Iterator[Finding]:
-    """Name the guests that behave in another way when a node fails or is left."""
+    """Report guests that need special handling when a node fails or is evacuated."""
     yield from _smaller(context)
     classes = context.demand.classes
     if candidate.shape.nodes == 1:
@@ -63,7 +63,7 @@ def guests(candidate: Candidate, extras: Extras, context: Context) -> Iterator[F
 
 
 def _smaller(context: Context) -> Iterator[Finding]:
-    """Say what sizing by use asks for: guests with less memory, and a measurement that can be relied on."""
+    """Warn that sizing by usage requires smaller guest memory and a long enough measurement."""
     use = measured_use(context.answers.groups)
     if context.answers.reserve_percent is None or use is None:
         return
@@ -96,7 +96,7 @@ def _apart(candidate: Candidate, context: Context) -> Iterator[Finding]:
 
 
 def _give_way(candidate: Candidate, context: Context) -> Iterator[Finding]:
-    """Guests without HA go on running on the nodes that are left, and take room there."""
+    """Warn if guests without HA, which keep running on surviving nodes, may have to be stopped for room."""
     left = candidate.shape.survivors * candidate.guest_memory
     if candidate.shape.failures and context.demand.memory_bytes > left:
         text = Text(

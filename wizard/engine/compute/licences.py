@@ -1,6 +1,6 @@
-"""Licences of Windows Server, which follow the cores: by host, or by guest.
+"""Core-based Windows Server licences, per host or per guest.
 
-A licence by host belongs to the machine. Where guests move, each node is counted with all that it may ever carry.
+A host licence is tied to the machine. If guests can move, each node is counted with all that it may ever run.
 """
 
 from __future__ import annotations
@@ -34,7 +34,7 @@ def _windows(context: Context) -> list[GuestGroup]:
 
 
 def _by_host(candidate: Candidate, context: Context) -> tuple[Amount, Amount]:
-    """Return the cores that Datacenter and Standard are needed for, on all nodes."""
+    """Return the cores to license on all nodes for Datacenter and for Standard."""
     shape = candidate.shape
     machine = {
         "nodes": (shape.nodes, "nodes"),
@@ -50,7 +50,7 @@ def _by_host(candidate: Candidate, context: Context) -> tuple[Amount, Amount]:
 
 
 def licence_figures(candidate: Candidate, context: Context, ledger: Ledger) -> None:
-    """Keep how the licences by host come about."""
+    """Record the calculations of the host licences."""
     if _windows(context):
         datacenter, standard = _by_host(candidate, context)
         title = Text("Cores to license for Windows Server Datacenter")
@@ -60,7 +60,7 @@ def licence_figures(candidate: Candidate, context: Context, ledger: Ledger) -> N
 
 
 def licences(candidate: Candidate, extras: Extras, context: Context) -> Iterator[Finding]:
-    """Say how many licences the Windows guests need on this design; none of them is in the bill."""
+    """Report the licences that the Windows guests need on this design; none is on the bill."""
     groups = _windows(context)
     if not groups:
         return

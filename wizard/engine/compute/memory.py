@@ -1,4 +1,4 @@
-"""Memory of a node: what the host keeps for itself, and which modules give a size."""
+"""Node memory sizing: the host's reserve and the possible module configurations."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from wizard.model.units import TB, TIB, count
 
 @dataclass(frozen=True, slots=True)
 class MemorySet:
-    """Equal modules of one node, spread evenly over the channels of its sockets."""
+    """Identical memory modules of one node, spread evenly over the channels of its sockets."""
 
     module: MemoryModule
     count: int
@@ -32,16 +32,16 @@ GUEST_MEMORY = Formula("memory - reserved")
 
 
 def reserved_memory(storage: StorageKind, drives: int, raw_bytes: int, pool_bytes: int, memory: int) -> Amount:
-    """Return what a node's host keeps of its memory [bytes].
+    """Return the memory of a node that is reserved for the host [bytes].
 
     Parameters
     ----------
     storage
-        What the node stores its guests on.
+        Storage kind of the guests' disks.
     drives
-        Guest drives of the node.
+        Number of guest drives in the node.
     raw_bytes
-        Size of all of them [bytes].
+        Total size of these drives [bytes].
     pool_bytes
         Size of the node's ZFS pools [bytes]; 0 without one.
     memory
@@ -77,7 +77,7 @@ def reserved_memory(storage: StorageKind, drives: int, raw_bytes: int, pool_byte
 
 @dataclass(frozen=True, slots=True)
 class Reserve:
-    """What the host keeps of any memory [bytes]: ``least`` of a small one, and with a ZFS pool more of a larger one."""
+    """Host memory reserve [bytes]: ``min_bytes``, or with a ZFS pool more as the node's memory grows."""
 
     least: int
     pool: int
@@ -90,7 +90,7 @@ class Reserve:
 
 @lru_cache(maxsize=4096)
 def reserve(storage: StorageKind, drives: int, raw_bytes: int, pool_bytes: int, rules: Rulebook) -> Reserve:
-    """Return what :func:`reserved_memory` gives for nodes that differ in their memory alone."""
+    """Return :func:`reserved_memory` as a function of the node's memory size alone."""
     return Reserve(reserved_memory(storage, drives, raw_bytes, pool_bytes, 0).value(rules), pool_bytes, rules)
 
 
@@ -102,11 +102,11 @@ def _reserved_with_pool(pool_bytes: int, memory: int, rules: Rulebook) -> int:
 def memory_sets(
     platform: Platform, sockets: int, catalogue: Catalogue, rules: Rulebook, *, room: bool = False
 ) -> tuple[MemorySet, ...]:
-    """Return the evenly populated memory sets of a platform, the cheaper of two equally large ones, by price.
+    """Return a platform's evenly populated memory sets by price, keeping the cheapest of each size.
 
-    Every socket gets the same number of equal modules; a number that divides the channels, one per channel first, and
-    not fewer than the rule's share of the channels; then two per channel where there are slots. With ``room`` a set
-    that more modules can be added to is taken as long as it costs little more.
+    Every socket gets the same number of identical modules. With up to one per channel, that number divides the channel
+    count and is at least the rule's share of it; two per channel are used if there are enough slots. With
+    ``leave_room``, an expandable set is preferred if it costs little more.
     """
     dearer = 1 + rules("expansion.room_share")
     best: dict[int, tuple[tuple[int | Fraction, bool], MemorySet]] = {}
@@ -122,7 +122,7 @@ def memory_sets(
 def filled_further(
     sold: MemorySet, platform: Platform, sockets: int, cpu: Cpu, rules: Rulebook
 ) -> tuple[MemorySet, ...]:
-    """Return a memory set, and the evenly populated ones that more of its modules make of it, by size."""
+    """Return a memory set and the evenly populated sets reachable by adding the same module, by size."""
     sets = _sets_of(sold.module, platform, sockets, rules)
     return sold, *(one for one in sets if sold.bytes < one.bytes <= cpu.maximum_memory * sockets)
 

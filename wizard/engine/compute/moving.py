@@ -1,4 +1,4 @@
-"""What stands against moving guests as they are, each with its remedy."""
+"""Obstacles to migrating guests unchanged, each with its remedy."""
 
 from __future__ import annotations
 
@@ -61,7 +61,7 @@ _SAID: Mapping[ObstacleKind, tuple[Level, Text]] = {
 
 
 def moving(context: Context) -> Iterator[Finding]:
-    """Say what to do before guests are moved, once for the whole project."""
+    """Report the preparations that guest migration needs, once for the whole project."""
     for obstacle in context.answers.obstacles:
         level, text = _SAID[obstacle.kind]
         said = text.filled(names=_named(obstacle.guests, context), limit=context.rules("moving.large_disks"))
@@ -69,7 +69,7 @@ def moving(context: Context) -> Iterator[Finding]:
 
 
 def _named(names: Sequence[str], context: Context) -> Text:
-    """Name the guests that have to be looked at, as many as a sentence carries."""
+    """List the affected guests, truncated to the number that the rulebook allows."""
     most = context.rules.whole("moving.named")
     first = ", ".join(name or "?" for name in names[:most])
     if len(names) <= most:

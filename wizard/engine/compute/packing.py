@@ -1,7 +1,7 @@
-"""Whether guests can be packed into equal nodes at all: a complete search for where the quick ways give up.
+"""Exhaustive bin packing of guests on identical nodes, for cases where the heuristics fail.
 
-Few different sizes and tight nodes are what the quick ways fail on, and what this search is good at: what a node
-leaves empty may not be more than all nodes together can spare, which leaves few ways to fill one.
+The heuristics fail on few distinct sizes and tight nodes, which suits this search: the space left on one node cannot
+exceed the total slack, so there are few ways to fill it.
 """
 
 from __future__ import annotations
@@ -12,12 +12,12 @@ from dataclasses import dataclass
 from wizard.checkpoint import checkpoint
 
 Counts = tuple[int, ...]
-"""How many guests of each size."""
+"""Number of guests of each size."""
 
 
 @dataclass(slots=True)
 class _Steps:
-    """Steps that are left before the search gives up."""
+    """Remaining steps before the search gives up."""
 
     left: int
 
@@ -27,28 +27,28 @@ class _Steps:
 
 
 def packs(guests: Sequence[tuple[int, int, int]], nodes: int, memory: int, vcpus: int, steps: int) -> bool:
-    """Return whether a way to pack all guests was found.
+    """Return whether a packing of all guests was found.
 
-    Half of the steps goes to nodes that are filled as all are on average, half to those with the most of what is most:
-    what one of them misses for long, the other tends to find at once.
+    Half of the steps go to filling each node like the average node, and half to filling it with the dominant size
+    first. One strategy tends to find quickly the packings that the other misses.
 
     Parameters
     ----------
     guests
-        Number, memory [bytes] and vCPUs of equal guests, shape (sizes, 3); a size stands once.
+        Count, memory [bytes] and vCPUs of identical guests, shape (sizes, 3); each size appears once.
     nodes, memory, vcpus
-        Equal nodes and what each gives to guests.
+        Number of identical nodes, and the memory and vCPUs that each provides to guests.
     steps
-        Ways to fill a node that are tried before the search gives up.
+        Maximum number of node fillings to try before giving up.
 
     Returns
     -------
     bool
-        True is a proof. False is one too, unless the steps were used up.
+        True is a proof. False is a proof unless the steps ran out.
 
     Examples
     --------
-    Six nodes of 686: ten of 52 and four of 38 in each leave no room for two of 21, other ways do.
+    Six nodes of 686: ten of 52 and four of 38 in each leave no room for two of 21, but other packings do.
 
     >>> packs([(60, 52, 0), (24, 38, 0), (2, 21, 0)], 6, 686, 1, 10_000)
     True
@@ -62,7 +62,7 @@ def _search(
     guests: Sequence[tuple[int, int, int]], nodes: int, memory: int, vcpus: int, count: _Steps, average: bool
 ) -> bool:
     def weight(one: tuple[int, int, int]) -> tuple[int, int]:
-        """Share of a node, by one guest or by all that are equal."""
+        """Return the share of a node used by one guest, or by all guests of its size."""
         number, size, width = one
         return (1 if average else number) * (size * vcpus + width * memory), size
 
@@ -96,7 +96,7 @@ def _fillings(
     steps: _Steps,
     average: bool,
 ) -> Iterator[Counts]:
-    """Yield the ways to fill one of so many nodes: those near the average first, or with most of the first size."""
+    """Yield the ways to fill one of ``nodes`` nodes: nearest the average first, or most of the first size."""
     behind = [(0, 0)]
     for number, (size, width) in zip(reversed(left), reversed(sizes), strict=True):
         behind.append((behind[-1][0] + number * size, behind[-1][1] + number * width))
@@ -104,7 +104,7 @@ def _fillings(
     spare = nodes * memory - behind[0][0], nodes * vcpus - behind[0][1]
     if min(spare) < 0:
         return
-    # What stays free here, even if all smaller guests came, may not be more than all nodes can spare.
+    # The space left on this node, even with all smaller guests added, must not exceed the total slack.
     todo: list[tuple[Counts, int, int]] = [((), memory, vcpus)]
     while todo:
         taken, room, threads = todo.pop()
@@ -119,7 +119,7 @@ def _fillings(
         size, width = sizes[place]
         most = min(left[place], room // size if size else left[place], threads // width if width else left[place])
         numbers: Iterable[int] = range(most + 1)
-        if average:  # the last one is looked at first
+        if average:  # the last entry is popped first
             mean = left[place]
             numbers = sorted(numbers, key=lambda number: -abs(number * nodes - mean))
         todo += [((*taken, number), room - number * size, threads - number * width) for number in numbers]

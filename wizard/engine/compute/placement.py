@@ -1,4 +1,4 @@
-"""Proof that the real guests fit on what is left, not just that the sums do."""
+"""Guest placement: proves that the individual guests fit on the nodes, not just their totals."""
 
 from __future__ import annotations
 
@@ -13,12 +13,12 @@ from wizard.engine.compute.packing import packs
 from wizard.engine.demand.horizon import GuestClass
 
 Piece = tuple[int, int, int, str, int | None]
-"""Equal guests: number, memory [bytes], vCPUs · scale, name of one, and the label that keeps them apart."""
+"""Identical guests: count, memory [bytes], vCPUs · scale, one guest's name, and anti-affinity label."""
 
 
 @dataclass(frozen=True, slots=True)
 class Unplaced:
-    """The first guest that found no node."""
+    """The first guest that fits on no node."""
 
     name: str
     memory_bytes: int
@@ -27,9 +27,9 @@ class Unplaced:
 
 @dataclass(frozen=True, slots=True)
 class Crowd:
-    """Guests to place, equal ones together: ``(number, memory [bytes], vCPUs · scale, name of one of them)``.
+    """Guests to place, grouped by size: ``(count, memory [bytes], vCPUs · scale, one guest's name)``.
 
-    ``apart`` are those of which no two of one label share a node: the same, and the label's number.
+    ``anti_affinity`` lists the guests that must not share a node, in the same form plus the label's number.
     """
 
     guests: tuple[tuple[int, int, int, str], ...]
@@ -38,7 +38,7 @@ class Crowd:
 
     @classmethod
     def of(cls, classes: Iterable[GuestClass]) -> Crowd:
-        """Gather equal guests, and what growth left over of others that is as large."""
+        """Group guests by size, including the fractional guests that growth leaves over."""
         classes = tuple(classes)
         pieces = [(one.name, *piece) for one in classes for piece in one.pieces()]
         scale = lcm(*(width.denominator for _, _, _, width in pieces), *(one.width.denominator for one in classes))
@@ -59,34 +59,34 @@ class Crowd:
 
 @lru_cache(maxsize=512)
 def place(crowd: Crowd, nodes: int, memory: int, vcpus: Fraction, steps: int) -> Unplaced | None:
-    """Place guests on equal nodes by first-fit decreasing, else evenly, else by trying every way.
+    """Place guests on identical nodes by first-fit decreasing, then evenly, then by exhaustive search.
 
-    Where all of that fails, the first guest that does not fit is returned.
+    If all three fail, return the first guest that does not fit.
 
     Parameters
     ----------
     crowd
         Guests to place.
     nodes
-        Number of equal nodes.
+        Number of identical nodes.
     memory
-        Memory that each node gives to guests [bytes].
+        Memory that each node provides to guests [bytes].
     vcpus
-        vCPUs that each node gives to guests.
+        vCPUs that each node provides to guests.
     steps
-        Steps of the complete search, which is not tried where guests stay apart.
+        Step limit of the exhaustive search, which is skipped if there are anti-affinity guests.
 
     Returns
     -------
-    Unplaced or None
-        None is a proof: every guest has a node. An answer is one only if the steps sufficed, so a design that is
-        refused here errs on the safe side.
+    UnplacedGuest or None
+        None proves that every guest has a node. An unplaced guest proves the opposite only if the steps sufficed, so a
+        rejection errs on the safe side.
 
     Notes
     -----
-    Placing what must survive on ``nodes - failures`` equal nodes stands for every failure of so many nodes, whichever
-    they are: let the guests run as placed here and keep the other nodes free of them. Then each lost node finds a
-    free one of its size that takes all its guests as they were, those that stay apart too, and none has to move.
+    Placing the HA guests on ``nodes - failures`` identical nodes covers the failure of any ``failures`` nodes. Run the
+    guests as placed here and keep the other nodes free of them. Each failed node then has a free node of the same size
+    that takes all its guests, which preserves anti-affinity, and no other guest has to move.
 
     References
     ----------
@@ -97,7 +97,7 @@ def place(crowd: Crowd, nodes: int, memory: int, vcpus: Fraction, steps: int) ->
     refused = [_first_fit(orders[0], [memory] * nodes, [room] * nodes)]
     if refused[0] is None:
         return None
-    # The largest first may put all that is wide on one node and all that is large on another: other ways may do.
+    # Largest-first can put all CPU-heavy guests on one node and all memory-heavy ones on another, so try other orders.
     if any(_first_fit(order, [memory] * nodes, [room] * nodes) is None for order in orders[1:]):
         return None
     if not crowd.apart and any(_spreads(order, nodes, memory, room) for order in orders):
@@ -109,7 +109,7 @@ def place(crowd: Crowd, nodes: int, memory: int, vcpus: Fraction, steps: int) ->
 
 
 def place_on(crowd: Crowd, nodes: tuple[tuple[int, Fraction], ...], steps: int) -> Unplaced | None:
-    """Do what :func:`place` does on unequal nodes, each with its memory [bytes] and its vCPUs."""
+    """Like :func:`place_on_equal_nodes`, but for unequal nodes, each given as memory [bytes] and vCPUs."""
     memory, room = [size for size, _ in nodes], [int(vcpus * crowd.scale) for _, vcpus in nodes]
     left = place(crowd, len(nodes), min(memory), min(vcpus for _, vcpus in nodes), steps)
     if left is None or len(set(nodes)) == 1:
@@ -123,7 +123,7 @@ def place_on(crowd: Crowd, nodes: tuple[tuple[int, Fraction], ...], steps: int) 
 
 
 def _in_proportion(order: list[Piece], memory: list[int], room: list[int]) -> bool:
-    """Whether all guests find a place if each node takes of equal ones as it has room for them."""
+    """Return whether all guests fit if identical ones are distributed in proportion to each node's room."""
     for number, size, width, _, _ in with_checkpoints(order):
         fits = [
             min(free // size, vcpus // width if width else number) for free, vcpus in zip(memory, room, strict=True)
@@ -140,9 +140,9 @@ def _in_proportion(order: list[Piece], memory: list[int], room: list[int]) -> bo
 
 
 class Places:
-    """Where a crowd has been placed, and where not: larger nodes, or more of them, need no second proof.
+    """Cache of successful and failed placements of a guest set; a success also covers more or larger nodes.
 
-    So a design is never refused for what a smaller one was found to carry.
+    A design is therefore never rejected for guests that fit on a smaller one.
     """
 
     def __init__(self, crowd: Crowd, steps: int) -> None:
@@ -152,7 +152,7 @@ class Places:
         self._refused: list[tuple[int, int, Fraction, Unplaced]] = []
 
     def unplaced(self, nodes: int, memory: int, vcpus: Fraction) -> Unplaced | None:
-        """Return what :func:`place` does, from what is known already where that suffices."""
+        """Return the result of :func:`place_on_equal_nodes`, from the cache if an earlier result implies it."""
         if any(one <= nodes and size <= memory and width <= vcpus for one, size, width in self._placed):
             return None
         for one, size, width, left in self._refused:
@@ -167,10 +167,10 @@ class Places:
 
 
 def _orders(crowd: Crowd, memory: int, room: int) -> list[list[Piece]]:
-    """Return the guests in several orders, each by falling size."""
+    """Return the guests in several orders, each by descending size."""
     everyone: list[Piece] = [*((*one, None) for one in crowd.guests), *crowd.apart]
     sizes: tuple[Callable[[Piece], tuple[int, int]], ...] = (
-        # A guest is as large as the larger of its shares of a node, or as their sum; compared without dividing.
+        # A guest's size is the larger of its two shares of a node, or their sum; compared without dividing.
         lambda one: (max(one[1] * room, one[2] * memory), one[1]),
         lambda one: (one[1] * room + one[2] * memory, one[1]),
         lambda one: (one[1], one[2]),
@@ -178,13 +178,13 @@ def _orders(crowd: Crowd, memory: int, room: int) -> list[list[Piece]]:
     )
     orders = [sorted(everyone, key=size, reverse=True) for size in sizes]
     if crowd.apart:
-        # Guests that stay apart have the least choice: they may have to come first.
+        # Anti-affinity guests are the most constrained, so also try placing them first.
         orders += [sorted(order, key=lambda one: one[4] is None) for order in orders]
     return orders
 
 
 def _first_fit(order: list[Piece], memory: list[int], room: list[int]) -> tuple[str, int, int] | None:
-    """Place guests in an order, each on the first node that has room; return the first that found none."""
+    """Place guests in order, each on the first node with room; return the first that does not fit."""
     least = min((one[1] for one in order), default=0), min((one[2] for one in order), default=0)
     free = _Free(memory, room, list(range(len(memory))), least)
     taken: dict[int, set[int]] = {}
@@ -199,7 +199,7 @@ def _first_fit(order: list[Piece], memory: list[int], room: list[int]) -> tuple[
 
 
 def _spreads(order: list[Piece], nodes: int, memory: int, room: int) -> bool:
-    """Whether all guests find a place if equal ones are spread evenly, what is left over going where most is free."""
+    """Return whether all guests fit if identical ones are spread evenly, the rest on the emptiest nodes."""
     free = _Free([memory] * nodes, [room] * nodes, list(range(nodes)), (0, 0))
     sizes, widths = free.memory, free.vcpus
     for number, size, width, _, _ in with_checkpoints(order):
@@ -231,7 +231,7 @@ def _spreads(order: list[Piece], nodes: int, memory: int, room: int) -> bool:
 
 @dataclass(slots=True)
 class _Free:
-    """What each node has left; ``open`` are the nodes with room for the smallest guest."""
+    """Free memory and vCPUs per node; ``open_nodes`` have room for the smallest guest."""
 
     memory: list[int]
     vcpus: list[int]
@@ -244,7 +244,7 @@ class _Free:
 
 
 def _fill(number: int, size: int, width: int, free: _Free) -> int:
-    """Put as many equal guests as fit on each node in turn; return how many are left over."""
+    """Put as many identical guests as fit on each node in turn; return how many are left over."""
     memory, vcpus, full = free.memory, free.vcpus, False
     for node in free.open:
         if not number:
@@ -265,7 +265,7 @@ def _fill(number: int, size: int, width: int, free: _Free) -> int:
 
 
 def _spread(number: int, size: int, width: int, free: _Free, taken: set[int]) -> int:
-    """Put one guest each on nodes that have none of its label; return how many are left over."""
+    """Put one guest on each node that has none with the same label; return how many are left over."""
     for node in free.open:
         if not number:
             break

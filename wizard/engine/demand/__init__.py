@@ -1,1 +1,1 @@
-"""What is asked for: answers with their defaults, guests, and their growth over the planned years."""
+"""Sizing inputs: answers with their defaults, guests, and their growth over the planning period."""

@@ -1,4 +1,4 @@
-"""What the engine works with: the project with every default filled in (:mod:`~wizard.engine.demand.defaults`)."""
+"""The engine's input: the project with every default filled in (:mod:`~wizard.engine.demand.defaults`)."""
 
 from __future__ import annotations
 
@@ -21,41 +21,41 @@ from wizard.model.project import (
 
 @dataclass(frozen=True, slots=True)
 class Answers:
-    """What the engine works with: nothing in it is unknown, except what may honestly stay so."""
+    """A project's answers with defaults applied; only optional values may still be None."""
 
     groups: tuple[GuestGroup, ...]
     obstacles: tuple[Obstacle, ...]
-    """What stands against moving some of them; said once, of all sites."""
+    """Migration obstacles, reported once for all sites."""
     growth: Fraction
-    """Growth of one year as a share."""
+    """Annual growth as a share."""
     years: int
     vcpus_per_core: Fraction
     reserve_percent: Fraction | None
-    """On top of measured use, where guests are sized by it: then their memory is that with the reserve."""
+    """Reserve on top of measured usage, if guests are sized by usage; their memory then includes it."""
     sites: tuple[Site, ...]
-    """Sites for guests: at least one. If a single one has all guests, it is the first."""
+    """Sites for guests, at least one. If one site has all guests, it comes first."""
     occupied: int
-    """How many of these sites have guests."""
+    """Number of these sites that have guests."""
     witnesses: tuple[Site, ...]
     links: tuple[SiteLink, ...]
     ha: bool
     ha_assumed: bool
-    """Whether nobody has said if HA is wanted."""
+    """Whether HA is a default rather than an explicit answer."""
     ha_unset: bool
-    """Whether HA restarts guests that do not say it themselves."""
+    """Whether HA restarts guests whose group leaves it unspecified."""
     node_failures: int
     disk_failures: int
     survive_site_loss: bool
     survive_rack_loss: bool
     rpo_minutes: Fraction | None
     rpo_stated: Fraction | None
-    """What the project itself says; ``rpo_minutes`` has the default."""
+    """The explicitly specified RPO; ``rpo_minutes`` includes the default."""
     rto_minutes: Fraction | None
     storage: tuple[ExternalStorage, ...]
     quorum_host: bool
-    """Whether the QDevice needs no machine of its own: the customer has one, or the backup server carries it."""
+    """Whether the QDevice needs no new machine: the customer has one, or it runs on the backup server."""
     switch_gbps: Fraction
-    """Speed of the switches that are there; where it is not known, the least that any of them has."""
+    """Speed of the existing switches; if unknown, the lowest that any switch has."""
     backup_wanted: bool
     keep: Keep
     daily_change: Fraction
@@ -71,10 +71,10 @@ class Answers:
     cpu_vendor: str | None
     platform: str | None
     nodes_maximum: int
-    """Most nodes per site that the search may propose."""
+    """Maximum number of nodes per site that the search may propose."""
     pinned: Topology | None
     rebuild_hours: Fraction | None
-    """Longest rebuild of a lost node's copies that is allowed, if one is stated."""
+    """Maximum time to rebuild a lost node's copies, if specified."""
     nodes_per_site: int | None
     cpu: str | None
     drive: str | None
@@ -86,7 +86,7 @@ class Answers:
 
     @property
     def headquarters(self) -> Site:
-        """The first data site, or the first site. Guests of no site are counted there."""
+        """The first data site, or else the first site. Guests without a site are counted there."""
         return next((site for site in self.sites if site.role == "data"), self.sites[0])
 
     def of_site(self, site: Site, groups: tuple[GuestGroup, ...]) -> Answers:
@@ -95,7 +95,7 @@ class Answers:
         return own.without_idle_ha()
 
     def without_idle_ha(self) -> Answers:
-        """Return the answers without HA where no guest wants it: then nothing has to be restarted elsewhere."""
+        """Return the answers with HA turned off if no guest uses it."""
         if not self.ha or any(self.ha_unset if group.ha is None else group.ha for group in self.groups):
             return self
         return replace(self, ha=False, node_failures=0, survive_rack_loss=False, rpo_minutes=self.rpo_stated)

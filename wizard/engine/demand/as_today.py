@@ -1,4 +1,4 @@
-"""What runs today answers what a project leaves open about its availability."""
+"""Availability defaults derived from the system that runs today."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ _REPLICATED = (Topology.TWO_NODE_REPLICATED, Topology.CLUSTER_REPLICATED)
 
 
 def as_today(project: Project, rules: Rulebook) -> tuple[Availability, list[Assumption]]:
-    """Return the availability that is asked for: no default asks more of a running system than it was built for."""
+    """Return the required availability, with defaults that ask no more than the running system provides."""
     given, runs = project.availability or Availability(), project.existing.topology
     if runs in _SINGLE and given.ha is None and not given.node_failures and not given.survive_site_loss:
         text = Text("The current setup is a single node: HA is assumed not to be required.")

@@ -1,4 +1,4 @@
-"""What every stage of one assessment shares: the answers, the demand, the parts and the rules."""
+"""Inputs shared by all stages of one assessment: answers, demand, catalogue and rules."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from wizard.model.text import Text
 
 @dataclass(frozen=True, slots=True)
 class Context:
-    """Frozen inputs of the engine's stages. ``on`` is the day for which prices are judged."""
+    """Frozen inputs of the engine's stages. ``on`` is the assessment date, used for price validity and ages."""
 
     answers: Answers
     demand: Demand
@@ -24,9 +24,9 @@ class Context:
     on: date
 
     def reason(self, rule_id: str, text: Text) -> Reason:
-        """Make a reason against a topology, with the source of the rule that it breaks."""
+        """Build a reason for excluding a topology, with the source of the violated rule."""
         return Reason(rule_id, text, self.rules[rule_id].source)
 
     def finding(self, level: Level, rule_id: str, text: Text) -> Finding:
-        """Make a finding, with the source of its rule."""
+        """Build a finding with the source of its rule."""
         return Finding(level, rule_id, text, self.rules[rule_id].source)

@@ -1,4 +1,4 @@
-"""Fills in what a project does not say, and notes each default that it had to use."""
+"""Applies defaults to a project's unspecified answers and records each one as an assumption."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ from wizard.model.units import share
 
 
 class _Defaults:
-    """Hands out answers, and notes each default that it had to use."""
+    """Resolves answers against the rulebook and records each default used."""
 
     def __init__(self, rules: Rulebook) -> None:
         self.rules = rules
@@ -55,9 +55,9 @@ def resolve(project: Project, rules: Rulebook) -> Answers:
     Parameters
     ----------
     project
-        What was asked.
+        The project to resolve.
     rules
-        The rulebook, with the project's own changes.
+        The rulebook, with the project's overrides.
 
     Returns
     -------
@@ -114,7 +114,7 @@ def resolve(project: Project, rules: Rulebook) -> Answers:
 
 
 def _no_ratio(groups: tuple[GuestGroup, ...]) -> Text:
-    """Return what is said where the project has no ratio of its own; some of its groups may have theirs."""
+    """Return the assumption text for a missing project-wide vCPU ratio; groups may have their own."""
     if any(group.vcpus_per_core is not None for group in groups):
         return Text(
             "No overall vCPU-to-core ratio specified: for groups without their own ratio, {value:vCPU per physical "
@@ -126,7 +126,7 @@ def _no_ratio(groups: tuple[GuestGroup, ...]) -> Text:
 
 
 def _reserve(workload: Workload, defaults: _Defaults) -> Fraction | None:
-    """Return the reserve on measured use in percent, or None where what guests were given counts."""
+    """Return the reserve on measured usage in percent, or None if guests are sized by allocation."""
     if workload.size_by != "measured":
         return None
     if measured_use(workload.groups) is None:
@@ -149,7 +149,7 @@ def _reserve(workload: Workload, defaults: _Defaults) -> Fraction | None:
 
 
 def _sites(project: Project) -> tuple[tuple[Site, ...], int]:
-    """Return the sites for guests, and how many of them have any; guests of no site are at the first data site."""
+    """Return the guest sites and how many have guests; guests without a site count at the first data site."""
     sites = tuple(site for site in project.sites if site.role != "witness") or (Site(name="", role="data"),)
     if len(sites) == 1:
         return sites, 1
@@ -211,7 +211,7 @@ def _availability(project: Project, defaults: _Defaults) -> dict[str, Any]:
 
 
 def _why_ha(given: Availability) -> Text:
-    """Return why HA is assumed: something else that was asked for may need it."""
+    """Return the explanation for assuming HA, which another requirement may imply."""
     if given.node_failures:
         return Text("HA was neither requested nor declined: it is assumed because node failures must be tolerated.")
     if given != Availability():
@@ -220,7 +220,7 @@ def _why_ha(given: Availability) -> Text:
 
 
 def _site_loss(project: Project, given: Availability, defaults: _Defaults) -> bool:
-    """Whether the guests outlive their site; of one site alone the question does not arise."""
+    """Return whether guests must survive a site loss; a single site needs no assumption."""
     if given.survive_site_loss is None and sum(site.role != "witness" for site in project.sites) > 1:
         defaults.note(
             "availability.survive_site_loss",
@@ -262,7 +262,7 @@ def _backup(project: Project, defaults: _Defaults) -> Backup:
 
 
 def _media(given: Backup, defaults: _Defaults) -> Backup:
-    """Fill in how copies are made; only what is asked for is worth an assumption."""
+    """Apply the defaults for backup copies, recording assumptions only for requested features."""
     used: dict[str, Any] = {}
     if given.wanted:
         used["streams"] = defaults.counted(
@@ -340,7 +340,7 @@ def _subscription(project: Project, defaults: _Defaults) -> str:
 
 
 def _budget(project: Project) -> dict[str, Any]:
-    """Return the budget in the currency of the prices that it is compared with: those of the offer."""
+    """Return the budget in the offer's currency, in which it is compared with prices."""
     budget, foreign = project.budget, project.offer.currency
     if foreign is None:
         return {"budget_net": budget.net, "currency": budget.currency}
@@ -380,7 +380,7 @@ def _limits(project: Project, defaults: _Defaults) -> dict[str, Any]:
 
 
 def _write_share(groups: tuple[GuestGroup, ...], defaults: _Defaults) -> Fraction:
-    """Share of writes among all stated operations; the default where a group does not say."""
+    """Return the share of writes in all stated IOPS, recording any defaults used."""
     guests = guests_of(groups)
     if guests.iops is None:
         text = Text("No IOPS specified: drives are selected by capacity. Measure the load.")
@@ -399,7 +399,7 @@ def _write_share(groups: tuple[GuestGroup, ...], defaults: _Defaults) -> Fractio
 
 
 def _note_media(groups: tuple[GuestGroup, ...], defaults: _Defaults) -> None:
-    """Say what is assumed of data of which nobody says how fast they have to be."""
+    """Record the storage medium assumed for groups that do not specify one."""
     found = media(groups, defaults.rules)
     if found.assumed:
         text = Text(

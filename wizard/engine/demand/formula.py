@@ -1,4 +1,4 @@
-"""Rules of the sizing as formulas: written once, for the search that asks for a value and for whoever asks why."""
+"""Sizing formulas, written once and used both by the search and in the explanations."""
 
 from __future__ import annotations
 
@@ -20,19 +20,19 @@ _SIGNS = ast.Add | ast.Sub | ast.Mult | ast.FloorDiv
 _ROUNDED = ("ceil", "floor", "round")
 _FUNCTIONS: dict[str, Callable[..., Any]] = {"min": min, "max": max, "sum": sum, "ln": _ln}
 _TAKEN = {*_ROUNDED, *_FUNCTIONS, "Fraction"}
-"""Names that no input can have."""
+"""Names that cannot be used for inputs."""
 
 
 class Formula:
-    """A formula that is read once, and then costs what a line of Python does.
+    """A formula that is compiled once and then evaluates as fast as a line of Python.
 
-    It may use ``+ - * / // **``, ``min``, ``max``, ``sum``, ``round``, ``ceil`` (the next whole number) and ``floor``.
-    Division is exact; ``ln`` has 28 digits. Every other name is an input.
+    It may use ``+ - * / // **``, ``min``, ``max``, ``sum``, ``round``, ``ceil`` and ``floor``. Division is exact;
+    ``ln`` has 28 digits. Every other name is an input.
 
     Raises
     ------
     ValueError
-        If the text holds anything else.
+        If the text contains anything else.
 
     Examples
     --------
@@ -44,14 +44,14 @@ class Formula:
     __slots__ = ("__call__", "names", "text")
 
     __call__: Callable[..., Any]
-    """The function itself, since the search asks often: exact numbers, or lists of them, in, and an exact one out."""
+    """The compiled function, stored directly for speed; takes exact numbers or lists, returns an exact number."""
 
     def __init__(self, text: str) -> None:
         self.text = text
         body = ast.parse(text, mode="eval").body
         found = [node for node in ast.walk(body) if isinstance(node, ast.Name) and node.id not in _TAKEN]
         self.names = tuple(dict.fromkeys(node.id for node in sorted(found, key=lambda node: node.col_offset)))
-        # What runs is not the text, but what _exactly() makes of the few things that it knows.
+        # The text itself is never run, only the tree that _to_exact_ast() builds from the permitted constructs.
         inputs = ast.arguments([], [ast.arg(name) for name in self.names], None, [], [], None, [])
         code = ast.fix_missing_locations(ast.Expression(ast.Lambda(inputs, _exactly(body))))
         self.__call__ = eval(
@@ -59,21 +59,21 @@ class Formula:
         )
 
     def of(self, inputs: Mapping[str, Any]) -> Any:
-        """Return the exact value of whatever a calculation has noted: money too, and more than the formula names."""
+        """Return the exact value for a calculation's inputs, which may include money and unused names."""
         return self(**{name: _number(inputs[name]) for name in self.names})
 
 
 class Amount:
-    """What a formula gives in one case: the search asks for the value, the ledger keeps how it came about.
+    """A formula bound to its inputs; the search evaluates it and the ledger records its derivation.
 
     Parameters
     ----------
     formula
         The formula.
     given
-        Values with their units, by the names that it uses.
+        Input values with their units, by their name in the formula.
     **rules
-        Names of the formula that are rules: the name and the rule's id.
+        Inputs that come from the rulebook: formula name to rule id.
     """
 
     __slots__ = ("formula", "given", "rules")
@@ -82,11 +82,11 @@ class Amount:
         self.formula, self.given, self.rules = formula, given or {}, rules
 
     def value(self, rules: Rulebook) -> Any:
-        """Return the exact value by these rules."""
+        """Return the exact value under these rules."""
         return self.formula(**self.inputs(rules))
 
     def inputs(self, rules: Rulebook) -> dict[str, Any]:
-        """Return all values that the formula is asked for."""
+        """Return all input values, with the rules looked up."""
         values = {name: value for name, (value, _) in self.given.items()}
         for name, rule in self.rules.items():
             values[name] = rules.number(rule)
@@ -95,12 +95,12 @@ class Amount:
 
 @lru_cache(maxsize=4096)
 def formula_of(text: str) -> Formula:
-    """Return the formula of a text that is put together, or comes from elsewhere."""
+    """Return the cached formula for a text that is built at run time or comes from elsewhere."""
     return Formula(text)
 
 
 def _exactly(node: ast.expr) -> ast.expr:
-    """Return a part of a formula with exact division, and whole numbers made by dividing whole numbers."""
+    """Rewrite an expression to use exact division, and integer division for rounding."""
     match node:
         case ast.Name(id=name) if name not in _TAKEN:
             return node
@@ -136,7 +136,7 @@ def _rounded(how: str, amount: ast.expr) -> ast.expr:
 
 
 def _ratio(amount: ast.expr) -> tuple[ast.expr, ast.expr]:
-    """Return an amount as one thing over another: both are whole numbers where it is made of inputs by * and /."""
+    """Split an expression into numerator and denominator; both are integers for inputs joined by * and /."""
     match amount:
         case ast.BinOp(left=left, op=ast.Mult() | ast.Div() as op, right=right):
             over, under = _ratio(left)

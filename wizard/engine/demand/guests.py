@@ -1,6 +1,6 @@
-"""The guests of today, counted once: equal guests together, and the sums over all of them.
+"""Summary of today's guests: identical guests grouped together, and their totals.
 
-A project is sized with every letter that is typed, and mostly with the very guests of the letter before.
+The summary is cached, because a project is sized on every keystroke and its guests rarely change.
 """
 
 from __future__ import annotations
@@ -15,17 +15,17 @@ from wizard.model.project import GuestGroup
 
 @dataclass(frozen=True, slots=True)
 class Alike:
-    """Guests that the placement cannot tell apart, in however many groups they were written."""
+    """Guests that are identical for placement, from any number of groups."""
 
     first: GuestGroup
     number: int
     names: tuple[str, ...]
-    """Of their groups."""
+    """Names of their groups."""
 
 
 @dataclass(frozen=True, slots=True)
 class Guests:
-    """What some groups are today."""
+    """Totals and maxima of some guest groups before growth."""
 
     number: int
     vcpus: int
@@ -34,23 +34,23 @@ class Guests:
     iops: int | None
     """Operations per second; None where no group states them."""
     operations: dict[Fraction | None, int]
-    """Operations per second by the share of writes that their groups state [%], or None."""
+    """Operations per second by their groups' write share [%], with None for an unspecified share."""
     largest: GuestGroup
     """The first group whose guests have the most memory, then the most vCPUs."""
     most_vcpus: int
     most_disk_bytes: int
     alike: tuple[Alike, ...]
-    """All guests, in the order of the first of each kind."""
+    """All guests, grouped by kind in order of first appearance."""
 
 
 _COUNT, _NAME, _DISK = attrgetter("count"), attrgetter("name"), attrgetter("disk")
 _KIND = attrgetter("vcpus", "vcpus_per_core", "memory", "ha", "kind", "migratable", "apart")
-"""What the placement can tell guests apart by."""
+"""The attributes that distinguish guests for placement."""
 _REMEMBERED = Remembered[tuple[GuestGroup, ...], Guests](maxsize=8)
 
 
 def guests_of(groups: tuple[GuestGroup, ...]) -> Guests:
-    """Count the guests of some groups: there is at least one."""
+    """Return the cached summary of one or more guest groups."""
     return _REMEMBERED.answer(groups, lambda: _count(groups))
 
 
@@ -81,7 +81,7 @@ def _count(groups: tuple[GuestGroup, ...]) -> Guests:
 
 
 def _alike(groups: tuple[GuestGroup, ...]) -> tuple[Alike, ...]:
-    """Return equal guests together: in one row or in three, they are the same."""
+    """Group identical guests, however many rows they were entered in."""
     found: dict[object, list[GuestGroup]] = {}
     for group in groups:
         found.setdefault(_KIND(group), []).append(group)

@@ -1,4 +1,4 @@
-"""What the workload needs at the horizon: exact sums, and the real list of guests for the placement."""
+"""Demand at the planning horizon: exact totals, and the individual guests for placement."""
 
 from __future__ import annotations
 
@@ -22,9 +22,9 @@ from wizard.model.units import count, share, whole
 
 @dataclass(frozen=True, slots=True)
 class GuestClass:
-    """Equal guests at the horizon. ``amount`` grows exactly; its fraction is a guest of that fraction of the size.
+    """Identical guests at the horizon. ``grown_count`` is exact; its fraction is one smaller guest.
 
-    Of guests that stay ``apart`` growth adds no further member: what it adds may stand anywhere.
+    Growth adds no members to an anti-affinity group (``apart``); the added guests may run on any node.
     """
 
     name: str
@@ -34,24 +34,24 @@ class GuestClass:
     ha: bool
     container: bool
     apart: str | None = None
-    """Label of guests that never share a node."""
+    """Anti-affinity label of guests that never share a node."""
     members: int = 0
-    """Guests that carry the label."""
+    """Number of guests that carry the label."""
     migratable: bool = True
     names: tuple[str, ...] = ()
-    """Of all groups that these guests were written in."""
+    """Names of all groups that these guests come from."""
     weight: Fraction = Fraction(1)
-    """What a vCPU counts as: more than one where the group shares a core among fewer than others do."""
+    """Weight of one vCPU; above one if the group has fewer vCPUs per core than the project."""
 
     @property
     def width(self) -> Fraction:
-        """vCPUs that one guest counts as."""
+        """vCPUs of one guest at the project-wide ratio."""
         return self.vcpus * self.weight
 
     def pieces(self) -> tuple[tuple[int, int, Fraction], ...]:
-        """Return ``(number, memory [bytes], vCPUs)``: whole guests, and the rest that growth leaves over.
+        """Return ``(count, memory [bytes], vCPUs)`` for the whole guests and for the fractional one.
 
-        Guests that stay apart are not among them.
+        Anti-affinity members are excluded.
         """
         full = whole(self.amount - self.members)
         rest = self.amount - self.members - full
@@ -63,7 +63,7 @@ class GuestClass:
 
 @dataclass(frozen=True, slots=True)
 class Stored:
-    """What some of the guests store at the horizon [bytes], and what they ask of the drives."""
+    """Disk space [bytes] and I/O load of some guests at the horizon."""
 
     disk_bytes: int
     iops: int | None
@@ -73,9 +73,9 @@ class Stored:
 
 @dataclass(frozen=True, slots=True)
 class Demand:
-    """Sums at the horizon. ``surviving_…`` counts the guests that HA must restart after a failure.
+    """Totals at the planning horizon. ``surviving_…`` covers the guests that HA must restart after a failure.
 
-    vCPUs are counted as many as they are worth at the ratio of all: a group may have a ratio of its own.
+    vCPUs are weighted to the project-wide ratio, because a group may have its own.
     """
 
     guests: int
@@ -89,7 +89,7 @@ class Demand:
     surviving_guests: int
     counted_vcpus: int
     widest_vcpus: Fraction
-    """Most that one guest counts as; ``largest_vcpus`` is the most that one has."""
+    """Most weighted vCPUs of one guest; ``largest_vcpus`` is the unweighted maximum."""
     largest_vcpus: int
     largest_memory_bytes: int
     largest_disk_bytes: int
@@ -97,19 +97,19 @@ class Demand:
     vcpus_per_core: Fraction
     classes: tuple[GuestClass, ...]
     grown_guests: int
-    """Guests at the horizon; ``guests`` are those of today."""
+    """Number of guests at the horizon; ``guests`` is today's number."""
     waiting_guests: int
-    """Guests of today that HA does not restart."""
+    """Number of today's guests that HA does not restart."""
     reserve_percent: Fraction | None
-    """On top of measured use, where guests are sized by it."""
+    """Reserve on top of measured usage, if guests are sized by usage."""
     flash: Stored | None
-    """Of the guests whose data need flash."""
+    """Storage demand of the guests that need flash."""
     disk: Stored | None
-    """Of those for which hard disks are fast enough."""
+    """Storage demand of the guests for which hard disks are fast enough."""
 
     @property
     def summary(self) -> DemandSummary:
-        """The part that an assessment prints."""
+        """The figures that an assessment reports."""
         return DemandSummary(
             guests=self.guests,
             vcpus=self.vcpus,
@@ -122,7 +122,7 @@ class Demand:
 
 
 def memory_of(classes: Iterable[GuestClass]) -> Fraction:
-    """Return the exact memory of all guests of some classes [bytes]; equal amounts are multiplied once."""
+    """Return the exact total memory of guest classes [bytes], multiplying once per distinct count."""
     sums: dict[tuple[int, int], int] = {}
     for one in classes:
         key = (one.amount.numerator, one.amount.denominator)
@@ -132,7 +132,7 @@ def memory_of(classes: Iterable[GuestClass]) -> Fraction:
 
 _GROWTH = Formula("(1 + growth) ** years")
 MONTHS_LEFT = Formula("max(0, floor(months * (years + ln(available / needed) / ln(1 + growth))))")
-"""Whole months from today until growth has used up what is available; what is needed is at the horizon."""
+"""Whole months from today until growth exhausts ``available``; ``needed`` is the demand at the horizon."""
 _SUM = Formula(f"ceil(today * {_GROWTH.text})")
 
 
@@ -146,12 +146,12 @@ def demand(answers: Answers, ledger: Ledger) -> Demand:
     answers
         The project with its defaults.
     ledger
-        Keeps how each sum came about.
+        Records the calculation of each total.
 
     Returns
     -------
     Demand
-        Sizes in bytes; a rest that growth leaves over counts as a guest of that fraction.
+        Sizes in bytes; a fraction left over by growth counts as one proportionally smaller guest.
     """
     guests = guests_of(answers.groups)
     factor = _GROWTH(growth=answers.growth, years=answers.years)
@@ -204,7 +204,7 @@ def demand(answers: Answers, ledger: Ledger) -> Demand:
 
 
 def _counted(classes: tuple[GuestClass, ...], numbers: list[int], answers: Answers, ledger: Ledger) -> int:
-    """Return the vCPUs at the ratio of all: 16 with a core each are worth 64 that share it among four."""
+    """Return the vCPUs at the project-wide ratio: 16 vCPUs at 1 per core count as 64 at 4 per core."""
     return ledger.figure(
         "demand.counted_vcpus",
         Text("vCPUs at the overall ratio, including groups with their own ratio"),
@@ -219,7 +219,7 @@ def _counted(classes: tuple[GuestClass, ...], numbers: list[int], answers: Answe
 
 
 def _by_media(every: Stored, answers: Answers, ledger: Ledger) -> tuple[Stored | None, Stored | None]:
-    """Return what needs flash and what does not; each sum is grown by itself only where there are both."""
+    """Return the flash and hard disk demand; they are grown separately only if both exist."""
     found = media(answers.groups, ledger.rules)
     if not found.disk:
         return every, None
@@ -259,7 +259,7 @@ def _grow(name: str, today: int, answers: Answers, ledger: Ledger, medium: str |
 
 
 def _density(answers: Answers, ledger: Ledger) -> Fraction:
-    """Return how many vCPUs go on one core: as planned, or by how busy they are where no group says it itself."""
+    """Return the vCPUs per core: as planned, or from the measured load of groups without their own ratio."""
     if answers.reserve_percent is None:
         return answers.vcpus_per_core
     groups = [group for group in answers.groups if group.vcpus_per_core is None]
@@ -279,12 +279,12 @@ def _density(answers: Answers, ledger: Ledger) -> Fraction:
 
 
 def restarted(group: GuestGroup, answers: Answers) -> bool:
-    """Whether HA restarts the guests of a group."""
+    """Return whether HA restarts the guests of a group."""
     return answers.ha and (answers.ha_unset and group.migratable if group.ha is None else group.ha)
 
 
 def _together(every: Iterable[Alike], answers: Answers) -> list[tuple[bool, list[Alike]]]:
-    """Return equal guests together, and whether HA restarts them: said of them, or of all, it is the same."""
+    """Merge identical guests by their effective HA setting, whether set per group or project-wide."""
     found: dict[tuple[object, ...], tuple[bool, list[Alike]]] = {}
     for alike in every:
         group = alike.first

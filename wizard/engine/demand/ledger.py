@@ -1,4 +1,4 @@
-"""The record of calculations: each figure is computed here from a written formula, so the two cannot differ."""
+"""The calculation ledger: each figure is computed from its displayed formula, so the two cannot differ."""
 
 from __future__ import annotations
 
@@ -16,18 +16,18 @@ from wizard.model.text import Text
 def calculated(
     key: str, title: Text, formula: str | Formula, unit: str, given: Given, rules: tuple[str, ...] = ()
 ) -> Calculation:
-    """Return a figure with how it came about; see :meth:`Ledger.figure`."""
+    """Evaluate a formula and return the result with its derivation; see :meth:`Ledger.record_figure`."""
     checkpoint()
     inputs = values(given)
     read = formula_of(formula) if isinstance(formula, str) else formula
-    result = plain(read.of(inputs))  # of one input alone it is that, which comes from elsewhere
+    result = plain(read.of(inputs))  # a single-input formula returns that input, so drop its provenance
     if isinstance(result, Fraction) and result.denominator == 1:
         result = int(result)
     return Calculation(key, title, read.text, inputs, result, unit, rules, units(given))
 
 
 class Ledger:
-    """Collects the calculations of one design, in the order in which they were made."""
+    """Collects the calculations of one design in the order in which they are performed."""
 
     def __init__(self, rules: Rulebook) -> None:
         self.rules = rules
@@ -43,27 +43,27 @@ class Ledger:
         /,
         **rule_ids: str,
     ) -> WholeFigure:
-        """Compute a whole number and keep how it came about.
+        """Compute an integer and record its calculation.
 
         Parameters
         ----------
         key
-            Where the figure stands in the design, such as ``compute.cores_needed``.
+            Path of the figure in the design, such as ``compute.cores_needed``.
         title
-            What the figure is.
+            Display name of the figure.
         formula
-            A :class:`Formula`, or the text of one that nothing else asks for.
+            A :class:`Formula`, or the text of a formula that is used only here.
         unit
             Unit of the result.
         given
-            What the formula starts from, by the names that it uses; see :data:`~wizard.model.calculation.Given`.
+            Inputs by their name in the formula; see :data:`~wizard.model.calculation.Given`.
         **rule_ids
-            Names of the formula that are rules: the name and the rule's id.
+            Inputs that come from the rulebook: formula name to rule id.
 
         Returns
         -------
         WholeFigure
-            The result, which knows its unit and where it comes from.
+            The result, carrying its unit and provenance.
         """
         found: WholeFigure = self._calculated(key, title, formula, unit, given, rule_ids).figure
         return found
@@ -78,7 +78,7 @@ class Ledger:
         /,
         **rule_ids: str,
     ) -> ExactFigure:
-        """Compute what need not be whole; see :meth:`figure`."""
+        """Compute a fraction and record its calculation; see :meth:`record_figure`."""
         made = self._calculated(key, title, formula, unit, given, rule_ids)
         found: ExactFigure = known(Fraction(made.figure), unit, key)
         return found
@@ -100,11 +100,11 @@ class Ledger:
         return made
 
     def amount(self, key: str, title: Text, amount: Amount, unit: str) -> Any:
-        """Compute an amount that the search asked for too, and keep how it came about; see :meth:`figure`."""
+        """Evaluate a bound formula that the search also uses, and record it; see :meth:`record_figure`."""
         return self._calculated(key, title, amount.formula, unit, amount.given, amount.rules).figure
 
     def add(self, calculations: Iterable[Calculation]) -> dict[str, WholeFigure]:
-        """Take over calculations that were made elsewhere, and return their results by key."""
+        """Append calculations performed elsewhere, and return their results by key."""
         made = tuple(calculations)
         self.calculations.extend(made)
         return {one.key: one.figure for one in made}

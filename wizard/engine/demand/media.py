@@ -1,4 +1,4 @@
-"""Which guests need flash, and for whose data hard disks are fast enough."""
+"""Classification of guests by storage medium: flash or hard disk."""
 
 from __future__ import annotations
 
@@ -14,20 +14,20 @@ from wizard.model.units import share
 
 @dataclass(frozen=True, slots=True)
 class Media:
-    """Groups of guests by what their data need. ``assumed`` are those of ``disk`` that do not say it themselves."""
+    """Guest groups by storage medium. ``assumed`` are the ``disk`` groups that did not specify one."""
 
     flash: tuple[GuestGroup, ...]
     disk: tuple[GuestGroup, ...]
     assumed: tuple[GuestGroup, ...]
     unsaid: bool
-    """Whether any group leaves it open."""
+    """Whether any group leaves the medium unspecified."""
 
 
 _REMEMBERED = Remembered[tuple[tuple[GuestGroup, ...], int, int], Media](maxsize=8)
 
 
 def media(groups: tuple[GuestGroup, ...], rules: Rulebook) -> Media:
-    """Return who needs flash: who says so, and who says nothing and is small or busy."""
+    """Split groups by medium; flash is for those that request it, or are unspecified and small or busy."""
     large, busy = rules.whole("storage.disk_from"), rules.whole("storage.disk_iops")
     return _REMEMBERED.answer((groups, large, busy), lambda: _sorted(groups, large, busy))
 
@@ -45,7 +45,7 @@ def _sorted(groups: tuple[GuestGroup, ...], large: int, busy: int) -> Media:
 
 
 def write_share(guests: Guests, rules: Rulebook) -> Fraction:
-    """Return the share of writes among all stated operations; the default where a group does not say."""
+    """Return the share of writes in all stated IOPS, using the default for groups that specify none."""
     usual, stated = share(rules("default.write_percent")), guests.operations
     if not stated:
         return usual

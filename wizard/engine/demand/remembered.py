@@ -1,6 +1,6 @@
-"""What was worked out lately: a project is sized with every letter that is typed, and most of it is as it was.
+"""Cache of recent results: a project is sized on every keystroke, and most of it is unchanged.
 
-The budget is judged afterwards, so that money and names are answered at once.
+The budget is applied afterwards, so changes to amounts and names take effect immediately.
 """
 
 from __future__ import annotations
@@ -13,9 +13,9 @@ V = TypeVar("V")
 
 
 class Remembered(Generic[K, V]):
-    """The answers to the last few questions; the same question always has the same answer.
+    """A small cache of the most recent results of a pure function.
 
-    Questions are compared, not hashed: they are large, and equal ones are mostly made of the very same objects.
+    Keys are compared rather than hashed: they are large, and equal keys mostly consist of identical objects.
     """
 
     def __init__(self, *, maxsize: int) -> None:
@@ -23,8 +23,8 @@ class Remembered(Generic[K, V]):
         self._known: tuple[tuple[K, V], ...] = ()
 
     def answer(self, question: K, work_out: Callable[[], V]) -> V:
-        """Return what is known, or else work it out and keep it in the place of the oldest."""
-        for known, value in self._known:  # never changed in place: two threads may ask at once
+        """Return the cached value, or compute it and evict the oldest entry if the cache is full."""
+        for known, value in self._known:  # never mutated in place: two threads may read at once
             if known == question:
                 return value
         value = work_out()

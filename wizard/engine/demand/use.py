@@ -1,7 +1,7 @@
-"""Guests sized by what they use instead of what they were given, with a reserve on top.
+"""Sizing of guests by measured usage plus a reserve, instead of by allocation.
 
-Memory is not overcommitted: a guest is planned with less of it, never with more than it was given. Cores are shared:
-what all guests keep busy says how many vCPUs go on one core.
+Memory is not overcommitted: a guest may be planned with less than its allocation, never with more. Cores are shared:
+the load of all guests determines the vCPUs per core.
 """
 
 from __future__ import annotations
@@ -14,14 +14,14 @@ from wizard.model.project import GuestGroup
 from wizard.model.units import count
 
 DENSITY = Formula("min(most, vcpus / (busy * (1 + reserve) + others / ratio))")
-"""vCPUs on a core, where ``busy`` cores are used and ``others`` are the vCPUs that nobody measured."""
+"""vCPUs per core, where ``busy`` is the cores in use and ``others`` the unmeasured vCPUs."""
 
 
 _REMEMBERED = Remembered[tuple[tuple[GuestGroup, ...], Fraction], tuple[GuestGroup, ...]](maxsize=8)
 
 
 def by_use(groups: tuple[GuestGroup, ...], reserve: Fraction) -> tuple[GuestGroup, ...]:
-    """Return guests with the memory that they use and a reserve; who was not measured keeps all of it."""
+    """Return the groups with their used memory plus a reserve; unmeasured groups keep their allocation."""
     return _REMEMBERED.answer((groups, reserve), lambda: tuple(_sized(group, reserve) for group in groups))
 
 

@@ -1,1 +1,1 @@
-"""What a design does when devices fail, and the minutes without service that follow from it."""
+"""Failure simulation: how a design responds to device failures, and the resulting downtime."""

@@ -1,6 +1,7 @@
-"""What is left of the data: copies against min_size, and how full and how soon Ceph has made them again.
+"""Pool state after a failure: remaining copies versus min_size, and Ceph's fill and recovery time.
 
-CRUSH spreads every guest's disk over all OSDs, so the placement group that is hit worst decides for all guests.
+CRUSH spreads every guest disk over all OSDs, so the worst-affected placement group determines the result for all
+guests.
 
 References
 ----------
@@ -27,15 +28,15 @@ _REFILL = Formula(f"ceil((waits + lost * max(data / ({DRIVES.text}), everything 
 
 
 class Held(NamedTuple):
-    """One pool after a failure."""
+    """The state of one pool after a failure."""
 
     pool: int
     copies: int
     min_size: int
     dead: Keys
-    """Nodes, or the storage system, whose drives no longer hold their own pool."""
+    """Nodes, or the storage system, whose local pool has lost too many drives."""
     osds: tuple[tuple[int, ...], ...] = ()
-    """Those that are left, by site or rack and by host."""
+    """Number of surviving OSDs, by failure domain (site or rack) and host."""
     site_missing: bool = False
     """Whether stretch mode requires a copy at each site and some data have none at one of them."""
 
@@ -46,7 +47,7 @@ class Held(NamedTuple):
 
 
 def held(plant: Plant, failed: Keys, there: Keys) -> list[Held]:
-    """Return each pool with these drives failed, on the nodes or the storage system that are ``there``."""
+    """Return the state of each pool, given the failed drives and the available nodes or storage system."""
     if not plant.design.drive_groups:
         return [Held(0, len(there), 1, frozenset())]
     lost: list[dict[str, set[int]]] = [{} for _ in plant.design.drive_groups]
@@ -75,7 +76,7 @@ def _ceph(plant: Plant, pool: int, lost: dict[str, set[int]], there: Keys) -> He
     def left(node: str) -> int:
         if node not in lost:
             return every
-        # An OSD is lost with the flash drive that has its database.
+        # An OSD also fails when the flash drive that holds its database fails.
         return sum(not {place, every + place // drives.width} & lost[node] for place in range(every))
 
     osds = tuple(tuple(left(node) if node in there else 0 for node in domain) for domain in plant.domains)
@@ -96,7 +97,7 @@ def _each(plant: Plant, one: Held) -> int:
 
 
 def placeable(plant: Plant, one: Held) -> int:
-    """Return the copies that the hosts which are left can hold."""
+    """Return the number of copies that the surviving hosts can hold."""
     return sum(min(_kept(plant), sum(map(bool, domain))) for domain in one.osds)
 
 
@@ -108,7 +109,7 @@ def reactivates(plant: Plant, one: Held) -> bool:
 
 
 def fill(plant: Plant, one: Held) -> Amount:
-    """Return how full a pool that has copies left is at the horizon; of Ceph its fullest OSD after the refill."""
+    """Return a surviving pool's fill at the planning horizon; for Ceph, the fullest OSD's after recovery."""
     storage = (plant.design.storage.pools or (plant.design.storage,))[one.pool]
     data = {"data": (int(storage.needed_bytes), "bytes")}
     if not plant.ceph:
@@ -127,11 +128,11 @@ def fill(plant: Plant, one: Held) -> Amount:
 
 
 def refill(plant: Plant, one: Held) -> Amount | None:
-    """Return the time until Ceph has by itself made again what it can [minutes]; None where it makes nothing."""
+    """Return Ceph's automatic recovery time [minutes], or None if it cannot rebuild any copy."""
     rules = plant.rules
     if not 0 < one.copies < placeable(plant, one):
         return None
-    # The share is looked at before each OSD is marked out, so the last one may take it below the limit.
+    # Ceph checks the ratio before marking each OSD out, so the last OSD may take it below the limit.
     staying = Fraction(sum(map(sum, one.osds)) + 1, _each(plant, one) * len(plant.nodes))
     if staying < rules("ceph.heal.min_in_ratio") or fill(plant, one).value(rules) > rules("ceph.full.backfillfull"):
         return None
@@ -142,7 +143,7 @@ def _refill(plant: Plant, one: Held, domain: tuple[int, ...]) -> Amount:
     design, each = plant.design, _each(plant, one)
     hosts = [host for host in domain if host]
     lost, receivers, osds = each * len(domain) - sum(hosts), len(hosts), max(hosts)
-    if len(domain) == _kept(plant):  # without a spare host, the copies of a drive stay in its own
+    if len(domain) == _kept(plant):  # without a spare host, a drive's copies are rebuilt on the same host
         lost, receivers, osds = each - min(hosts), 1, min(hosts)
     given = {
         "lost": (Fraction(lost * design.storage.copies, each * len(plant.nodes)), "share"),

@@ -1,4 +1,4 @@
-"""The minutes of a year that a guest has to expect without service. The drill says which failures stop it."""
+"""Expected yearly downtime of a guest, based on the failures that stop it in the simulation."""
 
 from __future__ import annotations
 
@@ -33,7 +33,7 @@ _LEFT_OUT = (
 
 
 class _Model:
-    """The causes of one cluster, each in minutes a year."""
+    """The causes of downtime of one cluster, each in minutes per year."""
 
     def __init__(self, cluster: Cluster) -> None:
         self.cluster, self.plant = cluster, cluster.plant
@@ -41,7 +41,7 @@ class _Model:
         self.causes: dict[str, Cause] = {}
 
     def down(self, name: str, part: Text, rate: str, minutes: int | None = None) -> Any:
-        """Return the share of the time that a part is missed: until its repair, or for so many minutes."""
+        """Return the share of time a part is down; an outage lasts ``minutes``, by default the repair time."""
         key, title = f"downtime.{name}_down", Text("{part}: share of time out of service", part=part)
         if minutes is None:
             return self.ledger.exact(key, title, DOWN, "share", _YEAR, failures=rate, repair="recovery.repair_minutes")
@@ -56,7 +56,7 @@ class _Model:
         self.causes[name] = Cause(title, minutes)
 
     def hit(self, *keys: str) -> Fraction:
-        """Return the share of the guests that a failure stops; where HA restarts any, of those."""
+        """Return the share of guests that a failure stops; if the cluster has HA, only HA guests count."""
         down, homes = self.cluster.after(frozenset(keys)).fates.down, self.cluster.seating.homes
         stopped = sum(len(lot.names) for _, lot in down if lot.ha == self.plant.restarts)
         if not stopped:
@@ -85,7 +85,7 @@ class _Model:
             self.cause("node", Text("Waiting for its node to be repaired"), "down", {"down": down})
         if plant.store and plant.frail_store:
             self.cause("storage", PLACES[plant.store], "down", {"down": down})
-        elif plant.store:  # its controllers count as nodes do
+        elif plant.store:  # its controllers are modelled like nodes
             self.cause("storage", PLACES[plant.store], COMMON, {"down": down}, common="downtime.common_share")
 
     def _several(self, down: Any) -> None:
@@ -96,7 +96,7 @@ class _Model:
             self.cause("witness", Text("One node while the witness is down"), share, {"down": down})
         rebuild = traffic.rebuild_minutes if plant.ceph and traffic else None
         if rebuild is not None and rebuild < plant.rules("recovery.repair_minutes"):
-            # Once its copies are made again, only the monitor of a node is missed.
+            # Once a failed node's copies are rebuilt, only its monitor is still missing.
             monitors = plant.design.quorum.monitors or 0
             self.cause(
                 "monitors",
@@ -112,7 +112,7 @@ class _Model:
             self._several_at_one_site(down)
 
     def _several_at_one_site(self, down: Any) -> None:
-        """Stretch mode stops once the nodes with a site's copies are down, unless they are the whole site."""
+        """Add the stretch-mode outage in which the nodes with a site's copies fail, but not the whole site."""
         plant = self.plant
         site, copies = plant.domains[0], plant.design.storage.copies // len(plant.sites)
         if hit := self.hit(*site[:copies]):
@@ -147,7 +147,7 @@ class _Model:
             self.cause(name, title, f"min(1, groups * {share})", given)
 
     def minutes(self) -> Minutes:
-        """Return all causes together. The range is that of the least known figure behind the largest of them."""
+        """Return the combined downtime; its range comes from the least certain input of the largest cause."""
         given = {name: (one.minutes, "minutes") for name, one in self.causes.items()}
         formula = f"round(year * {any_of(f'{name} / year' for name in given)})"
         title = Text("Downtime in minutes per year, typical")
@@ -170,12 +170,12 @@ class _Model:
 
 
 def downtime(cluster: Cluster) -> Downtime:
-    """Return what a guest of one cluster has to expect; where HA restarts any, one of those.
+    """Return the expected downtime of a guest in one cluster; if the cluster has HA, of an HA guest.
 
     Notes
     -----
-    Independent failures alone would give every cluster a minute or two. The cause that hits all nodes at once (the
-    beta factor of IEC 61508) decides, and more nodes do not lower it.
+    Independent failures alone would give every cluster a minute or two. Common-cause failures of all nodes (the beta
+    factor of IEC 61508) dominate, and adding nodes does not reduce them.
     """
     model, plant = _Model(cluster), cluster.plant
     model.nodes()
@@ -206,7 +206,7 @@ def downtime(cluster: Cluster) -> Downtime:
 
 
 def of_fleet(sites: Mapping[str | None, Downtime]) -> Downtime:
-    """Return what the worst site has to expect, and name the best."""
+    """Return the downtime of the worst site, with a sentence that names the best site."""
     typical = {name: one.minutes_per_year.typical for name, one in sites.items()}
     worst, best = max(typical, key=typical.__getitem__), min(typical, key=typical.__getitem__)
     if worst == best:

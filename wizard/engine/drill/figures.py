@@ -18,7 +18,7 @@ from wizard.model.units import SECONDS_PER_MINUTE, share
 
 @dataclass(frozen=True, slots=True)
 class Figures:
-    """What :class:`~wizard.model.failures.Failure` has under these names; ``refill`` is in minutes."""
+    """Figures for the matching fields of :class:`~wizard.model.failures.Failure`."""
 
     votes: int
     copies: int
@@ -29,7 +29,7 @@ class Figures:
 
 
 def figures(plant: Plant, now: Outcome, ledger: Ledger) -> Figures:
-    """Work out votes, copies, fill and times of one cluster."""
+    """Calculate the votes, copies, fill and outage times of one cluster."""
 
     def rest(unit: str, title: Text, every: int, left: int) -> int:
         given = {unit: (int(every), unit), "lost": (every - left, unit)}
@@ -84,7 +84,7 @@ def _seconds(plant: Plant, now: Outcome, refilled: int | None, ledger: Ledger) -
 
 
 def compute_left(every: Sequence[tuple[Plant, Outcome]], ledger: Ledger) -> tuple[int, int]:
-    """Return the cores and the memory [bytes] that the nodes of all clusters still give to guests."""
+    """Return the cores and memory [bytes] still available to guests across all clusters."""
 
     def left(key: str, title: Text, unit: str, name: str) -> int:
         sizes = [getattr(plant.design.compute, name) for plant, _ in every]

@@ -1,7 +1,7 @@
-"""Where the guests of today run, and where HA starts those of lost nodes.
+"""Placement of the current guests on nodes, and HA failover of the guests of lost nodes.
 
-They are spread evenly, at their own site if they have one, the largest first. Memory and staying apart decide whether
-a guest starts; too few cores only slow it down.
+Guests are spread evenly, largest first, and at their own site if they have one. Memory and anti-affinity determine
+whether a guest can start; a shortage of cores only slows it down.
 """
 
 from __future__ import annotations
@@ -20,7 +20,7 @@ Why = Literal["planned", "gives-way", "no-room", "no-replica", "stuck"]
 
 
 class Lot(NamedTuple):
-    """Equal guests on one node."""
+    """Identical guests on one node."""
 
     memory: int
     ha: bool
@@ -31,22 +31,22 @@ class Lot(NamedTuple):
     home: str = ""
 
     def cut(self, number: int) -> tuple[Lot, Lot]:
-        """Return so many of them, and the others."""
+        """Split the batch into the first ``count`` guests and the rest."""
         return self._replace(names=self.names[:number]), self._replace(names=self.names[number:])
 
 
 @dataclass
 class Fates:
-    """The guests that do not simply run on."""
+    """The guests that a failure moves or stops."""
 
     moved: list[tuple[str, Lot]] = field(default_factory=list)
-    """With the node that takes them."""
+    """Restarted guests, each batch with its target node."""
     down: list[tuple[Why, Lot]] = field(default_factory=list)
     tight: list[Lot] = field(default_factory=list)
-    """Of the moved ones: the design has proven a place for them, but not with all guests spread evenly."""
+    """Moved guests that fit according to the design's placement, but not while all guests are spread evenly."""
 
     def number_down(self, why: Why) -> int:
-        """Return how many guests are without service for one reason."""
+        """Return the number of guests that are down for the given reason."""
         return sum(len(lot.names) for its, lot in self.down if its == why)
 
 
@@ -57,7 +57,7 @@ class _Room:
     placed: list[tuple[str, Lot]] = field(default_factory=list)
 
     def put(self, lot: Lot, nodes: Sequence[str], beyond: dict[str, int]) -> Lot:
-        """Spread guests over the emptiest nodes, each with some memory ``beyond`` what is free; return the rest."""
+        """Spread guests over the emptiest nodes, using free and ``reclaimable`` memory; return the rest."""
         while lot.names:
             roomy = [node for node in nodes if self.free[node] + beyond.get(node, 0) >= lot.memory]
             if lot.apart:
@@ -73,7 +73,7 @@ class _Room:
         return lot
 
     def force(self, lot: Lot, nodes: Sequence[str]) -> None:
-        """Put guests on the emptiest nodes, with room or without."""
+        """Place guests on the emptiest nodes, even if that overcommits their memory."""
         while lot.names:
             node = max(nodes, key=lambda node: (not lot.apart or (node, lot.apart) not in self.labels, self.free[node]))
             taken, lot = lot.cut(1)
@@ -83,7 +83,7 @@ class _Room:
 
 
 def _lots(plant: Plant) -> list[Lot]:
-    """Return equal guests together; those that share a name are numbered."""
+    """Group identical guests into batches, numbering guests that share a name."""
     pools = [one.medium for one in plant.design.storage.pools]
     slow = set(media(plant.groups, plant.rules).disk) if len(pools) > 1 and plant.groups else set()
     every, seen = Counter[str](), Counter[str]()
@@ -105,7 +105,7 @@ def _in_order(lots: Iterable[Lot]) -> list[Lot]:
 
 
 class Seating:
-    """The guests of one cluster on its nodes."""
+    """The placement of a cluster's guests on its nodes."""
 
     def __init__(self, plant: Plant) -> None:
         self._plant = plant
@@ -123,7 +123,7 @@ class Seating:
         }
 
     def fates(self, lost: Keys, serving: tuple[Keys, ...]) -> Fates:
-        """Return what becomes of the guests if nodes are off or fenced; ``serving`` are those that work, by pool."""
+        """Simulate failover from ``lost`` (off or fenced) nodes; ``serving`` has the working nodes per pool."""
         found, homeless = Fates(), []
         for node, lots in self.homes.items():
             for lot in lots if any(node not in nodes for nodes in serving) else ():
@@ -158,7 +158,7 @@ class Seating:
                     found.down.append(("gives-way", gone))
 
     def _at_replicas(self, homeless: list[Lot], serving: tuple[Keys, ...]) -> list[tuple[Lot, list[str]]]:
-        """Return guests with the node that is sure to have their replica: the one that takes them if theirs fails."""
+        """Pair guests with the node certain to hold their replica: their target after a single node failure."""
         return [
             (lot, [node] if node in serving[lot.pool] else [])
             for home in dict.fromkeys(lot.home for lot in homeless)

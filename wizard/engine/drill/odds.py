@@ -1,4 +1,4 @@
-"""Shares of the time that something is down, as formulas.
+"""Formulas for unavailability, the share of time in which something is down.
 
 Examples
 --------
@@ -8,8 +8,8 @@ A part that runs for 1,000 h and is repaired in 10 h (tl-garden.com, Reliability
 >>> round(float(1 - DOWN(failures=Fraction(8760, 1010), repair=600, year=YEAR)), 4)
 0.9901
 
-Two of three must work, each is down 0.1 % of the time, and 5 % of that hits all (FTA Studio guide): 19 times better
-than one alone, not 1,000 times.
+Two of three parts must work, each is down 0.1 % of the time, and 5 % of failures have a common cause (FTA Studio
+guide). The result is 19 times better than a single part, not 1,000 times.
 
 >>> down = Fraction("0.001")
 >>> both = Formula(more_than(1, 3))(down=down) + Formula(COMMON)(common=Fraction("0.05"), down=down)
@@ -31,7 +31,7 @@ COMMON = "min(1, max(0, common * down))"
 
 
 def more_than(tolerated: int, parts: int) -> str:
-    """Return the share of the time in which more of some equal parts are ``down`` than are tolerated.
+    """Return the formula for the share of time in which more than ``tolerated`` identical parts are down.
 
     Examples
     --------
@@ -43,11 +43,12 @@ def more_than(tolerated: int, parts: int) -> str:
 
 
 def any_of(shares: Iterable[str]) -> str:
-    """Return the share of the time in which any of some parts is down.
+    """Return the formula for the share of time in which at least one of the parts is down.
 
     Examples
     --------
-    50,000 h with a repair of 5 h, behind 20,000 h with 2 h (pixelbeat.org, Reliability Calculator), in minutes a year:
+    A part with 50,000 h between failures and a 5 h repair, in series with one of 20,000 h and 2 h (pixelbeat.org,
+    Reliability Calculator), in minutes per year:
 
     >>> round(YEAR * Formula(any_of(["5 / 50005", "2 / 20002"]))())
     105

@@ -1,4 +1,4 @@
-"""What one cluster does with some of its devices down: the facts, before any word is made of them."""
+"""Simulate device failures in one cluster. The results are plain data without any text."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ from wizard.model.failures import STATES, State, What
 
 @dataclass(frozen=True, slots=True)
 class Outcome:
-    """A cluster after a failure."""
+    """The state of a cluster after a failure."""
 
     failed: Keys
     off: Keys
@@ -26,37 +26,38 @@ class Outcome:
     """Nodes that are off, or have fenced themselves."""
     pools: list[Held]
     watched: bool
-    """Whether Ceph's monitors have their majority, if there are any."""
+    """Whether the Ceph monitors have a quorum; true without Ceph."""
     writes: bool
     waits: bool
-    """Whether guests stand still until Ceph has made copies again, and no longer."""
+    """Whether guests are paused only until Ceph has rebuilt the copies."""
     fates: Fates
     state: State
     cramped: bool
-    """Whether the nodes that are left are too few for the guests at the horizon."""
+    """Whether the surviving nodes are too few for the guests at the planning horizon."""
     may_split: bool
-    """Whether both sites run without their link, so that Corosync and Ceph can choose different ones."""
+    """Whether both sites run without their link, so that Corosync and Ceph may choose different sites."""
 
     @property
     def harmful(self) -> bool:
-        """Whether more happens to guests than a restart."""
+        """Whether guests suffer more than a restart."""
         return self.state == "stops" or self.waits
 
     @property
     def gravity(self) -> tuple[int, ...]:
-        """What tells the worse of two."""
+        """Sort key that is higher for worse outcomes."""
         down, moved = (sum(len(lot.names) for _, lot in lots) for lots in (self.fates.down, self.fates.moved))
         copies = min(one.copies for one in self.pools)
         return list(STATES).index(self.state), -copies, -self.reach.monitors, down + moved, len(self.off)
 
 
 class Cluster:
-    """Plays failures on one cluster.
+    """Simulator of failures in one cluster.
 
     References
     ----------
-    Proxmox VE Administration Guide, High Availability, Fencing: a node with HA guests resets itself without a quorum.
-    HA watches nothing else: the guests of a node that has lost its storage or the users' network stay where they are.
+    Proxmox VE Administration Guide, High Availability, Fencing: a node with HA guests resets itself when it loses
+    quorum. HA monitors nothing else: the guests of a node that has lost its storage or the users' network stay where
+    they are.
     """
 
     def __init__(self, plant: Plant) -> None:
@@ -93,7 +94,7 @@ class Cluster:
         return Places(crowd, self.plant.rules.whole("placement.steps"))
 
     def _cramped(self, lost: int) -> bool:
-        """Ask the design's own placement about more lost nodes than it has proven."""
+        """Return whether HA guests no longer fit when more nodes are lost than the design tolerates."""
         compute, demand, nodes = self.plant.design.compute, self.plant.demand, len(self.plant.nodes)
         if lost <= compute.failures_tolerated:
             return False
@@ -104,7 +105,7 @@ class Cluster:
         return self._places.unplaced(left, memory, vcpus) is not None
 
     def must_hold(self, now: Outcome) -> list[What]:
-        """Return the kinds of device of which one more would do harm."""
+        """Return the device kinds for which one more failure would be harmful."""
         stale = not self.plant.ceph and not now.reach.replicating
 
         def harms(key: str) -> bool:
@@ -131,11 +132,11 @@ class Cluster:
 
     @property
     def _plans(self) -> bool:
-        """Whether HA has something to restart of every node: then one of them is as good as another."""
+        """Whether every node runs HA guests, which makes the nodes interchangeable."""
         return all(any(lot.ha for lot in lots) for lots in self.seating.homes.values())
 
     def telling(self, now: Outcome) -> list[str]:
-        """Return one of each sort of nodes that are left, and all that have lost a drive or a cable."""
+        """Return one surviving node of each equivalence class, plus all that have lost a drive or cable."""
         plant = self.plant
         touched = {plant.drives[key][0] for key in now.failed if key in plant.drives}
         plugged: dict[str, list[str]] = {}

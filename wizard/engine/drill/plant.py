@@ -1,4 +1,4 @@
-"""One cluster as things that can fail, and what each of them takes along."""
+"""A cluster modelled as devices that can fail, and the dependencies between them."""
 
 from __future__ import annotations
 
@@ -20,12 +20,12 @@ from wizard.model.text import Text
 
 Keys = frozenset[str]
 SIDES = (1, 2)
-"""Of a pair of switches, of the power feeds, of a storage system."""
+"""Numbers of the two members of a switch pair, of the power feeds, or of a storage system's controllers."""
 STORES = ("array", "pool")
 
 
 class Cable(NamedTuple):
-    """A cable between two devices, or sides of them."""
+    """A cable between two devices, or between individual sides of redundant devices."""
 
     key: str
     network: str
@@ -34,7 +34,7 @@ class Cable(NamedTuple):
 
 
 def pair(name: str, site: int = 0) -> tuple[str, ...]:
-    """Return the two of something that each site has, counted over all sites.
+    """Return the keys of a site's redundant pair, numbered consecutively across sites.
 
     Examples
     --------
@@ -45,14 +45,14 @@ def pair(name: str, site: int = 0) -> tuple[str, ...]:
 
 
 def cable_device(run: CableRun) -> Device:
-    """Return a cable as something that can fail."""
+    """Return the device that represents a cable in the simulation."""
     title = Text("Cable {n} ({network})", n=run.number, network=named(NETWORKS, run.network))
     return Device(f"cable-{run.number}", "link", title)
 
 
 @dataclass(frozen=True, eq=False)
 class Plant:
-    """A design of one cluster with what it was sized for; ``groups`` are the guests that run on it today."""
+    """The design of one cluster with its sizing inputs; ``groups`` are the guests it runs today."""
 
     design: Design
     answers: Answers
@@ -67,14 +67,14 @@ class Plant:
 
     @cached_property
     def nodes(self) -> dict[str, int]:
-        """Each node for guests, with its site from 0."""
+        """The index (from 0) of each compute node's site, by node key."""
         sets = (one for one in self.design.nodes if one.role == "compute")
         sites = [site for site, one in enumerate(sets) for _ in range(one.count)]
         return {f"node-{number}": site for number, site in enumerate(sites, start=1)}
 
     @cached_property
     def domains(self) -> list[list[str]]:
-        """The nodes of each site or rack that holds the same share of Ceph's copies."""
+        """The nodes of each failure domain (site or rack); each domain holds an equal share of Ceph's copies."""
         nodes, racks = list(self.nodes), self.design.racks
         if 1 < racks < len(nodes):
             return [nodes[rack::racks] for rack in range(racks)]
@@ -82,13 +82,12 @@ class Plant:
 
     @cached_property
     def monitors(self) -> Keys:
-        """Nodes with a Ceph monitor: the first ones of each site. The tie-breaker has one besides."""
+        """Nodes with a Ceph monitor: the first ones of each site. The tie-breaker has an additional one."""
         each, size = (self.design.quorum.monitors or 0) // len(self.sites), len(self.nodes) // len(self.sites)
         return frozenset(node for number, node in enumerate(self.nodes) if number % size < each)
 
     @property
     def ceph(self) -> bool:
-        """Whether the nodes hold a Ceph pool."""
         return self.design.storage.min_size is not None
 
     @property
@@ -98,19 +97,19 @@ class Plant:
 
     @cached_property
     def witness(self) -> str | None:
-        """What has the vote from outside."""
+        """The key of the external vote (tie-breaker or QDevice), if there is one."""
         return "tie-breaker" if self.design.quorum.tie_breaker else "qdevice" if self.design.quorum.qdevice else None
 
     @cached_property
     def store(self) -> str | None:
-        """The storage outside the nodes."""
+        """The key of the external storage, if there is any."""
         if self.design.storage.kind != "external":
             return None
         return "pool" if any(run.end.device == "pool" for run in self.design.cabling) else "array"
 
     @cached_property
     def cables(self) -> list[Cable]:
-        """The cabling; the customer's switches at a place without nodes are ``far``."""
+        """All cables; the customer's switches at a site without nodes have the key ``far``."""
         return [
             Cable(f"cable-{run.number}", run.network, self._end(run.start, run), self._end(run.end, run))
             for run in self.design.cabling
@@ -118,7 +117,7 @@ class Plant:
 
     @cached_property
     def cards(self) -> dict[tuple[str, int], tuple[str, ...]]:
-        """The cables in each network card of a node; a card with a single cable fails as that cable does."""
+        """The cables of each network card. Single-cable cards are omitted: the cable's failure covers them."""
         found: dict[tuple[str, int], list[str]] = {}
         for run, cable in zip(self.design.cabling, self.cables, strict=True):
             for end in (run.start, run.end):
@@ -128,7 +127,7 @@ class Plant:
 
     def _end(self, end: PortEnd, run: CableRun) -> str:
         path = (end.path or 1) - 1
-        if end.device in STORES:  # its own cables to the customer's switches are counted controller by controller
+        if end.device in STORES:  # its cables to the customer's switches are numbered per controller
             return pair(f"{end.device}/")[(path // len(SIDES) if end is run.start else path) % len(SIDES)]
         if end.device not in ("lan", "site"):
             return end.device
@@ -138,7 +137,7 @@ class Plant:
 
     @cached_property
     def switches(self) -> dict[str, tuple[int, int]]:
-        """Each switch with its site and its side, both from 0."""
+        """The site and side index (both from 0) of each switch."""
         found = {key: (site, side) for site in range(len(self.sites)) for side, key in enumerate(pair("lan/", site))}
         links: Counter[tuple[str, str]] = Counter()
         for _, network, start, end in self.cables:
@@ -148,13 +147,13 @@ class Plant:
         return found
 
     def carried(self, switch: str) -> Text:
-        """Return the networks that nodes have on a switch."""
+        """Return the names of the node networks that a switch carries."""
         found = (one.network for one in self.cables if one.end == switch and one.start in self.nodes)
         return named(NETWORKS, *dict.fromkeys(found))
 
     @cached_property
     def drives(self) -> dict[str, tuple[str, int, int]]:
-        """Each drive for guest data: where it is, its pool, and its place in that."""
+        """The host, pool and slot of each guest data drive."""
         system, places = self.design.storage_system, list[tuple[int, int]]()
         for pool, one in enumerate(self.design.drive_groups):
             number = one.groups * one.width + one.specials if system is None else system.drives[pool].count
@@ -167,7 +166,7 @@ class Plant:
 
     @cached_property
     def devices(self) -> dict[str, Device]:
-        """Everything that can fail, but for the backup servers."""
+        """All devices that can fail, except backup servers."""
         found = {one.key: one for one in (*self._machines(), *self._network(), *self._places())}
         for key, (holder, _, _) in self.drives.items():
             title = Text("{holder}, drive {n}", holder=found[holder].title, n=key.rpartition("-")[-1])
@@ -212,9 +211,10 @@ class Plant:
 
     @cached_property
     def _along(self) -> list[tuple[set[str], set[str]]]:
-        """Devices, and what is off once all of these are.
+        """Pairs of causes and dependants: the dependants go down once all causes are down.
 
-        Servers and storage systems have a supply on each feed. Of switches that is not known, so each has one.
+        Servers and storage systems have a power supply on each feed. This is unknown for switches, so each is assumed
+        to use one feed.
         """
         existing = {key for key in self.switches if key.startswith("lan/")}
         found = [({"lan"}, existing)]
@@ -234,13 +234,13 @@ class Plant:
 
     @property
     def frail_store(self) -> bool:
-        """Whether the customer's storage is said to have no redundancy."""
+        """Whether the customer's storage system is specified as not redundant."""
         held = self.design.storage
         used = (one for one in self.answers.storage if (one.kind, one.usable) == (held.layout, held.raw_bytes))
         return held.existing and all(one.redundant is False for one in used)
 
     def off(self, failed: Keys) -> Keys:
-        """Return the devices, and what is off with them."""
+        """Return the failed devices and all devices that go down with them."""
         found = set(failed)
         for causes, others in self._along:
             if causes <= found:
@@ -248,5 +248,5 @@ class Plant:
         return frozenset(found)
 
     def broken(self, failed: Keys) -> Keys:
-        """Return what may not come back with its data: a site is lost as by a fire."""
+        """Return the devices whose data may be gone; a site failure is treated as a fire."""
         return failed.union(*(self._at(site) for site in range(len(self.sites)) if f"site-{site + 1}" in failed))

@@ -1,4 +1,4 @@
-"""The drill of a whole design: one cluster or the sites of a fleet, and the backup servers."""
+"""Failure simulation of a whole design: one cluster or the sites of a fleet, plus the backup servers."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ _LINE = Device("site-link", "site-link", Text("Link to the other sites"))
 
 
 def _plants(design: Design, answers: Answers, rules: Rulebook) -> Iterator[tuple[str, Plant]]:
-    """Yield each cluster with what stands before the names of its devices."""
+    """Yield the device key prefix and the model of each cluster."""
     if not design.per_site:
         yield "", Plant(design, answers, demand(answers, Ledger(rules)), answers.groups, rules)
         return
@@ -39,7 +39,7 @@ def _plants(design: Design, answers: Answers, rules: Rulebook) -> Iterator[tuple
 
 
 class Drill:
-    """Judges failures of a design that was sized for these answers. Nothing is worked out before it is asked for."""
+    """Failure simulation of a design sized for the given answers. All results are computed on demand."""
 
     def __init__(self, design: Design, answers: Answers, rules: Rulebook) -> None:
         self._design, self._answers, self._rules = design, answers, rules
@@ -50,12 +50,12 @@ class Drill:
 
     @cached_property
     def _places(self) -> dict[str | None, tuple[str, int]]:
-        """The cluster of each site, and which of its sites it is."""
+        """The cluster prefix and the site index within that cluster, by site name."""
         return {name: (at, site) for at, one in self._clusters.items() for site, name in enumerate(one.plant.sites)}
 
     @cached_property
     def _backups(self) -> dict[str, tuple[str, int] | None]:
-        """Each backup server with its place; None is one without nodes."""
+        """The location of each backup server; None for a site without nodes."""
         servers = [one for one in self._design.nodes if one.role == "backup"]
         here = self._design.backup.side_by_side if self._design.backup else 0
         return {
@@ -67,7 +67,7 @@ class Drill:
 
     @cached_property
     def devices(self) -> dict[str, Device]:
-        """Everything that can fail, by its name."""
+        """All devices that can fail, by key."""
         found = list(map(cable_device, self._design.cabling))
         for at, cluster in self._clusters.items():
             for one in (*cluster.plant.devices.values(), *([_LINE] if at else [])):
@@ -85,7 +85,7 @@ class Drill:
         return frozenset(key.removeprefix(at) for key in failed if key.startswith(at))
 
     def _reached(self, key: str, place: tuple[str, int] | None, origin: str, failed: Keys) -> bool:
-        """Whether a cluster reaches a machine that is plugged into the customer's switches at a place."""
+        """Return whether cluster ``origin`` reaches a machine on the customer's switches at ``location``."""
         at, site = place or (None, 0)
         if key in failed or ((at != origin or site) and {f"{at}site-link", f"{origin}site-link"} & failed):
             return False
@@ -104,7 +104,7 @@ class Drill:
         return any(cable not in failed and end not in off for cable, end in plugs or [("", end) for end in lan])
 
     def _after(self, at: str, failed: Keys) -> Outcome:
-        """Play a failure on one cluster. The one QDevice of a fleet stands at headquarters."""
+        """Simulate a failure in one cluster. A fleet has a single QDevice, at headquarters."""
         cluster, own = self._clusters[at], self._within(at, failed)
         if cluster.plant.witness == "qdevice":
             host = "qdevice", self._places.get(self._answers.headquarters.name) if at else (at, 0)
@@ -119,7 +119,7 @@ class Drill:
         return [key for key, site in sites.items() if key in failed or site in failed]
 
     def _backups_kept(self, failed: Keys) -> bool:
-        """Whether a whole copy of the backups is left; tapes and removable disks are kept elsewhere."""
+        """Return whether a complete backup copy survives; tapes and removable disks are stored off site."""
         backup, servers, lost = self._design.backup, list(self._backups), set(self._lost_backups(failed))
         if backup is None:
             return False
@@ -129,12 +129,12 @@ class Drill:
         return any(lost.isdisjoint(servers[first : first + each]) for first in range(0, len(servers), each))
 
     def judge(self, keys: Iterable[str]) -> Failure:
-        """Judge any devices that are down at the same time, before anything has been rebuilt.
+        """Simulate the simultaneous failure of the given devices, before any recovery.
 
         Parameters
         ----------
         keys
-            Names of :attr:`devices`; none gives the design as it runs.
+            Keys of :attr:`devices`; if empty, the result describes normal operation.
 
         Raises
         ------
@@ -197,12 +197,12 @@ class Drill:
 
     @cached_property
     def rows(self) -> tuple[Failure, ...]:
-        """Every single failure and the pairs that matter, from harmless to grave."""
+        """Results of every single failure and the relevant double failures, least severe first."""
         found = [replace(self.judge(keys), title=title) for title, keys in self._cases()]
         return tuple(sorted(found, key=lambda one: (list(STATES).index(one.state), one.data_lost, one.guests.down)))
 
     def _cases(self) -> Iterator[Case]:
-        """Yield the rows; a further site of a fleet has one only where it ends otherwise than at those before."""
+        """Yield the scenarios; a further site of a fleet adds one only if its result is new."""
         seen = set()
         for at, cluster in self._unlike.items():
             for title, own in (*worst_cases(cluster), *([(_LINE.title, (_LINE.key,))] if at else [])):
@@ -216,7 +216,7 @@ class Drill:
 
     @cached_property
     def _unlike(self) -> dict[str, Cluster]:
-        """The first of all clusters that are built alike."""
+        """One simulator for each group of identically built clusters."""
         found: dict[object, str] = {}
         for at, cluster in self._clusters.items():
             design, backs_up = cluster.plant.design, (at, 0) in self._backups.values()
@@ -226,7 +226,7 @@ class Drill:
 
     @cached_property
     def downtime(self) -> Downtime:
-        """The minutes of a year that a guest has to expect without service; in a fleet, at the worst site."""
+        """The expected yearly downtime of a guest; in a fleet, at the worst site."""
         if not self._design.per_site:
             return downtime(self._clusters[""])
         return of_fleet({one.plant.sites[0]: downtime(one) for one in self._unlike.values()})

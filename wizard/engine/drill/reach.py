@@ -1,4 +1,4 @@
-"""Who still reaches whom over the cables of a design, and who has the majority."""
+"""Network connectivity and quorum of a cluster after devices have failed."""
 
 from __future__ import annotations
 
@@ -13,23 +13,23 @@ _NONE: Keys = frozenset()
 
 
 class Reach(NamedTuple):
-    """What the nodes that are on still reach."""
+    """The connectivity of the running nodes."""
 
     votes: int
-    """Of the largest part of the cluster."""
+    """Votes of the largest partition of the cluster."""
     members: Keys
     """Nodes with a quorum."""
     users: Keys
-    """Nodes that the customer's network reaches."""
+    """Nodes reachable from the customer's network."""
     storage: Keys
     """Nodes that reach the guests' disks."""
     monitors: int
     replicating: bool
-    """Whether all nodes that are on can send each other replicas."""
+    """Whether all running nodes can replicate to each other."""
 
 
 class _Net:
-    """One network. Switches pass traffic on; machines do not, but in a routed mesh."""
+    """The graph of one network. Switches forward traffic; machines do so only in a routed mesh."""
 
     def __init__(self, name: str, plant: Plant, uplinks: tuple[str, ...]) -> None:
         own = [one for one in plant.cables if one.network == name]
@@ -46,7 +46,7 @@ class _Net:
         self._known = lru_cache(maxsize=512)(self._segments)
 
     def segments(self, off: Keys) -> Mapping[str, Keys]:
-        """Return for each device the connected parts of the network that it is plugged into."""
+        """Return the network segments that each device is connected to."""
         return self._known(off & self._matters)
 
     def _segments(self, off: Keys) -> dict[str, Keys]:
@@ -66,7 +66,7 @@ class _Net:
 
 
 def _existing(plant: Plant) -> list[Cable]:
-    """Return what is taken to be there: the customer's switches are a pair, and each side reaches the other site."""
+    """Return the assumed links: the customer's switches form a pair, and each reaches the other site."""
     found = [Cable("", PEER, *pair("lan/", site)) for site in range(len(plant.sites))]
     for name in ("lan/", "site/") if len(plant.sites) > 1 else ():
         found += [Cable("site-link", PEER, *ends) for ends in zip(pair(name), pair(name, 1), strict=True)]
@@ -74,7 +74,7 @@ def _existing(plant: Plant) -> list[Cable]:
 
 
 def largest(segments: Mapping[str, Keys], worth: Callable[[Keys], tuple[int, ...]]) -> Keys:
-    """Return the best set of nodes of which each reaches every other; of equal ones that with the first node.
+    """Return the highest-scoring set of mutually reachable nodes; a tie goes to the one with the first node.
 
     Examples
     --------
@@ -99,8 +99,8 @@ class Wires:
 
     References
     ----------
-    Proxmox VE Administration Guide, Cluster Manager, Corosync Redundancy: two nodes hear each other while one of their
-    links works. Proxmox VE wiki, Full Mesh Network for Ceph Server, Routed Setup (with Fallback).
+    Proxmox VE Administration Guide, Cluster Manager, Corosync Redundancy: two nodes can communicate as long as one of
+    their links works. Proxmox VE wiki, Full Mesh Network for Ceph Server, Routed Setup (with Fallback).
     """
 
     def __init__(self, plant: Plant) -> None:
@@ -114,7 +114,7 @@ class Wires:
         self._store = sides if any(one.start in sides or one.end in sides for one in plant.cables) else self._lan
 
     def reach(self, off: Keys) -> Reach:
-        """Follow the cables that are left."""
+        """Return the connectivity that remains while the given devices are down."""
         plant = self._plant
         on = [node for node in plant.nodes if node not in off]
         production, corosync, data = (net.segments(off) for net in (self._production, self._corosync, self._data))
@@ -124,7 +124,7 @@ class Wires:
         if not plant.design.quorum.qdevice and self._answers(off):  # a tie-breaker that is a node has both links
             heard |= _reaching(on, self._lan, corosync, off)
         if "site-link" in off and len(plant.sites) > 1:
-            # The tie-breaker stays with the site that it has chosen, whatever fails there next.
+            # The tie-breaker stays with the site it has chosen, even after further failures there.
             chosen = next((site for site in plant.domains if not heard.isdisjoint(site)), [])
             routed, heard = routed.intersection(chosen), heard.intersection(chosen)
 
@@ -147,7 +147,7 @@ class Wires:
         return Reach(votes(members), quorate, users, storage, monitors(together), len(together) == len(on))
 
     def _answers(self, off: Keys) -> bool:
-        """Whether the witness is on and plugged in; the cables of a machine that is there are not known."""
+        """Return whether the witness is running and connected; the cabling of an existing host is unknown."""
         if self._plant.witness is None or self._plant.witness in off:
             return False
         return not self._witness or any(one.key not in off and one.end not in off for one in self._witness)

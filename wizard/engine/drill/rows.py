@@ -1,4 +1,4 @@
-"""The failures that every design is shown with: each single one, and the pairs that matter."""
+"""The standard failure scenarios of a design: every single failure and the relevant double failures."""
 
 from __future__ import annotations
 
@@ -11,11 +11,11 @@ from wizard.model.names import NETWORKS, ROLES, named
 from wizard.model.text import Text
 
 Case = tuple[Text, tuple[str, ...]]
-"""What a row is called, and devices that it may stand for."""
+"""The title of a scenario and the keys of the devices that fail in it."""
 
 
 def worst_cases(cluster: Cluster) -> Iterator[Case]:
-    """Yield each row of a cluster with the devices for which it is worst."""
+    """Yield each scenario of a cluster with the devices whose failure is worst."""
     plant, nodes = cluster.plant, cluster.telling(cluster.after(frozenset()))
     found: dict[Text, list[tuple[str, ...]]] = {}
     for title, keys in (*_drives(plant), *_network(plant, nodes), *_machines(plant, nodes)):

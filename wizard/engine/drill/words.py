@@ -1,4 +1,4 @@
-"""The answers to a customer's four questions about a failure, what to do, and the figures for an engineer."""
+"""Texts about a failure: answers to the customer's four questions, the remedy and technical details."""
 
 from __future__ import annotations
 
@@ -44,17 +44,16 @@ _MEND: dict[What, Text] = {
     "witness": Text("Bring the witness back online before any maintenance"),
     "backup-server": Text("Repair it before the next backup"),
 }
-"""The most urgent first."""
+"""Repair instructions, most urgent first."""
 
 
 def sentences(texts: Iterable[Text]) -> Text:
-    """Return sentences as one text."""
     return joined(texts, " ")
 
 
 @dataclass(frozen=True)
 class Told:
-    """A failure as it is told of the cluster that it hits worst."""
+    """Builder of the texts about a failure, based on the worst-affected cluster."""
 
     plant: Plant
     now: Outcome
@@ -120,7 +119,7 @@ class Told:
             )
 
     def pause(self) -> Answer:
-        """Answer “For how long not?”."""
+        """Answer the question of how long the outage lasts."""
         first, last, rules = self.figures.seconds, self.figures.seconds_at_most, self.plant.rules
         if first is None or last is None:
             return self._until_repaired()
@@ -160,7 +159,7 @@ class Told:
 
     @cached_property
     def data_lost(self) -> bool:
-        """Whether data are gone even if each failed machine comes back with its drives."""
+        """Whether data is lost even if every failed machine returns with its drives intact."""
         return not self._copies(self.now.failed.difference(self.plant.nodes, [self.plant.store]))
 
     def data(self) -> Answer:
@@ -217,7 +216,7 @@ class Told:
             yield Text("Ceph does not rebuild all replicas automatically before the repair.")
 
     def remedy(self) -> Text:
-        """Say what an administrator has to do for the guests, and what to repair first."""
+        """Return the manual steps needed for the guests, and the first repair to make."""
         steps = [*self._manual_steps(), self._repair()]
         if self.now.state != "stops" and self.now.fates.number_down("planned"):
             steps.append(Text("VMs without HA stay down until then"))
@@ -255,7 +254,7 @@ class Told:
         return next((text for what, text in _MEND.items() if what in self.kinds), Text("No action required"))
 
     def technical(self, cores: int, memory: int) -> Iterator[Text]:
-        """Yield votes, copies, fill, cores and memory."""
+        """Yield sentences on votes, copies, fill, cores and memory."""
         plant, quorum, found = self.plant, self.plant.design.quorum, self.figures
         if quorum.votes > 1:
             yield Text("Votes: {n} of {all}, {needed} required.", n=found.votes, all=quorum.votes, needed=quorum.needed)

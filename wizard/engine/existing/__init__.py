@@ -1,1 +1,1 @@
-"""Servers that are there: whether they carry the guests, how long, and the cheapest additions that make them."""
+"""Assessment of existing servers: whether and how long they suffice, and the cheapest extensions."""

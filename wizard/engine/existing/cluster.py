@@ -1,4 +1,4 @@
-"""Servers as one topology: what they give to guests, and what speaks against them."""
+"""Existing servers in one topology: their capacity for guests and the requirements they violate."""
 
 from __future__ import annotations
 
@@ -29,22 +29,22 @@ CORES_NEEDED = Formula("ceil(vcpus / ratio)")
 
 @dataclass(frozen=True)
 class Cluster:
-    """Servers in a shape, with what stands beside them."""
+    """Servers arranged in a shape, with their external storage, switches and third vote."""
 
     shape: Shape
     servers: tuple[Server, ...]
     context: Context
     outside: int | None
-    """What external storage holds [bytes]; None where the storage that is in use is not described."""
+    """Capacity of the external storage [bytes]; None if the storage in use is not described."""
     switch_gbps: Fraction | None
     third_vote: bool
     existing: Existing
-    """What the project says of the servers as they run today."""
+    """The project's description of the servers as they run today."""
     rebuild: bool
-    """Whether the shape is another topology than the one that runs."""
+    """Whether the shape's topology differs from the one running today."""
 
     def reserved(self, server: Server) -> tuple[Amount, Amount]:
-        """Return the threads and the memory that the host of a server keeps."""
+        """Return the threads and memory that a server reserves for the host."""
         storage = self.shape.storage
         own = {medium: found for medium in STAND_INS if (found := sizes(server, medium))}
         every = [size for found in own.values() for size in found]
@@ -55,14 +55,14 @@ class Cluster:
         )
 
     def room(self, server: Server) -> tuple[int, int]:
-        """Return the cores and the memory [bytes] that one server gives to guests."""
+        """Return the cores and memory [bytes] of one server that are available to guests."""
         busy, memory = (one.value(self.context.rules) for one in self.reserved(server))
         cores = GUEST_CORES(threads=threads(server), cores=server.cores * (server.core_share or 1), reserved=busy)
         return max(0, cores), max(0, server.memory - memory)
 
     @cached_property
     def rooms(self) -> tuple[tuple[int, int], ...]:
-        """The same of every node."""
+        """Cores and memory available to guests, per node."""
         return tuple(room for one in self.servers for room in [self.room(one)] * one.count)
 
     @cached_property
@@ -70,7 +70,7 @@ class Cluster:
         return [one.site for one in self.servers for _ in range(one.count)]
 
     def left(self, amounts: Sequence[int], failures: int) -> list[int]:
-        """Return what the nodes have that are left after the worst such failure: of the largest, or of a site."""
+        """Return the amounts of the nodes that survive the worst failure: of the largest nodes, or of a site."""
         if failures and self.shape.sites > 1:
             return min(([amounts[n] for n in site] for site in self._sites()), key=sum)
         return sorted(amounts)[: len(amounts) - failures]
@@ -80,7 +80,7 @@ class Cluster:
 
     @cached_property
     def cases(self) -> dict[int, tuple[int, int]]:
-        """The cores and the memory that are needed, by the number of nodes that are down."""
+        """The required cores and memory, by number of failed nodes."""
         asked = self.context.demand
         found = {0: (asked.counted_vcpus, asked.memory_bytes)}
         if self.shape.failures and asked.surviving_guests:
@@ -88,12 +88,12 @@ class Cluster:
         return {n: (CORES_NEEDED(vcpus=vcpus, ratio=asked.vcpus_per_core), size) for n, (vcpus, size) in found.items()}
 
     def short(self, amounts: Sequence[int], which: int) -> int:
-        """Return how many cores (0) or bytes of memory (1) nodes with such amounts lack in the worst case."""
+        """Return the worst-case shortfall in cores (index 0) or memory bytes (1), given per-node amounts."""
         return max(0, *(needed[which] - sum(self.left(amounts, n)) for n, needed in self.cases.items()))
 
     @cached_property
     def pools(self) -> tuple[int, int] | None:
-        """What flash and hard disks hold [bytes], if it is known."""
+        """The capacity of the flash pool and of the hard disk pool [bytes], if known."""
         if self.outside is None:
             return None
         if self.shape.storage is StorageKind.EXTERNAL:
@@ -103,13 +103,13 @@ class Cluster:
 
     @property
     def missing(self) -> Missing:
-        """What the sums lack."""
+        """The shortfall in total cores, memory and storage."""
         cores, memory = zip(*self.rooms, strict=True)
         space = 0 if self.pools is None else space_short(*self.pools, self.context.demand)
         return Missing(self.short(cores, 0), self.short(memory, 1), space)
 
     def against(self) -> Iterator[Reason]:
-        """Yield why the servers do not carry the guests; what is slow to find out comes last."""
+        """Yield the reasons why the servers cannot run the guests; expensive checks come last."""
         missing, reason = self.missing, self.context.reason
         for rule, words in lacking(missing):
             yield reason(rule, Text("Short of {what}.", what=words))
@@ -131,22 +131,22 @@ class Cluster:
 
     @property
     def enough(self) -> bool:
-        """Whether nothing speaks against them."""
+        """Whether the servers meet all requirements."""
         return next(self.against(), None) is None
 
     @property
     def needs_vote(self) -> bool:
-        """Whether the nodes alone lose their majority with the planned failure."""
+        """Whether the nodes alone would lose quorum in the planned failure."""
         return 2 * self.shape.survivors <= self.shape.nodes
 
     @cached_property
     def backbone(self) -> NetworkNeed | None:
-        """The network for Ceph or replicas, at the least speed that is documented."""
+        """The Ceph or replication network, at the documented minimum speed."""
         need = next((one for one in self.shape.networks if one.name in ("ceph", "replication")), None)
         return need and replace(need, gbps=min(need.gbps, self.context.rules.whole("network.ceph_gbps_minimum")))
 
     def ports_short(self, server: Server) -> int:
-        """Return the fast ports that a server is known to lack; direct cables must leave one for the guests."""
+        """Return how many fast ports a server is known to lack; direct cabling must leave one for guests."""
         need = self.backbone
         if need is None or not server.ports:
             return 0
@@ -174,7 +174,7 @@ class Cluster:
             )
 
     def unserved(self) -> Iterator[Reason]:
-        """Yield why drives whose sum suffices do not: a guest is too large for a node, or OSDs are too slow."""
+        """Yield storage problems other than total capacity: a guest too large for a node, or slow OSDs."""
         if self.shape.storage is StorageKind.ZFS and self.pools is not None:
             largest, roomy = self.context.demand.largest_disk_bytes, 0
             for one in self.servers:
@@ -216,7 +216,7 @@ class Cluster:
                     return
 
     def _survivors(self, failures: int) -> list[tuple[tuple[int, int], ...]]:
-        """Return what may be left. The loss of a node is no worse than that of one with more of everything."""
+        """Return the possible sets of surviving nodes, skipping losses milder than that of a larger node."""
         if failures and self.shape.sites > 1:
             return [tuple(self.rooms[n] for n in site) for site in self._sites()]
         found = {tuple(sorted(self.rooms))}
@@ -227,23 +227,23 @@ class Cluster:
                 for n, (_, memory) in enumerate(rooms)
                 if all(memory > other for _, other in rooms[n + 1 :])
             }
-            if len(found) > len(self.rooms):  # too many to try: one that has the least of them all in each place
+            if len(found) > len(self.rooms):  # too many to try: use their element-wise minimum
                 found = {tuple((min(c for c, _ in nth), min(m for _, m in nth)) for nth in zip(*found, strict=True))}
         return sorted(found)
 
 
 def threads(server: Server) -> int:
-    """Return the threads of a server: one for each core where nothing better is known."""
+    """Return the threads of a server, assuming one per core if unspecified."""
     return max(server.threads or 0, server.cores)
 
 
 def space_short(flash: int, disk: int, asked: Demand) -> int:
-    """Return the bytes that two pools lack: flash takes any data, hard disks only theirs."""
+    """Return the bytes the two pools lack; flash takes any data, hard disks only data suited to them."""
     return max(0, asked.disk_bytes - flash - disk, (asked.flash.disk_bytes if asked.flash else 0) - flash)
 
 
 def lacking(missing: Missing) -> Iterator[tuple[str, Text]]:
-    """Yield in words what is short, each with its rule."""
+    """Yield the rule ID and a description of each resource that is short."""
     if missing.cores:
         yield "default.vcpus_per_core", Text("{n:core|cores}", n=missing.cores)
     if missing.memory_bytes:

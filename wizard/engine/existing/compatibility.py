@@ -1,4 +1,4 @@
-"""Where old and new meet: processors, versions, age and support of the servers that stay."""
+"""Compatibility checks for retained servers: processors, versions, age and support."""
 
 from __future__ import annotations
 
@@ -17,12 +17,12 @@ _CEPH = (Topology.HCI_CEPH, Topology.HCI_CEPH_MESH, Topology.STRETCH_CEPH)
 
 
 def meeting(existing: Existing, added: Sequence[Server], hardware: Hardware, context: Context) -> Iterator[Finding]:
-    """Yield what has to be said of servers that stay, alone or beside new nodes.
+    """Yield findings on the retained servers, alone or combined with new nodes.
 
     Parameters
     ----------
     existing
-        With the servers that stay, as they were stated.
+        Contains the retained servers as the user specified them.
     added
         The new nodes, with the names of their processors.
     """

@@ -1,4 +1,4 @@
-"""The assumed facts that a verdict on existing servers depends on. Each one qualifies its “Yes”."""
+"""Assumptions that a verdict on existing servers depends on. Each one qualifies a positive answer."""
 
 from __future__ import annotations
 
@@ -19,14 +19,14 @@ _STORAGE = Text("the storage is sufficient")
 
 @dataclass(frozen=True, slots=True)
 class Condition:
-    """A clause that follows “Yes, if”, and the warning that explains it where the clause does not say enough."""
+    """A clause that follows “Yes, if”, with an explanatory warning where the clause is not enough."""
 
     clause: Text
     warning: Finding | None = None
 
 
 def conditions(cluster: Cluster) -> Iterator[Condition]:
-    """Yield what was assumed in judging the servers."""
+    """Yield the conditions assumed when assessing the servers."""
     yield from _topology(cluster)
     yield from _storage(cluster)
     yield from _drives(cluster)
@@ -36,7 +36,7 @@ def conditions(cluster: Cluster) -> Iterator[Condition]:
 
 
 def qualified(answer: Text, clusters: Iterable[Cluster]) -> Text:
-    """Return a positive answer with the conditions of all clusters."""
+    """Append the conditions of all clusters to a positive answer."""
     clauses = list(dict.fromkeys(one.clause for cluster in clusters for one in conditions(cluster)))
     if len(clauses) > 1:
         clauses = [Text("{first} and {last}", first=joined(clauses[:-1]), last=clauses[-1])]
@@ -89,7 +89,7 @@ def _drives(cluster: Cluster) -> Iterator[Condition]:
 
 
 def _ceph_pools(cluster: Cluster) -> Iterator[Condition]:
-    """The capacity and the planned failure are judged with the copies of the shape, whatever the pools have today."""
+    """Yield a condition for each pool whose size or min_size differs from the assessed values."""
     planned = {"size": cluster.shape.copies, "least": cluster.context.rules.whole("ceph.min_size")}
     for pool in cluster.existing.ceph_pools if cluster.shape.storage is StorageKind.CEPH else ():
         if (pool.size, pool.min_size) == tuple(planned.values()):
@@ -119,7 +119,7 @@ def _network(cluster: Cluster) -> Iterator[Condition]:
 
 
 def _processors(cluster: Cluster) -> Iterator[Condition]:
-    """An unknown processor without a second thread matters only if efficiency cores would not suffice."""
+    """Yield a condition if unknown processors without SMT would fall short with efficiency cores."""
     least = min((cpu.core_share for cpu in cluster.context.catalogue.cpus), default=1)
     servers = tuple(
         one.model_copy(update={"core_share": least}) if one.core_share is None and threads(one) == one.cores else one

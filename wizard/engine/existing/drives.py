@@ -1,4 +1,4 @@
-"""What unequal drives in unequal servers hold."""
+"""Usable capacity of mixed drives in heterogeneous servers."""
 
 from __future__ import annotations
 
@@ -20,17 +20,17 @@ from wizard.model.units import whole
 
 _KNOWN: dict[Medium, dict[str, Any]] = {"flash": {"kind": "sata-ssd"}, "disk": {"kind": "hdd"}}
 STAND_INS = {medium: Drive.model_construct(**known) for medium, known in _KNOWN.items()}
-"""Of a drive that is there only the medium is known: flash counts as the slower kind."""
+"""A drive per medium. Only the medium of an existing drive is known, so flash counts as the slower kind."""
 
 
 def sizes(server: Server, medium: Medium) -> tuple[int, ...]:
-    """Return the drives of one server, the largest first [bytes]; those of no stated kind count as flash."""
+    """Return a server's drive sizes [bytes], largest first; drives of unspecified kind count as flash."""
     own = (one for one in server.drives if (one.kind or "flash") == medium)
     return tuple(sorted((one.size for one in own for _ in range(one.count)), reverse=True))
 
 
 def pool_holds(shape: Shape, servers: Sequence[Server], medium: Medium, context: Context) -> int:
-    """Return the guests' data that all drives of a medium hold safely [bytes]."""
+    """Return the guest data that all drives of a medium can safely hold [bytes]."""
     if shape.storage is StorageKind.CEPH:
         found = ceph_pool(shape, servers, medium, context.rules)
         return 0 if found is None else found.usable_bytes
@@ -39,7 +39,7 @@ def pool_holds(shape: Shape, servers: Sequence[Server], medium: Medium, context:
 
 
 def at_most(shape: Shape, servers: Sequence[Server], medium: Medium, context: Context) -> int:
-    """Return quickly what :func:`pool_holds` is never above."""
+    """Return a fast upper bound for :func:`pool_usable_bytes`."""
     if shape.storage is not StorageKind.CEPH:
         return pool_holds(shape, servers, medium, context)
     raw = sorted(sum(sizes(one, medium)) for one in servers for _ in range(one.count))
@@ -48,7 +48,7 @@ def at_most(shape: Shape, servers: Sequence[Server], medium: Medium, context: Co
 
 
 def ceph_pool(shape: Shape, servers: Sequence[Server], medium: Medium, rules: Rulebook) -> CephCapacity | None:
-    """Return the pool of one device class; none without such drives."""
+    """Return the capacity of the Ceph pool of one device class, or None without such drives."""
     nodes = [one for one in servers for _ in range(one.count)]
     hosts = tuple(
         (str(one.site if shape.sites > 1 else number % shape.domains), osds)
@@ -75,7 +75,7 @@ def _ceph(
 
 
 def local_pool(storage: StorageKind, server: Server, medium: Medium, context: Context) -> tuple[int, int]:
-    """Return the size of a server's ZFS pool, and what guests get of its drives [bytes]."""
+    """Return the size of a server's ZFS pool and the capacity available to guests [bytes]."""
     if storage in (StorageKind.CEPH, StorageKind.EXTERNAL):
         return 0, 0
     large = tuple(size for size in sizes(server, medium) if size > 2 * context.rules("zfs.boot.reserve"))
@@ -86,7 +86,7 @@ def local_pool(storage: StorageKind, server: Server, medium: Medium, context: Co
 def _local(
     storage: StorageKind, drives: tuple[int, ...], medium: Medium, failures: int, rules: Rulebook
 ) -> tuple[int, int]:
-    """A group of unequal drives is as large as that many of its smallest."""
+    """Return pool size and usable bytes of the best layout; mixed drives count as their group's smallest."""
     if storage is StorageKind.SINGLE:
         return _vdevs("mirror", 1, (drives[0] - rules.whole("zfs.boot.reserve"),), rules)
     if storage is StorageKind.RAID:

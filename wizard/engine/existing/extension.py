@@ -1,4 +1,4 @@
-"""Plans for each cluster become one extension: bill, price, how long it lasts, and its name."""
+"""Combine the plans of all clusters into one extension with its bill, price, runway and title."""
 
 from __future__ import annotations
 
@@ -37,18 +37,18 @@ from wizard.model.text import Text
 
 @dataclass(frozen=True, slots=True)
 class Setting:
-    """What all extensions of a project share. ``existing`` has the servers that stay, as they were stated."""
+    """Inputs shared by all extensions of a project. ``existing`` has the retained servers as specified."""
 
     existing: Existing
     hardware: Hardware
     context: Context
     backup: BackupPlan | None
     keys: bool
-    """Whether the servers that stay get subscriptions."""
+    """Whether subscriptions are bought for the retained servers."""
 
 
 def extension(way: Way, plans: dict[str, Plan], setting: Setting) -> Extension:
-    """Return the extension that has these plans, by the name of their site in a fleet."""
+    """Build the extension for the given plans, which are keyed by site name in a fleet."""
     context, backup = setting.context, setting.backup
     home = ("", context.answers.headquarters.name)
     wired = [networked(plan, backup if site in home else None) for site, plan in plans.items()]
@@ -99,7 +99,7 @@ def _gbps(wired: Sequence[Networked], context: Context) -> int:
 
 
 def _first_used_up(plans: Sequence[Plan], ledger: Ledger) -> tuple[date | None, tuple[Lasting, ...]]:
-    """Return until when the cluster suffices that runs out first, and each of its resources."""
+    """Return the date on which the first cluster runs out, and the runway of each of its resources."""
     if not plans:
         return None, ()
     found = ((months_enough(plan.cluster), plan.cluster) for plan in plans)

@@ -1,4 +1,4 @@
-"""What a verdict on existing servers depends on, and what to check before they are extended."""
+"""Findings on existing servers: assumptions behind the verdict, and checks to make before extending."""
 
 from __future__ import annotations
 
@@ -28,7 +28,7 @@ _FREE: dict[Free, Text] = {
 
 
 def depends_on(cluster: Cluster) -> Iterator[Finding]:
-    """Say what is not known of the servers, and what was taken in its place."""
+    """Yield findings on unknown server properties and the values assumed for them."""
     context, servers = cluster.context, cluster.servers
     if any(one.threads is None for one in servers):
         text = Text("The thread count is unknown: one per core is assumed. With two, the host uses fewer cores.")
@@ -71,7 +71,7 @@ def _storage(cluster: Cluster) -> Iterator[Finding]:
 
 
 def to_check(plan: Plan) -> Iterator[Finding]:
-    """Say what has to be true of the servers, so that the additions fit."""
+    """Yield the prerequisites that the servers must meet for the additions to fit."""
     context = plan.cluster.context
     for kind, words in _FREE.items():
         unknown = Counter(
@@ -99,7 +99,7 @@ def to_check(plan: Plan) -> Iterator[Finding]:
 
 
 def left_out(existing: Existing, context: Context, *, backup: bool, keys: bool) -> Iterator[Finding]:
-    """Say what a new design would have in its bill, and an extension has not."""
+    """Yield findings on items that a new design includes but the extension does not."""
     if not backup:
         text = Text("No backup server is included: the VMs still need a backup.")
         yield context.finding(Level.ADVICE, "backup.copies", text)

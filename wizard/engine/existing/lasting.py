@@ -1,4 +1,4 @@
-"""Until when servers suffice under the stated growth, each figure with its calculation."""
+"""Capacity runway of servers at the specified growth rate, with the calculation of each figure."""
 
 from __future__ import annotations
 
@@ -30,7 +30,7 @@ _NAMES: dict[Resource, Text] = {
 
 
 def after(cluster: Cluster, months: int) -> Cluster:
-    """Return the same servers with the guests of so many months from today."""
+    """Return the cluster with the demand projected ``months`` from today."""
     context = cluster.context
     factor = Fraction((1 + context.answers.growth) ** Fraction(months, MONTHS_PER_YEAR))
     grown = demand(replace(context.answers, growth=factor - 1, years=1), Ledger(context.rules))
@@ -38,7 +38,7 @@ def after(cluster: Cluster, months: int) -> Cluster:
 
 
 def months_enough(cluster: Cluster) -> int | None:
-    """Return the whole months for which every guest has its place: -1 if not even today, None if no end is seen."""
+    """Return the whole months for which all guests fit: -1 if they do not fit today, None if no end is seen."""
     answers = cluster.context.answers
     horizon = answers.years * MONTHS_PER_YEAR
     if not answers.growth:
@@ -54,7 +54,7 @@ def _farthest(context: Context) -> int:
 
 
 def day_after(on: date, months: int | None) -> date | None:
-    """Return the day so many months later; none for what has no end, or has ended."""
+    """Return the date ``months`` later, or None if the runway is unlimited or already over."""
     if months is None or months < 0:
         return None
     years, month = divmod(on.month - 1 + months, MONTHS_PER_YEAR)
@@ -62,7 +62,7 @@ def day_after(on: date, months: int | None) -> date | None:
 
 
 def lasting(cluster: Cluster, key: str, ledger: Ledger) -> Iterator[Lasting]:
-    """Yield how long the sum of each resource suffices, with all nodes and after the planned failure."""
+    """Yield the runway of each resource's total, with all nodes up and after the planned failure."""
     today, asked = after(cluster, 0), cluster.context.demand
     rooms = [
         room
@@ -131,7 +131,7 @@ def _room(cluster: Cluster, server: Server, number: int, key: str, ledger: Ledge
 
 
 def _space(cluster: Cluster, key: str, ledger: Ledger) -> int | None:
-    """Return the data that fit in the mix that the guests have: hard disks do not help what needs flash."""
+    """Return the capacity for the guests' mix of data; hard disks cannot hold data that needs flash."""
     if cluster.pools is None:
         return None
     given = {str(medium): (size, "bytes") for medium, size in zip(STAND_INS, cluster.pools, strict=True)}

@@ -1,4 +1,4 @@
-"""The cheapest new nodes that give what the old ones lack."""
+"""Search for the cheapest new nodes that cover the shortfall of the existing ones."""
 
 from __future__ import annotations
 
@@ -23,13 +23,14 @@ from wizard.model.units import GIB, count
 
 
 def with_nodes(plan: Plan, variants: Sequence[Variant], limit: int) -> Plan | None:
-    """Return the plan with chassis, processors and memory for its new nodes, if it is enough below a price [cents]."""
+    """Choose chassis, processors and memory for the new nodes; None if nothing suffices below ``limit`` cents."""
     asked = plan.cluster.context.demand
     cores = _least(plan, 0, range(1, plan.cluster.cases[0][0] + 1))
     memory = _least(plan, 1, range(GIB, asked.memory_bytes + GIB + 1, GIB))
     if cores is None or memory is None:
         return None
-    # Guests cannot be divided: where the sums do not place them, the next larger node does, or one with room to spare.
+    # Guests are indivisible. If the totals suffice but placement fails, try the next larger node and one with spare
+    # capacity.
     wide, large = count(asked.widest_vcpus / asked.vcpus_per_core), asked.largest_memory_bytes
     least = _cheapest(plan, variants, cores, 0, memory)
     if least is None or least.cents >= limit:
@@ -54,7 +55,7 @@ def _least(plan: Plan, which: int, amounts: range) -> int | None:
 
 
 def with_system(plan: Plan, variants: Sequence[Variant]) -> tuple[Plan, list[Variant]]:
-    """Return the plan with system drives and controller in its new nodes, and the platforms that take all of it."""
+    """Add boot drives and a controller to the new nodes; return the plan and the platforms that fit it."""
     catalogue = plan.cluster.context.catalogue
     drives = [(part, n) for part, n in plan.inside if isinstance(part, Drive)]
     cards = [part for part, n in plan.inside if isinstance(part, Adapter) for _ in range(n)]
@@ -70,7 +71,7 @@ def with_system(plan: Plan, variants: Sequence[Variant]) -> tuple[Plan, list[Var
 
 def _cheapest(plan: Plan, variants: Sequence[Variant], cores: int, threads: int, memory: int) -> Plan | None:
     cluster = plan.cluster
-    # ZFS keeps more of a larger memory.
+    # ZFS reserves more on a node with more memory.
     roomy = plan.new[0].model_copy(update={"memory": 2 * memory})
     busy, kept = (one.value(cluster.context.rules) for one in cluster.reserved(roomy))
     best, least = None, NEVER

@@ -1,4 +1,4 @@
-"""Networks for backup and for management, added to a cluster that is enough otherwise."""
+"""Add dedicated backup and management networks to an otherwise sufficient cluster."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ from wizard.model.text import Text
 
 
 class Networked(NamedTuple):
-    """A plan with the networks that fit into its servers, and a warning for each one that does not."""
+    """A plan with the dedicated networks that fit its servers, and a warning for each that does not."""
 
     plan: Plan
     gbps: dict[str, int]
@@ -28,7 +28,7 @@ class Networked(NamedTuple):
 
 
 def networked(plan: Plan, backup: BackupPlan | None) -> Networked:
-    """Add cards, switches and cables of the separate networks that the project asks for."""
+    """Add the cards, switches and cables of the dedicated networks that the project requires."""
     context = plan.cluster.context
     gbps, findings = {}, []
     for need in own_networks(plan.cluster.shape, backup, context):
@@ -45,7 +45,7 @@ def networked(plan: Plan, backup: BackupPlan | None) -> Networked:
 
 
 def not_included(wired: Sequence[Networked], backup: bool, context: Context) -> Iterator[Finding]:
-    """Say which networks were asked for in vain; ``backup`` is whether a backup server is bought."""
+    """Warn of requested networks that are not included; ``backup`` is whether a backup server is bought."""
     answers = context.answers
     for one in wired:
         yield from one.findings
@@ -76,7 +76,7 @@ def _with(need: NetworkNeed, plan: Plan) -> Plan | None:
 
 
 def _has_ports(server: Server, need: NetworkNeed, plan: Plan) -> bool:
-    """Whether spare ports will do. Their connector is not known, so they never do where it matters."""
+    """Return whether spare ports suffice. Their connector is unknown, so they fail if one is required."""
     taken = sum(one.links for one in plan.cluster.shape.networks if one.medium == "ethernet")
     return need.connector is None and sum(one.count for one in server.ports) - taken >= need.links
 

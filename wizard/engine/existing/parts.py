@@ -1,4 +1,4 @@
-"""Drives and memory in free bays and slots. Servers that are equal stay so."""
+"""Add drives and memory to free bays and slots, keeping identical servers identical."""
 
 from __future__ import annotations
 
@@ -21,21 +21,21 @@ from wizard.model.text import Text
 from wizard.model.units import GIB
 
 UNPRICED = "memory-on-request"
-"""Begins the id of a module that the catalogue does not have; it is compared at the price of one that it has."""
+"""ID prefix of a memory module missing from the catalogue; comparisons use the price of a similar module."""
 USUAL_MEMORY = "DDR4 RDIMM"
 
 
 def stored(plan: Plan, limit: int, *, in_old: bool) -> list[Plan]:
-    """Return for each kind of drive the cheapest plan that holds the data, below a price [cents]."""
+    """Return the cheapest plan that holds the data for each drive model, below ``limit`` cents."""
     cluster = plan.cluster
     context, asked = cluster.context, cluster.context.demand
-    # A node of a Ceph cluster can do without drives; one that takes replicas cannot.
+    # A Ceph node can do without drives; a replication target cannot.
     if _holds(plan, asked) and not (plan.new and cluster.shape.storage is StorageKind.ZFS):
         return [plan]
     if cluster.shape.storage is StorageKind.EXTERNAL:
         return []
     by_price = sorted(context.catalogue.drives, key=lambda one: -one.cents)
-    # Any bay takes SATA; which ones take NVMe is not known.
+    # Every bay accepts SATA; it is unknown which ones accept NVMe.
     flash = {one.bytes: one for one in by_price if one.kind == "sata-ssd" and one.power_loss_protection}.values()
     disks = {one.bytes: one for one in by_price if one.kind == "hdd"}.values()
 
@@ -57,13 +57,14 @@ def _holds(plan: Plan, asked: Demand) -> bool:
 
 
 def _filled(plan: Plan, drive: Drive, asked: Demand, limit: int, *, in_old: bool) -> Plan | None:
-    """Add one kind of drive until the data fit, always to the servers that have the least."""
+    """Add drives of one model until the data fits, always to the servers with the least capacity."""
     cluster = plan.cluster
     medium: Medium = "disk" if drive.kind == "hdd" else "flash"
     most = cluster.context.rules.whole("existing.drives_added")
     room = [min(most, plan.free(n, "free_bays")) if in_old else 0 for n in range(plan.kept)] + [most] * bool(plan.new)
     raw = [sum(sizes(one, medium)) // drive.bytes for one in cluster.servers[: len(room)]]
-    # New nodes begin as large as the smallest old one, as far as they can: a small host wastes the space of the others.
+    # Where possible, new nodes start as large as the smallest existing one, because a small host wastes the capacity of
+    # the others.
     least = min(most, min(raw[: plan.kept], default=0)) if plan.new else 0
     if cluster.shape.storage is StorageKind.CEPH and not any(raw[: plan.kept]):
         least = fewest_drives(cluster.shape, cluster.context)
@@ -98,7 +99,7 @@ def _with_drives(plan: Plan, drive: Drive, medium: Medium, numbers: Sequence[int
 
 
 def with_memory(plan: Plan) -> Iterator[Plan]:
-    """Yield the plan, then ever dearer ones: each raises the servers with the least memory as far as their slots go."""
+    """Yield the plan, then ever more expensive ones that upgrade the servers with the least memory first."""
     yield plan
     kits = [_kits(plan, number) for number in range(plan.kept)]
     has = [plan.cluster.room(one)[1] for one in plan.old]
@@ -113,7 +114,7 @@ def with_memory(plan: Plan) -> Iterator[Plan]:
 
 
 def _kits(plan: Plan, number: int) -> list[MemorySet]:
-    """Return equal modules for a server, as many for each processor, by rising size and price."""
+    """Return a server's kits of identical modules, equally many per processor, by rising size and price."""
     server, context = plan.old[number], plan.cluster.context
     step = server.sockets or 2
     free = min(plan.free(number, "free_memory_slots"), context.rules.whole("existing.modules_added"))

@@ -1,4 +1,4 @@
-"""A cluster on its way to being enough, with what was bought for it so far."""
+"""An extension plan under construction: a cluster and the parts added to it so far."""
 
 from __future__ import annotations
 
@@ -17,35 +17,34 @@ Free = Literal["free_memory_slots", "free_bays", "free_pcie_slots"]
 
 @dataclass(frozen=True, slots=True)
 class Plan:
-    """The first ``kept`` of the cluster's servers are there; the others are new, equal, and one entry for each site."""
+    """A cluster with additions. Its first ``kept_count`` servers exist; the rest are new, one entry per site."""
 
     cluster: Cluster
     kept: int
     items: tuple[Item, ...] = ()
     taken: tuple[tuple[int, Free, int], ...] = ()
-    """Slots and bays that are filled: in which of the servers, of which kind, how many."""
+    """Slots and bays filled in existing servers, as (server index, slot kind, count)."""
     inside: tuple[tuple[Part, int], ...] = ()
     """Drives and cards of each new node."""
     nodes: tuple[NodeSet, ...] = ()
 
     @property
     def old(self) -> tuple[Server, ...]:
-        """The servers that stay."""
+        """The retained existing servers."""
         return self.cluster.servers[: self.kept]
 
     @property
     def new(self) -> tuple[Server, ...]:
-        """The nodes that are bought."""
+        """The nodes to be bought."""
         return self.cluster.servers[self.kept :]
 
     @property
     def added(self) -> int:
-        """How many these are."""
         return sum(one.count for one in self.new)
 
     @property
     def way(self) -> Way:
-        """What kind of additions it has."""
+        """The kind of extension: parts, nodes or both."""
         return "parts" if not self.new else "both" if self.taken else "nodes"
 
     @property
@@ -55,7 +54,7 @@ class Plan:
         return sum(one.quantity * one.part.cents * (years if one.per == "year" else 1) for one in self.items)
 
     def free(self, number: int, kind: Free) -> int:
-        """Return the free slots or bays of a server that stays: a few, where nobody has counted them."""
+        """Return the free slots or bays of a retained server, assuming a few if the number is unspecified."""
         stated: int | None = getattr(self.old[number], kind)
         if stated is not None:
             return stated
@@ -63,11 +62,11 @@ class Plan:
         return self.cluster.context.rules.whole(f"existing.{kind}") - used
 
     def buying(self, *items: Item) -> Plan:
-        """Return the plan with more in its bill."""
+        """Return the plan with the items added to its bill."""
         return replace(self, items=(*self.items, *items))
 
     def fitted(self, number: int, kind: Free, item: Item, **changes: object) -> Plan:
-        """Return the plan with an item in each of some equal servers that stay, which changes them so."""
+        """Return the plan with ``item`` installed in each server of entry ``index`` and ``changes`` applied."""
         server, servers = self.old[number], list(self.cluster.servers)
         if getattr(server, kind) is not None:
             changes[kind] = getattr(server, kind) - item.quantity
@@ -81,7 +80,7 @@ class Plan:
         return made.buying(replace(item, quantity=item.quantity * server.count, surplus_limit=limit))
 
     def built(self, *items: Item, **changes: object) -> Plan:
-        """Return the plan with items in each new node, which change them so."""
+        """Return the plan with ``items`` installed in each new node and ``changes`` applied to it."""
         servers = (*self.old, *(one.model_copy(update=changes) for one in self.new))
         inside = (*self.inside, *((one.part, one.quantity) for one in items))
         made = replace(self, cluster=replace(self.cluster, servers=servers), inside=inside)

@@ -1,4 +1,4 @@
-"""Whether a topology is a rebuild of the one that runs."""
+"""Decide whether a topology requires rebuilding the running cluster."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ _FAMILIES = (
 
 
 def is_rebuild(existing: Existing, topology: Topology, *, adds_nodes: bool) -> bool:
-    """Return whether a topology takes more than adding or retiring nodes; not where the present one is unknown."""
+    """Return whether a topology needs more than adding or retiring nodes; False if today's is unknown."""
     runs = existing.topology
     if not existing.servers:
         return False
@@ -27,7 +27,7 @@ def is_rebuild(existing: Existing, topology: Topology, *, adds_nodes: bool) -> b
 
 
 def rebuild_reason(existing: Existing, topology: Topology) -> Text:
-    """Say what runs today, and as what the servers were judged instead."""
+    """Describe the current setup and the topology that was assessed instead."""
     if existing.topology is None or _is_unreplicated(existing):
         today = Text("The VMs are on local storage without replicas: currently no VM survives the failure of its node.")
     else:

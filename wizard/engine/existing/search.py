@@ -1,4 +1,4 @@
-"""The servers of one cluster in every topology: as they are, and with the cheapest additions of each way."""
+"""Assess one cluster's servers in every topology, unchanged and with the cheapest extension of each kind."""
 
 from __future__ import annotations
 
@@ -35,22 +35,22 @@ from wizard.model.text import Text
 from wizard.model.units import GIB
 
 _ORDER = (StorageKind.EXTERNAL, StorageKind.CEPH, StorageKind.ZFS, StorageKind.RAID, StorageKind.SINGLE)
-"""Of several topologies that suffice: storage that is there, then the one that loses the least in a failure."""
+"""Preference among sufficient topologies: existing storage first, then the least data loss in a failure."""
 
 
 @dataclass(frozen=True)
 class Place:
-    """Servers that are to be one cluster, with its guests. ``name`` is that of its site, in a fleet."""
+    """The search for servers that form one cluster, with its guests. ``name`` is the site name in a fleet."""
 
     name: str
     existing: Existing
     context: Context
     workshop: Workshop
-    """For new machines, which are made of fewer parts than old ones take."""
+    """Search cache for new machines, which use a smaller selection of parts than existing servers."""
 
     @cached_property
     def kinds(self) -> list[Kind]:
-        """The topologies that are tried: what runs today may grow into another one on the same kind of storage."""
+        """The topologies to try: the current one may grow into another with the same kind of storage."""
         pinned, runs = self.context.answers.pinned, self.existing.topology
         storages = {kind.id: shape.storage for kind in ALL for shape in islice(kind.shapes(self.context), 1)}
         kinds = [kind for kind in ALL if pinned in (None, kind.id)]
@@ -61,7 +61,7 @@ class Place:
 
     @cached_property
     def outside(self) -> int | None:
-        """What the storage beside the servers holds [bytes]; None where the project is silent on all storage."""
+        """Capacity of the external storage [bytes]; None if the project specifies no storage at all."""
         context = self.context
         if self._silent and not context.answers.storage and context.answers.array is None:
             return None
@@ -70,26 +70,28 @@ class Place:
 
     @property
     def _silent(self) -> bool:
-        """Whether nothing is said of the servers' drives."""
         servers = self.existing.servers
         return bool(servers) and not any(one.drives or one.free_bays is not None for one in servers)
 
     def _outside(self, shape: Shape, grows: bool) -> int | None:
-        """What runs today has drives, named or not; only Ceph at one site lends them to new nodes."""
+        """Return a shape's external capacity [bytes], or None if its storage is unknown.
+
+        The running topology has drives even if none are listed, but only single-site Ceph shares them with new nodes.
+        """
         if shape.storage is StorageKind.EXTERNAL:
             return self.outside
         shared = shape.storage is StorageKind.CEPH and shape.sites == 1
         return None if self._silent and shape.topology is self.existing.topology and (shared or not grows) else 0
 
     def _shapes(self, kind: Kind) -> Iterator[Shape]:
-        """Yield the shapes with the copies that are asked for, and no fewer than are safe; any number of nodes."""
+        """Yield shapes of any node count with the requested copies, but no fewer copies than are safe."""
         answers = self.context.answers
         more = any(shape.copies < (answers.copies or 0) for shape in islice(kind.shapes(self.context), 1))
         free = replace(answers, nodes_per_site=None, copies=answers.copies if more else None)
         return pinned_shapes(kind, replace(self.context, answers=free))
 
     def plans(self, kind: Kind) -> Iterator[Plan]:
-        """Yield the servers in each shape that has room for them, with empty new nodes where it has more."""
+        """Yield a plan for each shape large enough for the servers, padded with empty new nodes."""
         context = self.context
         witness = any(one.site == site.name for one in self.existing.servers for site in context.answers.witnesses)
         for shape in () if kind.against(context) else over_racks(self._shapes(kind), context):
@@ -115,12 +117,12 @@ class Place:
 
     @cached_property
     def as_they_are(self) -> dict[Topology, Cluster]:
-        """The topologies that the servers can form without a new one."""
+        """The clusters that the servers can form without a new node, by topology."""
         first = (plan for kind in self.kinds for plan in islice(self.plans(kind), 1))
         return {plan.cluster.shape.topology: plan.cluster for plan in first if not plan.new}
 
     def tried(self) -> Iterator[Tried]:
-        """Yield what speaks against each topology."""
+        """Yield each topology with the reasons that rule it out."""
         there = sum(one.count for one in self.existing.servers)
         for kind in self.kinds:
             if (first := next(self.plans(kind), None)) is None:
@@ -135,7 +137,7 @@ class Place:
             yield Tried(kind.id, reasons)
 
     def ways(self, limit: int) -> dict[Way, Plan]:
-        """Return the cheapest plan of each way below a price [cents]; both together only where that is cheapest."""
+        """Return the cheapest plan of each kind below ``limit`` cents; parts plus nodes only if that is cheapest."""
         if (enough := next((one for one in self.as_they_are.values() if one.enough), None)) is not None:
             return {"parts": Plan(enough, len(enough.servers))}
         found: dict[Way, Plan] = {}
@@ -155,7 +157,7 @@ class Place:
 
     def _cheapest(self, start: Plan, limit: int, chassis: int, *, in_old: bool) -> Plan | None:
         if start.cluster.shape.storage is StorageKind.CEPH and not all(start.cluster.room(one)[0] for one in start.old):
-            return None  # no part gives cores to a server
+            return None  # no upgrade adds cores to a server
         best = None
         for joined in self._joined(start):
             for filled in stored(joined, limit - chassis, in_old=in_old) if in_old or not joined.taken else ():
@@ -170,7 +172,7 @@ class Place:
         return best
 
     def _joined(self, plan: Plan) -> Iterator[Plan]:
-        """Yield a plan with its third vote and its networks: once for each storage system that it could have."""
+        """Yield the plan with its third vote and networks, once for each possible storage system."""
         plan = self._voting(plan)
         cluster, plans = plan.cluster, [plan]
         if cluster.shape.storage is StorageKind.EXTERNAL and cluster.outside is not None:

@@ -1,4 +1,4 @@
-"""“Are my servers enough?”: the whole way in one function."""
+"""Entry point for assessing whether the existing servers are sufficient."""
 
 from __future__ import annotations
 
@@ -38,7 +38,7 @@ from wizard.model.text import Text
 
 @dataclass(frozen=True, slots=True)
 class Owned:
-    """What a project says of its servers, and what it expressly wants beside them."""
+    """The project's existing servers, and the backup and subscription explicitly requested for them."""
 
     existing: Existing
     hardware: Hardware
@@ -47,18 +47,18 @@ class Owned:
 
 
 def standing(owned: Owned, context: Context, parts: Catalogue, new_cents: int | None) -> Standing:
-    """Judge the servers that are there, and extend them.
+    """Assess the existing servers and find extensions for them.
 
     Parameters
     ----------
     owned
-        The servers.
+        The existing servers and the additions requested for them.
     context
-        That of the new designs.
+        The context of the new designs.
     parts
-        The whole catalogue: old servers take what no new one would.
+        The complete catalogue, since existing servers accept parts that no new one would use.
     new_cents
-        Price of the cheapest new design, which no extension may be above [cents].
+        Price of the cheapest new design, which no extension may exceed [cents].
     """
     existing = _staying(owned.existing, owned.hardware)
     backup = backup_plan(Workshop(context))
@@ -81,7 +81,7 @@ def standing(owned: Owned, context: Context, parts: Catalogue, new_cents: int | 
 
 
 def _staying(existing: Existing, hardware: Hardware) -> Existing:
-    """Return what is there without the oldest servers that go; of equally old ones the smallest go first."""
+    """Remove the servers to be retired: the oldest first and, among equally old ones, the smallest."""
     servers, going = list(existing.servers), existing.retire
     for n in sorted(range(len(servers)), key=lambda n: (hardware.completed(servers[n]).year or 0, servers[n].memory)):
         gone = min(going, servers[n].count)
@@ -90,7 +90,7 @@ def _staying(existing: Existing, hardware: Hardware) -> Existing:
 
 
 def _places(existing: Existing, hardware: Hardware, context: Context, parts: Catalogue) -> Iterator[Place]:
-    """Yield one place, or one for each site of a fleet. Servers of no known site stand at the first."""
+    """Yield one search, or one per site of a fleet. Servers without a known site go to the main site."""
     answers = context.answers
     fleet = (
         answers.occupied > 1
@@ -121,7 +121,7 @@ def _places(existing: Existing, hardware: Hardware, context: Context, parts: Cat
 
 
 def _together(found: dict[str, dict[Way, Plan]]) -> Iterator[tuple[Way, dict[str, Plan]]]:
-    """Yield the ways of one cluster by price; of a fleet, the cheapest of each site together."""
+    """Yield one cluster's plans by price, or for a fleet the combination of each site's cheapest plan."""
     ranked = {name: sorted(ways.values(), key=lambda plan: plan.cents) for name, ways in found.items()}
     if len(ranked) == 1:
         yield from ((plan.way, {name: plan}) for name, plans in ranked.items() for plan in plans)
@@ -131,9 +131,9 @@ def _together(found: dict[str, dict[Way, Plan]]) -> Iterator[tuple[Way, dict[str
 
 
 def _best(place: Place, extended: Topology | None) -> tuple[int, Cluster | None]:
-    """Return the topology in which the servers last longest or lack the least, with its months; a rebuild has none."""
+    """Return the months and cluster with the longest runway or least shortfall; a rebuild has no runway."""
     drives = any(one.drives for one in place.existing.servers)
-    # Who has drives and no storage system is not told that all of its space is missing.
+    # With local drives and no storage system, do not report the whole external capacity as missing.
     every = [
         one
         for one in place.as_they_are.values()
@@ -180,7 +180,7 @@ def _judged(places: Sequence[Place], ways: Sequence[Extension], setting: Setting
 
 
 def _tolerated(cluster: Cluster | None) -> int:
-    """Return how many of the planned failures the guests of today survive."""
+    """Return how many of the planned node failures the current guests survive."""
     if cluster is None or cluster.rebuild:
         return 0
     today, planned = after(cluster, 0), range(cluster.shape.failures, 0, -1)
@@ -202,7 +202,7 @@ def _words(cluster: Cluster, months: int, until: date | None) -> tuple[Text, Tex
 
 
 def _storage_in_use(cluster: Cluster) -> Iterator[Text]:
-    """Where storage is short, name the thin provisioning or the other data that accounts for it."""
+    """Yield notes on thin provisioning or other data that explain a storage shortfall."""
     if not cluster.missing.usable_bytes:
         return
     today = after(cluster, 0)
@@ -245,7 +245,7 @@ def _reasons(cluster: Cluster) -> list[Text]:
 
 
 def _unbuilt(place: Place, tried: Sequence[Tried]) -> tuple[Text, Text]:
-    """Say why the servers form no topology that meets the requirements."""
+    """Return the headline and reason for servers that cannot form any suitable topology."""
     answers, there = place.context.answers, sum(one.count for one in place.existing.servers)
     more = min((plan.added for kind in place.kinds for plan in islice(place.plans(kind), 1)), default=None)
     if more is not None:
@@ -263,7 +263,7 @@ def _unbuilt(place: Place, tried: Sequence[Tried]) -> tuple[Text, Text]:
 
 
 def decided(found: Standing, existing: Existing, new_net: Decimal | None, rules: Rulebook) -> Standing:
-    """Return a priced verdict without the ways that cost more than everything new, and with the one that is offered."""
+    """Drop extensions that cost more than a new design from a priced assessment, and mark the offered one."""
     ways = [one for one in found.ways if found.verdict == "enough" or new_net is None or one.price.total_net <= new_net]
     if not ways:
         text = Text(

@@ -1,4 +1,4 @@
-"""Cards, cables and switches that old and new nodes need to meet."""
+"""Add the cards, cables and switches that connect existing and new nodes."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ from wizard.model.units import whole
 
 
 def wired(plan: Plan) -> Plan | None:
-    """Return a plan with the ports that its topology needs; none where slots or parts are lacking."""
+    """Return the plan with the ports its topology needs, or None if slots or parts are lacking."""
     cluster = plan.cluster
     needs = [_as_fast_as_today(need, plan) for need in cluster.shape.networks]
     made: Plan | None = plan
@@ -36,7 +36,7 @@ def _switched(plan: Plan) -> Plan:
 
 
 def _as_fast_as_today(need: NetworkNeed, plan: Plan) -> NetworkNeed:
-    """Return a network at the speed of the slowest server's best ports, and no slower than it has to be."""
+    """Limit a network to the slowest server's fastest ports, but not below the required minimum."""
     best = [whole(max(port.gbps for port in one.ports)) for one in plan.old if one.ports]
     if not best or need.medium != "ethernet" or need.connector is not None:
         return need
@@ -46,7 +46,7 @@ def _as_fast_as_today(need: NetworkNeed, plan: Plan) -> NetworkNeed:
 
 
 def _cards(need: NetworkNeed, links: int, names: Text, catalogue: Catalogue) -> tuple[Item, Item, ServerPorts] | None:
-    """Return the cheapest cards for so many ports of one node, a cable for each, and the ports that it then has."""
+    """Return the cheapest cards for ``links`` ports of one node, their cables, and the ports they add."""
     found = (
         (card, -(-links // card.ports.count), cable)
         for card in catalogue.adapters
@@ -96,7 +96,7 @@ def _in_new_nodes(plan: Plan, needs: Sequence[NetworkNeed]) -> Plan | None:
 
 
 def _switches(plan: Plan, need: NetworkNeed) -> Iterator[Item]:
-    """Yield a pair for each site that has none fast enough: by what is said of them, or else by its servers."""
+    """Yield a switch pair for each site whose switches are too slow; if unspecified, judge by its servers."""
     cluster, context = plan.cluster, plan.cluster.context
     found = _cards(need, need.links, NETWORKS[need.name], context.catalogue)
     if need.fabric is not Fabric.PAIR or found is None:

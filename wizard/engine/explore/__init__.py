@@ -1,1 +1,1 @@
-"""What other answers would change: variants, relaxed requirements, what moves the price, which parts fit."""
+"""What-if analysis: variants, relaxed requirements, price sensitivity and part compatibility."""

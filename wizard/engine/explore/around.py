@@ -1,4 +1,4 @@
-"""What other answers would change: every trial is a full assessment of a changed project."""
+"""Entry point of the what-if analysis; every trial is a full assessment of a modified project."""
 
 from __future__ import annotations
 
@@ -29,18 +29,18 @@ def explore(
     tell: Callable[[], None] = lambda: None,
     total: Total = parts_alone,
 ) -> Exploration:
-    """Look around a project: what else could be bought, given up, or was stated too high.
+    """Explore alternatives to a project: variants, relaxed requirements and price sensitivities.
 
     Parameters
     ----------
     project, catalogue, rulebook, on
-        What ``assessment`` was made of.
+        The inputs of ``assessment``.
     assessment
-        Its recommended design is what everything is compared with.
+        Its recommended design is the baseline of all comparisons.
     tell
-        Called before every trial: it may count them.
+        Progress callback, called before every trial.
     total
-        Returns the price of a design in the offer, with its discounts and own items.
+        Returns the offer price of a design, including discounts and custom items.
 
     Returns
     -------
@@ -49,7 +49,7 @@ def explore(
 
     Notes
     -----
-    It takes some thirty assessments, so it is asked for apart.
+    This takes about thirty assessments, so it runs only on request.
     """
     rules = rulebook.with_changes(project.rules)
     trials = Trials(project, resolve(project, rules), catalogue, rules, rulebook, on, assessment.best, tell, total)
@@ -74,7 +74,7 @@ def explore(
 def _calculations(
     own: Figures | None, variants: Sequence[Variant | None], relaxed: Sequence[Relaxation], currency: str
 ) -> Iterator[Calculation]:
-    """Yield how the prices of other designs differ from the recommended one's."""
+    """Yield the calculation of each alternative's price difference from the recommended design."""
     others = [
         *((one.title, one.figures, one.difference and one.difference.total_net) for one in variants if one is not None),
         *((one.text, one.figures, one.difference_net) for one in relaxed),

@@ -1,4 +1,4 @@
-"""Which parts a project can have: each is tried in its place, with everything else as it is."""
+"""Find the parts that a project can pin by trying each one with all other input unchanged."""
 
 from __future__ import annotations
 
@@ -28,42 +28,42 @@ from wizard.model.rulebook import Rulebook
 from wizard.model.text import Text
 
 PartKind = Literal["platform", "cpu", "drive"]
-"""What a project can ask for by name, as the field of its preferences."""
+"""A kind of part that a project can pin, named like the field of its preferences."""
 
 _NOT_EVERYWHERE: Final = Text("At one or more sites, no design can use it.")
 
 
 def parts_of(catalogue: Catalogue, kind: PartKind) -> Sequence[Part]:
-    """Return the parts of a catalogue that can be asked for."""
+    """Return the catalogue's parts of the given kind."""
     return {"platform": catalogue.platforms, "cpu": catalogue.cpus, "drive": catalogue.drives}[kind]
 
 
 def unfit(
     project: Project, catalogue: Catalogue, rulebook: Rulebook, on: date, kind: PartKind
 ) -> Iterator[tuple[str, Text | None]]:
-    """Yield each part of a kind with the reason why no design can have it, or None where one can.
+    """Yield the ID of each part of a kind with the reason why no design can use it, or None if one can.
 
     Parameters
     ----------
     project
-        What was asked. Its other pins hold; whatever it asks for of this kind is let go.
+        The requirements. Its pin of this kind is ignored; other pins still apply.
     catalogue, rulebook, on
         As for the assessment.
     kind
-        Which parts are tried.
+        The kind of part to try.
 
     Raises
     ------
     InputFault
-        If the project cannot be sized as it stands.
+        If the project cannot be sized.
 
     Notes
     -----
-    Where nothing fits whatever the part, no part is to blame and nothing is yielded.
+    Nothing is yielded if no design is feasible even without the pin.
     """
     preferences = project.preferences.model_copy(update={kind: None})
     free = project.model_copy(update={"preferences": preferences})
-    # The best first: what a part does not fit into is said of it.
+    # Best first, because the reason reported for a part comes from the first topology.
     possible = sorted(
         (one for one in assess(free, catalogue, rulebook, on).topologies if one.design is not None),
         key=lambda one: one.rank or 0,
@@ -91,7 +91,7 @@ def _against(topologies: Sequence[Topology], workshop: Workshop, backup: BackupP
         judged.append(_judged(id, workshop, backup))
         if judged[-1].design is not None:
             return None
-    # A fleet names the reasons against every topology of a site: most of them hold with any part.
+    # A fleet lists the reasons against every topology of a site, most of which are unrelated to the part.
     return _NOT_EVERYWHERE if judged[0].id is Topology.FLEET else judged[0].reasons[0].text
 
 

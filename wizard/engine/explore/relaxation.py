@@ -1,10 +1,10 @@
-"""Requirements relaxed one at a time: what each of them costs, and the smallest relaxation that fits a budget.
+"""Relax requirements one at a time to find the cost of each and the smallest relaxation that fits a budget.
 
-The order of size, which is that of the table below, goes by what the customer gives up: first what was only chosen
-beforehand (a pinned part or topology) or takes one more machine at a third place, then time and comfort that
-money buys back later (a longer restart, fewer years ahead, a shorter history of backups, slower support), then data
-(a longer recovery point, a copy elsewhere), then protection (a drive, a node, a site, HA itself). Within one
-requirement the smallest step that fits counts.
+Relaxations are ordered by the customer's loss, as in the table at the end of this module. First come preselections (a
+pinned part or topology) and adding a witness at a third site. Next are time and convenience, which can be bought back
+later (longer restart, shorter planning period, shorter backup retention, slower support), then data (longer recovery
+point, no off-site copy), and finally protection (drive, node, site, HA itself). Within one requirement, the smallest
+step that fits is used.
 """
 
 from __future__ import annotations
@@ -33,24 +33,24 @@ class Step:
 
 
 def relaxations(trials: Trials) -> tuple[Relaxation, ...]:
-    """Return each requirement relaxed by itself, the smallest loss first.
+    """Return each requirement relaxed on its own, smallest loss first.
 
-    Each by its smallest step; where nothing meets the budget, by the smallest step that does, and by its largest if
-    none does.
+    Each is relaxed by its smallest step. If the budget is not met, the smallest step that meets it is used, or the
+    largest if none does.
     """
     every = (list(ladder(trials)) for ladder in _LADDERS)
     return tuple(_smallest(steps, trials) for steps in every if steps)
 
 
 def smallest_that_fits(found: Sequence[Relaxation], trials: Trials) -> Relaxation | None:
-    """Return the first relaxation that fits, if there is anything to relax for."""
+    """Return the first relaxation that fits the budget, or None if none does or none is needed."""
     if not is_short(trials):
         return None
     return next((one for one in found if _fits(one)), None)
 
 
 def is_short(trials: Trials) -> bool:
-    """Whether the requirements cannot be met: by the budget, or at all."""
+    """Return whether the requirements cannot be met, either within the budget or at all."""
     best, price = trials.best, trials.price
     return best is None or price is None or best.verdict is Verdict.EXCLUDED or trials.missing(price) is not None
 
@@ -60,7 +60,7 @@ def _fits(one: Relaxation) -> bool:
 
 
 def _smallest(steps: list[Step], trials: Trials) -> Relaxation:
-    """Try the smallest step; where that is too little, halve the way to the largest."""
+    """Try the smallest step; if it is not enough, bisect the steps up to the largest."""
     first = _tried(steps[0], trials)
     if _fits(first) or not is_short(trials) or len(steps) == 1:
         return first
@@ -94,7 +94,7 @@ def _tried(step: Step, trials: Trials) -> Relaxation:
 
 
 def _reached(step: Step, design: Design, trials: Trials) -> Text:
-    """Return a step in the words of its design, which can do better than the step allows."""
+    """Describe a step using the design's actual values, which may be better than the step allows."""
     asked, now = trials.answers, design.recovery
     minutes: Fraction | int | None
     if step.requirement == "availability.rpo_minutes":
@@ -119,7 +119,7 @@ def _standing_still(minutes: Fraction | int, asked: Fraction | int) -> Text:
 
 
 def _consequences(step: Step, judged: JudgedTopology | None, trials: Trials) -> Iterator[Text]:
-    """Yield what becomes worse besides the requirement that is given up."""
+    """Yield the properties that get worse in addition to the relaxed requirement."""
     if judged is None or judged.design is None or trials.best is None or trials.best.design is None:
         return
     now, before = judged.design.recovery, trials.best.design.recovery
@@ -158,7 +158,7 @@ _PINS = {
 
 
 def _pins(trials: Trials) -> Iterator[Step]:
-    """Free the choices that were made beforehand: nothing that the workload or its protection needs is given up."""
+    """Yield a step that clears all pins; this affects neither the workload nor its protection."""
     preferences = trials.project.preferences
     pinned = [name for name in _PINS if getattr(preferences, name) is not None]
     if pinned:
@@ -170,7 +170,7 @@ def _pins(trials: Trials) -> Iterator[Step]:
 
 
 def _third_place(trials: Trials) -> Iterator[Step]:
-    """Two places alone have no majority: a small machine at a third one lets the other site take over by itself."""
+    """Yield a step that adds a witness site, since two sites alone have no majority for automatic failover."""
     answers, project = trials.answers, trials.project
     if answers.survive_site_loss and len(answers.sites) > 1 and not answers.witnesses:
         witness = Site(name=_free_name(project), role="witness")
@@ -189,7 +189,7 @@ def _free_name(project: Project) -> str:
 
 
 def _restart(trials: Trials) -> Iterator[Step]:
-    """Longer until the guests run again: until a repair, without a limit."""
+    """Yield steps that extend the recovery time, first to the repair time and then without limit."""
     project, asked, rules = trials.project, trials.answers.rto_minutes, trials.rules
     if asked is None:
         return
@@ -300,7 +300,7 @@ def _site(trials: Trials) -> Iterator[Step]:
 
 
 def _failover(trials: Trials) -> Iterator[Step]:
-    """Without HA a recovery point that was not stated is that of a restore."""
+    """Yield a step that drops HA; an unspecified recovery point then becomes that of a restore."""
     if trials.answers.ha:
         yield Step(
             "availability.ha",
@@ -310,7 +310,7 @@ def _failover(trials: Trials) -> Iterator[Step]:
 
 
 def _without_ha(project: Project) -> Project:
-    """Return a project without HA, for the guests too that ask for it themselves."""
+    """Return the project without HA, also for guest groups that request it explicitly."""
     workload = project.workload
     if any(group.ha for group in workload.groups):
         groups = tuple(group.model_copy(update={"ha": None}) if group.ha else group for group in workload.groups)
@@ -332,4 +332,4 @@ _LADDERS: tuple[Callable[[Trials], Iterator[Step]], ...] = (
     _site,
     _failover,
 )
-"""From the smallest loss to the greatest; the module's description says what orders them."""
+"""Ordered from the smallest loss to the greatest; see the module docstring."""

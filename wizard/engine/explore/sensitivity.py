@@ -1,4 +1,4 @@
-"""Which input moves the price most: each one made larger and smaller by the same share, the others left alone."""
+"""Price sensitivity: each input is raised and lowered by the same share while the others stay fixed."""
 
 from __future__ import annotations
 
@@ -24,14 +24,14 @@ class _Input:
     field: str
     title: Text
     scaled: Callable[[Fraction], Project]
-    """The project with this input multiplied by a factor."""
+    """Returns the project with this input multiplied by a factor."""
 
 
 def sensitivities(trials: Trials) -> tuple[Sensitivity, ...]:
-    """Return for each input what the price does, the largest change first.
+    """Return the price change for each input, largest first.
 
-    Whole things (guests, vCPUs, backups kept) change by whole numbers that come nearest to the share over all of them;
-    the recommended topology may change with the input.
+    Whole-number inputs (guests, vCPUs, backups kept) change by the integers whose total comes closest to the share. The
+    recommended topology may change with the input.
     """
     part = trials.rules("choice.sensitivity_share")
     found = [_measured(one, part, trials) for one in _inputs(trials)]
@@ -40,7 +40,7 @@ def sensitivities(trials: Trials) -> tuple[Sensitivity, ...]:
 
 
 def _size(one: Sensitivity) -> tuple[bool, Decimal]:
-    """What makes every design impossible stands first, then the largest change of the price."""
+    """Sort inputs that make every design infeasible first, then by the largest price change."""
     known = [abs(price) for price in (one.less_net, one.more_net) if price is not None]
     return len(known) == 2, -max(known, default=Decimal(0))
 
@@ -64,7 +64,7 @@ def _change(found: JudgedTopology | None, trials: Trials) -> Decimal | None:
 
 
 def _inputs(trials: Trials) -> Iterator[_Input]:
-    """Yield the inputs that the project has; what is zero or not asked for cannot change."""
+    """Yield the project's inputs, skipping those that are zero or not requested."""
     project, answers = trials.project, trials.answers
     yield from _guests(project)
 
@@ -113,7 +113,7 @@ def _scaled(group: GuestGroup, field: str, by: Fraction) -> GuestGroup:
 
 
 def scaled_counts(groups: tuple[GuestGroup, ...], by: Fraction) -> Iterator[GuestGroup]:
-    """Yield groups with so many times the guests; what rounding leaves over goes to the next group."""
+    """Yield the groups with scaled guest counts, carrying rounding remainders to the next group."""
     carried = Fraction(0)
     for group in groups:
         wanted = group.count * by + carried
@@ -123,9 +123,9 @@ def scaled_counts(groups: tuple[GuestGroup, ...], by: Fraction) -> Iterator[Gues
 
 
 def scaled_vcpus(groups: tuple[GuestGroup, ...], by: Fraction) -> Iterator[GuestGroup]:
-    """Yield groups with so many times the vCPUs; some guests of a group get one more than the others.
+    """Yield the groups with scaled vCPUs; some guests of a group may get one more than the others.
 
-    A guest keeps at least one vCPU; what rounding leaves over goes to the next group.
+    Every guest keeps at least one vCPU. Rounding remainders are carried to the next group.
     """
     carried = Fraction(0)
     for group in groups:
@@ -139,7 +139,7 @@ def scaled_vcpus(groups: tuple[GuestGroup, ...], by: Fraction) -> Iterator[Guest
 
 
 def scaled_keep(keep: Keep, by: Fraction) -> Keep:
-    """Return a retention with so many times the backups; what rounding leaves over goes to the next period."""
+    """Return the retention with scaled backup counts, carrying rounding remainders to the next period."""
     carried, numbers = Fraction(0), {}
     for period, number in keep.model_dump().items():
         wanted = number * by + carried

@@ -1,4 +1,4 @@
-"""Other projects, assessed beside the one that was asked for."""
+"""Assess modified projects and compare them with the original."""
 
 from __future__ import annotations
 
@@ -24,22 +24,22 @@ COMPUTE = "compute"
 
 @dataclass(frozen=True, slots=True)
 class Trials:
-    """What every trial needs.
+    """The shared inputs and helpers for assessing modified projects.
 
     Parameters
     ----------
     project, answers
-        What was asked, and with its defaults.
+        The original project, and its answers with defaults applied.
     catalogue, rulebook, on
         As for the assessment.
     rules
-        The rulebook with the project's own changes.
+        The rulebook with the project's overrides.
     best
-        What was recommended for it.
+        The topology recommended for the original project.
     tell
-        Called before every trial.
+        Progress callback, called before every trial.
     total
-        Returns the price of a design in the offer, with its discounts and own items.
+        Returns the offer price of a design, including discounts and custom items.
     """
 
     project: Project
@@ -52,10 +52,10 @@ class Trials:
     tell: Callable[[], None] = lambda: None
     total: Total = parts_alone
     at_cost: list[Topology] = field(default_factory=list)
-    """What was recommended with a part that nobody has said a selling price for."""
+    """Recommended topologies that contain a part without a selling price."""
 
     def of(self, project: Project) -> JudgedTopology | None:
-        """Return what is recommended for another project, or nothing if no topology can be sized."""
+        """Return the topology recommended for a modified project, or None if none can be sized."""
         self.tell()
         best = assess(project, self.catalogue, self.rulebook, self.on, self.total).best
         if best is not None and best.design is not None and any(line.at_cost for line in best.design.bill):
@@ -63,12 +63,12 @@ class Trials:
         return best
 
     def asks(self, project: Project) -> Asks:
-        """Return the parts in which another project differs."""
+        """Return the top-level sections in which a project differs from the original."""
         named = ((name, getattr(project, name)) for name in type(project).model_fields)
         return tuple((name, part) for name, part in named if part is not getattr(self.project, name))
 
     def backup(self, **values: Any) -> Project:
-        """Return the project with some of its answers about backup changed; they may have been left out."""
+        """Return the project with the given backup fields changed, creating the section if necessary."""
         old = self.project.backup or Backup()
         return self.project.model_copy(update={"backup": old.model_copy(update=values)})
 
@@ -78,7 +78,7 @@ class Trials:
         return None if self.best is None or self.best.design is None else self.total(self.best.design)
 
     def difference(self, found: Figures, key: str) -> Difference | None:
-        """Return how far figures are from those of the recommended design; the price's calculation has the key."""
+        """Return the difference from the recommended design; ``key`` identifies the price's calculation."""
         own = figures(self.best, self.total)
         if own is None or self.best is None or self.best.design is None:
             return None
@@ -91,15 +91,15 @@ class Trials:
         )
 
     def missing(self, total: Decimal) -> Decimal | None:
-        """Return how much the budget is short of a price, or nothing if it suffices."""
+        """Return the amount by which a price exceeds the budget, or None if the budget suffices."""
         budget = self.answers.budget_net
         return None if budget is None or total <= budget else total - budget
 
     def lasts(self, found: Figures, growth: Fraction, sized_years: int) -> int | None:
-        """Return the years until growing demand reaches what a design carries; at least those it was sized for.
+        """Return the years until growing demand reaches a design's capacity, at least ``sized_years``.
 
-        By its sums: whether the guests can still be placed one by one then is not known. Not beyond the age at which
-        servers are replaced anyway.
+        Only totals are compared, so placement of the individual guests is not checked. The result is capped at the age
+        at which servers are replaced anyway.
         """
         if not growth:
             return None
@@ -110,7 +110,7 @@ class Trials:
         return years
 
     def until(self, years: int | None) -> date | None:
-        """Return the day so many years from now; of 29 February the day before."""
+        """Return the date ``years`` from now; 29 February becomes 28 February where necessary."""
         if years is None:
             return None
         try:
@@ -120,13 +120,13 @@ class Trials:
 
 
 def changed(project: Project, part: str, **values: Any) -> Project:
-    """Return a project with some fields of one part changed; an availability that was left out is the default."""
+    """Return the project with fields of one section changed; a missing availability section uses defaults."""
     old = getattr(project, part) or Availability()
     return project.model_copy(update={part: old.model_copy(update=values)})
 
 
 def figures(judged: JudgedTopology | None, total: Total = parts_alone) -> Figures | None:
-    """Return a sized topology in few numbers."""
+    """Return the key figures of a sized topology, or None if it has no design."""
     if judged is None or judged.design is None:
         return None
     design = judged.design
@@ -137,15 +137,15 @@ def figures(judged: JudgedTopology | None, total: Total = parts_alone) -> Figure
         cores=sum(one.count * one.cores for one in nodes),
         memory_bytes=sum(one.count * one.memory_bytes for one in nodes),
         usable_bytes=design.storage.usable_bytes,
-        total_net=plain(total(design)),  # here it stands beside others
+        total_net=plain(total(design)),  # without provenance: several designs share this calculation key
         spare=spare(design),
     )
 
 
 def spare(design: Design) -> Fraction:
-    """Return the share by which the demand may grow until cores, memory or storage are reached, by the sums.
+    """Return the share by which demand can grow before total cores, memory or storage run out.
 
-    Of a fleet it is that of the site that is reached first.
+    For a fleet, this is the smallest headroom of any site.
     """
     if design.per_site:
         return min(spare(one.design) for one in design.per_site)

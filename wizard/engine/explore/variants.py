@@ -1,4 +1,4 @@
-"""Two designs beside the recommended one: a cheaper that gives something up, a dearer that lasts longer."""
+"""Two alternatives to the recommended design: a cheaper one with a trade-off, and one that lasts longer."""
 
 from __future__ import annotations
 
@@ -21,20 +21,20 @@ _ANEW = Text("it is sized from scratch, not by adding parts to the recommended d
 
 
 def economy(found: Sequence[Relaxation], trials: Trials) -> Variant | None:
-    """Return what the budget buys, with the requirement that it gives up.
+    """Return the economy variant: a cheaper design and the requirement it gives up.
 
     Parameters
     ----------
     found
-        Every requirement relaxed by itself.
+        Every requirement relaxed on its own.
     trials
-        The project and what is recommended for it.
+        The project and its recommended design.
 
     Returns
     -------
     Variant or None
-        For a budget that is too small the smallest relaxation that fits it, or else the cheapest with what is still
-        missing; without such a budget the cheapest that gives up exactly one requirement. None if nothing is cheaper.
+        If the budget is too small, the smallest relaxation that fits it, or else the cheapest one with its shortfall.
+        Otherwise the cheapest design that gives up exactly one requirement. None if nothing is cheaper.
     """
     sized = [one for one in found if one.figures is not None]
     cheapest = min(sized, key=lambda one: one.figures.total_net if one.figures else 0, default=None)
@@ -63,7 +63,7 @@ def economy(found: Sequence[Relaxation], trials: Trials) -> Variant | None:
 
 
 def unpaid(found: Exploration) -> Exploration:
-    """Return what was found without a word on the budget."""
+    """Return the exploration without any reference to the budget."""
     return replace(
         found,
         relaxation=None,
@@ -76,11 +76,11 @@ def unpaid(found: Exploration) -> Exploration:
 
 
 def growth(trials: Trials) -> Variant | None:
-    """Return what spares the next purchase.
+    """Return the growth variant: a design that postpones the next purchase.
 
-    The recommended design with parts added: for more years, where the demand grows; else one node more; else, where no
-    node can be added, for the growth that the rulebook assumes. Where adding cannot do it, the same topology sized
-    anew, and it says so.
+    It adds parts to the recommended design: for more years if demand grows; otherwise one more node; or, if no node can
+    be added, for the rulebook's assumed growth. If adding parts is not enough, the same topology is sized from scratch
+    and the variant states this.
     """
     own = figures(trials.best, trials.total)
     for title, gained, project, yearly, years in _larger(trials):
@@ -109,14 +109,14 @@ def _room(found: Figures, own: Figures) -> Text:
 
 
 def _larger(trials: Trials) -> Iterator[tuple[Text, Text | None, Project, Fraction, int]]:
-    """Yield title, gain, project, yearly growth and years; the gain of years shows when the design is known."""
+    """Yield title, gain, project, yearly growth and years; the gain is None if it depends on the design."""
     answers, rules = trials.answers, trials.rules
     if trials.best is None:
         return
     topology = trials.best.id
     same = changed(trials.project, "preferences", topology=topology)
     years = min(answers.years + rules.whole("choice.growth_years"), rules.whole("choice.years_maximum"))
-    # A variant that was taken is not built upon: the second expansion is that of the offer.
+    # Do not expand an accepted variant again: the second expansion is reserved for the offer.
     adding = not in_stages(rules)
     yearly, gained, since = answers.growth, None, answers.years
     title = Text("Growth: the same topology, sized for {years:year|years}", years=years)
@@ -144,7 +144,7 @@ def _larger(trials: Trials) -> Iterator[tuple[Text, Text | None, Project, Fracti
 
 
 def _staged(project: Project, stages: dict[str, int]) -> Project:
-    """Return a project with these rules on expansions in place of its own."""
+    """Return the project with its expansion rules replaced by ``stages``."""
     others = {name: value for name, value in project.rules.items() if name not in RULES}
     return project.model_copy(update={"rules": others | stages})
 

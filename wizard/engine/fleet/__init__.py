@@ -1,1 +1,1 @@
-"""Many sites, each sized by itself, and what they share."""
+"""Fleets: many independently sized sites and their shared components."""

@@ -1,4 +1,4 @@
-"""What a fleet has to be told: between its sites, and at each of them."""
+"""Findings of a fleet, both fleet-wide and for individual sites."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ def between_sites(
     context: Context,
     ledger: Ledger,
 ) -> Iterator[Finding]:
-    """Yield what concerns all sites together.
+    """Yield the findings that concern the fleet as a whole.
 
     Parameters
     ----------
@@ -31,11 +31,11 @@ def between_sites(
     idle
         Names of the sites without guests.
     host
-        The machine for the QDevices of all clusters, if the bill has one.
+        The QDevice host shared by all clusters, if the bill has one.
     lines
         The bill of all sites.
     context, ledger
-        Answers and rules; keeps the calculations.
+        The answers and rules, and the ledger that records the calculations.
     """
     rules = context.rules
     yield context.finding(
@@ -74,7 +74,7 @@ def _shared_qdevice(clusters: int, context: Context) -> Finding:
 
 
 def _enterprise(lines: tuple[BillLine, ...], context: Context, ledger: Ledger) -> Finding:
-    """Return whether Datacenter Manager's enterprise repository is included, by the bill's subscriptions."""
+    """Report whether the bill's subscriptions include Datacenter Manager's enterprise repository."""
     parts = context.catalogue.parts
     keys = [(parts[line.part], line.quantity) for line in lines]
     held = sum(
@@ -108,11 +108,11 @@ def _enterprise(lines: tuple[BillLine, ...], context: Context, ledger: Ledger) -
 
 
 def at_sites(sites: tuple[SiteDesign, ...], host: QuorumHost | None) -> Iterator[Finding]:
-    """Yield what is to be said of single sites, each matter once with the sites that it concerns."""
+    """Yield each distinct site finding once, with the sites it applies to."""
     concerned: dict[Finding, list[str]] = {}
     for one in sites:
         for finding in one.design.findings:
-            # One machine for all clusters is spoken of once, not at every site that has none of its own.
+            # A shared QDevice host is reported once for the fleet, not at every site.
             if host is None or finding.rule != "cluster.qdevice_port":
                 concerned.setdefault(finding, []).append(one.site)
     for finding, names in concerned.items():

@@ -1,4 +1,4 @@
-"""A fleet: each site its own cheapest node or cluster, under Datacenter Manager, with backup at headquarters."""
+"""Size a fleet: the cheapest node or cluster per site, under Datacenter Manager, with central backup."""
 
 from __future__ import annotations
 
@@ -60,7 +60,7 @@ class _Sized:
 
     @property
     def design(self) -> Design:
-        """The design, its nodes placed at the site."""
+        """The design, with its nodes assigned to the site."""
         if self.judged.design is None:
             raise ValueError(f"{self.site.name} has no design")
         nodes = tuple(replace(one, site=self.site.name) for one in self.judged.design.nodes)
@@ -68,9 +68,9 @@ class _Sized:
 
 
 def size_fleet(context: Context, backup: BackupPlan | None) -> JudgedTopology:
-    """Judge a fleet.
+    """Size a fleet and return its verdict.
 
-    Guests that belong to no site are counted at headquarters, the first data site.
+    Guests without a site are assigned to headquarters, the first data site.
     """
     staged = context.answers.pinned is Topology.FLEET and in_stages(context.rules)
     planned = _against(context) or (stages(context) if staged else [Stage(context, backup)])
@@ -97,7 +97,7 @@ def size_fleet(context: Context, backup: BackupPlan | None) -> JudgedTopology:
 
 
 def _by_hand(judged: JudgedTopology, context: Context) -> JudgedTopology:
-    """Return the verdict on a fleet that has to survive the loss of a site: it comes close, and does not fit."""
+    """Exclude a fleet that must survive a site loss, because its failover is manual; the design is kept."""
     reason = context.reason(
         "cluster.stretch_nodes_per_site",
         Text("The loss of a site must be tolerated; its VMs are restored manually at another site."),
@@ -106,18 +106,18 @@ def _by_hand(judged: JudgedTopology, context: Context) -> JudgedTopology:
 
 
 def _backup_of(stage: Stage) -> BackupPlan | None:
-    """Return the backup servers at as many places as the backups of all are kept."""
+    """Return the stage's backup plan with the number of backup locations that the fleet needs."""
     backup, answers = stage.backup, stage.context.answers
     if backup is None:
         return None
-    # Branches keep their backups at headquarters already: that is the one place which all copy to.
+    # Branches already back up to headquarters, which is the single location that all sites copy to.
     places = 1 if answers.offsite == "many-to-one" else backup.places
-    # Restored at the other site: it needs a backup of its own, and room for everything.
+    # To restore at the other site, that site needs its own backup with room for everything.
     return replace(backup, places=max(2, places) if answers.survive_site_loss else places)
 
 
 def groups_alike(groups: tuple[GuestGroup, ...]) -> tuple[GuestGroup, ...]:
-    """Return groups without what does not change the sizing: sites with equal ones get equal designs."""
+    """Strip the name and site from groups, so that sites with equal workloads can share a design."""
     return tuple(group.model_copy(update={"site": None, "name": ""}) for group in groups)
 
 
@@ -147,8 +147,8 @@ def _against(context: Context) -> Reason | None:
 def guests_by_site(answers: Answers) -> list[tuple[Site, tuple[GuestGroup, ...]]]:
     """Return the guests that each site must be able to run.
 
-    Guests of no site are at headquarters. Where the loss of a site has to be survived, every data site has room for
-    the guests of all.
+    Guests without a site run at headquarters. If a site loss must be survived, every data site needs room for all
+    guests.
     """
     headquarters = answers.headquarters
     found = []
@@ -164,13 +164,13 @@ def guests_by_site(answers: Answers) -> list[tuple[Site, tuple[GuestGroup, ...]]
 
 
 def site_context(site: Site, groups: tuple[GuestGroup, ...], context: Context) -> Context:
-    """Return what one site asks for. Existing storage stands at headquarters; no other site has it."""
+    """Return the sizing context of one site. Only headquarters has the existing storage."""
     answers = context.answers
     at_headquarters = site is answers.headquarters
     own = replace(
         answers.of_site(Site.model_construct(name="", role=site.role), groups),
         storage=answers.storage if at_headquarters else (),
-        # One machine carries the votes of all clusters, and stands in the bill once.
+        # One QDevice host serves all clusters and appears in the bill once.
         quorum_host=True,
         survive_site_loss=False,
         pinned=None,
@@ -181,7 +181,7 @@ def site_context(site: Site, groups: tuple[GuestGroup, ...], context: Context) -
 
 
 def _at_site(stage: Stage, site: Site, groups: tuple[GuestGroup, ...]) -> Stage:
-    """Return a stage of one site: the backup servers stand at headquarters and are paid once; it restores from them."""
+    """Return the stage for one site; it restores from the backup servers at headquarters, billed only once."""
     context, plan = stage.context, _backup_of(stage)
     if plan is not None:
         remote = site is not context.answers.headquarters
@@ -190,7 +190,7 @@ def _at_site(stage: Stage, site: Site, groups: tuple[GuestGroup, ...]) -> Stage:
 
 
 def _size_site(stage: Stage) -> Sized:
-    """Return the cheapest topology of one site, or the first reason against each."""
+    """Return the cheapest topology of one site, or the first exclusion reason of each topology."""
     workshop = Workshop(stage.context)
     found = {kind.id: anew(kind, workshop, stage.backup) for kind in ALL}
     judged = rank(one.judged for one in found.values())
@@ -212,7 +212,7 @@ def _combine(sized: list[_Sized], context: Context, backup: BackupPlan | None) -
     ledger = Ledger(context.rules)
     designs = [one.design for one in sized]
     per_site = tuple(SiteDesign(one.site.name, one.judged.id, one.design) for one in sized)
-    # One machine for the QDevices of all clusters, where any has one and the customer has no machine for it.
+    # One QDevice host for all clusters, if any cluster needs one and the customer has no suitable machine.
     host = quorum_host(context) if any(design.quorum.qdevice for design in designs) else None
     lines = _bill(designs, host, context, backup)
     gbps = min(meeting_gbps({one.name: one.gbps for one in design.networks}, context) for design in designs)
@@ -260,7 +260,7 @@ def _combine(sized: list[_Sized], context: Context, backup: BackupPlan | None) -
 def _bill(
     designs: list[Design], host: QuorumHost | None, context: Context, backup: BackupPlan | None
 ) -> tuple[BillLine, ...]:
-    """Put the bills of all sites together: equal parts for the same purpose become one line."""
+    """Merge the bills of all sites; equal parts with the same purpose become one line."""
     alike = Counter((line.group, line.part, line.per, line.because) for design in designs for line in design.bill)
     items = [
         billing.Item(
@@ -282,16 +282,16 @@ def _bill(
 
 
 def _because(line: BillLine, sites: int) -> Text:
-    """Say why a part is needed, and at how many sites it is."""
+    """Return the purpose of a bill line, prefixed with the number of sites that need it."""
     if sites == 1:
         return Text("At one site: {because}", because=line.because)
     return Text("At each of {sites:site|sites}: {because}", sites=sites, because=line.because)
 
 
 def _backup_sites(answers: Answers) -> list[str | None]:
-    """Return where the backup servers stand: at headquarters, then at the next data site, else elsewhere.
+    """Return the backup server locations in order: headquarters, then the other data sites.
 
-    A branch is no place for the backups of all: it has neither the line nor the room.
+    Branches are excluded: they have neither the bandwidth nor the space for the fleet's backups.
     """
     first = answers.headquarters
     return [first.name, *(site.name for site in answers.sites if site is not first and site.role == "data")]
@@ -307,7 +307,7 @@ def _sum_compute(designs: list[Design], ledger: Ledger) -> Compute:
         return ledger.figure(f"compute.{name}", title, "sum(sites)", unit, {"sites": (values, unit)})
 
     def left(name: str, title: Text) -> int:
-        # What is there after a failure stands beside what is needed then: a site that plans for none has neither.
+        # Available and required capacity are compared, so sites that plan for no failure count in neither.
         return total(name, title, lambda compute: compute.plans_failure)
 
     return Compute(
@@ -352,12 +352,12 @@ def _sum_storage(designs: list[Design], ledger: Ledger) -> Storage:
 
 
 def _said_of(number: int, told: _Told) -> _Told:
-    """Return what one site of the fleet has, with figures that say whose they are."""
+    """Return a site's record with the site number prefixed to the calculation key of each figure."""
     return replace(told, **{field.name: at_site(getattr(told, field.name), number) for field in fields(told)})
 
 
 def _recovery(designs: list[Design]) -> Recovery:
-    """Return the worst recovery of any site; unknown at one is unknown for all."""
+    """Return the worst recovery of any site; a value unknown at one site is unknown for the fleet."""
     sites = [_said_of(number, design.recovery) for number, design in enumerate(designs, start=1)]
     losses = [one.rpo_minutes for one in sites]
     times = [one.rto_minutes for one in sites]

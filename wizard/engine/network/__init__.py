@@ -1,1 +1,1 @@
-"""Ports, switches, cables, and what runs over them."""
+"""Network design: ports, switches, cables and traffic."""

@@ -1,4 +1,4 @@
-"""Ports, cards, switches and cables of a topology: the cheapest set that gives every network its ports."""
+"""Selection of the cheapest cards, switches and cables that give every network of a topology its ports."""
 
 from __future__ import annotations
 
@@ -16,20 +16,20 @@ from wizard.model.text import Text
 from wizard.model.units import whole
 
 BMC = "bmc"
-"""Network of the ports for remote management: one on each board, plugged in where there is a management switch."""
+"""Network of the remote management ports: one per mainboard, connected if there is a management switch."""
 PEER = "peer"
 """Network of the cables between switches."""
 UPLINK = "uplink"
-"""Network of the cables from new switches to what is there already."""
+"""Network of the cables from new switches to existing equipment."""
 
 
 class _Slots(NamedTuple):
-    """The slots that a set of cards takes."""
+    """The slots that a set of cards occupies."""
 
     only_pcie: int
     only_ocp: int
     either: int
-    """All cards together, those of one sort of slot among them."""
+    """Number of all cards, including those limited to one slot type."""
 
     @classmethod
     def of(cls, cards: tuple[Adapter, ...]) -> Self:
@@ -38,13 +38,13 @@ class _Slots(NamedTuple):
         )
 
     def within(self, other: _Slots) -> bool:
-        """Whether they fit wherever the other ones do."""
+        """Return whether these cards fit wherever the other set does."""
         return self.only_pcie <= other.only_pcie and self.only_ocp <= other.only_ocp and self.either <= other.either
 
 
 @dataclass(frozen=True, slots=True)
 class Cards:
-    """Network cards of one node. ``owners`` names for each card the one network that uses it, or nothing."""
+    """Network cards of one node. ``owners`` names each card's dedicated network, or is empty for that card."""
 
     adapters: tuple[Adapter, ...]
     owners: tuple[str, ...]
@@ -53,7 +53,7 @@ class Cards:
     slots: _Slots
 
     def fit(self, pcie: int, ocp: int) -> bool:
-        """Whether so many free slots take them."""
+        """Return whether the cards fit in these free slots."""
         return self.slots.within(_Slots(pcie, ocp, pcie + ocp))
 
 
@@ -64,13 +64,13 @@ class Cabling:
     Parameters
     ----------
     ports
-        For each network its kind of port.
+        The port type of each network.
     cards
         Cards of one node.
     stacks
-        The switches of each site, by kind of port.
+        The switches of each site, by port type.
     cables
-        Bought once for the whole shape, by part.
+        Cables for the whole shape, by part.
     cents
         Price of cards for all nodes, switches and cables.
     """
@@ -87,25 +87,25 @@ class Cabling:
         return tuple(stack.purchase for stack in self.stacks)
 
     def names(self, stack: Stack) -> tuple[str, ...]:
-        """Return what the switches of a stack are called: their part and a number, counted over all sites."""
+        """Return the names of a stack's switches: part id and a number that runs over all sites."""
         before = self.stacks[: self.stacks.index(stack)]
         first = 1 + sum(one.switches for one in before if one.switch.id == stack.switch.id)
         return tuple(f"{stack.switch.id}-{number}" for number in range(first, first + stack.switches))
 
     def stack_of(self, network: str) -> Stack | None:
-        """Return the switches that were bought for a network, if any were."""
+        """Return the new switches of a network, if it has any."""
         return next((stack for stack in self.stacks if network in stack.networks), None)
 
 
 class Wiring:
-    """The networks of a shape, for nodes with any number of slots.
+    """Finds and caches the cheapest cabling of a shape for any number of free slots.
 
     Parameters
     ----------
     shape
         Topology and node count.
     existing_gbps
-        Speed of the switches that are there.
+        Speed of the existing switches.
     catalogue
         Parts.
     card_sets, racks
@@ -123,7 +123,7 @@ class Wiring:
         self._known: dict[tuple[int, int], Cabling | None] = {}
 
     def cheapest(self, pcie: int, ocp: int) -> Cabling | None:
-        """Return the cheapest cards, switches and cables for nodes with so many free slots.
+        """Return the cheapest cards, switches and cables for nodes with these free slots.
 
         Returns
         -------
@@ -152,7 +152,7 @@ class Wiring:
 
 
 def cablings_with(sold: Cabling, shape: Shape, pcie: int, ocp: int, context: Context) -> Iterator[Cabling]:
-    """Yield the networks of a shape, for nodes with so many slots, in which all sold cards and switches go on."""
+    """Yield the cablings of a shape that fit these slots and reuse all sold cards and switches."""
     catalogue, existing = context.catalogue, whole(context.answers.switch_gbps)
     racks = Racks(catalogue, context.rules, sold.stacks)
     had = Counter(card.id for card in sold.cards.adapters)
@@ -173,7 +173,7 @@ def _switches(stacks: tuple[Stack, ...]) -> Counter[str]:
 def _assignments(
     shape: Shape, existing_gbps: int, catalogue: Catalogue
 ) -> Iterator[tuple[tuple[NetworkNeed, PortClass], ...]]:
-    """Every way to give each network a kind of port that is fast enough and fits what it is plugged into."""
+    """Yield every assignment of a sufficiently fast, compatible port type to each network."""
     choices = [_classes(need, existing_gbps, catalogue) for need in shape.networks]
     for chosen in product(*choices):
         yield tuple(zip(shape.networks, chosen, strict=True))
@@ -188,7 +188,7 @@ def _classes(need: NetworkNeed, existing_gbps: int, catalogue: Catalogue) -> lis
         if _plugs(need, ports.connector, existing_gbps, catalogue, ports.gbps):
             found.add((ports.gbps, ports.connector))
     by_speed = sorted(found, key=lambda one: (one[0], get_args(Connector).index(one[1])))
-    # Twice the speed that is asked for is the most that can pay, by sharing a card or a switch with another network.
+    # At most twice the required speed can pay off, by sharing a card or a switch with another network.
     fastest = sorted({gbps for gbps, _ in by_speed})[:2]
     return [PortClass(gbps, connector) for gbps, connector in by_speed if gbps in fastest]
 
@@ -198,7 +198,8 @@ def _plugs(need: NetworkNeed, connector: str, existing_gbps: int, catalogue: Cat
         return False
     match need.fabric:
         case Fabric.LAN:
-            # Copper ports negotiate down to what is there; a fast LAN is taken as what its speed usually has.
+            # Copper ports negotiate down to the existing speed; a fast LAN is assumed to have the usual connector for
+            # its speed.
             return connector in ("RJ45", need.connector) or gbps <= existing_gbps
         case Fabric.MANAGEMENT:
             return connector == "RJ45"
@@ -213,7 +214,7 @@ def _plugs(need: NetworkNeed, connector: str, existing_gbps: int, catalogue: Cat
 
 @dataclass(frozen=True, slots=True)
 class _Bought:
-    """What is bought once for a shape and does not depend on the cards."""
+    """The switches and cables of a shape, which do not depend on the cards."""
 
     stacks: tuple[Stack, ...]
     cables: tuple[Purchase, ...]
@@ -232,7 +233,7 @@ def _buy(
 
 
 class CardSets:
-    """The cards for a node's ports, remembered: many shapes ask for the same."""
+    """Cache of the card sets that provide a node's ports, which many shapes share."""
 
     def __init__(self, catalogue: Catalogue) -> None:
         self.adapters = catalogue.adapters
@@ -240,7 +241,7 @@ class CardSets:
         self._known: dict[tuple[object, ...], tuple[Cards, ...]] = {}
 
     def sets(self, ports: tuple[tuple[NetworkNeed, PortClass], ...]) -> tuple[Cards, ...]:
-        """Return the sets of cards that give all the ports: the cheapest, then what fits where no earlier does."""
+        """Return the card sets that provide all ports: the cheapest, then those that fit where it does not."""
         wanted = _wanted(ports)
         # Not sorted: the cards follow the order of the ports, which must not depend on an earlier project.
         key = tuple((kind.gbps, kind.connector, owner, links) for (kind, owner), links in wanted.items())
@@ -257,7 +258,7 @@ class CardSets:
 
 
 def _wanted(ports: tuple[tuple[NetworkNeed, PortClass], ...]) -> dict[tuple[PortClass, str], int]:
-    """Return the ports of a node by their kind, and by the network that has cards of its own."""
+    """Return a node's port counts by port type and by network with dedicated cards."""
     wanted: dict[tuple[PortClass, str], int] = {}
     for need, kind in ports:
         owner = need.name if need.own_cards else ""
@@ -276,7 +277,7 @@ def _card_sets(wanted: dict[tuple[PortClass, str], int], slots: int, adapters: t
 def _sets(
     kind: PortClass, number: int, each_its_own: bool, slots: int, adapters: tuple[Adapter, ...]
 ) -> Iterator[tuple[Adapter, ...]]:
-    """Yield sets of cards with so many ports of a kind; with ``each_its_own`` one card for each."""
+    """Yield card sets with ``port_count`` ports of a type; with ``card_per_port``, one card for each."""
     same = [
         adapter for adapter in adapters if (adapter.ports.gbps, adapter.ports.connector) == (kind.gbps, kind.connector)
     ]
@@ -313,7 +314,7 @@ def redundancy(need: NetworkNeed, network: Cabling) -> Text:
 def _cables(
     shape: Shape, ports: tuple[tuple[NetworkNeed, PortClass], ...], bought: tuple[Stack, ...], racks: Racks
 ) -> tuple[Purchase, ...] | None:
-    """Return the cables by part: of every port, of the remote management, and between the switches."""
+    """Return the cables by part: for every port, for remote management, and between the switches."""
     counts: dict[str, dict[str, int]] = {}
     prices: dict[str, int] = {}
     for kind, network, number in _cable_needs(shape, ports, bought, racks):
@@ -334,7 +335,7 @@ def _cable_needs(
 ) -> Iterator[tuple[PortClass, str, int]]:
     for need, kind in ports:
         ends = shape.nodes * need.links
-        # A cable between two nodes has a port of ours at both ends.
+        # A cable between two nodes uses a node port at both ends.
         yield kind, need.name, ends // 2 if need.fabric in (Fabric.DIRECT, Fabric.MESH) else ends
         if array_on_lan(need, bought):
             yield kind, need.name, need.links * racks.outside["array"]
@@ -348,21 +349,21 @@ def _cable_needs(
 
 
 def array_on_lan(need: NetworkNeed, bought: tuple[Stack, ...]) -> bool:
-    """Whether a network reaches a new storage system over the customer's switches: it needs cables to them, too."""
+    """Return whether a new storage system is reached over the customer's switches and needs cables to them."""
     switched = need.connector is not None and need.fabric is Fabric.PAIR and "array" in need.leads_to
     return switched and not any(need.name in stack.networks for stack in bought)
 
 
 def outside_network(place: str) -> str:
-    """Return the network of the cables from a new switch to a place: the array's ports are the storage network's."""
+    """Return the network of the cables from a new switch to ``target``: storage or uplink."""
     return "storage" if place in ("array", "pool") else UPLINK
 
 
 def quorum_port(context: Context) -> PortClass:
-    """Return the port of the machine for the QDevice: it speaks to the nodes over the customer's network."""
+    """Return the port type of the QDevice host, which reaches the nodes over the customer's network."""
     return PortClass(context.rules.whole("network.corosync_gbps"), "RJ45")
 
 
 def quorum_cable(context: Context) -> Cable | None:
-    """Return the cable of the machine for the QDevice."""
+    """Return the cable for the QDevice host."""
     return cable_for(quorum_port(context), context.catalogue)

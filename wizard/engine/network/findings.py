@@ -1,4 +1,4 @@
-"""What has to be said about links and ports, and what the network that is there has to have."""
+"""Findings about links and ports, and requirements for the existing network."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ if TYPE_CHECKING:
 
 
 def corosync(candidate: Candidate, extras: Extras, context: Context) -> Iterator[Finding]:
-    """Say how the second link of Corosync notices a lost port."""
+    """Advise on fast failure detection for the second Corosync link."""
     if candidate.shape.nodes == 1:
         return
     text = Text(
@@ -30,7 +30,7 @@ def corosync(candidate: Candidate, extras: Extras, context: Context) -> Iterator
 
 
 def slow_production(candidate: Candidate, extras: Extras, context: Context) -> Iterator[Finding]:
-    """Warn where the existing switches hold many VMs below the usual speed, and say what helps."""
+    """Warn if the existing switches limit many VMs to less than the default speed, and suggest a fix."""
     rules, shape = context.rules, candidate.shape
     gbps = next(need.gbps for need in shape.networks if need.name == "production")
     guests, usual = sum(group.count for group in context.answers.groups), rules("network.production_gbps")
@@ -47,11 +47,11 @@ def slow_production(candidate: Candidate, extras: Extras, context: Context) -> I
 
 
 def uplinks(candidate: Candidate, extras: Extras, context: Context) -> Iterator[Finding]:
-    """Say which ports new switches need elsewhere."""
+    """Report the ports that new switches need on other equipment."""
     for stack in candidate.network.stacks:
         for place, number in stack.outside:
             if place == "lan":
-                continue  # counted with all others that the existing network has to have free
+                continue  # reported with the other ports that the existing network must have free
             rule = "network.array_ports_per_switch" if place == "array" else "network.uplinks_per_switch"
             if candidate.array is None:
                 yield context.finding(Level.ADVICE, rule, _outside(stack, place, number))
@@ -60,7 +60,7 @@ def uplinks(candidate: Candidate, extras: Extras, context: Context) -> Iterator[
 
 
 def _narrow(stack: Stack, place: str, rule: str, context: Context) -> Iterator[Finding]:
-    """Yield a warning where the ports of new switches to the storage carry less than the guests' operations are."""
+    """Warn if the new switches' ports to the storage cannot carry the guests' I/O."""
     rules = context.rules
     load = (context.demand.iops or 0) * rules("network.operation_bytes") * BITS_PER_BYTE / GB
     needed, ports = load / rules("network.link_share"), stack.gbps_to(place)

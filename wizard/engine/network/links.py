@@ -1,4 +1,4 @@
-"""What the topology picture connects: the cables of a design, counted from end to end."""
+"""Links of the topology diagram: a design's cables, counted per pair of devices."""
 
 from __future__ import annotations
 
@@ -11,11 +11,11 @@ _QDEVICE = "qdevice"
 
 
 def links(runs: Sequence[CableRun], qdevice: bool = False) -> tuple[DiagramLink, ...]:
-    """Return how many cables run between which ends, by network.
+    """Return the number of cables between each pair of devices, by network.
 
-    Nodes are ``node-1`` …, bought switches their part id and number, what is there already ``lan`` and ``array``, the
-    others ``qdevice``, ``tie-breaker`` and ``backup``. A QDevice on a machine that is there has no cable of the bill,
-    yet it is linked.
+    Nodes are named ``node-1`` …, new switches by part id and number, existing equipment ``lan`` and ``array``, and the
+    other machines ``qdevice``, ``tie-breaker`` and ``backup``. A QDevice on an existing machine gets a link although it
+    has no cable on the bill.
     """
     counts = Counter(((run.start.device, run.end.device), run.network, run.gbps) for run in runs)
     found = [DiagramLink(ends, network, count, gbps) for (ends, network, gbps), count in counts.items()]

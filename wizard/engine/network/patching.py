@@ -1,7 +1,7 @@
 """The cabling table: every cable of the bill once, from port to port.
 
-Ports of one network are spread over the cards of a node, and its links over the two switches of a pair, so that
-neither a card nor a switch takes all of them away.
+The ports of one network are spread over a node's cards, and its links over both switches of a pair, so that no single
+card or switch failure takes down all of them.
 """
 
 from __future__ import annotations
@@ -39,7 +39,7 @@ _CUSTOMERS = {Fabric.ARRAY: "array"}
 
 
 class _Node:
-    """Hands out the ports of one node's cards, each once."""
+    """Allocates the ports of one node's cards, each once."""
 
     def __init__(self, device: str, cards: Cards) -> None:
         self.device = device
@@ -48,7 +48,7 @@ class _Node:
         self.used = [0] * len(cards.adapters)
 
     def port(self, kind: PortClass, need: NetworkNeed) -> PortEnd:
-        """Return the next port of a kind, on the card of its network that has the most of them left."""
+        """Allocate the next port of a type, on the network's card with the most free ports."""
         owner = need.name if need.own_cards else ""
         fitting = [
             place
@@ -63,7 +63,7 @@ class _Node:
 
 
 class _Switch:
-    """Hands out the ports of one switch by kind: nodes from the first one up, joints from the last one down."""
+    """Allocates a switch's ports by type: ascending for nodes, descending for inter-switch links."""
 
     def __init__(self, device: str, stack: Stack) -> None:
         self.device = device
@@ -75,16 +75,16 @@ class _Switch:
             number += ports.count
 
     def port(self, kind: PortClass) -> PortEnd:
-        """Return the first free port of a kind."""
+        """Allocate the first free port of a type."""
         return PortEnd(self.device, None, self.free[kind].pop(0))
 
     def last(self, kind: PortClass) -> PortEnd:
-        """Return the last free port of a kind."""
+        """Allocate the last free port of a type."""
         return PortEnd(self.device, None, self.free[kind].pop())
 
 
 _REMEMBERED = Remembered[tuple[Shape, Cabling, tuple[str | None, ...], Catalogue], tuple[CableRun, ...]](maxsize=8)
-"""The cables of the nodes: what most letters that are typed leave as they are."""
+"""Cache of the nodes' cable runs, which most project edits leave unchanged."""
 
 
 def cable_runs(candidate: Candidate, extras: Extras, context: Context) -> tuple[CableRun, ...]:
@@ -93,7 +93,7 @@ def cable_runs(candidate: Candidate, extras: Extras, context: Context) -> tuple[
     Raises
     ------
     ValueError
-        If a card or a switch has fewer ports than it was bought for.
+        If a card or a switch has fewer ports than the design requires.
     """
     sites = tuple(site.name or None for site in context.answers.sites)
     asked = candidate.shape, candidate.network, sites, context.catalogue
@@ -113,14 +113,14 @@ def cable_runs(candidate: Candidate, extras: Extras, context: Context) -> tuple[
 
 
 def numbered(runs: Iterable[CableRun]) -> tuple[CableRun, ...]:
-    """Return the rows with their numbers, from one."""
+    """Return the cable runs numbered from one."""
     return tuple(
         run if run.number == number else replace(run, number=number) for number, run in enumerate(runs, start=1)
     )
 
 
 def quorum_runs(context: Context) -> Iterator[CableRun]:
-    """Yield the cable of a machine that is bought for the QDevice, if the catalogue has one."""
+    """Yield the cable run of a new QDevice host, if the catalogue has a suitable cable."""
     if quorum_cable(context) is not None:
         yield _run(
             "qdevice", quorum_port(context), PortEnd("qdevice", port=1), PortEnd("lan", path=1), None, context.catalogue
@@ -128,7 +128,7 @@ def quorum_runs(context: Context) -> Iterator[CableRun]:
 
 
 def backup_runs(plan: BackupPlan, context: Context, laid: Iterable[CableRun]) -> list[CableRun]:
-    """Return the cables to the customer's switches of those backup servers that have none among the laid ones."""
+    """Return the cable runs to the customer's switches for the backup servers not yet cabled."""
     if plan.server is None:
         return []
     done = {run.start.device for run in laid} if context.answers.backup.own_network else ()
@@ -137,7 +137,7 @@ def backup_runs(plan: BackupPlan, context: Context, laid: Iterable[CableRun]) ->
 
 
 def _servers(plan: BackupPlan, context: Context) -> Iterator[tuple[str, int, str | None]]:
-    """Yield the backup servers, named as in the bill, with number and name of their site."""
+    """Yield each backup server's name on the bill, with the index and name of its site."""
     sites = [site.name or None for site in context.answers.sites]
     for number in range(plan.servers):
         place = number // plan.each
@@ -146,7 +146,7 @@ def _servers(plan: BackupPlan, context: Context) -> Iterator[tuple[str, int, str
 
 
 def _beside_nodes(plan: BackupPlan, network: Cabling, laid: Sequence[CableRun], context: Context) -> Iterator[CableRun]:
-    """Yield the cables of the backup servers that stand where switches were bought for a backup network."""
+    """Yield the cable runs of the backup servers at sites with new switches for a backup network."""
     stack = network.stack_of("backup")
     if stack is None or plan.server is None:
         return
@@ -171,12 +171,12 @@ def _array_runs(network: Cabling, site: str | None, context: Context) -> Iterato
 
 
 def _alone(device: str, network: Cabling, site: str | None, context: Context) -> Iterator[CableRun]:
-    """Yield the cables of a machine that is plugged into the customer's own switches."""
+    """Yield the cable runs of a machine that is connected to the customer's switches."""
     node = _Node(device, network.cards)
     for need, kind in network.ports:
         for link in range(need.links):
             run = _run(need.name, kind, node.port(kind, need), PortEnd("lan", path=link + 1), site, context.catalogue)
-            # Copper ports negotiate down: nobody has to provide faster ones than he has.
+            # Copper ports negotiate down, so the customer's existing ports are fast enough.
             there = max(1, whole(context.answers.switch_gbps))
             yield replace(run, gbps=min(run.gbps, there)) if kind.connector == "RJ45" else run
 
@@ -210,7 +210,7 @@ def _cluster(shape: Shape, network: Cabling, sites: Sequence[str | None], catalo
 
 
 def _other_end(place: int, link: int, need: NetworkNeed, kind: PortClass, nodes: list[_Node]) -> PortEnd | None:
-    """Return the other node's port of a cable without a switch; None where that node has it in its own rows."""
+    """Return the other node's port of a direct cable; None if that node lists the cable itself."""
     if need.fabric is Fabric.DIRECT:
         return nodes[-1].port(kind, need) if place == 0 else None
     others = [number for number in range(len(nodes)) if number != place]
@@ -218,7 +218,7 @@ def _other_end(place: int, link: int, need: NetworkNeed, kind: PortClass, nodes:
 
 
 class _Rack:
-    """The switches of one stack at all sites, and the next one that a node's link goes to."""
+    """Allocates the switch ports of one stack at all sites to the nodes' links."""
 
     def __init__(self, stack: Stack, names: tuple[str, ...]) -> None:
         self.stack = stack
@@ -231,7 +231,7 @@ class _Rack:
         return self.switches[first : first + self.stack.width]
 
     def port(self, site: int, inside: int, kind: PortClass) -> PortEnd:
-        """Return the port for the next link of a node, its links in turn over the switches of its set."""
+        """Allocate the port for a node's next link, alternating between the switches of its set."""
         link = self.links.get((site, inside), 0)
         self.links[site, inside] = link + 1
         mine = self.at(site, inside // self.stack.nodes_per_set)
@@ -254,13 +254,14 @@ def _joints(rack: _Rack, sites: Sequence[str | None], catalogue: Catalogue) -> I
 
 
 def _outside(rack: _Rack, sites: Sequence[str | None], catalogue: Catalogue) -> Iterator[CableRun]:
-    """Yield the cables from the new switches to what is there already."""
+    """Yield the cable runs from the new switches to existing equipment."""
     stack = rack.stack
     for place, number in stack.outside:
         for count, switch in enumerate(rack.switches):
             site = sites[count // (stack.sets * stack.width)]
             for port in range(number):
-                # Each storage switch reaches every controller of the array; an uplink meets the switch of its side.
+                # Each storage switch connects to every array controller; an uplink connects to the switch on its own
+                # side.
                 end = PortEnd(place, path=1 + (port if place == "array" else count % stack.width))
                 yield _run(outside_network(place), stack.kind, switch.port(stack.kind), end, site, catalogue)
 

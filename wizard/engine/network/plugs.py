@@ -1,4 +1,4 @@
-"""What follows from the cabling table: ports that have to be free already, and cards that carry too much alone."""
+"""Findings from the cabling table: required free ports, and cards that are a single point of failure."""
 
 from __future__ import annotations
 
@@ -15,14 +15,14 @@ from wizard.model.text import Text
 
 
 def plug_findings(runs: Sequence[CableRun], machines: Iterable[NodeSet], context: Context) -> tuple[Finding, ...]:
-    """Return what a cabling table asks of the customer's network, and where a bond does not outlive its card.
+    """Report the ports needed on the customer's network, and bonds that depend on a single card.
 
     Parameters
     ----------
     runs
-        The table.
+        The cabling table.
     machines
-        What stands in the design, with its ports.
+        The machines of the design, with their ports.
     """
     return (
         *_free_ports(runs, context),
@@ -50,7 +50,7 @@ def _free_ports(runs: Sequence[CableRun], context: Context) -> Iterator[Finding]
 
 
 def array_ports(runs: Sequence[CableRun], context: Context) -> Iterator[Finding]:
-    """What the nodes are plugged into where no switch of the bill is between them and the storage that is there."""
+    """Report the ports needed on existing storage that the nodes reach without new switches."""
     straight = (run for run in runs if run.end.device == "array" and run.start.device.startswith("node-"))
     if wanted := _ends(straight, context):
         text = Text(
@@ -87,7 +87,7 @@ def _management_ports(runs: Sequence[CableRun], machines: Iterable[NodeSet], con
 
 
 def _single_card(runs: Sequence[CableRun], context: Context) -> Iterator[Finding]:
-    """A bond does not outlive its card: where one card has all ports of a network, the node loses that network."""
+    """Report networks whose ports are all on one card, so that a card failure takes down the whole bond."""
     used: dict[str, list[int | None]] = {}
     for run in runs:
         for end in (run.start, run.end):

@@ -1,4 +1,4 @@
-"""What starves what: backups, restores, migrations and rebuilds on ports that carry something else as well."""
+"""Bandwidth contention: backups, restores, migrations and rebuilds on ports shared with other traffic."""
 
 from __future__ import annotations
 
@@ -38,11 +38,12 @@ def contention(
     backup: BackupDesign | None,
     ledger: Ledger,
 ) -> tuple[Contention, ...]:
-    """Return each bulk transfer on a shared port [Gbit/s], and a live migration during the heaviest other one.
+    """Return the load of each bulk transfer on a shared port [Gbit/s], and of a migration during the heaviest.
 
     Notes
     -----
-    A bond counts as one port: one connection never uses more. A branch is held back by its line, not by its ports.
+    A bond counts as one port, because one connection never uses more. A branch is limited by its WAN link, not by its
+    ports.
 
     References
     ----------
@@ -68,7 +69,7 @@ def _backups(
 ) -> Iterator[_Transfer]:
     if candidate.shape.network("backup") is not None:
         return
-    # Behind new switches the narrow place is their way to the existing network, where the backup server is.
+    # With new switches the bottleneck is their uplink to the existing network, where the backup server is.
     network = "production" if candidate.network.stack_of("production") is None else UPLINK
     given = {
         "gbps": (source.gbps, "gbps"),
@@ -119,7 +120,7 @@ def _left(one: _Transfer, shape: Shape, ledger: Ledger) -> Contention:
 
 
 def _steady(network: str, shape: Shape) -> tuple[str, ...]:
-    """Return what a network carries all the time."""
+    """Return the kinds of traffic that a network carries continuously."""
     if network not in ("production", UPLINK):
         return ("replication" if network == "replication" else "disks",)
     carried = {
@@ -131,7 +132,7 @@ def _steady(network: str, shape: Shape) -> tuple[str, ...]:
 
 
 def starved(rows: Sequence[Contention], context: Context) -> Iterator[Finding]:
-    """Name for each network the transfer that leaves the least, where that is too little, and the limit to set."""
+    """Report the worst transfer on each network where it leaves too little bandwidth, and the limit to set."""
     share = context.rules("network.bulk_share")
     heavy = [one for one in rows if len(one.causes) == 1 and one.load_gbps > one.gbps * share]
     for network in dict.fromkeys(one.network for one in heavy):

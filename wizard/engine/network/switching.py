@@ -1,4 +1,4 @@
-"""Switches of a site: how many of which part give a kind of port to every node, and how they are joined."""
+"""Switch selection: the model and number that give every node its ports, and the links between them."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from wizard.model.rulebook import Rulebook
 
 @dataclass(frozen=True, slots=True)
 class PortClass:
-    """Ports that are alike."""
+    """A port type: speed and connector."""
 
     gbps: int
     connector: Connector
@@ -20,7 +20,7 @@ class PortClass:
 
 @dataclass(frozen=True, slots=True)
 class Purchase:
-    """A number of equal parts and the networks they serve."""
+    """A quantity of one part and the networks it serves."""
 
     part: str
     count: int
@@ -30,20 +30,20 @@ class Purchase:
 
 @dataclass(frozen=True, slots=True)
 class Stack:
-    """Equal switches that give one kind of port to the nodes of each site.
+    """Identical switches that provide one port type to the nodes of each site.
 
     Parameters
     ----------
     width
-        Switches that stand beside each other, each with a path to every node it serves: two of a redundant pair.
+        Switches per set, each with a path to every node it serves: two for a redundant pair.
     sets
-        Such pairs (or single switches) at each site, where one has too few ports.
+        Pairs (or single switches) per site; more than one if a single set has too few ports.
     nodes_per_set
-        Nodes that are plugged into one of them.
+        Number of nodes connected to one set.
     peer, peers
-        Kind and number of the ports that join the two switches of a pair.
+        Type and number of the ports that connect the two switches of a pair.
     joints
-        Cables at one site that join switches: those of each pair, and between the pairs.
+        Inter-switch cables per site: within each pair, and between the pairs.
     """
 
     switch: Switch
@@ -58,7 +58,7 @@ class Stack:
     peers: int
     joint_cents: int
     outside: tuple[tuple[str, int], ...]
-    """Ports of each switch that lead beyond the nodes, by place."""
+    """Number of uplink ports per switch, by destination."""
 
     @property
     def switches(self) -> int:
@@ -67,16 +67,16 @@ class Stack:
 
     @property
     def purchase(self) -> Purchase:
-        """What the bill says of them."""
+        """The switches as a purchase for the bill."""
         return Purchase(self.switch.id, self.switches, self.networks, self.switches * self.switch.cents)
 
     @property
     def joints(self) -> int:
-        """Cables that join the switches of one site."""
+        """Number of cables between the switches of one site."""
         return self.sets * self.peers + (self.sets - 1) * self.width
 
     def gbps_to(self, place: str) -> int:
-        """Return what the ports of one site for a place carry together [Gbit/s]."""
+        """Return the total bandwidth of one site's uplinks to ``target`` [Gbit/s]."""
         return self.sets * self.width * self.kind.gbps * sum(number for name, number in self.outside if name == place)
 
     @property
@@ -91,12 +91,12 @@ class Stack:
 
 
 def covered(need: NetworkNeed, gbps: int, existing_gbps: int) -> bool:
-    """Whether ports of a network with such a speed are plugged into the customer's own switches."""
+    """Return whether a network's ports of this speed connect to the customer's own switches."""
     return need.gbps <= gbps <= existing_gbps
 
 
 class Racks:
-    """The switches for a number of nodes, remembered: many shapes and ways to choose ports ask for the same."""
+    """Selects the switches for a node count, and caches them because many shapes and port choices repeat."""
 
     def __init__(self, catalogue: Catalogue, rules: Rulebook, sold: tuple[Stack, ...] = ()) -> None:
         self._sold = {(one.fabric, one.kind): (one.switch,) for one in sold}
@@ -119,11 +119,11 @@ class Racks:
     def stacks(
         self, shape: Shape, ports: tuple[tuple[NetworkNeed, PortClass], ...], existing_gbps: int
     ) -> tuple[Stack, ...] | None:
-        """Return the switches: a pair per kind of port, and one for Corosync and the BMC ports.
+        """Return the switches: a pair per port type, and one switch for Corosync and the BMC ports.
 
         Returns
         -------
-        tuple of Stack or None
+        tuple of SwitchStack or None
             None if no switch of the catalogue has the ports.
         """
         found: list[Stack] = []
@@ -140,7 +140,7 @@ class Racks:
         return tuple(found)
 
     def cable(self, kind: PortClass) -> Cable | None:
-        """Return the cheapest cable that fits a kind of port and carries its speed."""
+        """Return the cheapest cable that fits a port type and supports its speed, cached."""
         if kind not in self._cables:
             self._cables[kind] = cable_for(kind, self.catalogue)
         return self._cables[kind]
@@ -148,11 +148,11 @@ class Racks:
     def _cheapest(
         self, shape: Shape, fabric: Fabric, kind: PortClass, needs: list[NetworkNeed], width: int
     ) -> Stack | None:
-        """Return the switches that need the fewest joints, and of these the cheapest.
+        """Return the stack with the fewest switch sets, and of these the cheapest.
 
-        Cables between pairs would be a bottleneck, so a larger switch goes before a second pair.
+        Cables between pairs would be a bottleneck, so a larger switch is preferred to a second pair.
         """
-        # A single management switch also takes the port of each board's remote management.
+        # A single management switch also connects each node's BMC port.
         links = sum(need.links for need in needs) + (fabric is Fabric.MANAGEMENT)
         names = tuple(need.name for need in needs)
         places = dict.fromkeys(place for need in needs for place in need.leads_to)
@@ -182,7 +182,7 @@ class Racks:
         outside: tuple[tuple[str, int], ...],
         switch: Switch,
     ) -> Iterator[Stack]:
-        """Yield the ways to use a switch: its joints on ports of the nodes' kind, or on faster ones that it has."""
+        """Yield the stacks of one switch model, with peer links on the nodes' port type or on a faster one."""
         per_site = shape.nodes // shape.sites
         peers = self.peers if width > 1 else 0
         free = _offered(switch, kind) - servers - sum(number for _, number in outside)
@@ -190,7 +190,7 @@ class Racks:
             cable = self.cable(joint)
             if cable is None or joint.gbps < kind.gbps:
                 continue
-            # Between two pairs each switch has a cable to one of the pair before and one of the pair after.
+            # With several pairs, each switch has one cable to the previous pair and one to the next.
             for neighbours in (0, 2):
                 taken = peers + neighbours
                 room = free - (taken if joint == kind else 0)
@@ -220,6 +220,6 @@ def _offered(switch: Switch, kind: PortClass) -> int:
 
 
 def cable_for(kind: PortClass, catalogue: Catalogue) -> Cable | None:
-    """Return the cheapest cable that fits a kind of port and carries its speed."""
+    """Return the cheapest cable that fits a port type and supports its speed."""
     same = [cable for cable in catalogue.cables if cable.connector == kind.connector and cable.gbps >= kind.gbps]
     return min(same, key=lambda cable: (cable.cents, cable.id), default=None)

@@ -1,4 +1,4 @@
-"""Evacuation, rebuild and the links between sites: what they put on the network, in figures."""
+"""Network load of node evacuation, rebuilds and the link between sites."""
 
 from __future__ import annotations
 
@@ -34,16 +34,16 @@ SITE_LOAD = (
 )
 
 _REPLICATION = "replication"
-"""The network that carries replicas, and live migrations where it is there."""
+"""The network that carries replication and, if it exists, live migration."""
 
 
 def traffic(candidate: Candidate, context: Context, ledger: Ledger) -> Traffic | None:
-    """Return what the planned events put on the network of a cluster; None for a single node.
+    """Return the network load of the planned events in a cluster; None for a single node.
 
     Notes
     -----
     Evacuation moves the memory of running virtual machines; containers and guests that cannot migrate are stopped.
-    Times are lower bounds at the planned shares of a link. A bond counts as one port: the other one is for its failure.
+    Times are lower bounds at the planned shares of a link. A bond counts as one port; the second is for redundancy.
 
     References
     ----------
@@ -65,7 +65,7 @@ def traffic(candidate: Candidate, context: Context, ledger: Ledger) -> Traffic |
 
 
 _OVER_A_PORT = {"gb": (GB, ""), "bits": (BITS_PER_BYTE, ""), "minute": (SECONDS_PER_MINUTE, "s")}
-"""What turns bytes and the speed of a port into minutes."""
+"""Constants that convert bytes and port speed to minutes."""
 
 
 def _evacuation(candidate: Candidate, context: Context, ledger: Ledger) -> dict[str, Any]:
@@ -108,7 +108,7 @@ def _evacuation(candidate: Candidate, context: Context, ledger: Ledger) -> dict[
 
 
 def _moves(need: NetworkNeed) -> bool:
-    """Whether live migration may use a network: none that is kept for one purpose, nor the paths to an array."""
+    """Return whether live migration may use a network; single-purpose networks and array paths are excluded."""
     return need.name not in ("corosync", "backup", "management") and need.fabric is not Fabric.ARRAY
 
 
@@ -126,7 +126,7 @@ def _ceph(candidate: Candidate, context: Context, ledger: Ledger) -> dict[str, A
 
 
 def _write_limit(candidate: Candidate, gbps: int, context: Context, ledger: Ledger) -> int:
-    """Return what all clients can write at most [bytes/s]; the copies for another site also go over the link to it."""
+    """Return the maximum total client write rate [bytes/s]; remote copies also cross the site link."""
     shape = candidate.shape
     ports = next(
         need.links if need.fabric is Fabric.MESH else 1
@@ -157,7 +157,7 @@ def _write_limit(candidate: Candidate, gbps: int, context: Context, ledger: Ledg
 
 
 def _across(candidate: Candidate, context: Context) -> dict[str, Fraction | int]:
-    """Return what carries Ceph from site to site, as far as it is known: the line, and our ports for it [Gbit/s]."""
+    """Return the known limits on Ceph traffic between the sites: the link and the switch ports [Gbit/s]."""
     if candidate.shape.sites == 1:
         return {}
     link, stack = link_between(context), candidate.network.stack_of(rebuild.NETWORK)
@@ -210,7 +210,7 @@ def _rebuild(candidate: Candidate, gbps: int, context: Context, ledger: Ledger) 
 
 
 def _drive_rate(shape: Shape, pools: Sequence[Pool], size: int, context: Context, ledger: Ledger) -> Any:
-    """Return the rate at which the drives take a lost node's data: the pools side by side, until the last is done."""
+    """Return the rate at which the drives absorb a lost node's data, with the pools rebuilding in parallel."""
     title = Text("Rebuild rate of the drives in all receiving nodes")
     rates = [rebuild.drive_rate(shape, pool.drives, osd_kind(pool.drive)) for pool in pools]
     if len(pools) == 1:
@@ -227,7 +227,7 @@ def _drive_rate(shape: Shape, pools: Sequence[Pool], size: int, context: Context
 def _rebuild_load(
     links: WholeFigure, drives: WholeFigure, takers: int, gbps: int, ledger: Ledger
 ) -> tuple[ExactFigure, ExactFigure]:
-    """Return what a rebuild takes of the port of each receiver, in Gbit/s and as a share."""
+    """Return the rebuild's load on each receiving node's port, in Gbit/s and as a share."""
     load = ledger.exact(
         "traffic.rebuild_gbps",
         Text("Rebuild load on each receiving node’s port"),
@@ -289,8 +289,8 @@ def _resync(candidate: Candidate, context: Context, ledger: Ledger) -> dict[str,
 def _between_sites(candidate: Candidate, context: Context, ledger: Ledger) -> dict[str, Any]:
     """Return the load of the guests on the link between the sites.
 
-    Each write goes to the other site as often as that keeps copies. Reads come from anywhere: of two sites every
-    second one from the other.
+    Each write crosses the link once per copy kept at the other site. Reads are served from any site, so with two sites
+    half of them are remote.
 
     References
     ----------
@@ -334,7 +334,7 @@ def _between_sites(candidate: Candidate, context: Context, ledger: Ledger) -> di
 
 
 def traffic_findings(candidate: Candidate, figures: Traffic | None, context: Context) -> tuple[Finding, ...]:
-    """Return what the figures of a cluster's traffic mean."""
+    """Return the findings for a cluster's traffic figures."""
     return () if figures is None else tuple(_findings(candidate, figures, context))
 
 

@@ -1,1 +1,1 @@
-"""Drives of a node, what they hold, and how long a lost one takes to be rebuilt."""
+"""Node storage: drive selection, capacity and rebuild times."""

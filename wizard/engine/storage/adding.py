@@ -1,4 +1,4 @@
-"""More storage with the drives that were sold: each pool gets more of its own, in the same kind of group."""
+"""Expansion of sold storage: each pool gets more of the same drives, in the same kind of group."""
 
 from __future__ import annotations
 
@@ -18,13 +18,13 @@ from wizard.model.units import whole
 
 
 def only(context: Context, **lists: Iterable[Part | None]) -> Context:
-    """Return a context in which some lists of the catalogue offer nothing but these parts."""
+    """Return a context in which the given catalogue lists contain only these parts."""
     left = {name: tuple(filter(None, parts)) for name, parts in lists.items()}
     return replace(context, catalogue=context.catalogue.model_copy(update=left))
 
 
 def drives_added(sold: StorageOption, shape: Shape, context: Context) -> Iterator[StorageOption]:
-    """Yield the smallest sets of drives of a node that serve and hold the sold ones; a controller may be added."""
+    """Yield the smallest sufficient drive sets that include the sold drives; a controller may be added."""
     boot = boot_of(shape, context.catalogue)
     for chosen in _larger(sold.pools, shape, context, most_drives(context.catalogue), pools):
         wanted = controller_of(shape.storage, [part for pool in chosen for part in pool.parts], context.catalogue)
@@ -34,7 +34,7 @@ def drives_added(sold: StorageOption, shape: Shape, context: Context) -> Iterato
 
 
 def array_added(sold: Filled, context: Context) -> Filled | None:
-    """Return a sold storage system with the cheapest drives added that serve; None if it is too small or too slow."""
+    """Return a sold storage system with the cheapest sufficient drives added; None if too small or slow."""
     part = sold.part
     if (context.demand.iops or 0) > part.iops:
         return None

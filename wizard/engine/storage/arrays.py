@@ -1,4 +1,4 @@
-"""External storage: what the customer keeps, or else the cheapest new system of each protocol with its drives."""
+"""External storage: the customer's existing system, or else the cheapest new one for each protocol."""
 
 from __future__ import annotations
 
@@ -22,12 +22,12 @@ from wizard.model.text import Text
 from wizard.model.units import whole
 
 INSIDE = Shape(Topology.SINGLE_RAID, 1, 1, 0, StorageKind.RAID, 1, ())
-"""To its drives a storage system is one machine with hardware RAID."""
+"""For drive sizing, a storage system is a single machine with hardware RAID."""
 
 
 @dataclass(frozen=True, slots=True)
 class Filled:
-    """A new storage system with its pools, and ``spares`` drives beside each."""
+    """A new storage system with its pools, and ``spares`` spare drives per pool."""
 
     part: Array
     pools: tuple[Pool, ...]
@@ -35,7 +35,7 @@ class Filled:
 
     @property
     def drives(self) -> int:
-        """Bays that are taken."""
+        """Number of occupied bays."""
         return sum(pool.drives + self.spares for pool in self.pools)
 
     @property
@@ -45,7 +45,7 @@ class Filled:
 
 
 def cheapest_arrays(context: Context) -> tuple[Filled, ...]:
-    """Return the systems that hold and serve the guests: of those that are attached alike, the cheapest."""
+    """Return the cheapest sufficient storage system for each combination of protocol and ports."""
     if store(context) is not None or _unwanted(context) is not None:
         return ()
     spares = context.rules.whole("array.spares")
@@ -64,7 +64,7 @@ def cheapest_arrays(context: Context) -> tuple[Filled, ...]:
 
 
 def _arrangements(context: Context, family: str, form: str, bays: int, share: Fraction) -> list[tuple[Pool, ...]]:
-    """Return one pool for all guests, and one for each medium; a large bay takes a small drive too."""
+    """Return pool sets with one pool for all guests or one per medium; large bays accept small drives."""
     drives = [one for one in context.catalogue.array_drives if one.family == family and one.form in (form, "2.5in")]
 
     def pools(medium: Medium, own: Context) -> list[Pool]:
@@ -78,9 +78,9 @@ def _arrangements(context: Context, family: str, form: str, bays: int, share: Fr
 
 
 def attached(shapes: Iterable[Shape], arrays: Sequence[Filled], context: Context) -> Iterator[Shape]:
-    """Yield shapes on external storage with their network to it: one for each system that can be reached.
+    """Yield each shape with a storage network, once for each reachable external storage system.
 
-    While each controller has a port for each node, LUNs need no switches. Switches for Fibre Channel are not planned.
+    LUNs need no switches as long as each controller has a port per node. Fibre Channel switches are not planned.
     """
     kept = store(context)
     for shape in shapes:
@@ -94,7 +94,7 @@ def attached(shapes: Iterable[Shape], arrays: Sequence[Filled], context: Context
 
 
 def none_serves(fewest: Shape, context: Context) -> tuple[Reason, ...]:
-    """Return why neither what is there nor a new system serves the smallest shape of a topology."""
+    """Return the reasons why neither existing nor new storage suits the smallest shape of a topology."""
     needed = Text("{size:size}", size=context.demand.disk_bytes)
     if context.demand.iops:
         needed = Text("{size} and {iops} IOPS", size=needed, iops=context.demand.iops)

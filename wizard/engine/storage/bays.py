@@ -1,4 +1,4 @@
-"""What drives need besides: a controller, and something that the system is installed on."""
+"""Selection of a node's storage controller and boot device."""
 
 from __future__ import annotations
 
@@ -9,14 +9,14 @@ from wizard.model.catalogue import BootDevice, Catalogue, Controller, Drive
 
 
 def wants_controller(storage: StorageKind, drive: Drive) -> bool:
-    """Hardware RAID needs its controller; SATA drives under ZFS and Ceph need one that passes them through."""
+    """Return whether a drive needs a controller: for hardware RAID, or an HBA for SATA under ZFS or Ceph."""
     return storage is StorageKind.RAID or (storage is not StorageKind.SINGLE and drive.kind != "nvme")
 
 
 def controller_of(storage: StorageKind, drives: Iterable[tuple[Drive, int]], catalogue: Catalogue) -> Controller | None:
-    """Return the cheapest controller for so many drives, if some want one and there is one.
+    """Return the cheapest controller for these drives; None if none is needed or available.
 
-    A backplane with more bays than any controller has ports has an expander, and shares the ports of the largest one.
+    A backplane with more bays than any controller has ports uses an expander on the largest controller.
     """
     wanting = [(drive, number) for drive, number in drives if wants_controller(storage, drive)]
     if not wanting:
@@ -29,7 +29,7 @@ def controller_of(storage: StorageKind, drives: Iterable[tuple[Drive, int]], cat
 
 
 def boot_of(shape: Shape, catalogue: Catalogue) -> tuple[BootDevice, int] | None:
-    """Return what the system is installed on: a mirror of its own, except where one disk is all there is."""
+    """Return the boot device and its quantity: a dedicated mirror, or None for a single-disk node."""
     if shape.storage is StorageKind.SINGLE:
         return None
     return boot_mirror(catalogue)

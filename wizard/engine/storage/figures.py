@@ -1,4 +1,4 @@
-"""From raw to what is promised, for the storage of a chosen design, with its calculations."""
+"""Storage figures of a chosen design, from raw to usable capacity, with their calculations."""
 
 from __future__ import annotations
 
@@ -30,7 +30,7 @@ from wizard.model.text import Text
 
 
 def storage(candidate: Candidate, context: Context, ledger: Ledger) -> tuple[Storage, tuple[Finding, ...]]:
-    """Return the storage of a design, all pools together and each by itself, and what a layout gives cause to say."""
+    """Return a design's storage figures, in total and per pool, and the layout's findings."""
     pools = (candidate.array or candidate.storage).pools
     if not pools:
         return _external(context, ledger, _needed(context, ledger)), ()
@@ -49,7 +49,7 @@ def storage(candidate: Candidate, context: Context, ledger: Ledger) -> tuple[Sto
 
 
 def _layout_of(pools: Sequence[Storage], candidate: Candidate) -> str:
-    """Return how all pools are laid out; of external storage, how it is attached."""
+    """Return the layout of all pools or, for external storage, its protocol."""
     return " + ".join(one.layout for one in pools) if candidate.array is None else candidate.array.part.protocol
 
 
@@ -66,7 +66,7 @@ _SUMS = {
 
 
 def _together(pools: list[Storage], layout: str, ledger: Ledger) -> Storage:
-    """Return the sums of all pools; what limits them is said of the one that is filled most."""
+    """Return the totals of all pools, with the limiting factor of the fullest one."""
     sums = {
         name: ledger.figure(
             f"storage.{name}", title, "sum(pools)", "bytes", {"pools": ([getattr(one, name) for one in pools], "bytes")}
@@ -111,14 +111,14 @@ def _of_pool(pool: Pool, candidate: Candidate, context: Context, ledger: Ledger)
         case _:
             found, findings = _zfs(pool, candidate.shape, context, ledger, needed)
     iops = _iops(pool, shape, candidate.array, context, ledger)
-    if pool.medium == "disk":  # these data accept what parity costs in operations
+    if pool.medium == "disk":  # this data tolerates the IOPS cost of parity
         findings = tuple(one for one in findings if one.rule != "zfs.mirror_ways")
     findings += tuple(remarks(pool, shape.storage, iops, context, ledger))
     return replace(found, iops=iops, medium=pool.medium), findings
 
 
 def _iops(pool: Pool, shape: Shape, array: Filled | None, context: Context, ledger: Ledger) -> int | None:
-    """Return the operations per second that the drives are planned to serve, where it is asked for or they are few."""
+    """Return the planned IOPS of a pool, if IOPS are required or the pool uses hard disks."""
     if not context.demand.iops and pool.drive.kind != "hdd":
         return None
     if shape.storage is StorageKind.CEPH:
@@ -141,7 +141,7 @@ def ceph_layout(shape: Shape, pool: Pool, rules: Rulebook) -> CephLayout:
         CephHost(
             name=f"node-{node + 1}",
             site=sites[node % shape.domains] if shape.domains > 1 else None,
-            # What shares a database on flash fails together.
+            # OSDs that share a flash database drive fail together.
             osds=(pool.width * pool.drive.bytes,) * pool.groups,
         )
         for node in range(shape.nodes)
@@ -174,7 +174,7 @@ def _ceph(
     )
     findings = held.findings
     if shape.sites > 1:
-        # How a stretch cluster heals is said of the sites, not of the hosts of one.
+        # Recovery of a stretch cluster is reported per site, not per host.
         findings = tuple(one for one in findings if one.rule != "ceph.capacity.spare_hosts")
     return result, findings
 
@@ -217,13 +217,13 @@ def _zfs(
     )
     kind = "single-disk" if single else "zfs"
     arrangement = "1 × single" if single else f"{pool.groups} × {pool.layout} ({pool.width})"
-    # A single disk was asked for; that it has no redundancy is a finding of the topology, not a fault of the layout.
+    # A single disk was requested, so its lack of redundancy is a finding of the topology, not of the layout.
     findings = () if single else held.findings
     return Storage(kind, shape.copies, None, arrangement, raw, nominal, usable, needed, held.limited_by), findings
 
 
 def _layout(pool: Pool, rules: Rulebook, *, boots: bool) -> ZfsLayout:
-    """Return the pool of a node; a drive that the node boots from as well keeps room for that."""
+    """Return the ZFS layout of a node's pool, less the boot reserve if the node also boots from it."""
     return ZfsLayout.model_validate(
         {
             "format": "rackwright-layout/1",
@@ -268,7 +268,7 @@ def _raid(pool: Pool, array: Filled | None, context: Context, ledger: Ledger, ne
 
 
 def drive_groups(candidate: Candidate) -> tuple[DriveGroups, ...]:
-    """Return for each pool which of its drives stand in for each other."""
+    """Return the redundancy groups of each pool."""
     found = []
     for pool in (candidate.array or candidate.storage).pools:
         width = 2 if pool.layout == "raid10" else pool.width
@@ -280,7 +280,7 @@ def drive_groups(candidate: Candidate) -> tuple[DriveGroups, ...]:
 
 
 def storage_system(array: Filled) -> StorageSystem:
-    """Return a storage system with the drives that the bill has for it."""
+    """Return a storage system with its billed drives."""
     drives = (
         DriveSet(pool.drive.id, called(pool.drive), "raid", pool.drives + array.spares, pool.drive.bytes)
         for pool in array.pools
@@ -305,7 +305,7 @@ def _external(context: Context, ledger: Ledger, needed: int) -> Storage:
 
 
 def _added(calculations: tuple[Calculation, ...], ledger: Ledger) -> dict[str, WholeFigure]:
-    """Keep the calculations of a capacity module, by the fields of the design that they give."""
+    """Record a capacity module's calculations under the keys of the matching design fields."""
     names = {"raw": "raw_bytes", "nominal": "nominal_bytes", "usable": "usable_bytes"}
 
     def name(key: str) -> str:

@@ -1,4 +1,4 @@
-"""What has to be said about where the guests' data are: replicas, Ceph's drives, existing storage."""
+"""Findings about guest storage: replication, Ceph drives and external storage."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ if TYPE_CHECKING:
 
 
 def replication(candidate: Candidate, extras: Extras, context: Context) -> Iterator[Finding]:
-    """Say what replication loses, and how guests stay with their replica."""
+    """Warn about data loss with replication, and about binding guests to their replica nodes."""
     if candidate.shape.storage is not StorageKind.ZFS or candidate.shape.nodes == 1:
         return
     text = Text("Replication is asynchronous: changes since the last run are lost on failover. Monitor the jobs.")
@@ -32,7 +32,7 @@ def replication(candidate: Candidate, extras: Extras, context: Context) -> Itera
 
 
 def ceph(candidate: Candidate, extras: Extras, context: Context) -> Iterator[Finding]:
-    """Advise how many OSDs a small cluster has."""
+    """Advise on the number of OSDs per node in a small cluster."""
     shape, advised = candidate.shape, context.rules("ceph.osds_advised_three_nodes")
     if shape.storage is not StorageKind.CEPH or shape.sites > 1 or shape.nodes > shape.copies:
         return
@@ -49,7 +49,7 @@ def ceph(candidate: Candidate, extras: Extras, context: Context) -> Iterator[Fin
 
 
 def system_drives(candidate: Candidate, extras: Extras, context: Context) -> Iterator[Finding]:
-    """Say what the mirror that the system starts from may take of the memory that is planned for VMs."""
+    """Report how much guest memory the ZFS cache of the boot mirror may use."""
     if candidate.shape.storage is StorageKind.ZFS or candidate.storage.boot is None:
         return
     rules = context.rules
@@ -63,7 +63,7 @@ def system_drives(candidate: Candidate, extras: Extras, context: Context) -> Ite
 
 
 def one_busy_guest(candidate: Candidate, extras: Extras, context: Context) -> Iterator[Finding]:
-    """Name guests that write more often than Ceph answers one write after another, however many drives there are."""
+    """Warn about guests whose write rate exceeds Ceph's serial write rate, which more drives do not raise."""
     if candidate.shape.storage is not StorageKind.CEPH:
         return
     drives = {pool.drive.kind for pool in candidate.storage.pools if pool.drive.kind != "hdd"}
@@ -74,7 +74,7 @@ def one_busy_guest(candidate: Candidate, extras: Extras, context: Context) -> It
     busy = [
         group.name
         for group in context.answers.groups
-        # Writes are a part of all operations: of most guests nothing has to be worked out.
+        # Writes are a subset of all operations, so most guests are ruled out without arithmetic.
         if group.iops
         and group.iops > answers
         and group.iops * share(usual if group.write_percent is None else group.write_percent) > answers
@@ -92,7 +92,7 @@ def one_busy_guest(candidate: Candidate, extras: Extras, context: Context) -> It
 
 
 def device_classes(candidate: Candidate, extras: Extras, context: Context) -> Iterator[Finding]:
-    """Say what keeps the pools of a cluster apart, and what shares a flash drive."""
+    """Report the CRUSH rules needed for several pools, and hard disks that share a database drive."""
     if candidate.shape.storage is not StorageKind.CEPH:
         return
     pools = candidate.storage.pools
@@ -113,7 +113,7 @@ def device_classes(candidate: Candidate, extras: Extras, context: Context) -> It
 
 
 def trays(candidate: Candidate, extras: Extras, context: Context) -> Iterator[Finding]:
-    """Say that small drives stand in large bays."""
+    """Report 2.5in drives that need trays for 3.5in bays."""
     if not candidate.variant.holds(candidate.storage.bays, trays=False):
         text = Text(
             "{platform} has too few 2.5in bays, so some drives go in 3.5in bays. Order suitable trays.",
@@ -123,7 +123,7 @@ def trays(candidate: Candidate, extras: Extras, context: Context) -> Iterator[Fi
 
 
 def existing_storage(candidate: Candidate, extras: Extras, context: Context) -> Iterator[Finding]:
-    """Say what is not known of the existing storage, and what it cannot do."""
+    """Report the unknown properties and the limitations of the existing storage."""
     existing = store(context)
     if candidate.shape.storage is not StorageKind.EXTERNAL or existing is None:
         return
@@ -146,7 +146,7 @@ def existing_storage(candidate: Candidate, extras: Extras, context: Context) -> 
 
 
 def on_luns(kind: str, context: Context) -> Iterator[Finding]:
-    """Say what LVM on shared LUNs cannot do."""
+    """Report the limitations of LVM on shared LUNs."""
     if kind in BLOCK_KINDS:
         text = Text(
             "LVM on a shared LUN: snapshots are a technology preview, take up the full disk size and do not cover "
@@ -176,7 +176,7 @@ def _abilities(existing: ExternalStorage, context: Context) -> Iterator[Finding]
 
 
 def new_array(candidate: Candidate, extras: Extras, context: Context) -> Iterator[Finding]:
-    """Say what a new storage system survives, how far it grows, and why what is there does not do."""
+    """Report a new storage system's redundancy and expansion limits, and why the existing one is unused."""
     if candidate.array is None:
         return
     part = candidate.array.part
@@ -196,7 +196,7 @@ def new_array(candidate: Candidate, extras: Extras, context: Context) -> Iterato
 
 
 def onboard(candidate: Candidate, extras: Extras, context: Context) -> Iterator[Finding]:
-    """Say how SATA drives are connected where the bill has no card for them."""
+    """Report SATA drives that are connected to the mainboard instead of a controller card."""
     if candidate.storage.onboard:
         text = Text(
             "The SATA drives connect to the onboard controller, without a card: order its cables and set it to AHCI."

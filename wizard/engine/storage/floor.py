@@ -1,4 +1,4 @@
-"""What the drives of a node cannot be below, whichever are chosen: the search leaves out what is too dear even so."""
+"""Lower bounds on storage price and host memory, with which the search prunes expensive shapes."""
 
 from __future__ import annotations
 
@@ -16,9 +16,10 @@ from wizard.model.units import whole
 
 
 def floor_cents(shape: Shape, context: Context) -> int:
-    """Return a price that the drives of all nodes cannot be below [cents].
+    """Return a lower bound on the price of all nodes' drives [cents].
 
-    Raw space for every copy at the best price per byte, or the fewest drives of the cheapest kind, and the boot drives.
+    It is the greater of the raw space for all copies at the best price per byte and the minimum number of the cheapest
+    drive, plus the boot drives.
     """
     boot = boot_of(shape, context.catalogue)
     boots = 0 if boot is None else shape.nodes * boot[1] * boot[0].cents
@@ -34,7 +35,7 @@ _REMEMBERED = Remembered[tuple[tuple[Drive, ...], bool], tuple[Fraction, int]](m
 
 
 def _least_cents(every: tuple[Drive, ...], *, disks: bool) -> tuple[Fraction, int]:
-    """Return the least price of a byte, and of a drive, among those that guests may be stored on [cents]."""
+    """Return the lowest price per byte and per drive among the drives allowed for guests [cents]."""
 
     def least() -> tuple[Fraction, int]:
         drives = [drive for drive in every if disks or drive.kind != "hdd"]
@@ -44,5 +45,5 @@ def _least_cents(every: tuple[Drive, ...], *, disks: bool) -> tuple[Fraction, in
 
 
 def least_reserve(shape: Shape, context: Context) -> int:
-    """Return the memory that a host keeps at least [bytes]: with the fewest drives, however small."""
+    """Return a lower bound on the host's memory reserve, assuming the fewest and smallest drives [bytes]."""
     return reserve(shape.storage, fewest_drives(shape, context), 0, 0, context.rules).least

@@ -1,4 +1,4 @@
-"""What has to be known of guests on hard disks: how fast they are, and how long a rebuild takes."""
+"""Findings for guests on hard disks: performance and rebuild time."""
 
 from __future__ import annotations
 
@@ -18,20 +18,20 @@ REBUILD = Formula("ceil(drive * filled / (rate * hour))")
 
 
 def remarks(pool: Pool, kind: StorageKind, iops: int | None, context: Context, ledger: Ledger) -> Iterator[Finding]:
-    """Say how fast a pool of hard disks is, and how long it is without a drive; nothing of flash.
+    """Report the performance and rebuild time of a hard disk pool; yield nothing for flash.
 
     Parameters
     ----------
     pool
         The pool of a node.
     kind
-        What the node stores its guests on.
+        Storage kind of the guests' disks.
     iops
         Operations per second that the pools of all nodes are planned to serve.
     context
-        Demand of the guests that it holds.
+        Context with the demand of this pool's guests.
     ledger
-        Keeps how long a rebuild takes.
+        Records the rebuild time.
     """
     if pool.drive.kind != "hdd":
         return
@@ -65,7 +65,7 @@ def _tolerated(pool: Pool, kind: StorageKind) -> int:
 
 
 def _rebuild_hours(pool: Pool, kind: StorageKind, context: Context, ledger: Ledger) -> int:
-    """Return how long a drive is rebuilt: a controller copies all of it, ZFS what is written, with parity in pieces."""
+    """Return a drive's rebuild time; RAID copies all of it, ZFS only used space, in fragments with parity."""
     parity = kind is StorageKind.ZFS and pool.layout != "mirror"
     given = {"drive": (pool.drive.bytes, "bytes"), "hour": (SECONDS_PER_HOUR, "s")}
     rules = {"rate": "storage.disk_rebuild_rate_parity" if parity else "storage.disk_rebuild_rate"}

@@ -1,4 +1,4 @@
-"""Operations per second that drives are planned to do: how long one of a mix takes, and whether all asked for fit."""
+"""Planned IOPS of drives: the time per operation of a read/write mix, and the drives that the load needs."""
 
 from __future__ import annotations
 
@@ -21,9 +21,9 @@ LOCAL = Formula("(1 - writes) / (readers * read * planned) + writes / (writers *
 
 
 def ceph_seconds(shape: Shape, drive: Drive, osds: int, context: Context) -> Amount:
-    """Return how long one operation of a mix keeps a pool busy, with so many OSDs in each node [seconds].
+    """Return the pool time per operation of the read/write mix, with ``osds`` OSDs per node [seconds].
 
-    An OSD is planned to do what its drive allows, and the threads that are kept for it.
+    An OSD is limited by both its drive and the threads reserved for it.
     """
     kind = osd_kind(drive)
     return Amount(
@@ -43,12 +43,12 @@ def ceph_seconds(shape: Shape, drive: Drive, osds: int, context: Context) -> Amo
 
 
 def local_seconds(drive: Drive, readers: int, writers: Fraction | int, context: Context) -> Amount | None:
-    """Return how long one operation of a mix keeps local drives busy [seconds]; None where the data sheet is silent.
+    """Return the local drive time per operation of the mix [seconds]; None if the drive's IOPS are unknown.
 
     Parameters
     ----------
     readers, writers
-        Drives' worth of reads and of writes.
+        Read and write performance, in units of one drive.
     """
     if drive.read_iops is None or drive.write_iops is None:
         return None
@@ -66,15 +66,15 @@ def local_seconds(drive: Drive, readers: int, writers: Fraction | int, context: 
 
 
 def sets_needed(seconds: Amount | None, context: Context) -> int | None:
-    """Return how many such sets of drives do all operations that are asked for, of which one takes so long.
+    """Return how many drive sets with this time per operation deliver the required IOPS.
 
-    None where the data sheet is silent.
+    Return None if the drive's IOPS are unknown.
     """
     return None if seconds is None else count(context.demand.iops * seconds.value(context.rules))
 
 
 def raid_writers(level: str, drives: int, rules: Rulebook) -> Fraction:
-    """Return the drives' worth of small random writes of a RAID set."""
+    """Return a RAID set's small random write performance, in units of one drive."""
     if level in ("raid6", "raid60"):
         return drives / rules("raid.write_penalty_raid6")
     return Fraction(lvm.data_drives(level, drives))

@@ -1,4 +1,4 @@
-"""Ways to store the guests on a node: one pool for all of them, or flash beside hard disks."""
+"""Storage options of a node: one pool for all guests, or separate flash and hard disk pools."""
 
 from __future__ import annotations
 
@@ -32,11 +32,11 @@ class StorageOption:
     Parameters
     ----------
     pools
-        Guest drives of one node by what they hold; none on external storage.
+        Guest drives of one node, by pool; empty with external storage.
     bays
-        Drives of a node by the kind of bay that they need.
+        Number of drives per node, by the kind of bay that they need.
     reserve, threads
-        Memory and threads that a node's host keeps.
+        Memory and threads reserved for the host.
     cents
         Price of drives, controller and boot drives of one node.
     """
@@ -51,52 +51,52 @@ class StorageOption:
     lanes: int
     cents: int
     nvme: int
-    """NVMe drives of a node that hold guests' data."""
+    """Number of NVMe drives per node that hold guest data."""
     onboard: int
-    """SATA drives that the board has to connect, in place of a card."""
+    """Number of SATA drives connected to the mainboard instead of a controller card."""
 
     @property
     def hard_disks(self) -> bool:
-        """Whether a node has any."""
+        """Whether any pool uses hard disks."""
         return any(pool.drive.kind == "hdd" for pool in self.pools)
 
     @property
     def usable(self) -> int:
-        """Guest data that all nodes together hold safely [bytes]."""
+        """Usable capacity of all nodes together [bytes]."""
         return sum(pool.usable for pool in self.pools)
 
     @property
     def sums(self) -> tuple[int, int, int]:
-        """What the memory of a host depends on: see :func:`sums_of`."""
+        """The totals that determine the host's memory reserve; see :func:`sum_pool_drives`."""
         return sums_of(self.pools)
 
     def guest_cores(self, cpu: Cpu, sockets: int) -> int:
-        """Return the physical cores that a node with these processors gives to guests."""
+        """Return the physical cores that a node with these processors provides to guests."""
         return int(GUEST_CORES(threads=cpu.threads * sockets, cores=cpu.full_cores * sockets, reserved=self.threads))
 
     def guest_memory(self, memory: int) -> int:
-        """Return what a node with ``memory`` bytes gives to guests [bytes]."""
+        """Return the memory that a node with ``memory`` bytes provides to guests [bytes]."""
         return int(GUEST_MEMORY(memory=memory, reserved=self.reserve.of(memory)))
 
 
 def sums_of(chosen: Sequence[Pool]) -> tuple[int, int, int]:
-    """Return the guest drives of a node, their raw size and that of its ZFS pools [bytes]."""
+    """Return a node's guest drive count, their raw size and the size of its ZFS pools [bytes]."""
     raw = sum(pool.drives * pool.drive.bytes for pool in chosen)
     return sum(pool.drives for pool in chosen), raw, sum(pool.bytes for pool in chosen)
 
 
 def needed(shape: Shape, context: Context) -> int:
-    """Return what all nodes together must hold [bytes]: with replicas, every copy and the snapshots that it keeps."""
+    """Return the data that all nodes together must hold, including replicas and their snapshots [bytes]."""
     factor = replica_factor(shape, context)
     if factor == 1:
         return context.demand.disk_bytes
-    # The disks of a guest are whole in one node, and nodes are equal.
+    # A guest's disks must fit on a single node, and all nodes are identical.
     largest = Fraction(context.demand.largest_disk_bytes * shape.nodes, shape.copies)
     return count(max(Fraction(context.demand.disk_bytes), largest) * factor)
 
 
 def least_raw(shape: Shape, context: Context) -> int:
-    """Return the bytes that the guest drives of all nodes cannot be below, whichever they are."""
+    """Return a lower bound on the raw size of all nodes' guest drives [bytes]."""
     wanted = needed(shape, context)
     if shape.storage is not StorageKind.CEPH:
         return wanted
@@ -105,7 +105,7 @@ def least_raw(shape: Shape, context: Context) -> int:
 
 
 def replica_factor(shape: Shape, context: Context) -> Fraction:
-    """Return the bytes held for each byte of guest data, before the redundancy of drives."""
+    """Return the bytes stored per byte of guest data, before drive-level redundancy."""
     if shape.storage is not StorageKind.ZFS or shape.nodes == 1:
         return Fraction(1)
     held = context.answers.daily_change * context.rules("replication.snapshot_days")
@@ -113,7 +113,7 @@ def replica_factor(shape: Shape, context: Context) -> Fraction:
 
 
 def of_medium(medium: Medium, context: Context) -> Context:
-    """Return the context of a pool: as if its guests were all that is stored."""
+    """Return a context whose storage demand covers only the guests on one medium."""
     stored = media_of(context)[medium]
     demand = context.demand
     if stored.disk_bytes == demand.disk_bytes:
@@ -129,14 +129,14 @@ def of_medium(medium: Medium, context: Context) -> Context:
 
 
 def media_of(context: Context) -> dict[Medium, Stored]:
-    """Return what is stored, by what it needs."""
+    """Return the storage demand of each medium in use."""
     demand = context.demand
     found: tuple[tuple[Medium, Stored | None], ...] = (("flash", demand.flash), ("disk", demand.disk))
     return {name: one for name, one in found if one is not None}
 
 
 def options(shape: Shape, context: Context, most: int, limit: int | None = None) -> list[StorageOption]:
-    """Return for each kind of drive the smallest set that serves, the dominated ones left out.
+    """Return the smallest sufficient drive set for each drive model, without dominated options.
 
     Parameters
     ----------
@@ -145,9 +145,9 @@ def options(shape: Shape, context: Context, most: int, limit: int | None = None)
     context
         Demand, parts and rules.
     most
-        Most drives that any platform has bays for.
+        Largest number of bays of any platform.
     limit
-        Price that nothing may be above [cents]; most of what is dearer is not even worked out.
+        Price limit [cents]; most options above it are skipped without being evaluated.
     """
     boot = boot_of(shape, context.catalogue)
     if shape.storage is StorageKind.EXTERNAL:
@@ -167,12 +167,12 @@ def options(shape: Shape, context: Context, most: int, limit: int | None = None)
 
 
 def _to_connect(shape: Shape, chosen: tuple[Pool, ...]) -> int:
-    """Return the drives of a node that need a port of a controller or of the board."""
+    """Return the number of drives per node that need a port on a controller or the mainboard."""
     return sum(number for pool in chosen for drive, number in pool.parts if wants_controller(shape.storage, drive))
 
 
 def _arrangements(shape: Shape, context: Context, most: int, left: int) -> Iterator[tuple[Pool, ...]]:
-    """Yield the pools of a node: one for all guests, and one for each of the two media where both are wanted."""
+    """Yield a node's pool sets: one pool for all guests, and one per medium if both are needed."""
     media = media_of(context)
     pinned = context.catalogue.parts.get(context.answers.drive or "")
     if "flash" in media and not (isinstance(pinned, Drive) and pinned.kind == "hdd"):
@@ -183,7 +183,7 @@ def _arrangements(shape: Shape, context: Context, most: int, left: int) -> Itera
 
 
 def _pools(medium: Medium, shape: Shape, context: Context, most: int, left: int) -> Iterator[Pool]:
-    """Yield the pools of each kind of drive that hold everything of a context."""
+    """Yield, for each drive model, the pools that hold the context's whole demand."""
     asked = Asked(shape, context, medium, needed(shape, context), least_raw(shape, context), most)
     for drive in with_checkpoints(context.catalogue.drives):
         if not asked.takes(drive) or not _allowed(drive, medium, context):
@@ -194,7 +194,7 @@ def _pools(medium: Medium, shape: Shape, context: Context, most: int, left: int)
 
 
 def _allowed(drive: Drive, medium: Medium, context: Context) -> bool:
-    """Whether the project leaves the choice: a drive that it names is the only one of its kind."""
+    """Return whether the project allows a drive; a pinned drive excludes all others of its medium."""
     if context.answers.drive in (None, drive.id):
         return True
     pinned = context.catalogue.parts.get(context.answers.drive)
@@ -210,7 +210,7 @@ def option_of(
     controller: Controller | None,
     boot: tuple[BootDevice, int] | None,
 ) -> StorageOption:
-    """Return pools with all that follows from them for a node."""
+    """Build a node's storage option from its pools, controller and boot device."""
     bays: dict[BayKind, int] = {}
     for pool in chosen:
         for bay, number in pool.bays.items():
@@ -235,7 +235,7 @@ def option_of(
 
 
 def _undominated(found: list[StorageOption]) -> list[StorageOption]:
-    """Leave out what is no better than a cheaper one in anything that the rest of the node depends on."""
+    """Drop options that are no better than a cheaper one in anything the rest of the node depends on."""
     kept: list[StorageOption] = []
     for one in sorted(found, key=lambda option: (option.cents, sum(option.bays.values()))):
         if not any(_covers(other, one) for other in kept):
@@ -247,7 +247,7 @@ def _covers(other: StorageOption, one: StorageOption) -> bool:
     return (
         other.cents <= one.cents
         and _takes_less(other.bays, one.bays)
-        # There are machines for hard disks alone.
+        # Some platforms are only for hard disks.
         and other.hard_disks == one.hard_disks
         and other.lanes <= one.lanes
         and other.nvme <= one.nvme
@@ -259,9 +259,9 @@ def _covers(other: StorageOption, one: StorageOption) -> bool:
 
 
 def _useful(found: list[Pool]) -> list[Pool]:
-    """Leave out pools that are no better than a cheaper one, whatever stands beside them.
+    """Drop pools that are no better than a cheaper one in combination with any other pool.
 
-    Of equally many drives at the same price those stay that take the least memory, and then those that hold the most.
+    At equal price and drive count, prefer the pools that need the least memory, then those that hold the most.
     """
     kept: list[Pool] = []
     for one in sorted(found, key=lambda pool: (pool.cents, pool.drives, pool.bytes, -pool.usable)):
@@ -281,18 +281,18 @@ def _takes_less(some: Mapping[BayKind, int], others: Mapping[BayKind, int]) -> b
 
 
 def readers_and_writers(shape: Shape, pool: Pool, rules: Rulebook) -> tuple[int, Fraction]:
-    """Return the drives' worth of reads and of writes that a local pool has in all nodes."""
+    """Return a local pool's read and write performance over all nodes, in units of one drive."""
     if shape.storage is StorageKind.RAID:
         return pool.drives, raid_writers(pool.layout, pool.drives, rules)
-    # A group with parity reads like one of its drives, a mirror like all of them.
+    # A parity group reads as fast as one of its drives, a mirror as fast as all of them.
     readers = pool.drives if pool.layout == "mirror" else pool.groups
     return shape.nodes * readers, Fraction(shape.nodes * pool.groups)
 
 
 def write_rate(shape: Shape, option: StorageOption, context: Context) -> int | None:
-    """Return the rate at which all guests' data are written anew [bytes/s]; None where it is not known.
+    """Return the rate at which all guest data can be rewritten [bytes/s], or None if unknown.
 
-    Pools are written side by side, and all is there when the last one is done.
+    Pools are written in parallel, so the last one to finish determines the rate.
     """
     rates = [_write_rate(shape, pool, context.rules) for pool in option.pools]
     if len(rates) == 1:

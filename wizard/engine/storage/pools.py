@@ -1,4 +1,4 @@
-"""Pools of guest data: of one kind of drive the fewest that hold the data, survive the failures and serve the load."""
+"""Guest data pools: the fewest drives of one model that meet capacity, redundancy and IOPS."""
 
 from __future__ import annotations
 
@@ -22,25 +22,25 @@ from wizard.model.units import count, smallest
 Medium = Literal["flash", "disk"]
 BayKind = tuple[DriveForm, Interface]
 SPECIAL = Formula("ceil(data * metadata / fill)")
-"""Metadata of full volumes, with as much room as a pool keeps free [bytes]."""
+"""Metadata of full volumes, with the same free headroom as the pool [bytes]."""
 
 
 @dataclass(frozen=True, slots=True)
 class Pool:
-    """Equal drives of a node that hold the data of some guests.
+    """Identical drives of a node that hold the data of some guests.
 
     Parameters
     ----------
     medium
-        ``flash`` for data that need it; ``disk`` for those that hard disks are fast enough for, on whatever is cheaper.
+        ``flash`` for data that needs it; ``disk`` for data that hard disks suffice for, on the cheaper drive type.
     layout
-        Such as ``mirror`` or ``raidz2`` (and the number of groups in ``groups``), ``raid10``, ``osd``.
+        Layout of one group, such as ``mirror``, ``raidz2``, ``raid10`` or ``osd``.
     usable
-        Guest data that the pools of all nodes together hold safely [bytes].
+        Usable capacity of this pool on all nodes together [bytes].
     bytes
-        ZFS pool of one node [bytes]; 0 without ZFS.
+        Size of one node's ZFS pool [bytes]; 0 without ZFS.
     special, specials
-        Flash drives beside hard disks: a mirror for the metadata of ZFS, or one with the databases of each group.
+        Flash drives for a hard disk pool: a ZFS metadata mirror, or one Ceph database drive per group.
     """
 
     medium: Medium
@@ -55,12 +55,12 @@ class Pool:
 
     @property
     def width(self) -> int:
-        """Drives of one group."""
+        """Number of drives per group."""
         return self.drives // self.groups
 
     @property
     def data_drives(self) -> int:
-        """Drives' worth of data in one group of a ZFS pool."""
+        """Capacity of one group of a ZFS pool, in units of one drive."""
         return 1 if self.layout == "mirror" else self.width - zfs.tolerated(self.layout, self.width)
 
     @property
@@ -70,20 +70,20 @@ class Pool:
 
     @property
     def parts(self) -> tuple[tuple[Drive, int], ...]:
-        """All drives of a node, the special ones too."""
+        """Each drive model with its quantity per node, including special drives."""
         own = (self.drive, self.drives)
         return (own,) if self.special is None else (own, (self.special, self.specials))
 
     @property
     def bays(self) -> dict[BayKind, int]:
-        """Bays of a node that it takes, by their kind."""
+        """Number of bays occupied per node, by bay kind."""
         found: dict[BayKind, int] = {}
         for drive, number in self.parts:
             found[bay_of(drive)] = found.get(bay_of(drive), 0) + number
         return found
 
     def grows_to(self, layout: str, groups: int, drives: int) -> bool:
-        """Whether adding drives gives such a pool: more equal groups, or a RAID set that its controller spreads out."""
+        """Return whether adding drives yields this pool: more identical groups, or RAID capacity expansion."""
         if drives < self.drives:
             return False
         if self.layout == "raid1" or (layout, groups) == (self.layout, self.groups):
@@ -94,7 +94,7 @@ class Pool:
 
 @dataclass(frozen=True, slots=True)
 class Asked:
-    """What a pool is looked for: ``wanted`` [bytes] is held by all nodes, which takes ``raw`` [bytes] at least."""
+    """Requirements for a pool: all nodes hold ``required_bytes``, which takes at least ``min_raw_bytes``."""
 
     shape: Shape
     context: Context
@@ -103,33 +103,33 @@ class Asked:
     raw: int
     most: int
     sold: Pool | None = None
-    """What it has to grow from."""
+    """The sold pool to expand, if any."""
 
     @property
     def groups(self) -> int:
-        """Groups of drives that it has at least."""
+        """Minimum number of drive groups."""
         return 1 if self.sold is None else self.sold.groups
 
     def least(self, drive: Drive) -> int:
-        """Return the drives that a node cannot do with fewer than."""
+        """Return a lower bound on the number of these drives per node."""
         return -(-self.raw // (self.shape.nodes * drive.bytes))
 
     def takes(self, drive: Drive) -> bool:
-        """Whether guests may be stored on a drive: flash has to be safe against a loss of power."""
+        """Return whether guests may be stored on a drive; flash needs power-loss protection."""
         if drive.kind == "hdd":
-            # One alone is no place for a system; a cluster over two sites is all flash.
+            # A single hard disk is unsuitable for a system, and a cluster over two sites is all flash.
             return self.medium == "disk" and self.shape.storage is not StorageKind.SINGLE and self.shape.sites == 1
         return drive.power_loss_protection
 
     def failures(self, drive: Drive) -> int:
-        """Return the drives of a node that may fail: large hard disks are so long in rebuilding that it is two."""
+        """Return the drive failures to tolerate per node; at least two for large, slow-to-rebuild hard disks."""
         rules, asked = self.context.rules, self.context.answers.disk_failures
         slow = drive.kind == "hdd" and drive.bytes >= rules("storage.disk_two_failures")
         return max(asked, rules.whole("storage.failures_of_large_disks")) if slow else asked
 
 
 def pools(asked: Asked, drive: Drive) -> Iterator[Pool]:
-    """Yield the smallest pools of a kind of drive that serve, one for each layout."""
+    """Yield the smallest sufficient pool of a drive model for each layout."""
     return _POOLS[asked.shape.storage](asked, drive)
 
 
@@ -146,7 +146,7 @@ def _raid(asked: Asked, drive: Drive) -> Iterator[Pool]:
 
 
 def raid_pools(asked: Asked, drive: Drive, usable: Callable[[int], int]) -> Iterator[Pool]:
-    """Yield the smallest RAID set of each level; ``usable`` says what guests get of its space [bytes]."""
+    """Yield the smallest RAID set of each level; ``usable_of`` maps its size to guest capacity [bytes]."""
     context, rules = asked.context, asked.context.rules
     for level, groups, every in _raid_sets(asked, drive):
         sold = asked.sold
@@ -169,21 +169,21 @@ def _held_by_raid(level: str, groups: int, drive: Drive, usable: Callable[[int],
 
 
 def _fast(drive: Drive, readers: int, writers: Fraction | int, context: Context) -> bool:
-    """Whether one set of drives does all operations that are asked for."""
+    """Return whether one set of drives delivers the required IOPS."""
     return not context.demand.iops or sets_needed(local_seconds(drive, readers, writers, context), context) == 1
 
 
 def _raid_sets(asked: Asked, drive: Drive) -> Iterator[tuple[str, int, range]]:
-    """Yield levels with their groups and the numbers of drives that survive the failures asked for.
+    """Yield each RAID level with its group count and the drive counts that survive the required failures.
 
-    A set of several drives survives one failure at least; single parity is not planned: a rebuild that meets an
-    unreadable sector loses data, and small writes cost four operations. Many hard disks are divided into groups.
+    A set of several drives survives at least one failure. Single parity is not planned: a rebuild that hits an
+    unreadable sector loses data, and small writes cost four operations. Large sets of hard disks are split into groups.
     """
     rules, failures = asked.context.rules, asked.failures(drive)
     most = min(asked.most, rules.whole("raid.drives_maximum"))
     mirror = max(lvm.minimum_drives("raid1", rules), failures + 1)
     if drive.kind != "hdd" or failures == 1:  # not every controller mirrors three drives; parity costs one disk more
-        yield "raid1", 1, range(mirror, mirror + 1)  # only just
+        yield "raid1", 1, range(mirror, mirror + 1)  # the minimum width only
     fewest = lvm.minimum_drives("raid6", rules)
     width = rules.whole("backup.raidz_width_maximum") if drive.kind == "hdd" else most
     if lvm.tolerated("raid6", fewest) >= failures:
@@ -201,12 +201,12 @@ def _zfs(asked: Asked, drive: Drive) -> Iterator[Pool]:
     for layout, width in _vdevs(asked, drive):
         busy: int | None = 0
         if context.demand.iops:
-            # A group with parity reads and writes like one of its drives, whatever its width.
+            # A parity group reads and writes as fast as one of its drives, regardless of its width.
             readers = shape.nodes * (width if layout == "mirror" else 1)
             busy = sets_needed(local_seconds(drive, readers, shape.nodes, context), context)
         if busy is None:
             return
-        # A group holds less than its drives: where to begin.
+        # A group holds less than its raw size, which gives a lower bound to start from.
         fewest = max(asked.groups, -(-asked.least(drive) // (1 if layout == "mirror" else width)), busy)
 
         held = partial(_held_by_zfs, layout, width, drive, rules)
@@ -222,8 +222,8 @@ def _held_by_zfs(layout: str, width: int, drive: Drive, rules: Rulebook, groups:
 
 
 def _vdevs(asked: Asked, drive: Drive) -> Iterator[tuple[str, int]]:
-    """Yield layouts and widths of a group: parity only for data that its few operations suffice for."""
-    # A set of several drives is a mirror at least, even where a failed drive may cost a restore.
+    """Yield vdev layouts with their widths; parity only for data that tolerates its low IOPS."""
+    # A set of several drives is at least a mirror, even if a restore after a drive failure is acceptable.
     failures, rules = asked.failures(drive), asked.context.rules
     yield "mirror", max(2, failures + 1)
     if asked.medium == "disk":
@@ -233,14 +233,14 @@ def _vdevs(asked: Asked, drive: Drive) -> Iterator[tuple[str, int]]:
 
 
 def _with_special(pool: Pool, usable: int, context: Context) -> Iterator[Pool]:
-    """Yield a pool of hard disks with the cheapest special mirror of each kind of bay; any other as it is."""
+    """Yield a hard disk pool with the cheapest special mirror per bay kind; yield flash pools unchanged."""
     if pool.drive.kind != "hdd":
         yield pool
         return
     rules = context.rules
     block = rules.whole("zfs.volblocksize_kib")
     needed = SPECIAL(data=usable, metadata=zfs.metadata_share(block, rules), fill=rules("zfs.fill_limit"))
-    # Its loss is that of the pool: it survives as many failures.
+    # Losing the special mirror loses the pool, so it must survive as many failures.
     copies = zfs.tolerated(pool.layout, pool.width) + 1
     for drive in _cheapest_flash(needed, context.catalogue):
         yield Pool(
@@ -249,7 +249,7 @@ def _with_special(pool: Pool, usable: int, context: Context) -> Iterator[Pool]:
 
 
 def _cheapest_flash(size: int, catalogue: Catalogue) -> Iterable[Drive]:
-    """Return for each kind of bay the cheapest flash drive of a size [bytes]."""
+    """Return the cheapest flash drive of at least ``min_bytes`` for each bay kind."""
     cheapest: dict[BayKind, Drive] = {}
     for drive in catalogue.drives:
         if drive.kind != "hdd" and drive.power_loss_protection and drive.bytes >= size:
@@ -275,7 +275,7 @@ def _ceph(asked: Asked, drive: Drive) -> Iterator[Pool]:
     for database, disks in _databases(drive, context):
         fewest = max(asked.groups, fewest_drives(shape, context), -(-max(in_time, asked.least(drive), busy) // disks))
 
-        # What shares a database fails together: to the capacity it is one OSD.
+        # OSDs that share a database drive fail together, so they count as one OSD for capacity.
         held = partial(_held_by_ceph, shape, disks * drive.bytes, context.rules)
         groups = smallest(fewest, asked.most // disks, partial(_enough, held, asked.wanted))
         if groups is not None:
@@ -292,7 +292,7 @@ def _enough(held: Callable[[int], int], wanted: int, groups: int) -> bool:
 
 
 def _databases(drive: Drive, context: Context) -> Iterator[tuple[Drive | None, int]]:
-    """Yield the flash drives on which so many hard disks can have their databases; flash keeps its own."""
+    """Yield each flash database drive with the number of hard disks it serves; flash OSDs need none."""
     if drive.kind != "hdd":
         yield None, 1
         return
@@ -312,7 +312,7 @@ _POOLS: dict[StorageKind, Callable[[Asked, Drive], Iterator[Pool]]] = {
 
 
 def fewest_drives(shape: Shape, context: Context) -> int:
-    """Return the fewest guest drives that a node of the shape may have, however little they hold."""
+    """Return the minimum number of guest drives per node for a shape, regardless of capacity."""
     if shape.storage is StorageKind.EXTERNAL:
         return 0
     if shape.storage is not StorageKind.CEPH:
@@ -326,5 +326,5 @@ def _fewest_of_ceph(nodes: int, rules: Rulebook) -> int:
 
 
 def most_drives(catalogue: Catalogue) -> int:
-    """Return the most equal guest drives that any platform takes."""
+    """Return the largest number of drive bays of any platform."""
     return max(sum(bay.count for bay in platform.bays) for platform in catalogue.platforms)

@@ -1,4 +1,4 @@
-"""After the loss of a node Ceph makes its copies again elsewhere: how long that takes, and which link it needs."""
+"""Ceph rebuild after a node loss: its duration and the link speed it needs."""
 
 from __future__ import annotations
 
@@ -21,12 +21,12 @@ DRIVES = Formula("receivers * osds * rate")
 
 
 def heals(shape: Shape) -> bool:
-    """Whether the copies of a lost node have another node to go to: one that holds none of the same data."""
+    """Return whether a lost node's copies can be rebuilt on a node that holds no copy of the same data."""
     return shape.storage is StorageKind.CEPH and shape.nodes > shape.copies
 
 
 def receivers(shape: Shape) -> int:
-    """Return the nodes that take the copies of a lost one: the others of its site or rack."""
+    """Return the number of nodes that take over a lost node's copies: the others in its site or rack."""
     return shape.nodes // shape.domains - 1
 
 
@@ -43,15 +43,15 @@ def lost_bytes(shape: Shape, context: Context) -> Amount:
 
 
 def drive_rate(shape: Shape, osds: int, kind: str) -> Amount:
-    """Return what so many OSDs in each of the receivers take [bytes/s]."""
+    """Return the recovery write rate of ``osds`` OSDs in each receiving node [bytes/s]."""
     given = {"receivers": (receivers(shape), "nodes"), "osds": (osds, "drives")}
     return Amount(DRIVES, given, rate=f"ceph.recovery_rate_{kind}")
 
 
 def link_rate(shape: Shape, gbps: int) -> Amount:
-    """Return what the links of all receivers carry beside the clients' work [bytes/s].
+    """Return the recovery rate over the links of all receiving nodes, alongside client traffic [bytes/s].
 
-    One port counts per node: the other one of a bond is for its failure.
+    One port counts per node; the second port of a bond is for redundancy.
     """
     return Amount(
         LINKS,
@@ -62,7 +62,7 @@ def link_rate(shape: Shape, gbps: int) -> Amount:
 
 
 def asked_rate(shape: Shape, context: Context) -> Fraction | None:
-    """Return the rate at which a rebuild ends within the time asked for [bytes/s]; None where none is in time."""
+    """Return the rate needed to rebuild within the time limit [bytes/s]; None if no rate is enough."""
     hours = context.answers.rebuild_hours
     if hours is None:
         return Fraction(0)
@@ -71,7 +71,7 @@ def asked_rate(shape: Shape, context: Context) -> Fraction | None:
 
 
 def fewest_osds(shape: Shape, drive: Drive, context: Context) -> int | None:
-    """Return the OSDs of a node that a rebuild in time needs, or None where no number is enough."""
+    """Return the OSDs per node needed to rebuild in time, or None if no number is enough."""
     rate = asked_rate(shape, context)
     if rate is None:
         return None
@@ -79,7 +79,7 @@ def fewest_osds(shape: Shape, drive: Drive, context: Context) -> int | None:
 
 
 def in_time(shape: Shape, context: Context) -> Shape | None:
-    """Return the shape with the least Ceph speed that ends a rebuild in time; None where no speed does."""
+    """Return the shape with the lowest Ceph port speed that rebuilds in time; None if no speed does."""
     if context.answers.rebuild_hours is None or shape.storage is not StorageKind.CEPH:
         return shape
     rate = asked_rate(shape, context)
@@ -93,7 +93,7 @@ def in_time(shape: Shape, context: Context) -> Shape | None:
 
 
 def at_least(shape: Shape, gbps: int, because: Text) -> Shape:
-    """Return the shape with Ceph's ports at this speed or a faster one, and the reason where it is raised."""
+    """Return the shape with Ceph ports of at least ``gbps``, appending ``reason`` if the speed is raised."""
     needs = tuple(
         replace(need, gbps=gbps, because=Text("{reason} {more}", reason=need.because, more=because))
         if need.name == NETWORK and need.gbps < gbps
@@ -104,7 +104,7 @@ def at_least(shape: Shape, gbps: int, because: Text) -> Shape:
 
 
 def for_many_nvme(shape: Shape, context: Context) -> Shape:
-    """Return the shape for nodes with more NVMe OSDs than the ports of the usual speed can serve."""
+    """Return the shape with faster Ceph ports, for nodes whose NVMe OSDs saturate the default speed."""
     drives, gbps = (context.rules.whole(f"network.ceph_{name}") for name in ("nvme_per_25g", "gbps_many_nvme"))
     because = Text(
         "More than {drives:NVMe OSD|NVMe OSDs} in a node can saturate a slower port, hence {gbps} Gbit/s.",
@@ -115,19 +115,19 @@ def for_many_nvme(shape: Shape, context: Context) -> Shape:
 
 
 def many_nvme(osds: int, context: Context) -> bool:
-    """Whether so many NVMe OSDs of a node can fill ports of the usual speed."""
+    """Return whether this many NVMe OSDs per node can saturate ports of the default speed."""
     return osds > context.rules("network.ceph_nvme_per_25g")
 
 
 def never_in_time(shape: Shape, drives: int, context: Context) -> Reason | None:
-    """Return why the largest shape is not rebuilt in the time asked for, whatever is bought.
+    """Return a reason if the largest shape cannot rebuild within the time limit with any parts.
 
     Parameters
     ----------
     shape
         Largest shape.
     drives
-        Most NVMe drives of any node.
+        Maximum number of NVMe drives of any node.
     """
     hours = context.answers.rebuild_hours
     if hours is None or shape.storage is not StorageKind.CEPH:

@@ -1,6 +1,7 @@
-"""The arrangements: who may have each, which shapes it comes in, its networks and its quorum.
+"""Topologies: their preconditions, shapes, networks and quorum.
 
-One module per family. ``ALL`` is the registry: to add a topology, write a module with a :class:`Kind` and name it here.
+One module per family. ``TOPOLOGY_SPECS`` is the registry: to add a topology, write a module with a
+:class:`TopologySpec` and list it here.
 """
 
 from wizard.engine.topologies.ceph import HCI, MESH
@@ -25,6 +26,6 @@ ALL: tuple[Kind, ...] = (
     MESH,
     STRETCH,
 )
-"""Every topology that is one cluster or one node, in the order of the contract; a fleet is made of these."""
+"""All single-node and single-cluster topologies, in the order of the contract; a fleet consists of these."""
 
 __all__ = ["ALL", "Kind"]

@@ -26,9 +26,9 @@ def copies(context: Context) -> int:
 
 
 def fewest(context: Context) -> int:
-    """Return the fewest nodes: one for each copy, and a majority of monitors after the planned failures.
+    """Return the minimum node count: one per copy, and a majority of monitors after the planned failures.
 
-    A QDevice votes for the cluster, not among the monitors, so it does not make an even count do.
+    A QDevice votes in Corosync but not among the monitors, so it does not make an even count sufficient.
     """
     return max(copies(context), 2 * context.answers.node_failures + 1, fewest_nodes(0, context.rules))
 

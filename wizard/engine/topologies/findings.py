@@ -1,4 +1,4 @@
-"""What has to be said about the shape of a cluster: its nodes, its votes, its sites."""
+"""Findings about the shape of a cluster: nodes, quorum and sites."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ if TYPE_CHECKING:
 
 
 def redundancy(candidate: Candidate, extras: Extras, context: Context) -> Iterator[Finding]:
-    """Say what a single node, a single drive or an unplanned failure means."""
+    """Warn about a single node, a single drive, or HA without a planned node failure."""
     backup = context.answers.backup_wanted
     if candidate.shape.nodes == 1:
         text = Text("There is only one node: if it fails, everything is down until it is repaired.")
@@ -40,7 +40,7 @@ def redundancy(candidate: Candidate, extras: Extras, context: Context) -> Iterat
 
 
 def racks(candidate: Candidate, extras: Extras, context: Context) -> Iterator[Finding]:
-    """Say what has to stand apart, so that the loss of a rack is survived."""
+    """Report how to distribute the equipment over racks to survive the loss of one."""
     shape = candidate.shape
     if shape.racks == 1:
         return
@@ -60,14 +60,14 @@ def racks(candidate: Candidate, extras: Extras, context: Context) -> Iterator[Fi
 
 
 def empty_sites(candidate: Candidate, extras: Extras, context: Context) -> Iterator[Finding]:
-    """A design of one site is for projects whose guests are all there."""
+    """Warn about sites that get no compute nodes because they have no guests."""
     for site in context.answers.sites[candidate.shape.sites :]:
         text = Text("{site} has no VMs, so no VM nodes are planned there.", site=site.name)
         yield context.finding(Level.WARNING, "cluster.nodes_minimum", text)
 
 
 def latency(candidate: Candidate, extras: Extras, context: Context) -> Iterator[Finding]:
-    """Judge the round-trip times of a cluster over two sites."""
+    """Check the round-trip times of a cluster over two sites."""
     if candidate.shape.topology is not Topology.STRETCH_CEPH:
         return
     limit = context.rules("cluster.latency_supported_ms")
@@ -89,7 +89,7 @@ def latency(candidate: Candidate, extras: Extras, context: Context) -> Iterator[
 
 
 def mesh(candidate: Candidate, extras: Extras, context: Context) -> Iterator[Finding]:
-    """Say where switches are the better choice."""
+    """Warn if switches are a better choice than a full mesh."""
     if candidate.shape.topology is not Topology.HCI_CEPH_MESH:
         return
     most = context.rules("cluster.mesh_nodes_recommended")
@@ -104,7 +104,7 @@ def mesh(candidate: Candidate, extras: Extras, context: Context) -> Iterator[Fin
 
 
 def qdevice(candidate: Candidate, extras: Extras, context: Context) -> Iterator[Finding]:
-    """Say what the machine of the QDevice needs."""
+    """Report the requirements for the QDevice host."""
     if not candidate.shape.qdevice:
         return
     port = context.rules.whole("cluster.qdevice_port")
@@ -132,7 +132,7 @@ def qdevice(candidate: Candidate, extras: Extras, context: Context) -> Iterator[
 
 
 def monitors(candidate: Candidate, extras: Extras, context: Context) -> Iterator[Finding]:
-    """Say how many monitors Ceph needs for the failures that are promised."""
+    """Report how many monitors Ceph needs for the planned failures."""
     amount, rules = monitors_of(candidate.shape), context.rules
     if amount is None or candidate.shape.tie_breaker:
         return
@@ -154,7 +154,7 @@ def monitors(candidate: Candidate, extras: Extras, context: Context) -> Iterator
 
 
 def stretch(candidate: Candidate, extras: Extras, context: Context) -> Iterator[Finding]:
-    """Say what a cluster over two sites asks of its operators."""
+    """Report the operational requirements of a cluster over two sites."""
     shape = candidate.shape
     if not shape.tie_breaker:
         return
@@ -211,7 +211,7 @@ def _third_place(candidate: Candidate, context: Context) -> Finding:
 
 
 def size(candidate: Candidate, extras: Extras, context: Context) -> Iterator[Finding]:
-    """Say what many nodes and many guests ask of Corosync and HA."""
+    """Warn if the number of nodes or HA guests requires tuning Corosync or HA."""
     nodes = candidate.shape.members
     if nodes > context.rules("cluster.nodes_token_warning"):
         text = Text(

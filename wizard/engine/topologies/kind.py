@@ -1,4 +1,4 @@
-"""What a topology is to the engine: a name, the reasons against it, and the shapes in which it comes."""
+"""The engine's model of a topology: its id, exclusion reasons and possible shapes."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from wizard.model.text import Text
 
 
 class StorageKind(StrEnum):
-    """Where the guests' disks are."""
+    """The storage technology that holds the guests' disks."""
 
     SINGLE = "single-disk"
     RAID = "lvm-thin"
@@ -25,25 +25,25 @@ class StorageKind(StrEnum):
 
 
 class Fabric(StrEnum):
-    """What the ports of a network are plugged into."""
+    """The equipment that the ports of a network connect to."""
 
     LAN = "lan"
     """The customer's own switches."""
     PAIR = "pair"
     """A redundant pair of switches."""
     MANAGEMENT = "management"
-    """One switch, beside the pair."""
+    """A single switch, separate from the pair."""
     DIRECT = "direct"
-    """Straight into the other node."""
+    """Directly to the other node."""
     MESH = "mesh"
-    """Straight into every other node."""
+    """Directly to every other node."""
     ARRAY = "array"
-    """Straight into a new storage system, or the fabric of an existing one."""
+    """Directly to a new storage system, or to the fabric of an existing one."""
 
 
 @dataclass(frozen=True, slots=True)
 class NetworkNeed:
-    """One network of a topology. ``links`` is ports per node, ``gbps`` the least speed of each."""
+    """One network of a topology. ``links`` is ports per node, ``gbps`` the minimum speed of each."""
 
     name: str
     links: int
@@ -54,17 +54,17 @@ class NetworkNeed:
     because: Text
     medium: Medium = "ethernet"
     leads_to: tuple[str, ...] = ()
-    """What new switches are joined to beyond the nodes.
+    """Destinations that new switches connect to, other than the nodes.
 
-    The customer's ``lan``, the ``array`` or the ``pool`` (an existing Ceph cluster) of the storage, the other ``site``.
+    One of the customer's ``lan``, a storage ``array``, an existing Ceph cluster (``pool``) or the other ``site``.
     """
     own_cards: bool = False
-    """Whether each path has a card of its own, which no other network uses."""
+    """Whether each path has its own card, which no other network uses."""
     connector: Connector | None = None
-    """That of the other end, where it is a part of the bill."""
+    """Connector of the other end, if that end is on the bill."""
     fallback: Fallback = "bond"
     servers: int = 0
-    """Backup servers of a site that are plugged in beside the nodes, with the very same ports."""
+    """Number of backup servers per site that are connected alongside the nodes, with identical ports."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -74,13 +74,13 @@ class Shape:
     Parameters
     ----------
     nodes
-        Compute nodes altogether.
+        Total number of compute nodes.
     sites
-        Number of sites over which they stand equally.
+        Number of sites over which the nodes are evenly distributed.
     failures
-        Compute nodes whose loss is planned for; of a stretch cluster all of one site.
+        Number of compute nodes whose loss is planned for; in a stretch cluster, all nodes of one site.
     copies
-        Copies of the data over all nodes: of a Ceph pool, or a replicated guest and its replicas.
+        Copies of the data over all nodes: the size of a Ceph pool, or a replicated guest plus its replicas.
     """
 
     topology: Topology
@@ -93,11 +93,11 @@ class Shape:
     qdevice: bool = False
     tie_breaker: bool = False
     far_tie_breaker: bool = False
-    """Whether the tie-breaker is too far away for a node: it then has a QDevice and a monitor outside the cluster."""
+    """Whether the tie-breaker is too distant to be a node and runs an external QDevice and monitor instead."""
     array: str | None = None
-    """Id of the storage system that is bought."""
+    """Id of the new storage system, if any."""
     racks: int = 1
-    """Over which the nodes stand in turn; ``failures`` then covers all of one."""
+    """Number of racks that the nodes are assigned to in turn; ``failures`` then covers a whole rack."""
     rack_failures: int = 0
     """How many of the ``failures`` are planned for only because these nodes share a rack."""
 
@@ -107,28 +107,28 @@ class Shape:
 
     @property
     def domains(self) -> int:
-        """Sites or racks of several nodes, each with the same share of Ceph's copies."""
+        """Number of sites or multi-node racks, each with an equal share of Ceph's copies."""
         return self.racks if 1 < self.racks < self.nodes else self.sites
 
     @property
     def host_failures(self) -> int:
-        """Hosts of one site whose loss its storage has to heal: where a whole site may be lost, one besides."""
+        """Host losses per site that the storage must recover from; one in a multi-site cluster."""
         return max(1, self.failures - self.rack_failures) if self.sites == 1 else 1
 
     @property
     def members(self) -> int:
-        """Nodes that agree on who belongs to the cluster."""
+        """Number of Corosync members, including a tie-breaker node."""
         return self.nodes + (self.tie_breaker and not self.far_tie_breaker)
 
     @property
     def survivors(self) -> int:
-        """Nodes left after the planned failure."""
+        """Number of nodes left after the planned failure."""
         return self.nodes - self.failures
 
 
 @dataclass(frozen=True, slots=True)
 class Kind:
-    """A topology: the reasons against it for a project, and its shapes by rising node count."""
+    """A topology with the reasons that exclude it for a project, and its shapes by ascending node count."""
 
     id: Topology
     against: Callable[[Context], tuple[Reason, ...]]

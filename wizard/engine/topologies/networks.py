@@ -1,4 +1,4 @@
-"""The networks that topologies are put together from, each with the reason for it."""
+"""The networks that topologies are built from, each with its rationale."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ _PATHS = Text("multipath over two paths through separate switches, not bonded")
 
 
 def production(context: Context, fabric: Fabric) -> NetworkNeed:
-    """Guests have a bonded pair of ports; management shares it, unless it has its own."""
+    """Return the guest network: a bonded pair of ports, shared with management unless that is separate."""
     speed = context.rules.whole("network.production_gbps")
     if fabric is Fabric.LAN:
         speed = max(1, min(speed, whole(context.answers.switch_gbps)))
@@ -40,9 +40,9 @@ def production(context: Context, fabric: Fabric) -> NetworkNeed:
 
 
 def corosync(context: Context, fabric: Fabric, leads_to: tuple[str, ...] = ("lan",)) -> NetworkNeed:
-    """Corosync has a port of its own: storage and backup traffic must not delay it.
+    """Return the Corosync network: a dedicated port, so that storage and backup traffic cannot delay it.
 
-    In a stretch cluster it has a way of its own to the other site as well.
+    In a stretch cluster it also has a dedicated path to the other site.
     """
     return NetworkNeed(
         name="corosync",
@@ -58,7 +58,7 @@ def corosync(context: Context, fabric: Fabric, leads_to: tuple[str, ...] = ("lan
 
 
 def ceph(context: Context, leads_to: tuple[str, ...] = ()) -> NetworkNeed:
-    """One bonded Ceph network for clients and copies; of a stretch cluster it leads to the other site."""
+    """Return the bonded Ceph network for client and replica traffic; in a stretch cluster it spans sites."""
     return NetworkNeed(
         name="ceph",
         links=context.rules.whole("network.ceph_links"),
@@ -72,7 +72,7 @@ def ceph(context: Context, leads_to: tuple[str, ...] = ()) -> NetworkNeed:
 
 
 def mesh(context: Context, nodes: int) -> NetworkNeed:
-    """A cable from each node to every other one."""
+    """Return the full-mesh Ceph network, with a cable from each node to every other one."""
     return NetworkNeed(
         name="ceph",
         links=nodes - 1,
@@ -86,7 +86,7 @@ def mesh(context: Context, nodes: int) -> NetworkNeed:
 
 
 def replication(context: Context, fabric: Fabric) -> NetworkNeed:
-    """Replicas and live migrations have their own ports."""
+    """Return the dedicated network for replication and live migration."""
     direct = fabric is Fabric.DIRECT
     return NetworkNeed(
         name="replication",
@@ -101,11 +101,11 @@ def replication(context: Context, fabric: Fabric) -> NetworkNeed:
 
 
 def storage(context: Context, store: ExternalStorage, fabric: Fabric) -> NetworkNeed:
-    """Ports to the storage that is there: paths for LUNs, a bond for files and Ceph.
+    """Return the network to existing storage: multipath for LUNs, a bond for file storage and Ceph.
 
-    Fibre Channel and SAS have a fabric of their own, which is there with the storage. The few ports of one node or two
-    fit straight into an array, or into the network of an existing Ceph cluster; those of more nodes go over a pair of
-    switches, iSCSI paths one over each.
+    Fibre Channel and SAS use the storage's existing fabric. The few ports of one or two nodes connect directly to an
+    array or to the network of an existing Ceph cluster. More nodes connect through a pair of switches, with one iSCSI
+    path over each.
     """
     rules = context.rules
     block = store.kind in ("fc", "sas", "iscsi")
@@ -128,7 +128,7 @@ def storage(context: Context, store: ExternalStorage, fabric: Fabric) -> Network
 
 
 def array(context: Context, part: Array, *, straight: bool) -> NetworkNeed:
-    """Ports to a new storage system: straight into its controllers, or over a pair of switches."""
+    """Return the network to a new storage system: direct to its controllers, or through a pair of switches."""
     switched = _BOND if part.protocol == "nfs" else _PATHS
     return NetworkNeed(
         name="storage",
@@ -147,7 +147,7 @@ def array(context: Context, part: Array, *, straight: bool) -> NetworkNeed:
 
 
 def management(context: Context) -> tuple[NetworkNeed, ...]:
-    """Web interface and SSH on ports of their own, where that is asked for: to the switches of the administrators."""
+    """Return the dedicated network for web interface and SSH on the customer's switches, if requested."""
     if not context.answers.management_network:
         return ()
     need = NetworkNeed(
@@ -163,7 +163,7 @@ def management(context: Context) -> tuple[NetworkNeed, ...]:
 
 
 def backup(context: Context, gbps: int, connector: Connector, servers: int, sites: int) -> NetworkNeed:
-    """Ports like those of the backup servers, on the same switches; these are reached over their uplinks."""
+    """Return the backup network: the backup servers' port type and switches, reached over the uplinks."""
     return NetworkNeed(
         name="backup",
         links=context.rules.whole("backup.links"),

@@ -1,4 +1,4 @@
-"""The places of a stretch cluster and the links between them: each pair counts, the third location too."""
+"""Site pairs of a stretch cluster and their links, including the tie-breaker's location."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from wizard.model.project import Site, SiteLink
 
 @dataclass(frozen=True, slots=True)
 class Pair:
-    """Two places and what is stated about the link between them."""
+    """Two sites and the link specified between them, if any."""
 
     one: Site
     other: Site
@@ -21,19 +21,19 @@ class Pair:
 
     @property
     def rtt(self) -> Fraction | None:
-        """Round-trip time [ms], if it is stated."""
+        """Round-trip time [ms], if specified."""
         return None if self.link is None else self.link.rtt_ms
 
 
 def pairs(context: Context) -> tuple[Pair, ...]:
-    """Return every pair of the sites with guests and the tie-breaker's place: Corosync needs all of them near."""
+    """Return all pairs among the data sites and the tie-breaker's site; Corosync needs low latency on each."""
     witness = tie_breaker_site(context)
     places = (*context.answers.sites, *(() if witness is None else (witness,)))
     return _pairs(combinations(places, 2), context)
 
 
 def _pairs(places: Iterable[tuple[Site, Site]], context: Context) -> tuple[Pair, ...]:
-    """Join places with the link between them: of several the first with a stated time, else the first."""
+    """Attach its link to each pair of sites, preferring the first link with a known round-trip time."""
     stated: dict[frozenset[str], SiteLink] = {}
     for link in context.answers.links:
         before = stated.setdefault(frozenset(link.between), link)
@@ -43,7 +43,7 @@ def _pairs(places: Iterable[tuple[Site, Site]], context: Context) -> tuple[Pair,
 
 
 def tie_breaker_site(context: Context) -> Site | None:
-    """Return the third location that is nearest to both sites; one whose times are not known comes last."""
+    """Return the third location nearest to both sites; one with unknown round-trip times ranks last."""
 
     def distance(witness: Site) -> tuple[bool, Fraction]:
         times = [pair.rtt for pair in _pairs(((site, witness) for site in context.answers.sites), context)]
@@ -59,13 +59,13 @@ def data_pairs(context: Context) -> tuple[Pair, ...]:
 
 
 def witness_pairs(context: Context) -> tuple[Pair, ...]:
-    """Return the pairs of a site with guests and the tie-breaker's place."""
+    """Return the pairs of each data site with the tie-breaker's site."""
     witness = tie_breaker_site(context)
     return () if witness is None else _pairs(((site, witness) for site in context.answers.sites), context)
 
 
 def link_between(context: Context) -> SiteLink | None:
-    """Return the link between the two sites with guests: the one with a stated bandwidth before others."""
+    """Return the link between the two data sites, preferring one with a specified bandwidth."""
     names = {site.name for site in context.answers.sites}
     stated = [link for link in context.answers.links if set(link.between) == names]
     return next(iter([*(link for link in stated if link.gbps is not None), *stated]), None)

@@ -1,4 +1,4 @@
-"""Votes: what a cluster may lose and still decide."""
+"""Cluster quorum: votes, Ceph monitors and tolerated failures."""
 
 from __future__ import annotations
 
@@ -17,15 +17,15 @@ REFORM = "factor * (token + max(nodes - 2, 0) * coefficient)"
 
 
 def reform_seconds(members: int, coefficient: str, rules: Rulebook) -> Fraction:
-    """Return the same for a token coefficient, named by its rule [s]."""
+    """Return the time Corosync needs to form a new membership with the given token coefficient rule [s]."""
     grown = rules("cluster.token_s") + max(members - 2, 0) * rules(coefficient)
     return rules("cluster.reform_factor") * grown
 
 
 def wants_qdevice(nodes: int) -> bool:
-    """Whether a QDevice belongs to a cluster: on even counts only, where it gives one vote.
+    """Return whether a cluster gets a QDevice: only with an even node count, where it adds one vote.
 
-    On an odd count it would have all votes but one, and be a point of failure itself.
+    With an odd count it would hold all votes but one and become a single point of failure.
 
     References
     ----------
@@ -37,7 +37,7 @@ def wants_qdevice(nodes: int) -> bool:
 def fewest_nodes(failures: int, rules: Rulebook) -> int:
     """Return the fewest nodes of a cluster that keep a majority after ``failures``, and at least three.
 
-    An even count has a QDevice, so 2·failures nodes do.
+    An even count has a QDevice, so 2·failures nodes are enough.
 
     Examples
     --------
@@ -49,9 +49,9 @@ def fewest_nodes(failures: int, rules: Rulebook) -> int:
 
 
 def monitors(shape: Shape) -> Amount | None:
-    """Return how many Ceph monitors keep a majority after the planned failures; None without Ceph of its own.
+    """Return how many Ceph monitors keep a majority after the planned failures; None without local Ceph.
 
-    Whichever nodes are lost, all of them may have a monitor. A stretch cluster has the same number at both sites.
+    Every lost node is assumed to run a monitor. A stretch cluster has the same number at both sites.
 
     References
     ----------
@@ -71,7 +71,7 @@ def quorum(shape: Shape, ledger: Ledger) -> Quorum:
     Returns
     -------
     Quorum
-        ``node_failures_tolerated`` counts nodes while the QDevice answers.
+        ``node_failures_tolerated`` assumes that the QDevice is reachable.
     """
     nodes, tie_breaker = shape.nodes, shape.tie_breaker and not shape.far_tie_breaker
     qdevice = shape.qdevice or shape.far_tie_breaker
@@ -104,7 +104,7 @@ def quorum(shape: Shape, ledger: Ledger) -> Quorum:
 
 
 def _reform(members: int, ledger: Ledger) -> Fraction | None:
-    """Return the time until Corosync has agreed on the members that are left [s]; None for a node alone.
+    """Return the time Corosync needs to agree on the remaining members [s]; None for a single node.
 
     References
     ----------

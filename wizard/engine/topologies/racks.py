@@ -1,4 +1,4 @@
-"""Racks as failure domain: nodes stand in several, and all of one may be lost."""
+"""Racks as the failure domain: nodes are spread over several racks, one of which may be lost."""
 
 from __future__ import annotations
 
@@ -13,14 +13,14 @@ from wizard.model.text import Text
 
 
 def over_racks(shapes: Iterable[Shape], context: Context) -> Iterator[Shape]:
-    """Yield the shapes that survive the loss of a rack, with room for it; all, where that is not asked for.
+    """Yield the shapes that survive a rack loss, with capacity for it; all shapes if that is not required.
 
     References
     ----------
     Ceph documentation, CRUSH Maps: a rule whose failure domain is the rack keeps one copy in each.
     """
     for shape in shapes:
-        if not context.answers.survive_rack_loss or shape.sites > 1:  # a rack is a part of a site
+        if not context.answers.survive_rack_loss or shape.sites > 1:  # surviving a site loss covers a rack loss
             yield shape
         elif _against(shape, context) is None and shape.nodes % (racks := _racks(shape, context)) == 0:
             lost = max(shape.failures, shape.nodes // racks)

@@ -24,7 +24,7 @@ _PAIR = 2
 
 
 def _loses_too_much(context: Context) -> Reason | None:
-    """Replication is asynchronous: what came after the last run is lost."""
+    """Return a reason if asynchronous replication cannot meet the RPO or finish within its interval."""
     asked, rules = context.answers.rpo_minutes, context.rules
     if interval_minutes(context) is not None:
         return None

@@ -1,4 +1,4 @@
-"""ZFS replication between nodes: how often it runs, and what is lost between two runs."""
+"""ZFS replication between nodes: interval, transfer time and data loss."""
 
 from __future__ import annotations
 
@@ -9,12 +9,11 @@ from wizard.engine.demand.formula import Amount, Formula
 from wizard.model.units import BITS_PER_BYTE, GB, HOURS_PER_DAY, MINUTES_PER_HOUR, SECONDS_PER_MINUTE
 
 TRANSFER = Formula("change * peak / minutes_per_day * interval / (link * link_share) + guests * job / minute")
-"""Minutes that the runs of a node take: the changes of an interval, at their peak, over the link; one job after
-the other."""
+"""Duration of a node's sequential replication jobs [minutes]: an interval's peak changes over the link."""
 
 
 def transfer(context: Context, interval: Fraction) -> Amount:
-    """Return how long the runs take [minutes] when they start every ``interval`` minutes.
+    """Return the duration of the replication jobs [minutes] when they start every ``interval`` minutes.
 
     References
     ----------
@@ -28,7 +27,7 @@ def transfer(context: Context, interval: Fraction) -> Amount:
             "minutes_per_day": (HOURS_PER_DAY * MINUTES_PER_HOUR, "minutes"),
             "interval": (interval, "minutes"),
             "link": (link, "bytes/min"),
-            # All guests may gather on one node, and do when the others are serviced.
+            # All guests may end up on one node, for example during maintenance of the others.
             "guests": (context.demand.grown_guests, "guests"),
             "minute": (SECONDS_PER_MINUTE, "s"),
         },
@@ -44,15 +43,15 @@ def transfer_minutes(context: Context, interval: Fraction) -> Fraction:
 
 
 def shortest_loss_minutes(context: Context) -> Fraction:
-    """Return the least that replication loses [minutes]: its shortest interval and that run's transfer."""
+    """Return the lowest RPO that replication achieves [minutes]: the shortest interval plus its transfer."""
     interval = context.rules("replication.interval_minimum")
     return interval + transfer_minutes(context, interval)
 
 
 def interval_minutes(context: Context) -> Fraction | None:
-    """Return the longest interval up to the default whose loss is allowed [minutes], or nothing if none is.
+    """Return the longest interval up to the default that meets the RPO [minutes], or None.
 
-    The loss is the interval and the transfer; the transfer must also end before the next run begins.
+    The data loss is the interval plus the transfer time; the transfer must also end before the next run begins.
     """
     rules, asked = context.rules, context.answers.rpo_minutes
     if asked is not None and asked < shortest_loss_minutes(context):

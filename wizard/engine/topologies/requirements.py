@@ -1,4 +1,4 @@
-"""Hard requirements that several topologies share, each as a check that gives a reason or nothing."""
+"""Hard requirements shared by several topologies; each check returns an exclusion reason or None."""
 
 from __future__ import annotations
 
@@ -14,12 +14,12 @@ from wizard.model.units import count
 
 
 def collect(*found: Reason | None) -> tuple[Reason, ...]:
-    """Return the reasons that were found."""
+    """Return the given reasons without the None values."""
     return tuple(reason for reason in found if reason is not None)
 
 
 def no_ha(context: Context) -> Reason | None:
-    """One node cannot restart its guests anywhere."""
+    """Return a reason if HA is required, which a single node cannot provide."""
     if not context.answers.ha:
         return None
     return context.reason(
@@ -32,7 +32,7 @@ def no_ha(context: Context) -> Reason | None:
 
 
 def drives_survive(context: Context, tolerated: int) -> Reason | None:
-    """The storage of a node must survive the drive failures that were asked for."""
+    """Return a reason if a node's storage tolerates fewer drive failures than required."""
     asked = context.answers.disk_failures
     if tolerated >= asked:
         return None
@@ -47,7 +47,7 @@ def drives_survive(context: Context, tolerated: int) -> Reason | None:
 
 
 def one_site(context: Context) -> Reason | None:
-    """A topology of one place serves neither guests at a second place nor the loss of its own."""
+    """Return a reason if guests run at several sites or a site loss must be survived."""
     sites = context.answers.occupied
     if sites > 1:
         return context.reason(
@@ -66,7 +66,7 @@ def one_site(context: Context) -> Reason | None:
 
 
 def restore_is_enough(context: Context) -> Reason | None:
-    """Without a second copy of the running data, what is lost is what came after the last backup."""
+    """Return a reason if restoring from the last backup, the only other copy, cannot meet the RPO."""
     answers = context.answers
     if answers.rpo_minutes is None:
         return None
@@ -92,7 +92,7 @@ def restore_is_enough(context: Context) -> Reason | None:
 
 
 def recovers_in_time(context: Context, rule_id: str, least_minutes: Fraction, text: Text) -> Reason | None:
-    """The shortest possible recovery must be within the time that was asked for; ``text`` says what it is."""
+    """Return a reason, worded by ``text``, if the shortest possible recovery exceeds the RTO."""
     asked = context.answers.rto_minutes
     if asked is None or least_minutes <= asked:
         return None
@@ -100,13 +100,13 @@ def recovers_in_time(context: Context, rule_id: str, least_minutes: Fraction, te
 
 
 def repaired_in_time(context: Context) -> Reason | None:
-    """A single node waits for its repair."""
+    """Return a reason if the repair of a single node exceeds the RTO."""
     text = Text("VMs must recover within {asked:minutes}; repairing the only node takes {least:minutes}.")
     return recovers_in_time(context, "recovery.repair_minutes", context.rules("recovery.repair_minutes"), text)
 
 
 def fails_over_in_time(context: Context) -> Reason | None:
-    """A cluster restarts guests by HA; without HA, or room for it, they wait for the repair."""
+    """Return a reason if an HA restart, or a repair without HA or spare capacity, exceeds the RTO."""
     if not context.answers.ha or not context.answers.node_failures:
         text = Text(
             "VMs must recover within {asked:minutes}; without HA and failover capacity, they wait {least:minutes} for "
@@ -118,13 +118,13 @@ def fails_over_in_time(context: Context) -> Reason | None:
 
 
 def store(context: Context) -> ExternalStorage | None:
-    """Return the existing storage that holds the most, of those that can take the guests' disks."""
+    """Return the largest existing storage that is suitable for the guests' disks."""
     fit = (one for one in context.answers.storage if unfit(one, context) is None)
     return max(fit, key=lambda one: held(one, context), default=None)
 
 
 def _fails_alone(one: ExternalStorage, context: Context) -> bool:
-    """Whether a storage is a single point of failure where HA is asked for, and the customer does not insist on it.
+    """Return whether a non-redundant storage conflicts with HA, unless a shared topology is pinned.
 
     References
     ----------
@@ -140,7 +140,7 @@ def held(store: ExternalStorage, context: Context) -> int:
 
 
 def unfit(one: ExternalStorage, context: Context) -> Reason | None:
-    """Return why an existing storage cannot take the guests' disks."""
+    """Return a reason if an existing storage is unsuitable for the guests' disks."""
     if one.kind == "sas-enclosure":
         text = Text(
             "A SAS enclosure without controllers is not a storage system: it provides no RAID that nodes can share."
@@ -166,13 +166,13 @@ def unfit(one: ExternalStorage, context: Context) -> Reason | None:
 
 
 def not_kept(context: Context) -> Reason | None:
-    """Return why the largest existing storage is not used; nothing where the customer has none."""
+    """Return the reason why the largest existing storage is not used; None if the customer has none."""
     largest = max(context.answers.storage, key=lambda one: held(one, context), default=None)
     return None if largest is None else unfit(largest, context)
 
 
 def node_failures_at_most(context: Context, most: int) -> Reason | None:
-    """The arrangement itself bounds how many nodes may fail."""
+    """Return a reason if more node failures are required than the topology tolerates."""
     asked = context.answers.node_failures
     if asked <= most:
         return None
@@ -187,7 +187,7 @@ def node_failures_at_most(context: Context, most: int) -> Reason | None:
 
 
 def nodes_allowed(context: Context, fewest: int) -> Reason | None:
-    """The customer's limit of nodes per site must leave room for the smallest shape."""
+    """Return a reason if the smallest shape exceeds the customer's limit on nodes per site."""
     most = context.answers.nodes_maximum
     if fewest <= most:
         return None

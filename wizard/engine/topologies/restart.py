@@ -1,4 +1,4 @@
-"""How long it takes until HA has restarted the guests of a failed node."""
+"""Time that HA needs to restart the guests of a failed node."""
 
 from __future__ import annotations
 
@@ -13,9 +13,9 @@ _ONE_GUEST = {"guests": (1, "guests"), "failures": (1, "nodes"), "nodes": (1, "n
 
 
 def restart_minutes(shape: Shape, context: Context) -> Amount:
-    """Return the time of an HA restart [minutes]: detection, release, and starts of so many guests at a time.
+    """Return the duration of an HA restart [minutes]: detection, lock release and batched guest starts.
 
-    The failed node is taken to be the HA master, as one of the nodes is: its successor begins the fence delay anew.
+    The failed node is assumed to be the HA master, whose successor restarts the fence delay.
 
     References
     ----------
@@ -26,12 +26,12 @@ def restart_minutes(shape: Shape, context: Context) -> Amount:
 
 
 def least_restart_minutes() -> Amount:
-    """Return the time of the shortest HA restart [minutes]: that of a single guest."""
+    """Return the duration of the shortest HA restart, that of a single guest [minutes]."""
     return _restart(_ONE_GUEST)
 
 
 def lost_guests(shape: Shape, context: Context) -> dict[str, tuple[int, str]]:
-    """Return what the starts follow from: all guests, and the nodes that share those of the failed ones."""
+    """Return the inputs for the guest start time: HA guests, and total, failed and surviving nodes."""
     return {
         "guests": (context.demand.surviving_guests, "guests"),
         "failures": (shape.failures, "nodes"),

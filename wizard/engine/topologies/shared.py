@@ -1,4 +1,4 @@
-"""Clusters on shared storage: two nodes with a QDevice, or three and more."""
+"""Clusters on shared storage: two nodes with a QDevice, or three or more nodes."""
 
 from __future__ import annotations
 

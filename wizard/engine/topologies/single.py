@@ -1,4 +1,4 @@
-"""One node: with one disk, hardware RAID, ZFS, or external storage."""
+"""Single-node topologies: one disk, hardware RAID, ZFS or external storage."""
 
 from __future__ import annotations
 

@@ -39,7 +39,7 @@ def _third_place(context: Context) -> Reason | None:
 
 
 def _near_enough(context: Context) -> Reason | None:
-    """Corosync's limit holds between all nodes."""
+    """Return a reason if the latency between the sites exceeds Corosync's limit, which holds for all nodes."""
     supported = context.rules("cluster.latency_supported_ms")
     brittle = context.rules("cluster.latency_maximum_ms")
     limit = brittle if context.answers.pinned is Topology.STRETCH_CEPH else supported
@@ -56,7 +56,7 @@ def _near_enough(context: Context) -> Reason | None:
 
 
 def _witness_near_enough(context: Context) -> Reason | None:
-    """A place that is too far for a node is near enough for a QDevice and a monitor."""
+    """Return a reason if the tie-breaker's site is too distant even for a QDevice and a Ceph monitor."""
     times = [pair.rtt for pair in witness_pairs(context) if pair.rtt is not None]
     monitor = context.rules("cluster.tie_breaker_latency_ms")
     if not times or max(times) <= monitor:
@@ -72,13 +72,13 @@ def _witness_near_enough(context: Context) -> Reason | None:
 
 
 def is_far(context: Context) -> bool:
-    """Whether the tie-breaker's place is known to be too far away for a node of the cluster."""
+    """Return whether the tie-breaker's site is known to be too distant for a cluster node."""
     limit = context.rules("cluster.latency_supported_ms")
     return any(pair.rtt is not None and pair.rtt > limit for pair in witness_pairs(context))
 
 
 def _wide_enough(context: Context) -> Reason | None:
-    """A line that is known to be slower than Ceph's least is no link of a cluster, unless the customer insists."""
+    """Return a reason if the site link is known to be below Ceph's minimum, unless the topology is pinned."""
     link, least = link_between(context), context.rules("network.ceph_gbps_minimum")
     if link is None or link.gbps is None or link.gbps >= least or context.answers.pinned is Topology.STRETCH_CEPH:
         return None
@@ -93,7 +93,7 @@ def _wide_enough(context: Context) -> Reason | None:
 
 
 def _guests_restart(context: Context) -> Reason | None:
-    """Where no guest restarts elsewhere, the other site keeps no room and the loss of one is not survived."""
+    """Return a reason if a site loss must be survived but no guest would restart at the other site."""
     demand, answers = context.demand, context.answers
     if not answers.survive_site_loss or (answers.ha and demand.surviving_guests):
         return None
@@ -107,7 +107,7 @@ def _guests_restart(context: Context) -> Reason | None:
 
 
 def _failures_at_once(context: Context) -> Reason | None:
-    """After the loss of a site two copies are left, and each further host takes one of them."""
+    """Return a reason if more than one node failure is required; a site loss leaves only two copies."""
     asked = context.answers.node_failures
     if asked <= 1:
         return None
@@ -122,7 +122,7 @@ def _failures_at_once(context: Context) -> Reason | None:
 
 
 def against(context: Context) -> tuple[Reason, ...]:
-    """Return what speaks against a stretch cluster."""
+    """Return the reasons that exclude a stretch cluster."""
     return collect(
         _two_sites(context),
         _third_place(context),

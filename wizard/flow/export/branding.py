@@ -1,4 +1,4 @@
-"""The branding that offers are written in: read, tried, kept, and given up for the plain look."""
+"""Load, preview, save and select the branding used for offers."""
 
 from __future__ import annotations
 
@@ -27,25 +27,25 @@ _EXAMPLE_PROJECT: Final = "small-company-ha.json"
 
 
 class BrandDesk:
-    """What the window does with brandings."""
+    """Branding operations for the user interface."""
 
     def __init__(self, run: Run = here, on_change: Callable[[], None] = lambda: None) -> None:
-        """``on_change`` is called when another branding is in use."""
+        """``on_change`` is called when the active branding changes."""
         self._run, self._on_change = run, on_change
 
     @property
     def path(self) -> Path | None:
-        """Folder of the branding in use, or None for the plain look."""
+        """Folder of the active branding, or None if offers are unbranded."""
         named = read_settings().brand
         return None if named is None else Path(named)
 
     @property
     def proposal(self) -> Path:
-        """Where the user's own branding is kept unless another place is chosen: beside the settings."""
+        """Default folder for the user's branding, next to the settings file."""
         return settings_path().with_name(OWN_BRAND)
 
     def current(self) -> Brand:
-        """Return the branding in use; an empty one where none is.
+        """Return the active branding, or an empty one if there is none.
 
         Raises
         ------
@@ -55,11 +55,11 @@ class BrandDesk:
         return own_brand() or Brand()
 
     def example(self) -> Brand:
-        """Return the branding to start from, with a letter and terms in both languages."""
+        """Return the starter branding, with a cover letter and terms in both languages."""
         return read_brand(folder(Assets.TEMPLATES) / "brand")
 
     def read(self, path: Path) -> Brand:
-        """Return the branding of a folder.
+        """Load the branding from a folder.
 
         Raises
         ------
@@ -69,7 +69,7 @@ class BrandDesk:
         return read_brand(path)
 
     def read_file(self, path: Path) -> BrandFile:
-        """Return a logo or a font.
+        """Load a logo or font file.
 
         Raises
         ------
@@ -79,14 +79,14 @@ class BrandDesk:
         return read_file(path)
 
     def keep(self, brand: Brand, path: Path | None, *, use: bool) -> Path:
-        """Write a branding, and write offers in it from now on where it is to be used.
+        """Save a branding and return its folder; with ``activate``, also make it the active one.
 
         Raises
         ------
         FileFault
             If a name or a letterhead is too long.
         SaveFault
-            If it could not be written; what was there is unchanged.
+            If it could not be written; existing files are unchanged.
         """
         target = path or self.path or self.proposal
         write_brand(brand, target)
@@ -95,25 +95,25 @@ class BrandDesk:
         return target
 
     def use(self, path: Path | None) -> None:
-        """Write offers in the branding of a folder from now on; None is the plain look. Its files stay."""
+        """Use the branding in ``path`` for future offers; None turns branding off. No files are deleted."""
         named = None if path is None else str(path.absolute())
         change_settings(lambda settings: settings.model_copy(update={"brand": named}))
         self._on_change()
 
-    # --- trying it ---------------------------------------------------------------------------------------------------
+    # --- preview ---------------------------------------------------------------------------------------------------
 
     def example_offer(self, on: date) -> Offer:
-        """Return an offer of the bundled example, to look at where there is none of one's own."""
+        """Return an offer for the bundled example, to preview when the user has no offer."""
         project = read_project(folder(Assets.TEMPLATES) / "examples" / _EXAMPLE_PROJECT)
         return make_offer(project, bundled_sizer().size(project, on), on=on)
 
     def problems(self, brand: Brand, offer: Offer, languages: Sequence[Language]) -> tuple[BrandProblem, ...]:
-        """Return everything that is wrong with a branding, its texts filled with the values of an offer."""
+        """Return all problems of a branding, with its placeholders filled from ``offer``."""
         offer = made_by(offer, brand.particulars(offer.project.customer.language))
         return tuple(problems(brand, [offer_source(offer, regional(offer, speech)) for speech in languages]))
 
     def pages(self, brand: Brand, offer: Offer, language: Language) -> bytes:
-        """Return the customer's offer in a branding, as PDF.
+        """Render the customer's offer as a PDF in the given branding.
 
         Raises
         ------

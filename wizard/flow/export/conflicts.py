@@ -1,4 +1,4 @@
-"""Two versions of one project file: who saved the other one, and what differs, for whoever has to choose."""
+"""Describe a save conflict: who saved the other version of a project file, and how it differs."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ Price = Callable[[Project], Text | None]
 
 @dataclass(frozen=True)
 class OtherVersion:
-    """What lies where a project is to be saved; without a project it is something else."""
+    """The file found at a project's save path; ``project`` is None if it is not a readable project."""
 
     path: Path
     project: Project | None
@@ -28,7 +28,7 @@ class OtherVersion:
 
 
 def other_version(path: Path, mine: Project, read: Callable[[Path], Project | None], price: Price) -> OtherVersion:
-    """Look at what lies in a file and compare it with the project that was to be saved there."""
+    """Compare the file at ``path`` with the project that was about to be saved there."""
     theirs = read(path)
     return OtherVersion(path, theirs, (*_saved(path), *_compared(mine, theirs, price)))
 
@@ -45,7 +45,7 @@ def _saved(path: Path) -> Iterator[Text]:
 
 
 def _owner(path: Path) -> str:
-    """Return who saved a file, where the system knows and it is somebody else."""
+    """Return the file's owner, or an empty string if that is unknown or the current user."""
     with suppress(OSError, KeyError, NotImplementedError):
         owner = path.owner()
         return "" if owner == getuser() else owner

@@ -1,4 +1,4 @@
-"""An offer with everything that takes further assessments: changes since the last revision, and the next expansion."""
+"""Complete an offer with the parts that need further assessments: revision changes and the next expansion."""
 
 from __future__ import annotations
 
@@ -28,9 +28,9 @@ def whole_offer(
     usual: Particulars = UNSAID,
     words: tuple[str, ...] = (),
 ) -> Offer:
-    """Make an offer, with its changes since the last revision and what the next expansion is.
+    """Build an offer including its changes since the last revision and its next expansion.
 
-    Takes some assessments more than :func:`make_offer`.
+    Runs several more assessments than a basic offer needs.
 
     Raises
     ------
@@ -42,17 +42,17 @@ def whole_offer(
 
 
 def completed(offer: Offer, record: Project, size: Callable[[Project, date], Assessment]) -> Offer:
-    """Return an offer that is at hand with its changes and its next expansion, before it is written.
+    """Add the changes and the next expansion to an existing offer before it is exported.
 
     Parameters
     ----------
     offer
-        Of either view. A customer's holds a project from which prices and their causes can no longer be told apart.
+        An offer in either view. The project in a customer view no longer shows how its prices were derived.
     record
-        The project that it was made of, with all that the vendor knows: what changed is worked out from it, and only
-        words that the customer may read come into his offer.
+        The offer's source project, including vendor-only data. Changes are computed from it; a customer view receives
+        only text that the customer may read.
     size
-        Assesses a project on a day.
+        Assesses a project as of a date.
     """
     assessment = size(record, offer.date)
     chosen = None if offer.extension or usual_solution(assessment) == offer.topology else Topology(offer.topology)
@@ -67,7 +67,7 @@ def _completed(
     topology: Topology | None,
 ) -> Offer:
     offer = with_remedies(offer, project, size)
-    # A price of what nobody asked for would be a side offer.
+    # In a tender, pricing an unrequested item would count as a variant bid.
     if offer.extension is None and offer.mode != "tender":
         found = expansion(project, offer, size, assessment)
         costs = None if offer.costs is None else with_expansion(offer.costs, found, offer.currency)

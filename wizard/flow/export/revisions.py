@@ -1,8 +1,8 @@
-"""Revisions of an offer: what was sent is frozen, and the next one says what changed, by cause.
+"""Offer revisions: a sent offer is frozen, and the next revision lists its changes by cause.
 
-The list of changes is worked out from assessments: the project that was sent is assessed again with today's prices,
-then the answers that changed are put in one after the other. Each step's price is a full assessment's, so that the
-amounts add up to the difference of the two offers to the cent.
+Changes are derived from assessments. The sent project is reassessed at today's prices, then the changed answers are
+applied one at a time. Each step is priced by a full assessment, so the amounts add up to the difference between the two
+offers to the cent.
 """
 
 from __future__ import annotations
@@ -38,7 +38,7 @@ def send(project: Project, offer: Offer, language: Language) -> Project:
     Raises
     ------
     InputFault
-        If something stands against sending it, or it is as it was last sent.
+        If a blocker prevents sending, or the offer is unchanged since it was last sent.
     """
     if not offer.sendable:
         against = by_reason(remark for remark in offer.remarks if remark.level == "blocker")
@@ -87,20 +87,20 @@ def _positions(offer: Offer, language: Language) -> Iterator[SentPosition]:
 def changes_since(
     project: Project, assess: Assess, on: date, topology: Topology | None = None, view: View = "internal"
 ) -> tuple[OfferChange, ...]:
-    """Return what changed since the last revision that was sent, by cause, in steps that add up.
+    """Return the changes since the last sent revision, by cause; their amounts add up to the difference.
 
     Parameters
     ----------
     project
-        The project now; without a revision nothing has changed.
+        The current project. Without a revision there are no changes.
     assess
-        Assesses a project on a day; called once for each changed answer.
+        Assesses a project as of a date; called once for each changed answer.
     on
-        Day of the new offer.
+        Date of the new offer.
     topology
-        Topology that is offered now, if not the recommended one.
+        The topology now offered, if it is not the recommended one.
     view
-        Who reads it: a customer is not told by which markup or margin a price came about.
+        The audience. The customer view does not reveal markups or margins.
 
     Raises
     ------
@@ -116,7 +116,7 @@ def changes_since(
     sent = None if last.topology == EXTENSION else Topology(last.topology)
     walk.at(last.topology, last.total_net)
     found = [walk.step(last.asked, sent, Text("catalogue prices"))]
-    # Who sent another topology than the recommended one keeps it until the end.
+    # A manually chosen topology stays in effect until the last step.
     keeps = walk.kept_topology(last.asked, sent)
     current = last.asked
     for part, cause in _differences(last.asked, without_revisions(project), view):
@@ -128,7 +128,7 @@ def changes_since(
 
 
 class _Walk:
-    """Steps from one offer to the next, each with its difference in price and in machines."""
+    """Tracks the difference in price and hardware at each step from one offer to the next."""
 
     def __init__(self, assess: Assess, on: date, revisions: tuple[Revision, ...]) -> None:
         self._assess, self._on, self._revisions = assess, on, revisions
@@ -137,21 +137,21 @@ class _Walk:
         self._solution: str | None = None
 
     def at(self, solution: str, total: Decimal) -> None:
-        """Begin at a sent offer."""
+        """Start from the solution and total of a sent offer."""
         self._total, self._solution = total, solution
 
     def kept_topology(self, project: Project, sent: Topology | None) -> Topology | None:
-        """Return the topology that was chosen by hand, or None where the recommended one was sent."""
+        """Return the manually chosen topology, or None if the recommended one was sent."""
         return None if usual_solution(self._assess(without_revisions(project), self._on)) is sent else sent
 
     def step(self, project: Project, topology: Topology | None, cause: Text) -> OfferChange | None:
-        """Return what a step changed, or None where it changed nothing that is offered."""
+        """Assess the next step and return its change, or None if the offer is unaffected."""
         try:
             assessment = self._assess(without_revisions(project), self._on)
             whole = project.model_copy(update={"revisions": self._revisions})
             offer = make_offer(whole, assessment, on=self._on, topology=topology)
         except InputFault:
-            return None  # this answer alone has no design: the next one takes its share
+            return None  # no design at this step; the next step absorbs the difference
         before, self._total = self._total, offer.total_net
         effect = _effect(self._design, self._solution, offer)
         silent = self._design is not None and effect is None
@@ -162,7 +162,7 @@ class _Walk:
 
 
 def _effect(before: Design | Extension | None, solution: str | None, offer: Offer) -> Text | None:
-    """Say what a step did to the machines, or None where it did nothing."""
+    """Describe how a step changed the hardware, or return None if it did not."""
     if solution is not None and offer.topology != solution:
         return Text("{topology} instead of {before}", topology=SOLUTIONS[offer.topology], before=SOLUTIONS[solution])
     if before is None:
@@ -214,9 +214,9 @@ def causes(before: Project, after: Project) -> tuple[Text, ...]:
 
 
 def _differences(before: Project, after: Project, view: View) -> Iterator[tuple[dict[str, Any], Text]]:
-    """Yield each answer that changed, as an update of the project, with a sentence that names it.
+    """Yield a project update and a description for each changed answer.
 
-    What only the vendor may know comes last and together in the customer's view, under one name.
+    In the customer view, vendor-only fields come last, combined under one description.
     """
     for name in Project.model_fields:
         old, new = getattr(before, name), getattr(after, name)

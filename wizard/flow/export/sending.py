@@ -1,4 +1,4 @@
-"""An offer that goes out: its files and the project that records it, both or none."""
+"""Send an offer: write its files and the project that records it, atomically."""
 
 from __future__ import annotations
 
@@ -29,36 +29,36 @@ def send_order(
     instead_of: str | None = None,
     run: Run = here,
 ) -> tuple[Project, tuple[Path, ...]]:
-    """Write what is ordered of an offer, and the project with the revision that it is now.
+    """Write the requested files of an offer, and the project with its new revision.
 
     Parameters
     ----------
     frozen
-        The project with the new revision, of :func:`wizard.flow.export.revisions.send`.
+        The project including the newly frozen revision.
     offer
         The customer's offer.
     path
-        File of the project.
+        The project file.
     directory
-        Where the files are wanted.
+        Destination folder for the files.
     language, order, progress
         As for :func:`wizard.flow.quoting.order_contents`.
     instead_of
-        The version of the project's file that may be replaced; unset is any.
+        The version of the project file that may be overwritten; None accepts any version.
     run
-        Where the files are made.
+        Runs the rendering of the files.
 
     Returns
     -------
     tuple of Project and tuple of Path
-        The project as it was written, and its new files.
+        The project as saved, and the new files.
 
     Raises
     ------
     FileFault
-        If the branding, the certificate or the partner's own workbook cannot be used.
+        If the branding, the certificate or the partner's workbook template cannot be used.
     SaveFault
-        If anything could not be written, or somebody else has saved the project; then everything is as it was.
+        If writing fails or another user has saved the project in the meantime; nothing is changed.
     """
     contents = run(partial(order_contents, recorded(offer, frozen), language, order, sent=True), progress)
     written, folder = write_sent(frozen, contents, path, directory, instead_of)
@@ -66,7 +66,7 @@ def send_order(
 
 
 def recorded(offer: Offer, frozen: Project) -> Offer:
-    """Return an offer whose project knows that it was sent: who opens the PDF goes on with the next revision."""
+    """Record the revision in the offer's embedded project, so reopening the PDF starts the next revision."""
     sent = customer_project(frozen)
     terms = changed(offer.project.offer, number=sent.offer.number)
     return replace(offer, project=changed(offer.project, offer=terms, revisions=sent.revisions))

@@ -1,4 +1,4 @@
-"""How an offer stands with its customer, and the offers that begin as a copy of it."""
+"""Offer status (draft, sent, accepted, declined, expired), and new drafts copied from an offer."""
 
 from __future__ import annotations
 
@@ -38,30 +38,30 @@ _LONGEST_TITLE: Final = 10_000
 
 
 def revision_state(revision: Revision, on: date) -> State:
-    """Return how a sent revision stands on a day: the customer's answer outlasts its validity."""
+    """Return the state of a sent revision on a date; the customer's decision takes precedence over expiry."""
     return revision.outcome or ("expired" if on > revision.valid_until else "sent")
 
 
 def offer_state(offer: Offer) -> State:
-    """Return how an offer stands on its day."""
+    """Return the state of an offer on its own date."""
     project = offer.project
     return revision_state(project.revisions[-1], offer.date) if was_sent(project, offer) else "draft"
 
 
 def decided(project: Project, label: str, outcome: Outcome | None) -> Project:
-    """Return the project with the customer's answer to a revision; None takes it back."""
+    """Return the project with the customer's decision on a revision; None clears it."""
     revisions = (changed(one, outcome=outcome) if one.label == label else one for one in project.revisions)
     return changed(project, revisions=tuple(revisions))
 
 
 def as_variant(project: Project, language: Language) -> Project:
-    """Return a draft for the same customer, which stands beside the offer under a number of its own."""
+    """Return a draft variant for the same customer, which gets its own offer number."""
     number = project.offer.number
     return _draft(project, (Text("variant of {number}", number=number) if number else Text("variant")).render(language))
 
 
 def as_new(project: Project, language: Language) -> Project:
-    """Return a draft with the same requirements and prices, without its customer and what was agreed with him."""
+    """Return a draft with the same requirements and prices, without customer-specific data and terms."""
     for path in _OF_ONE_CUSTOMER:
         project = answered(project, path, None)
     nobody = Customer(language=project.customer.language, country=project.customer.country)

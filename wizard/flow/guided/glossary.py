@@ -1,4 +1,4 @@
-"""The terms that the program uses, each in one or two plain sentences; the words are those of ``glossary.toml``."""
+"""Glossary of technical terms, loaded from ``glossary.toml``; each is defined in one or two sentences."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from wizard.persistence.languages import LANGUAGES
 
 @dataclass(frozen=True, slots=True)
 class Term:
-    """A term by language, what it means, and the English words by which a sentence is known to use it."""
+    """A term and its definition per language, with a pattern that detects it in English text."""
 
     id: str
     names: dict[str, str]
@@ -23,17 +23,17 @@ class Term:
     words: re.Pattern[str]
 
     def name(self, language: Language) -> str:
-        """Return the term as the reader's language says it."""
+        """Return the term in the given language."""
         return self.names.get(language.code, self.names["en"])
 
     def text(self, language: Language) -> str:
-        """Return what it means."""
+        """Return the definition in the given language."""
         return self.texts.get(language.code, self.texts["en"])
 
 
 @cache
 def glossary() -> tuple[Term, ...]:
-    """Return all terms, in the order of their English names."""
+    """Return all terms, sorted by English name."""
     data = tomllib.loads((folder(Assets.RESOURCES) / "guide" / "glossary.toml").read_text(encoding="utf-8"))
     terms = [
         Term(
@@ -48,20 +48,20 @@ def glossary() -> tuple[Term, ...]:
 
 
 def _pattern(word: str) -> str:
-    """Return how a word is found: an abbreviation as it is written, because “has” is no plural of “HA”."""
+    """Return the regex for a word; abbreviations are case-sensitive so that “has” does not match “HA”."""
     return re.escape(word) if word.isupper() else f"(?i:{re.escape(word)})"
 
 
 @cache
 def terms_in(*templates: str) -> tuple[Term, ...]:
-    """Return the terms that English sentences use, in the order in which they stand there."""
+    """Return the terms used in English templates, in order of first occurrence."""
     text = " ".join(templates)
     found = [(match.start(), term) for term in glossary() if (match := term.words.search(text)) is not None]
     return tuple(term for _, term in sorted(found, key=lambda pair: pair[0]))
 
 
 def terms_of(*texts: Text | None) -> tuple[Term, ...]:
-    """Return the terms that sentences use, those within their values as well."""
+    """Return the terms used in texts, including nested texts."""
     return terms_in(*(template for text in texts if text is not None for template in _templates(text)))
 
 

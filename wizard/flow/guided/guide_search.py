@@ -1,4 +1,4 @@
-"""Searches in the user guide: each heading begins a place of its own, which links reach too."""
+"""User guide search. Each heading starts a section that can be found and linked to."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ _NO_ANCHOR: Final = re.compile(r"[^\w\s-]")
 
 @dataclass(frozen=True, slots=True)
 class Place:
-    """A heading of a page, with the words below it."""
+    """A heading of a guide page and the text below it."""
 
     page: str
     heading: str
@@ -23,12 +23,12 @@ class Place:
 
     @property
     def anchor(self) -> str:
-        """What a link to this heading ends with."""
+        """The URL fragment that links to this heading."""
         return anchor(self.heading)
 
 
 def anchor(heading: str) -> str:
-    """Return what a link to a heading ends with, as it is usual for Markdown.
+    """Return the URL fragment for a heading, following the Markdown convention.
 
     >>> anchor("Give a discount")
     'give-a-discount'
@@ -37,14 +37,14 @@ def anchor(heading: str) -> str:
 
 
 def places(page: str, markdown: str) -> Iterator[Place]:
-    """Yield the headings of a page with the words below them."""
+    """Yield the sections of a Markdown page."""
     _, *parts = _HEADING.split(markdown)
     for heading, text in zip(parts[::2], parts[1::2], strict=True):
         yield Place(page, heading, _MARKS.sub("", _PICTURE.sub("", text)))
 
 
 def search(among: Iterable[Place], words: str) -> tuple[Place, ...]:
-    """Return the places that have all words, those first that have them in their headings."""
+    """Return the sections that contain all query words, heading matches first."""
     wanted = words.casefold().split()
     found = [
         (sum(word not in place.heading.casefold() for word in wanted), place)

@@ -1,4 +1,4 @@
-"""What is said once, when a step is first seen."""
+"""Hints shown the first time a step is visited."""
 
 from __future__ import annotations
 
@@ -33,10 +33,10 @@ HINTS: Final[Mapping[str, Text]] = {
 
 
 def unseen(seen: str | None, step: str) -> bool:
-    """Whether a step's hint was not read yet; ``seen`` is what was remembered."""
+    """Return whether a step's hint is still unread; ``seen`` is the stored setting."""
     return step not in (seen or "").split(",") and seen != "all"
 
 
 def with_seen(seen: str | None, step: str) -> str:
-    """Return what to remember when a hint was read."""
+    """Return the new value of the stored setting after a step's hint has been read."""
     return ",".join([*filter(None, (seen or "").split(",")), step])

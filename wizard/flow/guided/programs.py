@@ -1,4 +1,4 @@
-"""The programs that a lay person knows to run, as guests of the project: what each needs, in three sizes."""
+"""Map the applications a non-expert selects to guest groups; each application comes in three sizes."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from wizard.persistence.languages import LANGUAGES, language
 
 
 def program_names(program: Program) -> tuple[str, ...]:
-    """Return what the row of a program may be called: its name in every language."""
+    """Return an application's name in every language; its guest group may use any of them."""
     return tuple(program.text.render(language(code)) for code in LANGUAGES)
 
 
@@ -20,13 +20,13 @@ _NAMED = Remembered[tuple[GuestGroup, ...], dict[str, GuestGroup]](maxsize=1)
 
 
 def program_size(project: Project, program: Program) -> str | None:
-    """Return the size in which a program runs, ``own`` for figures of the expert pages, None where it does not run."""
+    """Return an application's size, ``own`` if it was customised on the expert pages, or None if it is absent."""
     groups = project.workload.groups
     named = _NAMED.answer(groups, lambda: {one.name: one for one in reversed(groups)})
     group = next((named[name] for name in program_names(program) if name in named), None)
     if group is None:
         return None
-    # Files made before GB of guests meant GiB hold the decimal size; older ones do not say what the data need.
+    # Files from before guest GB meant GiB hold decimal sizes; still older files lack the storage requirement.
     for size in SIZES:
         decimal = GuestGroup.model_validate({"name": group.name, **program.sizes[size][1]})
         known = (program_group(program, size, group.name), decimal)
@@ -36,14 +36,14 @@ def program_size(project: Project, program: Program) -> str | None:
 
 
 def program_group(program: Program, size: str, name: str) -> GuestGroup:
-    """Return the guests of a program; their sizes are written as people say them."""
+    """Return the guest group for an application, reading GB and TB as binary units."""
     values = program.sizes[size][1]
     (memory,), (disk,) = (sizes(values[field], binary=True) for field in ("memory", "disk"))
     return GuestGroup.model_validate({"name": name, **values, "memory": memory, "disk": disk})
 
 
 def with_program(project: Project, program: Program, size: str | None, words: Language) -> Project:
-    """Return the project with a program in another size, or without it; all other rows stay as they are."""
+    """Return the project with an application resized, or removed if ``size`` is None; other groups are kept."""
     groups, names, name = project.workload.groups, program_names(program), program.text.render(words)
     row = next((number for number, one in enumerate(groups) if one.name in names), len(groups))
     fresh = (program_group(program, size, name),) if size is not None else ()
@@ -53,7 +53,7 @@ def with_program(project: Project, program: Program, size: str | None, words: La
 
 
 def with_usual_programs(project: Project, words: Language) -> Project:
-    """Return the project with the programs that are usual there, and a note that nobody knew which ones run."""
+    """Add the applications typical of the organisation, and mark the workload as unknown."""
     usual = _usual_programs(project)
     there = {one.name for one in project.workload.groups}
     groups = [program_group(one, "medium", one.text.render(words)) for one in usual]
@@ -64,7 +64,7 @@ def with_usual_programs(project: Project, words: Language) -> Project:
 
 
 def assumed_programs(project: Project) -> set[str]:
-    """Return the names of the rows that are still as :func:`with_usual_programs` makes them."""
+    """Return the names of the default applications whose guest groups are still unmodified."""
     unchanged = (program for program in _usual_programs(project) if program_size(project, program) == "medium")
     return {name for program in unchanged for name in program_names(program)}
 

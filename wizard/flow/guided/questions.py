@@ -1,8 +1,8 @@
-"""The self-assessment: everyday questions over the project, read from ``resources/questions.toml``.
+"""Self-assessment questions in plain language, loaded from ``resources/questions.toml``.
 
-An answer writes fields of the project, so that the expert pages show it at once; nothing is kept twice. What the
-customer does not know stays as open as what he was not asked, so that the sizing assumes the same for both;
-``Project.unknown`` names the field until somebody answers it.
+Answers are written directly to project fields, so the expert pages show them at once and nothing is stored twice. "I
+don't know" leaves a field unset, like an unanswered question, so sizing uses the same default for both.
+``Project.unknown`` lists the field until it is answered.
 """
 
 from __future__ import annotations
@@ -24,27 +24,27 @@ from wizard.model.text import ENGLISH, Language, Text
 _UNSET = ""
 _SURVEY = "survey."
 _BETWEEN = ","
-"""Between the ids of several answers in the survey of a project."""
+"""Separates the option ids of a multiple-choice answer in the project's survey."""
 SIZES = ("small", "medium", "large")
-"""In which a program may run."""
+"""The sizes an application can have."""
 
 
 @dataclass(frozen=True, slots=True)
 class Option:
-    """One answer: its words, and what it writes into the project, by path."""
+    """A possible answer: its label, and the values it writes to the project, by field path."""
 
     id: str
     text: Text
     set: Mapping[str, Any] = field(default_factory=dict)
     hidden: bool = False
-    """Whether it is only assumed, and no answer of its own."""
+    """Whether the option is only used as an assumption and cannot be selected."""
     alone: bool = False
-    """Whether no other can be true beside it."""
+    """Whether selecting it excludes all other options."""
 
 
 @dataclass(frozen=True, slots=True)
 class Question:
-    """A question, why it is asked, its answers, and the one that is assumed where the customer does not know."""
+    """A question with its rationale, its options, and the option assumed for "I don't know"."""
 
     id: str
     step: StepId
@@ -54,18 +54,18 @@ class Question:
     unknown: str
     needs: str | None = None
     several: bool = False
-    """Whether more than one answer may be true; kept in the survey only."""
+    """Whether several options may be selected; such answers are stored only in the survey."""
     wish: bool = False
-    """Whether one could ask for less, and not only say how things are."""
+    """Whether it is a requirement that could be relaxed, rather than a fact."""
 
     @property
     def key(self) -> str:
-        """The field that stands for the question: the first that its answers write, or its place in the survey."""
+        """The question's field path: the first one its options write, or else its entry in the survey."""
         return next((path for path in self.options[0].set if not path.endswith("?")), f"{_SURVEY}{self.id}")
 
     @property
     def answers(self) -> tuple[Option, ...]:
-        """The options to choose from."""
+        """The selectable options."""
         return tuple(option for option in self.options if not option.hidden)
 
     @property
@@ -74,39 +74,38 @@ class Question:
         return self.option(self.unknown)
 
     def option(self, name: str) -> Option:
-        """Return an option by its id."""
         return next(option for option in self.options if option.id == name)
 
 
 @dataclass(frozen=True, slots=True)
 class Program:
-    """Something that a lay person knows to run, in three sizes."""
+    """An application that a non-expert would recognise, in three sizes."""
 
     id: str
     text: Text
     assumed: bool
-    """Whether it runs nearly everywhere."""
+    """Whether nearly every organisation runs it."""
     usual_for: tuple[str, ...]
-    """Kinds of organisation where it is usual besides, by the answer to the question for them."""
+    """Organisation types that typically run it, as option ids of the organisation question."""
     sizes: Mapping[str, tuple[Text, Mapping[str, Any]]]
 
 
 @dataclass(frozen=True, slots=True)
 class Survey:
-    """Everything that is asked in everyday words."""
+    """All plain-language questions, the applications, and the defaults for workload totals."""
 
     questions: tuple[Question, ...]
     programs: tuple[Program, ...]
     totals: Mapping[str, Any]
 
     def of(self, step: StepId) -> tuple[Question, ...]:
-        """Return the questions of a step."""
+        """Return the questions of a wizard step."""
         return tuple(question for question in self.questions if question.step is step)
 
 
 @cache
 def survey() -> Survey:
-    """Return the questions, read once."""
+    """Load the questionnaire; the result is cached."""
     data = tomllib.loads((folder(Assets.RESOURCES) / "questions.toml").read_text(encoding="utf-8"))
     questions = tuple(
         Question(
@@ -148,7 +147,7 @@ def _without_text(entry: Mapping[str, Any]) -> dict[str, Any]:
 
 
 def is_asked(question: Question, project: Project) -> bool:
-    """Whether a question makes sense: some follow from the answer to another."""
+    """Return whether a question applies; some depend on the answer to another question."""
     if question.needs is None:
         return True
     if question.needs.startswith(_SURVEY):
@@ -161,14 +160,14 @@ def is_asked(question: Question, project: Project) -> bool:
 
 
 def is_unknown(question: Question, project: Project) -> bool:
-    """Whether the customer said "I don't know"."""
+    """Return whether the customer answered "I don't know"."""
     return question.key in project.unknown
 
 
 def chosen(question: Question, project: Project) -> Option | None:
-    """Return the option that the project agrees with; None where it says something else, or nothing yet.
+    """Return the option that matches the project, or None if it is unanswered or has a custom value.
 
-    What the customer does not know is the option that is assumed; a file may still hold that of an earlier day.
+    For "I don't know" this is the assumed option; an older file may still hold an earlier assumption.
     """
     if not is_asked(question, project):
         return None
@@ -182,13 +181,13 @@ def chosen(question: Question, project: Project) -> Option | None:
 
 
 def chosen_all(question: Question, project: Project) -> tuple[Option, ...]:
-    """Return every option of a question that is kept in the survey, as many as the customer named."""
+    """Return all selected options of a question that is stored in the survey."""
     names = project.survey.get(question.id, "").split(_BETWEEN)
     return tuple(option for option in question.options if option.id in names)
 
 
 def own_answer(question: Question, project: Project) -> bool:
-    """Whether the expert pages hold an answer that none of the options is."""
+    """Return whether the expert pages hold a value that matches none of the options."""
     if question.key.startswith(_SURVEY) or not is_asked(question, project):
         return False
     if chosen(question, project) is not None:
@@ -197,7 +196,7 @@ def own_answer(question: Question, project: Project) -> bool:
 
 
 def is_passed_over(question: Question, project: Project) -> bool:
-    """Whether nothing at all was said to a question, not even "I don't know"."""
+    """Return whether an applicable question has no answer at all, not even "I don't know"."""
     if not is_asked(question, project) or is_unknown(question, project):
         return False
     return chosen(question, project) is None and not own_answer(question, project)
@@ -221,7 +220,7 @@ def reply(
 
 
 def with_answer(project: Project, question: Question, option: Option, *, true: bool) -> Project:
-    """Return the project with one answer of several added or taken away; without any, nothing is answered."""
+    """Select or deselect one multiple-choice option; an empty selection leaves the question unanswered."""
     kept = () if is_unknown(question, project) else chosen_all(question, project)
     if true:
         kept = (option,) if option.alone else (*(one for one in kept if not one.alone), option)
@@ -234,7 +233,7 @@ def with_answer(project: Project, question: Question, option: Option, *, true: b
 
 
 def _rows(value: list[dict[str, Any]], words: Language) -> tuple[dict[str, Any], ...]:
-    """Return rows to add, with their names in the reader's language."""
+    """Return the rows to add, with their names translated."""
 
     def said(key: str, entry: Any) -> Any:
         if key == "name":
@@ -251,7 +250,7 @@ def _paths(option: Option) -> list[str]:
 def _agrees(option: Option, project: Project) -> bool:
     for path in _paths(option):
         value = option.set[path]
-        # A file leaves away what is as usual: whether it was said there is no longer known, but it still agrees.
+        # Files omit default values, so a field may match even though it is not explicitly set.
         held = answer(project, path)
         if value == _UNSET:
             if held not in (None, 0):
@@ -261,29 +260,29 @@ def _agrees(option: Option, project: Project) -> bool:
     return True
 
 
-# --- what is still open -----------------------------------------------------------------------------------------------
+# --- open questions -----------------------------------------------------------------------------------------------
 
 
 def open_questions(project: Project) -> list[tuple[Question, Option]]:
-    """Return the questions that were answered with "I don't know", and what is assumed for each."""
-    if not project.unknown:  # the usual case, asked for with every letter that is typed
+    """Return the questions answered with "I don't know", each with its assumed option."""
+    if not project.unknown:  # the common case; called on every keystroke
         return []
     unknown = (one for one in survey().questions if is_unknown(one, project) and is_asked(one, project))
     return [(one, chosen(one, project) or one.assumed) for one in unknown]
 
 
 def passed_over(project: Project) -> list[Question]:
-    """Return the questions to which nothing was said; what is usual is assumed for them too."""
+    """Return the unanswered questions; defaults are assumed for these too."""
     return [one for one in survey().questions if is_passed_over(one, project)]
 
 
 def is_begun(project: Project, step: StepId) -> bool:
-    """Whether something was said to a question of a step; an answer may write a field of another step as well."""
+    """Return whether any question of a step is answered; an answer may also write another step's fields."""
     return any(is_asked(one, project) and not is_passed_over(one, project) for one in survey().of(step))
 
 
 def open_problems(project: Project, step: StepId) -> list[Problem]:
-    """Return the open questions of a step as problems that stop nothing."""
+    """Return a step's open questions as non-blocking problems."""
     found = [
         Problem(one.key, Text("Open: {question} Assumed: {option}", question=one.text, option=option.text))
         for one, option in open_questions(project)
@@ -295,7 +294,7 @@ def open_problems(project: Project, step: StepId) -> list[Problem]:
 
 
 def said(project: Project) -> list[tuple[Text, Text]]:
-    """Return what the customer said beside the sizing, for the partner to read."""
+    """Return the question and answer texts that do not affect sizing, for the partner to read."""
     found = []
     for one in survey().questions:
         answers = chosen_all(one, project) if one.key.startswith(_SURVEY) else ()

@@ -1,4 +1,4 @@
-"""What the answers of a self-assessment lead to, and which of them cost too much."""
+"""Running price estimate for the self-assessment, and concessions that bring it within budget."""
 
 from __future__ import annotations
 
@@ -17,9 +17,9 @@ from wizard.model.text import Text
 
 
 def so_far(assessment: Assessment | None, before: Assessment | None = None) -> Text | None:
-    """Say in one line what is suggested and roughly what it costs; nothing as long as nothing can be suggested.
+    """Summarise the current recommendation and its price range in one line; None if there is none.
 
-    ``before`` is what stood there until the last answer: whether it costs more or less now is said too.
+    ``before`` is the assessment before the last answer, used to report whether the price rose or fell.
     """
     design, old = offered(assessment), offered(before)
     if design is None:
@@ -47,7 +47,7 @@ def so_far(assessment: Assessment | None, before: Assessment | None = None) -> T
 
 @dataclass(frozen=True, slots=True)
 class Concession:
-    """Another answer to one question, and between which amounts the price lies with it."""
+    """An alternative answer to one question, and the resulting price range."""
 
     question: Question
     option: Option
@@ -57,9 +57,9 @@ class Concession:
 
 @dataclass(frozen=True, slots=True)
 class Concessions:
-    """What helps where the limit is not enough: one of these answers, else all of them together.
+    """Ways to meet the budget: any one of the concessions, or all of them if ``together`` is set.
 
-    ``least`` is said where not even that is enough: between which amounts the price lies with all of them.
+    ``lowest_band`` is set if even that is not enough. It is the price range with all concessions applied.
     """
 
     concessions: tuple[Concession, ...]
@@ -68,7 +68,7 @@ class Concessions:
 
 
 def is_short(assessment: Assessment | None) -> bool:
-    """Whether what is suggested costs more than was named as the limit."""
+    """Return whether the recommendation costs more than the budget."""
     if assessment is not None and assessment.extension is not None:
         return beyond_budget(assessment) is not None
     best = None if assessment is None else assessment.best
@@ -76,14 +76,14 @@ def is_short(assessment: Assessment | None) -> bool:
 
 
 def concessions_within(project: Project, size: Callable[[Project], Assessment]) -> Concessions:
-    """Return what one could do without to stay within the budget.
+    """Return the requirements that could be relaxed to stay within budget.
 
-    For each wish the answer that gives up least; where none is enough by itself, two, three or more of the answers that
-    save most.
+    For each negotiable question, propose the answer that concedes least. If no single answer is enough, combine those
+    that save most.
     """
     tried = [_tried(one, project, size) for one in survey().questions if one.wish and is_asked(one, project)]
     enough = ([one for one in trials if one.enough] for trials in tried)
-    # What costs most among what suffices is closest to what was wished.
+    # The most expensive affordable answer is closest to the original requirement.
     single = tuple(max(found, key=_total).concession for found in enough if found)
     if single:
         return Concessions(single)
@@ -105,7 +105,7 @@ def _total(one: _Trial) -> Decimal:
 
 
 def _tried(question: Question, project: Project, size: Callable[[Project], Assessment]) -> list[_Trial]:
-    """Try every answer to a question; one that leads to no design is left out."""
+    """Price every option of a question, skipping those that yield no design."""
     found = []
     for option in with_checkpoints(question.answers):
         assessment = size(reply(project, question, option))
@@ -118,14 +118,14 @@ def _tried(question: Question, project: Project, size: Callable[[Project], Asses
 
 
 def _together(project: Project, saving: list[_Trial], size: Callable[[Project], Assessment]) -> Concessions:
-    """Give up one wish after the other, what saves most first, until the limit is enough."""
+    """Apply concessions one at a time, largest saving first, until the budget is met."""
     least, taken = None, []
     for one in with_checkpoints(saving):
         eased = reply(project, one.concession.question, one.concession.option)
         assessment = size(eased)
         design = offered(assessment)
         if design is None or (least is not None and design.price.total_net >= least):
-            # Beside the others it saves nothing.
+            # No further saving in combination with the earlier concessions.
             continue
         project, least = eased, design.price.total_net
         taken.append(one.concession)

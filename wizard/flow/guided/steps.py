@@ -1,4 +1,4 @@
-"""The nine steps of the wizard as data, without a window: title, summary, open questions, and what each edits."""
+"""The nine wizard steps as UI-independent data: title, summary, problems and the project fields edited."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ _Model = TypeVar("_Model", bound=BaseModel)
 
 
 class StepId(StrEnum):
-    """The steps, in their order."""
+    """The wizard steps, in order."""
 
     CUSTOMER = "customer"
     WORKLOAD = "workload"
@@ -36,13 +36,13 @@ class StepId(StrEnum):
 
 @dataclass(frozen=True, slots=True)
 class Problem:
-    """What a step lacks: the field by its path, and a sentence that names it. Only a blocking one stops the sizing."""
+    """A missing or doubtful input: its field path and a message. Only blocking problems prevent sizing."""
 
     field: str
     text: Text
     blocking: bool = False
     plain: Text | None = None
-    """The same in everyday words, where the sentence has a term."""
+    """The message in plain language, if ``text`` uses a technical term."""
 
 
 Summary = Callable[[Project, "Assessment | None"], Text | None]
@@ -51,22 +51,22 @@ Judge = Callable[[Project, "Assessment | None"], list[Problem]]
 
 @dataclass(frozen=True, slots=True)
 class Step:
-    """One step: ``parts`` are the parts of the project that it edits."""
+    """One wizard step; ``sections`` are the top-level project fields it edits."""
 
     id: StepId
     title: Text
     plain: Text
-    """The title in everyday words."""
+    """The title in plain language."""
     parts: tuple[str, ...]
     subtitle: Summary
     problems: Judge
 
 
-# --- a new project, and the sums of one ------------------------------------------------------------------------------
+# --- new project and workload totals ------------------------------------------------------------------------------
 
 
 def new_project(language: str = "en") -> Project:
-    """Return a project without any answer; only the language of its offer is known."""
+    """Return an empty project with only the offer language set."""
     customer = {"language": language} if language != "en" else {}
     return Project.model_validate(
         {"format": "rackwright-project/1", "customer": customer, "workload": Workload(groups=())}
@@ -77,7 +77,7 @@ _TOTALS = Remembered[tuple[GuestGroup, ...], dict[str, int | None]](maxsize=2)
 
 
 def workload_totals(project: Project) -> Mapping[str, int | None]:
-    """Return the sums over all groups; IOPS are unknown as long as no group names them."""
+    """Return the totals over all guest groups; IOPS is None unless a group specifies it."""
     groups = project.workload.groups
     return _TOTALS.answer(groups, lambda: _totals(groups))
 
@@ -85,7 +85,7 @@ def workload_totals(project: Project) -> Mapping[str, int | None]:
 def _totals(groups: Iterable[GuestGroup]) -> dict[str, int | None]:
     guests = vcpus = memory = disk = iops = 0
     stated = False
-    # One pass, over ten thousand rows too.
+    # A single pass, since there may be ten thousand rows.
     for group in groups:
         count = group.count
         guests += count
@@ -165,7 +165,7 @@ def _recommendation(project: Project, assessment: Assessment | None) -> Text | N
 
 
 def _its_total(project: Project, assessment: Assessment | None) -> Text | None:
-    return None  # that of the whole offer, which the window makes
+    return None  # the window shows the total of the full offer here
 
 
 # --- problems -------------------------------------------------------------------------------------------------------
@@ -220,7 +220,7 @@ def _availability_problems(project: Project, assessment: Assessment | None) -> l
 
 def _storage_problems(project: Project, assessment: Assessment | None) -> list[Problem]:
     if project.existing.keep_nodes:
-        return []  # the verdict says what depends on an answer
+        return []  # the verdict reports which missing answers matter
     found = []
     if project.existing.switch_gbps is None:
         text = Text("Switch speed: unknown")
@@ -321,6 +321,6 @@ STEPS: tuple[Step, ...] = (
 
 
 def step_of(path: str) -> StepId:
-    """Return the step that edits the field at ``path``; what belongs to none belongs to the first."""
+    """Return the step that edits the field at ``path``, or the first step if none does."""
     part = path.split(".")[0].split(":")[0].split("[")[0].strip()
     return next((step.id for step in STEPS if part in step.parts), StepId.CUSTOMER)

@@ -1,4 +1,4 @@
-"""The table of names and addresses: what is proposed, what was changed, and what does not fit together."""
+"""The table of names and addresses: proposed values, user overrides and conflicts."""
 
 from __future__ import annotations
 
@@ -29,11 +29,12 @@ _RANGES: Final[Mapping[Kind, tuple[int, int]]] = {"vlan": (1, 4094), "mtu": (128
 _LABEL: Final = r"[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
 _DOMAIN: Final = rf"(?=.{{1,200}}$){_LABEL}(\.{_LABEL})*"
 _WINDOWS_DEVICES: Final = re.compile(r"con|prn|aux|nul|(com|lpt)\d")
-"""Names become folders and files, and Windows reserves these (Microsoft, "Naming Files, Paths, and Namespaces")."""
+"""Names are used for files and folders, and Windows reserves these (Microsoft, "Naming Files, Paths, and Namespaces").
+"""
 _LETTERS: Final = Text("3 to {most} lower-case letters, digits or hyphens, starting with a letter")
 _LIKE: Final = Text("a value such as {example}")
 _SHAPES: Final[Mapping[Kind, tuple[str, Text]]] = {
-    # Corosync takes 15 letters for the name of a cluster.
+    # Corosync limits cluster names to 15 characters.
     "word": (r"[a-z][a-z0-9-]{1,13}[a-z0-9]", _LETTERS.filled(most=15)),
     "name": (r"[a-z][a-z0-9-]{1,24}[a-z0-9]", _LETTERS.filled(most=26)),
     "domain": (_DOMAIN, _LIKE.filled(example="lan.example.com")),
@@ -44,13 +45,13 @@ _SHAPES: Final[Mapping[Kind, tuple[str, Text]]] = {
     "address": (r"[\d.]+", _LIKE.filled(example="10.10.0.11")),
 }
 _SLOTS: Final = {"production": 0, "corosync": 1, "storage-b": 3, "management": 4, "backup": 5, "bmc": 6}
-"""A network has the same subnet of its place, whichever others there are."""
+"""Fixed subnet index of each network within its location, regardless of which other networks exist."""
 _DATA: Final = 2
-"""The slot of Ceph, of the replication or of the storage: a design has one of them."""
+"""Subnet index of the Ceph, replication or storage network; a design has only one of them."""
 _PER_PLACE: Final = 8
 _ROOMY: Final = 24
 _FREE: Final = 10
-"""Addresses at both ends of a roomy subnet that are left to routers and switches."""
+"""Addresses reserved for routers and switches at each end of a /24 or larger subnet."""
 _TITLES: Final = {
     **NETWORKS,
     "storage-a": Text("iSCSI path {n}", n=1),
@@ -60,12 +61,12 @@ _zones = cache(available_timezones)
 
 
 def valid(kind: Kind, typed: str) -> str:
-    """Return a value as it is kept.
+    """Validate user input and return it normalised.
 
     Raises
     ------
     InputFault
-        If it is not of its kind.
+        If the value is not valid for ``kind``.
     """
     value = typed.strip() if kind == "zone" else typed.strip().lower()
     if kind in ("word", "name") and _WINDOWS_DEVICES.fullmatch(value):
@@ -86,7 +87,7 @@ def valid(kind: Kind, typed: str) -> str:
 
 def _exists(kind: Kind, value: str) -> bool:
     if kind not in ("prefix", "address"):
-        return kind != "zone" or not _zones() or value in _zones()  # Windows has no list of zones
+        return kind != "zone" or not _zones() or value in _zones()  # Windows has no time zone database
     with suppress(ValueError):
         one = IPv4Network(value).network_address
         return not (one.is_loopback or one.is_multicast or one.is_reserved or one.is_unspecified or one.is_link_local)
@@ -94,7 +95,7 @@ def _exists(kind: Kind, value: str) -> bool:
 
 
 class Entries:
-    """Hands out names, subnets and addresses, and keeps a row for each."""
+    """Allocates names, subnets and addresses, and records a table row for each."""
 
     def __init__(self, changes: Mapping[str, str], places: Mapping[str, Text | None]) -> None:
         self.rows: dict[str, Entry] = {}
@@ -111,7 +112,7 @@ class Entries:
         self._length = max(_ROOMY, self._prefix.prefixlen + bits)
 
     def value(self, key: str, group: Text, label: Text, kind: Kind, proposed: str) -> str:
-        """Return what counts: the change, unless there is none that can be used."""
+        """Register an entry and return its override if there is a valid one, else the proposed value."""
         if key not in self.rows:
             own = key in self._changes
             shown = self._changes.get(key, proposed)
@@ -124,18 +125,18 @@ class Entries:
         return self.values[key]
 
     def name(self, key: str, group: Text, kind: Kind, proposed: str) -> str:
-        """Return a name that nothing else of its kind has."""
+        """Register a name and check that it is unique within its kind."""
         name = self.value(key, group, Text("Name"), kind, proposed)
         self._once(key, kind)
         return name
 
     def at(self, place: str, title: Text) -> Text:
-        """Return a title with its place, where there are several."""
+        """Return the title, prefixed with its location if there are several."""
         where = self._places[place]
         return title if where is None else joined((where, title), ": ")
 
     def subnet(self, place: str, network: str, *, switched: bool = True, jumbo: bool = False) -> Subnet:
-        """Return a network of a place; with ``jumbo`` its MTU can be changed."""
+        """Return a location's subnet for a network; with ``jumbo`` its MTU is editable."""
         key = f"{place}{network}"
         if key in self.subnets:
             return self.subnets[key]
@@ -154,11 +155,11 @@ class Entries:
         return self.subnets[key]
 
     def gateway(self, subnet: Subnet) -> str:
-        """Return the router of a subnet."""
+        """Return the gateway address of a subnet."""
         return self._address(f"{subnet.key}.gateway", subnet.title, Text("Gateway"), subnet, 1)
 
     def address(self, owner: str, group: Text, subnet: Subnet, number: int) -> str:
-        """Return an address. Nodes count up from 1, all else down from −1: another node moves nothing."""
+        """Return a host address. Nodes count up from 1, other machines down from −1, so adding a node moves none."""
         roomy = subnet.prefix.prefixlen <= _ROOMY
         last = min(subnet.prefix.num_addresses, 256) - 1
         offset = (_FREE if roomy else 1) + number if number > 0 else last - _FREE * roomy + number
@@ -183,7 +184,7 @@ class Entries:
             self._clash(key, other)
 
     def _clash(self, key: str, other: str) -> None:
-        """Say it at the row that somebody has changed."""
+        """Report a collision on the row that the user overrode."""
         mine, theirs = sorted((self.rows[key], self.rows[other]), key=lambda row: not row.own)
         said = Text(
             "{value} conflicts with {group}, {label}",

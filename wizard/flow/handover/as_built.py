@@ -1,4 +1,4 @@
-"""As built against as sold: the files of a finished cluster are read, compared, and become a protocol to sign."""
+"""Compare a finished cluster's files with the sold design and produce an acceptance report to sign."""
 
 from __future__ import annotations
 
@@ -32,14 +32,14 @@ def compare(
     on: date,
     site: str | None = None,
 ) -> Protocol:
-    """Compare the files or folders of one cluster with what was sold; of a fleet, with that of ``site``.
+    """Compare one cluster's files or folders with the sold design; for a fleet, with the design of ``site``.
 
     Raises
     ------
     FileFault
-        If a file cannot be read, or is none of a cluster.
+        If a file cannot be read or does not describe a cluster.
     InputFault
-        If nothing was sold that it could be compared with.
+        If there is no sold design to compare with.
     """
     files = list(dict.fromkeys(file for path in paths for file in _files(path)))
     cluster, notes = _read(files)
@@ -70,7 +70,7 @@ def compare(
 
 
 def write_protocol(protocol: Protocol, directory: Path, language: Language, brand: Brand | None = None) -> Path:
-    """Write the protocol as a PDF, in the own branding unless another is given; a changed one is kept beside it.
+    """Write the acceptance report as a PDF, by default in the user's branding. An edited earlier copy is kept.
 
     Raises
     ------
@@ -103,7 +103,7 @@ def _files(path: Path) -> list[Path]:
 
 
 def _read(files: Sequence[Path]) -> tuple[Cluster, list[Text]]:
-    """Return what the files say. Two of one kind are two moments, which are not added up: the later one counts."""
+    """Merge the files into one cluster. Two files of one kind are separate snapshots; the later one wins."""
     cluster = Cluster()
     notes: list[Text] = []
     told: dict[str, str] = {}

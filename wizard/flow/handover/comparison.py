@@ -1,4 +1,4 @@
-"""The points in which the files of a cluster are compared with a design. What they do not state never agrees."""
+"""Compare a cluster's files with a design, point by point. Missing data never counts as a match."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ _NONE = Text("none found")
 
 @dataclass(frozen=True, slots=True)
 class _Sold:
-    """One node; ``databases`` are the bytes of flash that Ceph adds to the size of its OSDs."""
+    """One sold node; ``db_bytes`` is the flash capacity that Ceph adds to the size of its OSDs."""
 
     cpu: str
     sockets: int | None
@@ -35,7 +35,7 @@ class _Sold:
 
 
 def points(sized: Design | Extension, level: str | None, cluster: Cluster, rules: Rulebook) -> tuple[Point, ...]:
-    """Return all points, differences first; nodes of which the same is said share one."""
+    """Return all comparison points, differences first; nodes with identical results share a point."""
     nodes = _nodes(sized)
     found = [_count(nodes, cluster)]
     for one, node in _paired(nodes, cluster):
@@ -46,7 +46,7 @@ def points(sized: Design | Extension, level: str | None, cluster: Cluster, rules
     if any(one.osds for one in nodes):
         found += _ceph(nodes, cluster, rules)
         found += _ceph_design(sized, cluster) if isinstance(sized, Design) else ()
-    # By their words: equal nodes differ by some KiB, which nobody reads.
+    # Group by displayed text, because identical nodes differ by a few KiB.
     alike: dict[tuple[str, str], list[Point]] = {}
     for point in found:
         alike.setdefault((str(replace(point, nodes=()).said), point.result), []).append(point)
@@ -56,7 +56,7 @@ def points(sized: Design | Extension, level: str | None, cluster: Cluster, rules
 
 
 def whose(status: Status, cluster: Cluster) -> str | None:
-    """Return the node of a status: the only one, or the one that its file is named after."""
+    """Return the node a status file belongs to: the only node, or the one the file is named after."""
     names = [one.name for one in cluster.nodes]
     return names[0] if len(names) == len(cluster.statuses) == 1 else named_in(status.file, names)
 
@@ -65,7 +65,7 @@ def _nodes(sized: Design | Extension) -> list[_Sold]:
     if isinstance(sized, Extension):
         ceph = "ceph" in (sized.topology or "")
         return [_kept(one, ceph=ceph) for one in (*sized.kept, *sized.added) for _ in range(one.count)]
-    # A tie-breaker far away votes as a QDevice, and is in no list of nodes.
+    # A remote tie-breaker votes as a QDevice and does not appear in the node list.
     members = ("compute",) if sized.quorum.qdevice else ("compute", "tie-breaker")
     return [_new(one) for one in sized.nodes if one.role in members for _ in range(one.count)]
 
@@ -82,7 +82,7 @@ def _new(nodes: NodeSet) -> _Sold:
 
 
 def _paired(nodes: Sequence[_Sold], cluster: Cluster) -> list[tuple[_Sold, Node]]:
-    """Pair the nodes that are most alike first: an offer names none."""
+    """Pair sold with built nodes, closest match first, since an offer has no node names."""
     built = cluster.nodes or tuple(Node(name, None, None, "") for name in {one.host for one in cluster.osds})
     osds, left = Counter(one.host for one in cluster.osds), Counter(nodes)
 
@@ -148,7 +148,7 @@ def _processor(one: _Sold, node: Node, cluster: Cluster) -> Point:
 
     seen = None
     if has := next((each.server for each in cluster.statuses[::-1] if whose(each, cluster) == node.name), None):
-        # Makers' words differ from list to list; the number of the model does not.
+        # Vendor wording varies between sources; the model number does not.
         model = re.search(r"\w*\d{3}\w*", one.cpu.casefold())
         same = model is None or model[0] in re.findall(r"\w+", (has.cpu or "").casefold())
         seen = said(has), same and has.cores == one.cores and one.sockets in (None, has.sockets)
@@ -168,13 +168,13 @@ def _drives(sizes: Iterable[int]) -> Text:
 
 
 def _store(storage: Storage, nodes: int, node: Node, cluster: Cluster) -> Point:
-    """Ask of a node that it sees room for what is promised: all of shared storage, or its share of local pools."""
+    """Check that a node sees the promised capacity: all shared storage, or its share of the local pools."""
     plugin = "rbd" if storage.kind.startswith("ceph") else _PLUGINS.get(storage.kind)
     local = storage.kind in _PLUGINS
     wanted = storage.usable_bytes * storage.copies // nodes if local else storage.usable_bytes
     stores = sorted((one for one in cluster.stores if one.node == node.name and one.size), key=lambda one: -one.size)
     fitting = [one for one in stores if (one.plugin == plugin if plugin else one.shared)]
-    # Entries on one pool, or on one volume, have the same free space; volume groups are each their own.
+    # Entries on the same pool or volume report the same free space; volume groups are always distinct.
     fitting = list({one.name if "lvm" in one.plugin else one.size - one.used: one for one in fitting}.values())
     fitting = fitting[: len(storage.pools) or 1] if plugin else fitting
     words = [

@@ -1,4 +1,4 @@
-"""What a cluster is set up for: its pools, where it backs up to, and a number, a node and replicas for each guest."""
+"""Plan a cluster's pools and backup targets, and each guest's ID, node and replicas."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from wizard.model.project import GuestGroup
 
 
 def pools(cluster: Installation) -> Iterator[Pool]:
-    """Yield the pools; among the drives of a node, those for a pool's metadata follow its own."""
+    """Yield the pools. In a node's drive list, a pool's metadata drives follow its data drives."""
     storage = cluster.design.storage
     drives = [one for one in cluster.nodes[0].drives if one.use != "boot"]
     for held in storage.pools or (storage,):
@@ -25,7 +25,7 @@ def pools(cluster: Installation) -> Iterator[Pool]:
 
 
 def targets(cluster: Installation, servers: Sequence[Machine], backup: BackupDesign | None) -> Iterator[Target]:
-    """Yield where a cluster backs up to: the first place, and the second for its own guests if both copy."""
+    """Yield a cluster's backup targets: the first location and, with two-way sync, the second for its guests."""
     if backup is None or not servers:
         return
     first, second = servers[: backup.side_by_side], servers[backup.side_by_side :]
@@ -41,11 +41,11 @@ def targets(cluster: Installation, servers: Sequence[Machine], backup: BackupDes
 
 
 def with_guests(cluster: Installation, whole: Plant, first: int) -> Installation:
-    """Return a cluster with its guests, numbered in the order of the project, placed as in the drill."""
+    """Return the cluster with its guests, numbered in project order and placed as in the failure drill."""
     sites, home = {site.name for site in whole.answers.sites}, whole.answers.headquarters.name
     own = (one for one in whole.groups if cluster.site in (None, one.site if one.site in sites else home))
     groups = dict(enumerate((group for group in own for _ in range(group.count)), first))
-    # The drill knows guests by their names, which need not differ: here each is called by its number.
+    # The drill identifies guests by name, but names need not be unique, so use the IDs as names.
     single = tuple(one.model_copy(update={"name": str(number), "count": 1}) for number, one in groups.items())
     seating = Seating(replace(whole, design=cluster.design, groups=single))
     names, stored, guests = dict(zip(groups, _names(list(groups.values())), strict=True)), Counter[str](), []
@@ -71,7 +71,7 @@ def _names(guests: Sequence[GuestGroup]) -> Iterator[str]:
 
 
 def _takers(node: Machine, cluster: Installation, seating: Seating) -> dict[int, str]:
-    """Return where the guests of a node restart, if that is where their replicas have to be."""
+    """Return the failover node of each guest on ``node`` if ZFS replicas have to be placed there."""
     if cluster.design.storage.kind != "zfs":
         return {}
     lost = frozenset([node.device])

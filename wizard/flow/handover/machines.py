@@ -1,4 +1,4 @@
-"""The machines of a design with their names, and with the ports and addresses that its cabling gives them."""
+"""Name the machines of a design and assign their ports and addresses from its cabling."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ _ROLES: Final = {**ROLES, "manager": Text("{text}", text="Datacenter Manager")}
 
 @dataclass(frozen=True, slots=True)
 class _Seat:
-    """What a machine is known by before it has a name; ``number`` leads to its addresses."""
+    """Identifies a machine before it is named; ``number`` determines its addresses."""
 
     place: str
     device: str
@@ -35,7 +35,7 @@ class _Seat:
 
 
 class Machines:
-    """Names the machines of a design. A place is where one set of subnets holds: a stretch cluster is one."""
+    """Names the machines of a design. A location has one set of subnets; a stretch cluster is one location."""
 
     def __init__(self, design: Design, answers: Answers, changes: Mapping[str, str]) -> None:
         self._design, self._answers = design, answers
@@ -52,7 +52,7 @@ class Machines:
         self.all: list[Machine] = []
 
     def installations(self) -> list[Installation]:
-        """Name all machines, and return the clusters."""
+        """Name all machines and return the clusters."""
         design = self._design
         found = [
             self._installation(one.design, one.site, f"-s{number}") for number, one in enumerate(design.per_site, 1)
@@ -106,7 +106,7 @@ class Machines:
         return _Seat(place, device, role, self._others[place], bought)
 
     def _beside(self, place: str, device: str, role: Role, bought: NodeSet | None, ending: str) -> Machine:
-        """Return a machine that is in one network: that of the backups where there is one for it."""
+        """Add a machine with one network: the backup network for a backup server if there is one, else production."""
         seat = self._seat(place, device, role, bought)
         designs = (self._design, *(one.design for one in self._design.per_site))
         ports = tuple(port for design in designs for port in _ports(device, design))
@@ -145,7 +145,7 @@ class Machines:
         for network in design.networks:
             name = network.name
             mine = tuple(one for one in ports if one.cable.network == name and one.name.startswith("nic"))
-            if name == "ceph" and not mine:  # the monitor of a tie-breaker
+            if name == "ceph" and not mine:  # a tie-breaker's Ceph monitor
                 yield self._leg(seat, self.entries.subnet("", name), ())
             elif name == "storage" and design.storage.layout == "iscsi":
                 yield from self._paths(seat, mine)
@@ -160,7 +160,7 @@ class Machines:
                 yield self._leg(seat, subnet, mine, bond)
 
     def _paths(self, seat: _Seat, ports: tuple[Port, ...]) -> Iterator[Leg]:
-        """Yield the two paths of iSCSI. Over a switch each reaches both controllers, else a port of its own."""
+        """Yield the two iSCSI paths. A switched path reaches both controllers, a direct one its own port."""
         for network, mine in (("storage-a", ports[::2]), ("storage-b", ports[1::2]))[: len(ports)]:
             switched = mine[0].cable.end.device != "array"
             subnet = self.entries.subnet(seat.place, network, switched=switched, jumbo=True)
@@ -172,7 +172,7 @@ class Machines:
 
 
 def _ports(device: str, design: Design) -> tuple[Port, ...]:
-    """Return the ports of a machine that have a cable, numbered by card and port."""
+    """Return a machine's cabled ports, numbered by card and port."""
     ends = [(end, run) for run in design.cabling for end in (run.start, run.end) if end.device == device and end.port]
     numbers: Counter[str] = Counter()
     ports = []

@@ -1,4 +1,4 @@
-"""The hand-over: names and addresses for what was offered, and the files for those who build it."""
+"""Build the handover plan (names and addresses for an offer) and write the installation files."""
 
 from __future__ import annotations
 
@@ -36,12 +36,12 @@ _LOCAL: Final = {
 
 
 def plan_of(offer: Offer, changes: Mapping[str, str], sizer: Sizer) -> Plan:
-    """Return the plan of an offer with a project's changes. What does not fit is said in its entries.
+    """Return the handover plan for an offer with overrides applied; conflicts are reported on its entries.
 
     Raises
     ------
     InputFault
-        If the offer is of an extension.
+        If the offer is for an extension.
     """
     if offer.extension is not None:
         raise InputFault(NO_HANDOVER)
@@ -85,7 +85,7 @@ def _general(entries: Entries, project: Project, gateway: str) -> None:
 
 
 def _in_order(entries: Entries) -> tuple[Entry, ...]:
-    """Return what holds for all, then the networks, then the machines."""
+    """Return the general entries, then the networks, then the machines."""
     groups: dict[str, list[Entry]] = {key: [] for key in ("", *entries.subnets)}
     for key, row in entries.rows.items():
         groups.setdefault(key.rpartition(".")[0], []).append(row)
@@ -93,14 +93,14 @@ def _in_order(entries: Entries) -> tuple[Entry, ...]:
 
 
 def with_value(project: Project, plan: Plan, key: str, typed: str) -> Project:
-    """Return the project with an entry changed; an empty text goes back to what is proposed.
+    """Return the project with one entry overridden; empty text restores the proposed value.
 
-    A value that collides with another is kept, so that two can be swapped: the next plan says it at its entry.
+    A colliding value is accepted so that two values can be swapped; the next plan reports the collision.
 
     Raises
     ------
     InputFault
-        If there is no such entry, or the value is not of its kind.
+        If there is no such entry, or the value is invalid for it.
     """
     entry = next((one for one in plan.entries if one.key == key), None)
     changes = dict(project.handover)
@@ -114,12 +114,12 @@ def with_value(project: Project, plan: Plan, key: str, typed: str) -> Project:
 
 
 def write_handover(plan: Plan, folder: Path, language: Language) -> tuple[Path, ...]:
-    """Write all files or none, and return them, the runbook first. One that somebody has changed is kept.
+    """Write all files or none and return their paths, runbook first. Files edited by the user are kept.
 
     Raises
     ------
     InputFault
-        If names or addresses do not fit together, or the folder holds the hand-over of another offer.
+        If names or addresses conflict, or the folder holds the handover of another offer.
     SaveFault
         If a file cannot be written.
     """
@@ -142,7 +142,7 @@ def write_handover(plan: Plan, folder: Path, language: Language) -> tuple[Path, 
 def _is_same_offer(old_runbook: bytes, new_runbook: bytes, offer: Offer) -> bool:
     """Compare the subtitles of two runbooks: "Offer NUMBER · customer · title".
 
-    A draft's automatic number follows its content, so the number decides only if no customer is named.
+    A draft's automatic number depends on its content, so the number is compared only if no customer is named.
     """
     subtitle = [line for line in new_runbook.splitlines() if line][1]
     identity = subtitle[subtitle.index(" · ".encode() if offer.project.customer.name.strip() else b" ") :]
@@ -150,7 +150,7 @@ def _is_same_offer(old_runbook: bytes, new_runbook: bytes, offer: Offer) -> bool
 
 
 def remarks(plan: Plan, folder: Path) -> Iterator[Text]:
-    """Yield the changes that were not used, and what an earlier plan has left in the folder: it may be filled in."""
+    """Yield a warning for each unused override and each leftover of an earlier plan, which may hold user edits."""
     for key in plan.unused:
         yield Text("this design has no entry “{key}”", key=cleaned(key, 80))
     for kind, present in (("machines", plan.machines), ("clusters", plan.installations)):

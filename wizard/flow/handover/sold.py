@@ -1,6 +1,6 @@
-"""What was sold: the accepted revision, else the last one sent and not declined, else the present design.
+"""Find the sold design: the accepted revision, else the last undeclined one, else the current design.
 
-A revision keeps its answers and positions, but no design. It is sized again, and must lead to the same machines.
+A revision stores its answers and positions but no design. It is sized again and must yield the same machines.
 """
 
 from __future__ import annotations
@@ -24,7 +24,7 @@ _DECIDING = ("platforms", "cpus", "memory", "drives")
 
 @dataclass(frozen=True, slots=True)
 class Sold:
-    """An offer, what it is called, its hardware, and where its positions are not those of its design."""
+    """The sold offer, a description of it, its hardware, and notes where its positions differ from its design."""
 
     offer: Offer
     basis: Text
@@ -33,18 +33,18 @@ class Sold:
 
 
 def sold_revision(project: Project) -> Revision | None:
-    """Return the revision that counts."""
+    """Return the latest accepted revision, else the latest one without an outcome."""
     newest = project.revisions[::-1]
     return next((one for outcome in ("accepted", None) for one in newest if one.outcome == outcome), None)
 
 
 def sold(project: Project, sizer: Sizer, on: date) -> Sold:
-    """Return what was sold.
+    """Return the sold offer.
 
     Raises
     ------
     InputFault
-        If there is no design, or the catalogue does not lead to the nodes of the revision any more.
+        If there is no design, or the catalogue no longer yields the revision's nodes.
     """
     sent = sold_revision(project)
     if sent is None:
@@ -94,7 +94,7 @@ def _again(sent: Revision, sizer: Sizer) -> Offer:
 
 
 def _sizers(sent: Revision, sizer: Sizer) -> Iterator[Sizer]:
-    """Yield the sizer, and then one that knows only the parts that were sold: others may be cheaper by now."""
+    """Yield the sizer, then one limited to the sold parts, since other parts may have become cheaper."""
     yield sizer
     ids = {_part(one.key) for one in sent.positions}
     groups = sizer.catalogue.groups

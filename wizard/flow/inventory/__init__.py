@@ -1,1 +1,1 @@
-"""From imported or pasted inventories to a project’s workload."""
+"""Turn imported or pasted inventories into a project’s workload."""

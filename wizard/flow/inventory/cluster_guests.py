@@ -1,4 +1,4 @@
-"""Corrects the guests of a Proxmox VE cluster by what its storages and nodes state."""
+"""Correct the guests of a Proxmox VE cluster using its storage and node data."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from wizard.model.units import GIB, count
 
 
 def first_disk_bytes(inventory: Inventory) -> int:
-    """Return the size of the first disks, which are the only ones that Proxmox VE lists."""
+    """Return the total size of the guests' first disks, the only ones that Proxmox VE lists."""
     return sum(one.disk_bytes or 0 for one in _guests(inventory))
 
 
@@ -48,7 +48,7 @@ def _guests(inventory: Inventory) -> list[Guest]:
 
 
 def _unlimited_containers(inventory: Inventory) -> Iterator[Guest]:
-    """For a container without a limit, Proxmox VE lists all threads of its node."""
+    """Yield containers without a CPU limit, for which Proxmox VE lists all threads of the node."""
     threads = {node.name: node.threads for node in inventory.cluster.nodes}
     for one in _guests(inventory):
         if one.kind == "container" and one.vcpus and one.vcpus == threads[one.host or ""]:

@@ -1,4 +1,4 @@
-"""What happens to files that are dropped onto the window, by what they seem to be."""
+"""Choose the action for files dropped on the window, based on their detected type."""
 
 from __future__ import annotations
 
@@ -15,21 +15,21 @@ _NAMED = 60
 
 @dataclass(frozen=True, slots=True)
 class Dropped:
-    """What is done with the files, and how that is said before they are let go."""
+    """The action for dragged files, and the message shown before they are dropped."""
 
     action: Action
     title: Text
     text: Text
     fits: bool = True
-    """Whether they seem to be something that can be read."""
+    """Whether the files appear to be readable."""
 
 
 def what_happens(paths: Sequence[Path], *, at_start: bool, guests: int = 0) -> Dropped:
-    """Return what dropping some files does; what nobody knows is read as an inventory, and its faults are said.
+    """Return the action for dropped files; unrecognised files go to the inventory import, which reports errors.
 
-    ``guests`` are those of the project that is open.
+    ``guests`` is the number of guests in the open project.
     """
-    # Slow to import, and few people drag files.
+    # Imported lazily: it is slow to import and drag and drop is rarely used.
     from wizard.importers.formats import understood
     from wizard.importers.sniffing import kind_of
 

@@ -27,7 +27,7 @@ _STEPS: Final = {"vcpus": 1, "memory": MIB, "disk": MIB}
 
 @dataclass(frozen=True, slots=True)
 class Totals:
-    """All that is known where there is no list: sums over all guests. Unknown is None."""
+    """Totals over all guests, used when there is no VM list. None means unknown."""
 
     guests: int | None = None
     vcpus: int | None = None
@@ -36,13 +36,13 @@ class Totals:
 
 
 def guests_assumed(project: Project) -> int | None:
-    """Return how many guests are assumed from the number of people; None where that is not known either."""
+    """Estimate the number of guests from the headcount; None if that is unknown too."""
     people = project.survey.get("people")
     return None if people is None else count(Fraction(int(people), int(survey().totals["people_per_server"])))
 
 
 def _average_group(totals: Totals, listed: Sequence[GuestGroup], name: str) -> GuestGroup | None:
-    """Return VMs of average size that complete the listed ones to the totals, rounded up; None if none are needed."""
+    """Return average VMs (rounded up) that make up the difference to the totals; None if none are needed."""
     if not totals.guests:
         raise InputFault(Text("Enter at least the count."))
     guests = totals.guests - sum(group.count for group in listed)
@@ -78,7 +78,7 @@ def _per_guest(field: str, total: int | None, guests: int) -> int:
 
 
 def totals_group(project: Project) -> GuestGroup | None:
-    """Return the guests that sums gave, under their name in any language."""
+    """Return the guest group created from totals, found by its name in any language."""
     names = {_OF_SUMS.render(language(code)) for code in LANGUAGES}
     return next((group for group in project.workload.groups if group.name in names), None)
 
@@ -112,7 +112,7 @@ def with_totals(project: Project, totals: Totals, words: Language) -> Project:
 
 
 def keep_totals(before: Project, after: Project, words: Language) -> Project:
-    """Return a project whose applications changed with its earlier totals, if they still cover the applications."""
+    """Reapply the earlier totals after the applications changed, if the totals still cover them."""
     try:
         return with_totals(after, totals_of(before), words)
     except InputFault:
@@ -120,7 +120,7 @@ def keep_totals(before: Project, after: Project, words: Language) -> Project:
 
 
 def totals_of(project: Project) -> Totals:
-    """Return the roundest totals that give the project's workload; None where the default per VM applies."""
+    """Return the roundest totals that reproduce the workload; a field is None if the per-VM default applies."""
     average, groups = totals_group(project), project.workload.groups
     if average is None:
         return Totals()

@@ -1,4 +1,4 @@
-"""From foreign files to an inventory, and from an inventory to a project whose workload is the real guest list."""
+"""Import files into an inventory, and build a project whose workload is the inventory's guest list."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ from wizard.model.units import count
 Basis = Literal["disk", "provisioned", "used"]
 
 MOST_GROUPS = 200
-"""With more distinct sizes than this the disks of guests with equal vCPUs and memory are averaged: to be readable."""
+"""Above this many distinct sizes, disks of guests with equal vCPUs and memory are averaged for readability."""
 _NAME_LENGTH = 200
 
 _BASES: dict[Basis, tuple[Basis, ...]] = {
@@ -38,7 +38,7 @@ BASES: Mapping[Basis, Text] = {
 
 @dataclass(frozen=True)
 class Assumed:
-    """What the user answers where the files are silent. Without an answer the median of the known guests is taken."""
+    """User-supplied values for figures missing from the files. None means the median of the known guests."""
 
     vcpus: int | None = None
     memory_bytes: int | None = None
@@ -47,7 +47,7 @@ class Assumed:
 
 @dataclass(frozen=True)
 class Reading:
-    """How an inventory is counted: which figure is the disk of a guest, and whether guests that are off count."""
+    """Options for sizing an inventory: which figure counts as a guest's disk, and whether stopped guests count."""
 
     basis: Basis = "disk"
     include_powered_off: bool = True
@@ -55,7 +55,7 @@ class Reading:
 
 
 class UnstatedProblem(FileFault):
-    """No guest states a figure: ``field`` is the one of :class:`Assumed` that would answer for all."""
+    """No guest has a figure; ``field`` names the :class:`GuestAssumptions` field that would supply it."""
 
     def __init__(self, file: str, reason: Text, field: str) -> None:
         super().__init__(file, [reason])
@@ -64,7 +64,7 @@ class UnstatedProblem(FileFault):
 
 @dataclass(frozen=True)
 class Draft:
-    """A project made from an inventory, and what was decided on the way."""
+    """A project built from an inventory, with the audit log of the decisions taken."""
 
     project: Project
     audit: tuple[AuditEntry, ...]
@@ -72,7 +72,7 @@ class Draft:
 
 @dataclass(frozen=True)
 class _Size:
-    """A guest as it is sized: every figure known, or still None while estimates are made."""
+    """The figures used to size a guest; unknown ones are None until they are estimated."""
 
     name: str
     kind: Literal["vm", "container"]
@@ -83,7 +83,7 @@ class _Size:
 
 
 class _Machine(NamedTuple):
-    """What equal guests have but for their disks."""
+    """The properties that guests of one group share, apart from disk size."""
 
     kind: Literal["vm", "container"]
     vcpus: int
@@ -103,19 +103,19 @@ class _Audit:
 def read_inventory(
     paths: Sequence[Path], language: Language = ENGLISH, given: Mapping[str, str] | None = None
 ) -> Inventory:
-    """Return what files and folders say, several of them joined.
+    """Import files and folders and merge them into one inventory.
 
     Parameters
     ----------
     given
-        What the user said about the columns: by field a heading, which may have a unit behind it.
+        The user's column mapping: a heading per field, optionally followed by a unit.
 
     Raises
     ------
     OpenQuestions
-        If something has to be asked about the columns of a table.
+        If the columns of a table are ambiguous and need user input.
     FileFault
-        If one of them cannot be used.
+        If a file cannot be used.
     """
     from wizard.importers.inventory.read import (
         import_files,  # slow to import, and many windows never import an inventory
@@ -125,8 +125,8 @@ def read_inventory(
 
 
 def inventory_endings() -> tuple[str, ...]:
-    """Return the endings of the files of every format, such as ``xlsx``."""
-    from wizard.importers.formats import formats  # as slow
+    """Return the file extensions of all inventory formats, such as ``xlsx``."""
+    from wizard.importers.formats import formats  # slow to import
 
     return tuple(dict.fromkeys(ending for one in formats() for ending in one.endings))
 
@@ -142,23 +142,23 @@ def draft(
     customer: Customer | None = None,
     language: Language = ENGLISH,
 ) -> Draft:
-    """Return a project that asks for exactly the guests of an inventory.
+    """Return a project whose workload is exactly the guests of an inventory.
 
     Parameters
     ----------
     basis
-        Which figure is the disk of a guest; where it is missing the next one is taken, and the audit says so.
+        The figure used as a guest's disk size. If it is missing, the next one is used and noted in the audit.
     include_powered_off
-        Whether guests that are off or suspended are sized. Without them, the audit names the bytes left out.
+        Whether stopped and suspended guests are sized. If not, the audit reports the storage left out.
     memory_in_gib
-        The user's answer where the import asks whether its memory column is in GiB.
+        Whether the user confirmed that the memory column is in GiB.
     assumed
-        The user's answers for guests with unknown figures.
+        The user's values for guests with unknown figures.
 
     Raises
     ------
     FileFault
-        If a figure is known of no guest and was not answered: it has to be asked.
+        If no guest has a value for a figure and the user supplied none.
     """
     audit = _Audit(language, ", ".join(file.name for file in inventory.files)[:200])
     guests = _running(_with_cluster_use(inventory, audit), basis, include_powered_off, audit)
@@ -185,11 +185,11 @@ def _with_cluster_use(inventory: Inventory, audit: _Audit) -> Inventory:
 
 
 def with_inventory(existing: Existing, inventory: Inventory, *, added: bool = True) -> Existing:
-    """Return what exists after an import: its servers are ``added`` to those of a project, or replace them.
+    """Add the inventory's servers to the existing ones, or replace those if ``append`` is false.
 
-    Nodes that the project has by name keep what was entered for them.
+    Nodes that the project already has by name keep the values entered for them.
     """
-    from wizard.flow.inventory.cluster_guests import first_disk_bytes  # as slow
+    from wizard.flow.inventory.cluster_guests import first_disk_bytes  # slow to import
     from wizard.importers.inventory.cluster import BETWEEN, with_cluster
 
     nodes = with_cluster(Existing(), inventory.cluster)[0].servers
@@ -223,15 +223,15 @@ def _running(inventory: Inventory, basis: Basis, include_powered_off: bool, audi
 
 
 def _storage(guest: Guest, basis: Basis) -> tuple[int | None, Basis]:
-    """Return the storage of a guest and the figure that it comes from."""
+    """Return a guest's disk size and the basis it was taken from."""
     figures = {"disk": guest.disk_bytes, "provisioned": guest.provisioned_bytes, "used": guest.used_bytes}
     stated: list[tuple[int, Basis]] = []
     for name in _BASES[basis]:
         value = figures[name]
-        # Zero is an answer only for the disks themselves: a guest may have none. Elsewhere it is a gap.
+        # Zero is valid only for virtual disks, since a guest may have none. Elsewhere it means missing data.
         if value is not None and (value > 0 or name == "disk"):
             stated.append((value, name))
-    # A figure that is beyond belief gives way to another one of the same guest.
+    # Prefer another figure of the same guest to an implausibly large one.
     plausible = [one for one in stated if one[0] <= LARGEST_PLAUSIBLE]
     return next(iter(plausible or stated), (None, basis))
 
@@ -260,7 +260,7 @@ def _sizes(guests: Sequence[Guest], basis: Basis, memory_factor: int, audit: _Au
 
 
 def _estimated(sizes: list[_Size], assumed: Assumed, audit: _Audit) -> list[_Size]:
-    """Give every guest a value for what is unknown of it: the user's, else the median of the known ones."""
+    """Fill in unknown figures with the user's value, or else the median of the known ones."""
     vcpus = _estimate([one.vcpus for one in sizes], assumed, "vcpus", Text("vCPUs"), audit, _plain)
     memory = _estimate([one.memory for one in sizes], assumed, "memory_bytes", Text("memory"), audit, _binary)
     disk = _estimate([one.disk for one in sizes], assumed, "disk_bytes", Text("storage"), audit, _binary)
@@ -318,7 +318,7 @@ def _binary(value: int) -> Text:
 
 
 def _groups(sizes: Sequence[_Size], audit: _Audit) -> tuple[GuestGroup, ...]:
-    """Return the guests in groups of one size; each guest keeps its vCPUs and memory, and no byte is lost."""
+    """Group guests of equal size, preserving each guest's vCPUs and memory and the total disk size."""
     exact: dict[tuple[_Machine, int], list[_Size]] = {}
     for one in sizes:
         machine = _Machine(one.kind, one.vcpus or 0, one.memory or 0, is_windows_server(one.guest.os or ""))
@@ -350,14 +350,14 @@ def _groups(sizes: Sequence[_Size], audit: _Audit) -> tuple[GuestGroup, ...]:
 
 
 def _measured(guests: Sequence[Guest]) -> Measured | None:
-    """Return what guests use on average, or None where nobody measured any; who is off counts like the others."""
+    """Return the guests' average usage, or None if none was measured; stopped guests count like the others."""
     busy = [guest.cpu_percent for guest in guests if guest.cpu_percent is not None]
     memory = [guest.memory_used_bytes for guest in guests if guest.memory_used_bytes]
     if not busy and not memory:
         return None
     days = [guest.measured_days for guest in guests if guest.measured_days is not None]
     return Measured(
-        # As a file keeps it: to hundredths.
+        # Two decimal places, as stored in the project file.
         cpu_percent=Fraction(count(100 * sum(busy) / Fraction(len(busy))), 100) if busy else None,
         memory=count(Fraction(sum(memory), len(memory))) if memory else None,
         days=min(days, default=None),
@@ -365,7 +365,7 @@ def _measured(guests: Sequence[Guest]) -> Measured | None:
 
 
 def _averaged(exact: dict[tuple[_Machine, int], list[_Size]]) -> dict[tuple[_Machine, int], list[_Size]]:
-    """Merge groups that differ in their disk only; the bytes that do not divide go to some of the guests."""
+    """Merge groups that differ only in disk size; the remainder is spread over some guests, one byte each."""
     totals: Counter[_Machine] = Counter()
     every: dict[_Machine, list[_Size]] = {}
     for (machine, disk), alike in exact.items():

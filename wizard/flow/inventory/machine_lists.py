@@ -1,4 +1,4 @@
-"""How somebody's list of machines reads: what its columns mean, what is open, what was said, and remembered."""
+"""Column mapping for user-supplied machine lists: detected fields, open questions and saved answers."""
 
 from __future__ import annotations
 
@@ -14,69 +14,69 @@ from wizard.persistence.settings import change_settings, read_settings
 
 ReadInventory = Callable[[Sequence[Path], Language, Mapping[str, str]], Inventory]
 Read = Callable[[Mapping[str, str]], Inventory]
-"""Reads one list with what was said about its columns: by field a heading."""
+"""Imports one list, given a column mapping of field to heading."""
 Said = Mapping[str, tuple[str, str]]
-"""What somebody said about columns: by heading without its unit the field, and the heading with the unit."""
+"""The user's column mapping: heading without unit to (field, heading with unit)."""
 _ADDED_UP = frozenset({"disk", "used", ""})
-"""What several columns can be: a machine has the sum of its disks."""
+"""Fields that may span several columns; a machine's disks are summed."""
 
 
 @dataclass(frozen=True)
 class MachineList:
-    """A list as it is read so far: the files of an import, or a table from the clipboard."""
+    """A machine list from files or the clipboard, as parsed with the current column mapping."""
 
     name: str
-    """Of its files; a table from the clipboard has none."""
+    """The file names; empty for a pasted table."""
     read: Read
     tables: tuple[Understood, ...]
     inventory: Inventory | None = None
-    """None as long as something has to be answered first."""
+    """None while an unanswered question blocks the import."""
     said: Said = field(default_factory=dict)
 
     @property
     def questions(self) -> tuple[Question, ...]:
-        """What is open; what was answered is not asked again, even where the answer looks strange."""
+        """The open questions; an answered question is not repeated, even if the answer looks implausible."""
         answers = set() if self.inventory is None else {answer for _, answer in self.said.values()}
         every = [question for table in self.tables for question in table.questions]
         return tuple(one for one in every if not answers & {choice.answer for choice in one.choices})
 
     @property
     def machines(self) -> int:
-        """How many there are, as far as that is known."""
+        """The number of machines found so far."""
         return sum(table.machines for table in self.tables) if self.inventory is None else self.inventory.totals.guests
 
     @property
     def is_certain(self) -> bool:
-        """Whether nobody has to look at it."""
+        """Whether the list can be imported without review."""
         guessed = any(is_guessed(column) for table in self.tables for column in table.columns)
         return not self.questions and not guessed and all(one.fits for table in self.tables for one in table.sums)
 
     @property
     def given(self) -> dict[str, str]:
-        """What was said, as the importers take it: by field its headings."""
+        """The user's column mapping in the importers' format: headings by field."""
         return _given(self.said)
 
     def again(self, said: Said) -> MachineList:
-        """Return the list as it reads with what somebody says about its columns.
+        """Parse the list again with a new column mapping.
 
         Raises
         ------
         FileFault
-            If it cannot be read like that.
+            If the list cannot be read with this mapping.
         """
         return _read(self.name, self.read, said)
 
     def asks_about(self, column: ColumnMeaning) -> bool:
-        """Whether an open question is about a column."""
+        """Return whether an open question concerns the column."""
         answers = {_key(choice.answer) for question in self.questions for choice in question.choices}
         return _key(column.heading) in answers
 
     def meaning(self, heading: str, name: str, unit: str = "") -> Said:
-        """Return what was said, and that a column is of a field, or of none."""
+        """Return the column mapping with ``heading`` assigned to the field ``name``; an empty name ignores it."""
         return self._with(name, f"{heading} {unit}".strip())
 
     def answered(self, question: Question, choice: Choice) -> Said:
-        """Return what was said, and the answer to a question."""
+        """Return the column mapping with the answer to a question added."""
         return self._with(question.field, choice.answer)
 
     def _with(self, name: str, answer: str) -> Said:
@@ -84,7 +84,7 @@ class MachineList:
         return {**others, _key(answer): (name, answer)}
 
     def remember(self) -> None:
-        """Remember how the lists are read, what was only guessed as well: somebody has seen it now.
+        """Save the column mapping in the settings, including guessed columns, which the user has now reviewed.
 
         Raises
         ------
@@ -103,12 +103,12 @@ class MachineList:
 
 
 def is_guessed(column: ColumnMeaning) -> bool:
-    """Whether a column is read, but not by its heading or by what somebody said."""
+    """Return whether a column's field was guessed, rather than taken from its heading or from the user."""
     return bool(column.field) and column.sure < Sureness.CERTAIN
 
 
 def read_machines(name: str, read: Read) -> MachineList:
-    """Return how a list is read with what was said about the last one with these headings.
+    """Read a list, applying the mapping saved for the last list with the same headings.
 
     Raises
     ------
@@ -143,7 +143,7 @@ def _headings(table: Understood) -> tuple[str, ...]:
 
 
 def _given(said: Said) -> dict[str, str]:
-    """Return what was said as the importers take it: by field its headings."""
+    """Convert a column mapping to the importers' format: headings by field."""
     given: dict[str, str] = {}
     for name, answer in said.values():
         given[name] = f"{given[name]}{_several()}{answer}" if name in given else answer
@@ -159,6 +159,6 @@ def _several() -> str:
 
 
 def _key(heading: str) -> str:
-    from wizard.importers.columns.headings import bare  # as slow
+    from wizard.importers.columns.headings import bare  # slow to import
 
     return bare(heading)[0]

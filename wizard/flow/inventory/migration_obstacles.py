@@ -1,4 +1,4 @@
-"""What stands against moving the guests of an inventory as they are, by kind, with their names."""
+"""Obstacles to migrating an inventory's guests unchanged, by kind, with the affected guests' names."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ _NAMES: Final[Mapping[ObstacleKind, Text]] = {
 
 
 def remarks(inventory: Inventory) -> Iterator[Text]:
-    """Yield how many guests are licensed by core, and how many cannot move as they are; the findings have the rest."""
+    """Yield the number of per-core licensed guests and of guests with obstacles; the findings give details."""
     licensed = sum(is_windows_server(guest.os or "") for guest in inventory.guests)
     if licensed:
         yield Text("Windows Server: {n:VM|VMs}", n=licensed)
@@ -35,7 +35,7 @@ def remarks(inventory: Inventory) -> Iterator[Text]:
 
 
 def obstacles(guests: Iterable[Guest]) -> tuple[Obstacle, ...]:
-    """Return what has to be done before guests are moved."""
+    """Return the obstacles to resolve before the guests can be migrated."""
     large = bundled_rulebook().whole("moving.large_disks")
     found: dict[ObstacleKind, list[str]] = {}
     for guest in guests:
@@ -52,7 +52,7 @@ def obstacles(guests: Iterable[Guest]) -> tuple[Obstacle, ...]:
 
 
 def together(one: Sequence[Obstacle], other: Sequence[Obstacle]) -> tuple[Obstacle, ...]:
-    """Return the obstacles of two inventories, each guest named once."""
+    """Merge the obstacles of two inventories, naming each guest once."""
     found: dict[ObstacleKind, list[str]] = {}
     for obstacle in (*one, *other):
         found.setdefault(obstacle.kind, []).extend(obstacle.guests)

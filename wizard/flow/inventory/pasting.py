@@ -1,4 +1,4 @@
-"""A table from the clipboard as rows of one of ours: it is read as a list in a file is."""
+"""Map a table from the clipboard to the rows of a target table, parsing it like a list in a file."""
 
 from __future__ import annotations
 
@@ -21,20 +21,20 @@ _MACHINES: Final = "vcpus"
 
 @dataclass(frozen=True)
 class PastedRows:
-    """What a table holds for ours."""
+    """Clipboard rows mapped to the target table's fields."""
 
     fields: tuple[str, ...]
-    """Of ours that it has."""
+    """The target fields found in the pasted table."""
     cells: tuple[tuple[str | int, ...], ...]
-    """By row and field: a size or a number that was understood, else the text as it stands there."""
+    """Values by row and field: a parsed size or number, or else the original text."""
     left_out: tuple[str, ...]
-    """Headings of columns that were not taken."""
+    """Headings of the columns that were not used."""
     remarks: tuple[Text, ...]
 
 
 @dataclass(frozen=True)
 class PastedTable:
-    """Lines from elsewhere. ``words`` say by field of our table what heads it in any language."""
+    """A table pasted from the clipboard. ``synonyms`` maps each target field to its headings in all languages."""
 
     lines: Sequence[Sequence[str]]
     words: Mapping[str, Sequence[str]]
@@ -43,7 +43,7 @@ class PastedTable:
     def _table(self) -> Table:
         from wizard.importers.columns.headings import known_fields
         from wizard.importers.columns.rows import headed, is_lettered, lettered
-        from wizard.importers.files.tables import table  # slow to import, and many windows never see a list
+        from wizard.importers.files.tables import table  # slow to import and often not needed
         from wizard.importers.inventory.column_detection import names_columns
 
         lines = table("", enumerate(map(list, self.lines), 1))
@@ -54,13 +54,13 @@ class PastedTable:
 
     @cached_property
     def _words(self) -> Sequence[Mapping[str, Sequence[str]]]:
-        """Say what heads columns: a list with “Storage” means its disks, and our column only beside them."""
+        """The heading vocabularies by priority: “Storage” means disk size unless another column holds that."""
         from wizard.importers.columns.headings import GUESTS
 
         return (GUESTS, self.words) if _MACHINES in self.words else (self.words,)
 
     def found(self, language: Language) -> MachineList | None:
-        """Return how a list of machines reads, with what has to be asked; nothing for other tables."""
+        """Parse the table as a machine list with its open questions; None if the target is another kind of table."""
         from wizard.importers.files.tables import Source
         from wizard.importers.formats import machines
         from wizard.importers.inventory import merging
@@ -72,14 +72,14 @@ class PastedTable:
         return read_machines("", read) if _MACHINES in self.words else None
 
     def rows(self, given: Mapping[str, str]) -> PastedRows:
-        """Return the rows, with what was said about the columns."""
+        """Return the rows, using the user's column mapping."""
         from wizard.importers.columns.rows import is_lettered
         from wizard.importers.inventory.column_detection import understand
         from wizard.importers.inventory.guests import machines, note_left_out
         from wizard.importers.inventory.merging import Audit
 
         if is_lettered(self._table) and (_MACHINES not in self.words or len(self._table.header) == 1):
-            # Cells alone come in the order of ours.
+            # Without a header row, assume the column order of the target table.
             given = dict(zip(self.words, self._table.header, strict=False))
         columns = understand(self._table, given, self._words)
         audit = Audit("")

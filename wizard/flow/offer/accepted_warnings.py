@@ -1,4 +1,4 @@
-"""Warnings that the vendor accepts knowingly, each with its reason."""
+"""Warnings that the vendor has accepted, each with a reason."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ from wizard.model.text import Text
 
 
 def warning_key(finding: Finding) -> str:
-    """Return what names a warning whatever its figures are. One rule may warn of several things."""
+    """Return a key that identifies a warning regardless of its figures; one rule may raise several warnings."""
     return f"{finding.rule}/{zlib.crc32(_sentence(finding.text).encode()):08x}"
 
 
@@ -34,23 +34,23 @@ def original_wordings() -> dict[str, str]:
 
 
 def reason_for(terms: OfferTerms, finding: Finding) -> str | None:
-    """Return why a warning was set aside, as it was typed."""
+    """Return the reason for accepting a warning, exactly as entered."""
     return next((one.reason for one in terms.set_aside if one.warning == warning_key(finding)), None)
 
 
 def accepted(terms: OfferTerms, findings: Iterable[Finding]) -> tuple[Accepted, ...]:
-    """Return the warnings that were set aside; nothing graver can be."""
+    """Return the accepted warnings; more severe findings cannot be accepted."""
     warnings = (one for one in findings if one.level is Level.WARNING)
     return tuple(Accepted(one, reason.strip()) for one in warnings if (reason := reason_for(terms, one)))
 
 
 def still_open(terms: OfferTerms, findings: Iterable[Finding]) -> list[Finding]:
-    """Return findings without the warnings that were set aside."""
+    """Return the findings without the accepted warnings."""
     return [one for one in findings if not accepted(terms, [one])]
 
 
 def set_aside(project: Project, finding: Finding, reason: str) -> Project:
-    """Return the project with a warning set aside; without a reason it is a warning again."""
+    """Return the project with a warning accepted; an empty reason withdraws the acceptance."""
     key = warning_key(finding)
     kept = [one for one in project.offer.set_aside if one.warning != key]
     if reason.strip():

@@ -1,4 +1,4 @@
-"""The purchaser's test: every piece of hardware is a real product with a number, and every machine is whole."""
+"""Check that an offer can be ordered: all hardware has a real part number and every machine is complete."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from wizard.model.text import Text
 
 
 def article_remarks(mode: OfferMode, lines: Sequence[OfferLine]) -> Iterator[Remark]:
-    """Yield why positions cannot be ordered. What a bid has to state beside its products, the buyer's papers say."""
+    """Yield a remark for each position that cannot be ordered. Further bid details depend on the tender."""
     level: RemarkLevel = "blocker" if mode == "binding" else "note"
     for line in lines if mode != "indication" else ():
         if not line.priced or not line.quantity:

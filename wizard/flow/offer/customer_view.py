@@ -1,4 +1,4 @@
-"""The customer's side of things: values in which nothing stands that only the vendor may know."""
+"""Build the customer view by removing all vendor-only data from projects, offers and assessments."""
 
 from __future__ import annotations
 
@@ -20,20 +20,20 @@ LineChange = Callable[[BillLine], BillLine]
 _OF_THE_VENDOR = {"purchase_net": None, "markup_percent": None, "margin_percent": None, "price_source": ""}
 _WORDS_OF_THE_VENDOR: dict[str, object] = {"margin_floor_percent": None, "margin_reason": "", "validity_reason": ""}
 VENDOR_FIELDS = frozenset((*_OF_THE_VENDOR, *_WORDS_OF_THE_VENDOR, "show_discounts", "show_budget"))
-"""Answers that no customer is told of: what makes a price, and why."""
+"""Fields never shown to the customer: how a price is derived, and why."""
 
 
 def answers_alone(project: Project) -> Project:
-    """Return what was asked, without a price that the vendor made of it: no terms, no bid, nothing that was sent."""
+    """Return the project's requirements only, without pricing terms, tender answers or sent revisions."""
     said = project.offer
     terms = OfferTerms(vendor=said.vendor, contact=said.contact, self_assessment=said.self_assessment)
     return project.model_copy(update={"offer": terms, "tender": (), "handover": {}, "revisions": ()})
 
 
 def customer_project(project: Project, lines: Sequence[Priced] = ()) -> Project:
-    """Return a project that can be handed over: without purchase prices, margins, sources and reasons.
+    """Return a project that is safe to share: no purchase prices, margins, price sources or reasons.
 
-    A price of ``lines`` that was made of what is taken away is set instead, so that the offer stays the same.
+    Prices in ``lines`` that were derived from the removed data become fixed prices, so the offer is unchanged.
     """
     revisions = tuple(_customer_revision(revision) for revision in project.revisions)
     offer = _customer_terms(_with_prices(project.offer, lines))
@@ -41,7 +41,7 @@ def customer_project(project: Project, lines: Sequence[Priced] = ()) -> Project:
 
 
 def _customer_revision(revision: Revision) -> Revision:
-    """Return a sent revision without the vendor's figures; prices that were made of them stay as they were sent."""
+    """Return a sent revision without vendor-only figures; prices derived from them are fixed as sent."""
     terms = revision.asked.offer
     made = any(
         each.markup_percent is not None or each.margin_percent is not None
@@ -50,7 +50,7 @@ def _customer_revision(revision: Revision) -> Revision:
     hides = made or not terms.show_discounts
     prices = {sent.key: _as_sent(sent) for sent in revision.positions if hides}
     fixed = revision.asked.model_copy(update={"offer": _set_prices(terms, prices)})
-    # The files are kept at the vendor's.
+    # The sent files stay with the vendor.
     return revision.model_copy(update={"asked": customer_project(fixed), "files": ()})
 
 
@@ -70,7 +70,7 @@ def _with_prices(terms: OfferTerms, lines: Sequence[Priced]) -> OfferTerms:
 
 
 def _set_prices(terms: OfferTerms, prices: Mapping[str, dict[str, object]]) -> OfferTerms:
-    """Set prices of positions by hand, whatever made them before."""
+    """Set fixed prices on positions, regardless of how they were derived."""
     edits = {edit.key: edit for edit in terms.edits}
     own = {position.id for position in terms.positions}
     for key in prices:
@@ -100,14 +100,14 @@ def _customer_terms(terms: OfferTerms) -> OfferTerms:
 
 
 def customer_line(line: OfferLine) -> OfferLine:
-    """Return a position without the source of its price."""
+    """Return a position without its price source."""
     return replace(line, price_source="") if line.price_source else line
 
 
 def customer_assessment(assessment: Assessment, solution: Solution, *, budget: bool) -> Assessment:
-    """Return an assessment without the vendor's figures; ``budget`` says whether it speaks of the customer's.
+    """Return an assessment without vendor-only figures; ``show_budget`` keeps the customer's budget in it.
 
-    Where nobody has said what a part is sold for, sums with it are left out: the offered one alone has a price then.
+    Totals that include a part without a selling price are omitted, so that only the offered design is priced.
     """
     seen = assessment if budget else _without_budget(assessment)
     unsaid = {one.id for one in seen.topologies if one.design is not None and _at_cost(one.design)}
@@ -120,7 +120,7 @@ def customer_assessment(assessment: Assessment, solution: Solution, *, budget: b
     asked = tuple(replace(one, saves=None) if one.saves is not None else one for one in seen.assumptions)
     if seen.existing is not None:
         seen = replace(seen, existing=_customer_standing(seen.existing, solution))
-    # The label of a price list often names who wrote it.
+    # A price list's label often names the supplier.
     return _with_bills(replace(seen, catalogue_label="", assumptions=asked), _customer_bill_line)
 
 
@@ -129,7 +129,7 @@ def _at_cost(sized: Design | Extension) -> bool:
 
 
 def _customer_standing(standing: Standing, solution: Solution) -> Standing:
-    """Return a verdict without the vendor's figures, and without other ways whose sums are made of them."""
+    """Return the existing-system assessment without vendor-only figures or alternatives priced at cost."""
     ways = [
         replace(way, bill=tuple(map(_customer_bill_line, way.bill)))
         for way in standing.ways
@@ -139,7 +139,7 @@ def _customer_standing(standing: Standing, solution: Solution) -> Standing:
 
 
 def left_out(assessment: Assessment, offered: Design | Extension) -> Iterator[Remark]:
-    """Tell the vendor where the customer's files lack sums that only purchase prices would make."""
+    """Yield a note if the customer's files omit comparisons because only purchase prices are known."""
     compared: list[Design | Extension] = [one.design for one in assessment.topologies if one.design is not None]
     if assessment.existing is not None and isinstance(offered, Extension):
         compared += assessment.existing.ways
@@ -154,7 +154,7 @@ def left_out(assessment: Assessment, offered: Design | Extension) -> Iterator[Re
 
 
 def _without_budget(assessment: Assessment) -> Assessment:
-    """Return an assessment as if no budget had been named: which design is the cheapest does not depend on it."""
+    """Return the assessment as if no budget were set; the cheapest design does not depend on it."""
     return replace(
         assessment,
         budget_net=None,
@@ -173,15 +173,15 @@ def _without_budget(assessment: Assessment) -> Assessment:
 
 
 def _unpaid(found: Exploration) -> Exploration:
-    from wizard.engine.explore.variants import unpaid  # few offers have been explored
+    from wizard.engine.explore.variants import unpaid  # imported lazily: few offers include an exploration
 
     return unpaid(found)
 
 
 def at_offer_prices(assessment: Assessment, terms: OfferTerms) -> Assessment:
-    """Return an assessment at the prices of an offer; one that was made for this offer has them, and stays.
+    """Return an assessment repriced with an offer's terms, or unchanged if it already has those prices.
 
-    What only another sizing could tell is left out: how topologies compare, and what other answers would change.
+    Results that would need another sizing are dropped: the ranking of topologies and the exploration.
     """
     prices = OfferPrices(terms, assessment.currency)
     topologies = tuple(prices.judged(one) for one in assessment.topologies)

@@ -1,4 +1,4 @@
-"""Edits of the bill after which the design's figures no longer describe the hardware that is sold."""
+"""Detect bill edits after which the design's figures no longer describe the hardware sold."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ _NOT_HARDWARE = ("subscriptions", KEPT)
 
 
 def check_hardware_edits(bill: Sequence[BillLine], terms: OfferTerms) -> Iterator[Remark]:
-    """Yield a blocker for each hardware item that was reduced, or raised beyond what the machines take."""
+    """Yield a blocker for each hardware item that was reduced, or raised beyond the machines' capacity."""
     for line, edit in edited_lines(bill, terms):
         sold = sold_quantity(line, edit)
         if not _conflicts(line, sold):

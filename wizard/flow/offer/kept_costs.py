@@ -1,4 +1,4 @@
-"""What the servers that stay add to the costs over the years, and what nobody has said of them."""
+"""Running costs of the existing servers that are kept, and the assumptions made about them."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from wizard.model.text import Text
 
 
 def kept_watts(offer: Offer) -> int | None:
-    """Return what the servers that stay draw; None where none stay, or it is not known of all of them."""
+    """Return the power draw of the kept servers; None if none are kept or the draw of any is unknown."""
     if offer.extension is None:
         return None
     kept, project = offer.extension.kept, offer.project
@@ -21,7 +21,7 @@ def kept_watts(offer: Offer) -> int | None:
 
 
 def kept_assumptions(offer: Offer) -> Iterator[Text]:
-    """Say what of the servers that stay is in the costs, and what is not."""
+    """Yield notes on which costs of the kept servers are included."""
     if offer.extension is None:
         return
     costs, watts, until = offer.project.offer.costs, kept_watts(offer), offer.extension.lasts_until

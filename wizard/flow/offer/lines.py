@@ -1,4 +1,4 @@
-"""The positions of an offer: what the sizing says, what the vendor changed of it, and what the vendor added."""
+"""Build an offer's positions from the sized bill, the vendor's edits and the vendor's custom positions."""
 
 from __future__ import annotations
 
@@ -34,7 +34,7 @@ ONE = Decimal(1)
 
 @dataclass(frozen=True, slots=True)
 class Priced:
-    """A position with what only the vendor knows of it."""
+    """An offer line with its vendor-only pricing data."""
 
     line: OfferLine
     list_net: Decimal | None
@@ -42,31 +42,31 @@ class Priced:
     sized_quantity: int | None
     edit: PositionTerms
     unit_net: Decimal = ZERO
-    """Selling price of one, before a lump sum is made of it."""
+    """Unit selling price, before any conversion to a lump sum."""
     from_purchase: bool = False
     at_cost: bool = False
-    """Whether nobody has said what it is sold for: the price is what it costs the vendor."""
+    """Whether no selling price is set, so the line is priced at the vendor's cost."""
 
 
 @dataclass(frozen=True, slots=True)
 class Setting:
-    """What every line is made with."""
+    """The terms, default VAT rate and date used to price every line."""
 
     terms: OfferTerms
     vat_percent: Decimal
     on: date
 
     def group(self, name: str) -> GroupTerms | None:
-        """Return what was said about a heading."""
+        """Return the terms of a bill heading, if any are set."""
         return next((one for one in self.terms.groups if one.group == name), None)
 
 
 _PRICED = Remembered[tuple[tuple[Revision, ...], tuple[BillLine, ...], Setting], tuple[Priced, ...]](maxsize=4)
-"""The budget is compared with the offer of a design before that is made."""
+"""The lines are priced twice: once for the budget check, and again when the offer is built."""
 
 
 def priced_lines(project: Project, bill: tuple[BillLine, ...], setting: Setting) -> tuple[Priced, ...]:
-    """Return every position that is offered, numbered and in order, with those that a revision had and this has not."""
+    """Return all positions, numbered and in order, including those dropped since an earlier revision."""
     return _PRICED.answer((project.revisions, bill, setting), lambda: tuple(_priced(project.revisions, bill, setting)))
 
 
@@ -86,7 +86,7 @@ def _priced(revisions: Sequence[Revision], bill: Sequence[BillLine], setting: Se
 
 
 def _with_accessories(lines: list[Priced]) -> list[Priced]:
-    """Take from what machines lack what is offered as a position, for each of them."""
+    """Stop reporting an accessory as missing if it is offered as a position for each machine."""
     sold = {
         (one.edit.after, one.edit.accessory): one.line.quantity
         for one in lines
@@ -101,7 +101,7 @@ def _with_accessories(lines: list[Priced]) -> list[Priced]:
 
 
 def _article(listed: Article, edit: SizedEdit) -> Article:
-    """Return the catalogue's article, or the one that this offer names by its number and its text."""
+    """Return the catalogue article, overridden by the part number and text entered for this offer."""
     number = edit.number.strip()
     if not number:
         return listed
@@ -123,7 +123,7 @@ def _in_order(sized: list[Priced], own: list[Priced], terms: OfferTerms, group: 
 
 
 def _numbered(members: list[Priced], group: str, revisions: Sequence[Revision]) -> Iterator[Priced]:
-    """Number the positions of a heading; those that were sent keep their number, and stay in sight when they go."""
+    """Number a heading's positions. Sent positions keep their number and stay listed when dropped."""
     head = f"{HEADINGS.index(group) + 1:02}"
     sent: dict[str, SentPosition] = {
         position.key: position
@@ -146,7 +146,7 @@ def _numbered(members: list[Priced], group: str, revisions: Sequence[Revision]) 
 
 
 def _with_subtotals(numbered: list[tuple[int, Priced]]) -> Iterator[tuple[int, Priced]]:
-    """Give each subtotal the sum of what counts since the one before it."""
+    """Set each subtotal to the sum of the counted lines since the previous subtotal."""
     sums = {"once": ZERO, "year": ZERO}
     for number, one in numbered:
         line = one.line
@@ -240,13 +240,13 @@ def _kept(key: str, line: BillLine, edit: SizedEdit, setting: Setting) -> Priced
 
 
 def _on_request(one: Priced) -> Priced:
-    """Say it in the text too, which is all that a sent revision and a partner's own workbook keep beside the 0."""
+    """Mark a line as priced on request, in its text too: revisions and partner workbooks keep only that and 0."""
     text = Text("{text} (price on request)", text=one.line.text)
     return _without_price(replace(one, line=replace(one.line, text=text, on_request=True)))
 
 
 def _without_price(one: Priced) -> Priced:
-    """Take away what is said of a price where there is none: it neither runs out nor is it an estimate."""
+    """Clear the price metadata of a line without a price, so that it is neither expired nor estimated."""
     line = replace(one.line, price_date=None, price_valid_until=None, price_source="", price_confidence=None)
     line = replace(line, price_stale=False, price_estimated=False, price_indicative=False)
     return replace(one, line=line, at_cost=False)
@@ -307,7 +307,7 @@ def _vat(terms: PositionTerms, setting: Setting, group: str) -> Decimal:
 
 
 def _finished(one: Priced, setting: Setting) -> Priced:
-    """Take the price away from what has none, and make a lump sum one of its whole amount."""
+    """Zero the amounts of an unpriced line, and convert a lump sum to a single unit at its full amount."""
     line = one.line
     if not setting.terms.show_discounts:
         line = replace(line, list_net=None, discount_percent=None)

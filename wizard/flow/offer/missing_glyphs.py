@@ -10,7 +10,7 @@ from wizard.model.offer import Offer, Remark
 from wizard.model.text import Text
 
 _BEYOND_LATIN: Final = re.compile("[^\0-\u017f‘’“”„–—…€]")
-"""The bundled fonts have all other characters, so most offers never load a font for this check."""
+"""The bundled fonts cover all other characters, so most offers never load a font for this check."""
 _EXAMPLES: Final = 8
 _CUSTOMER_FIELDS: Final = {
     "name": Text("Customer"),

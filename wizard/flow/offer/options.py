@@ -1,4 +1,4 @@
-"""What the total becomes when the customer takes an option or an alternative: all discounts apply to it too."""
+"""Effect of an option or alternative on the offer total, after all discounts."""
 
 from __future__ import annotations
 
@@ -11,12 +11,12 @@ from wizard.model.money import ZERO, to_cents
 from wizard.model.offer import OfferLine
 
 _Place = tuple[str, Decimal, str]
-"""What a discount is rounded on: heading, rate of VAT, and whether it is paid once or every year."""
+"""The level at which discounts are rounded: heading, VAT rate, and one-off or yearly."""
 _Sums = Mapping[_Place, Decimal]
 
 
 class Choices:
-    """The sums that count, from which what another position adds to the total follows to the cent."""
+    """Calculates, to the cent, how taking an option or alternative changes the offer total."""
 
     def __init__(self, lines: Sequence[OfferLine], terms: OfferTerms) -> None:
         self._lines = {line.position: line for line in lines if line.priced}
@@ -25,11 +25,11 @@ class Choices:
         self._whole = terms.discount_percent or ZERO
 
     def options(self) -> tuple[Decimal, Decimal]:
-        """Return what the sums change by, once and per year, when every option is taken."""
+        """Return the change in the one-off and yearly sums if all options are taken."""
         return self._change([line for line in self._lines.values() if line.kind == "optional"])
 
     def shown(self, line: OfferLine, years: int) -> OfferLine:
-        """Return an option or alternative with what the total over the years changes by when it is taken."""
+        """Return an option or alternative line with its effect on the total over ``years``."""
         base = self._lines.get(line.base or "")
         if line.position not in self._lines or line.kind != ("optional" if base is None else "alternative"):
             return line
@@ -37,7 +37,7 @@ class Choices:
         return replace(line, difference_net=once + years * year)
 
     def _change(self, taken: Sequence[OfferLine], instead_of: Sequence[OfferLine] = ()) -> tuple[Decimal, Decimal]:
-        """Compare taking some positions with taking others, all else as it is; once and per year."""
+        """Return the one-off and yearly difference of taking ``taken`` in place of ``instead_of``."""
         rest = _less(self._counted, _sums(line for line in instead_of if line.counted))
         before, after = (_more(rest, _sums(lines)) for lines in (instead_of, taken))
         rates = {line.vat_percent for line in (*taken, *instead_of)}
@@ -48,7 +48,7 @@ class Choices:
         return once, year
 
     def _net(self, sums: _Sums, rate: Decimal, per: str) -> Decimal:
-        """Return what stands at one rate of VAT less the discounts, each rounded as the bill rounds it."""
+        """Return the net sum at one VAT rate after discounts, each rounded as on the bill."""
         headings = (
             _discounted(amount, self._headings.get(group, ZERO))
             for (group, vat, how), amount in sums.items()

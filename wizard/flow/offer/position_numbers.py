@@ -1,4 +1,4 @@
-"""Numbers of positions: in steps of ten, and for good once they were sent."""
+"""Position numbers: assigned in steps of ten, and permanent once sent."""
 
 from __future__ import annotations
 
@@ -8,19 +8,19 @@ STEP = 10
 
 
 def place_numbers(keys: Sequence[str], known: Mapping[str, int], used: int = 0) -> dict[str, int]:
-    """Give every key of one heading its number.
+    """Assign a number to every position key of one heading.
 
-    Known numbers stay. A new key takes a number between its neighbours where there is room, and otherwise one behind
-    all others; no number is given twice, those of positions that are gone included.
+    Known numbers are kept. A new key gets a number between its neighbours if one is free, otherwise one after all
+    others. Numbers are never reused, not even those of removed positions.
 
     Parameters
     ----------
     keys
-        Positions in the order in which they should stand.
+        Position keys in display order.
     known
-        Numbers that were sent, those of positions that are gone included.
+        Numbers already sent, including those of removed positions.
     used
-        Largest number that was ever given under this heading.
+        The highest number ever assigned under this heading.
 
     Examples
     --------
@@ -48,7 +48,7 @@ def place_numbers(keys: Sequence[str], known: Mapping[str, int], used: int = 0) 
 
 
 def _between(waiting: list[str], below: int, above: int, taken: set[int], numbers: dict[str, int]) -> list[str]:
-    """Number what stands between two known ones, evenly; return what found no room."""
+    """Spread the pending keys evenly between two known numbers; return the keys if they do not fit."""
     free = [number for number in range(below + 1, above) if number not in taken]
     if len(free) < len(waiting):
         return waiting

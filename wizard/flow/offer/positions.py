@@ -1,7 +1,7 @@
-"""Change the positions of an offer: each function returns the changed project, which undo takes back as one step.
+"""Edit an offer's positions. Each function returns the changed project, which is one undo step.
 
-A sized position is named by its key (``OfferLine.key``); what is changed of it is kept apart from the sizing, so that
-a resizing keeps the change. ``None`` takes a change back: the sizing's own word holds again.
+A sized position is identified by its key (``OfferLine.key``). Edits are stored separately from the sizing, so they
+survive resizing. ``None`` reverts an edit to the sized value.
 """
 
 from __future__ import annotations
@@ -39,7 +39,7 @@ SERVICES: tuple[tuple[OfferGroup, UnitWord, Text], ...] = (
     ("training", "lump", Text("Documentation")),
     ("support", "month", Text("Operational support")),
 )
-"""Services that most offers have; days and rates are the vendor's."""
+"""Services that most offers include; the vendor supplies days and rates."""
 NEW_WORDS: Mapping[PositionKind, Text] = {
     "normal": Text("New item"),
     "optional": Text("New option"),
@@ -49,7 +49,7 @@ NEW_WORDS: Mapping[PositionKind, Text] = {
     "text": Text("New text"),
     "subtotal": Text("Subtotal"),
 }
-"""What an own position says until somebody writes something better."""
+"""Placeholder text of a new custom position, by kind."""
 
 
 def change_position(project: Project, line: OfferLine, **changes: Any) -> Project:
@@ -60,14 +60,14 @@ def change_position(project: Project, line: OfferLine, **changes: Any) -> Projec
     project
         The project to change.
     line
-        The position as the offer shows it, sized or own.
+        The position as shown in the offer, sized or custom.
     changes
-        Fields of :class:`SizedEdit` or :class:`OwnPosition`; None takes a change back.
+        Fields of :class:`SizedEdit` or :class:`OwnPosition`; None reverts a field.
 
     Raises
     ------
     InputFault
-        If a value is not allowed; the lines begin with the field's path.
+        If a value is invalid; each message starts with the field's path.
     """
     if line.own:
         return _change_own(project, line.key, changes)
@@ -87,7 +87,7 @@ def change_position(project: Project, line: OfferLine, **changes: Any) -> Projec
 
 
 def _sized_quantity(line: OfferLine, known: SizedEdit | None) -> int | None:
-    """Return what the sizing said: the line shows it until somebody sets another quantity."""
+    """Return the sized quantity, which the line shows until it is overridden."""
     if known is None or known.quantity is None:
         return None if line.kind == "lump-sum" else whole(line.quantity)
     return known.sized_quantity
@@ -103,24 +103,24 @@ def _change_own(project: Project, id: str, changes: dict[str, Any]) -> Project:
 
 
 def reset_position(project: Project, key: str) -> Project:
-    """Take back every change of a sized position: what the sizing says holds again."""
+    """Revert all edits of a sized position."""
     return with_terms(project, edits=tuple(edit for edit in project.offer.edits if edit.key != key))
 
 
 def remove_position(project: Project, line: OfferLine) -> Project:
-    """Leave a position out: an own one is gone, a sized one is kept out until :func:`reset_position`."""
+    """Delete a custom position, or exclude a sized one until :func:`reset_position` is called."""
     if not line.own:
         return change_position(project, line, removed=True)
     return with_terms(project, positions=tuple(own for own in project.offer.positions if own.id != line.key))
 
 
 def add_position(project: Project, text: str, *, group: OfferGroup = "services", **said: Any) -> Project:
-    """Add a position of the vendor's own: a service, an option, a text, a subtotal.
+    """Add a custom position, such as a service, option, text or subtotal.
 
     Raises
     ------
     InputFault
-        If a value is not allowed.
+        If a value is invalid.
     """
     taken = {own.id for own in project.offer.positions}
     taken |= {position.key for revision in project.revisions for position in revision.positions}
@@ -131,13 +131,13 @@ def add_position(project: Project, text: str, *, group: OfferGroup = "services",
 
 
 def add_service(project: Project, number: int, language: Language, **said: Any) -> Project:
-    """Add one of :data:`SERVICES` in the words of a language; give ``quantity`` (days) and ``unit_net`` (rate)."""
+    """Add one of :data:`STANDARD_SERVICES` in ``language``; pass ``quantity`` (days) and ``unit_net`` (rate)."""
     group, unit, text = SERVICES[number]
     return add_position(project, text.render(language), group=group, unit=unit, **said)
 
 
 def add_beside(project: Project, line: OfferLine | None, kind: PositionKind, language: Language) -> Project:
-    """Add a position of a kind behind another, in its heading; an alternative stands for it."""
+    """Add a position after ``line``, under the same heading; an alternative uses ``line`` as its base."""
     said: dict[str, Any] = {"kind": kind}
     if line is not None and line.group == KEPT:
         said["group"] = "support"
@@ -149,31 +149,31 @@ def add_beside(project: Project, line: OfferLine | None, kind: PositionKind, lan
 
 
 def add_accessory(project: Project, machine: OfferLine, accessory: Accessory, language: Language) -> Project:
-    """Add what a machine does not come with, once for each of them."""
+    """Add an accessory that a machine does not include, one per machine."""
     words = ACCESSORIES[accessory].render(language)
     said: dict[str, Any] = {"group": machine.group, "after": machine.key, "quantity": machine.quantity}
     return add_position(project, words[0].upper() + words[1:], accessory=accessory, **said)
 
 
 def position_terms(project: Project, line: OfferLine) -> PositionTerms:
-    """Return what was said of a position by hand."""
+    """Return the manually entered terms of a position."""
     if line.own:
         return next(own for own in project.offer.positions if own.id == line.key)
     return next((edit for edit in project.offer.edits if edit.key == line.key), SizedEdit(key=line.key))
 
 
 def group_terms(project: Project, group: OfferGroup) -> GroupTerms:
-    """Return what was said of a heading."""
+    """Return the manually entered terms of a heading."""
     return next((one for one in project.offer.groups if one.group == group), GroupTerms(group=group))
 
 
 def change_group(project: Project, group: OfferGroup, **changes: Any) -> Project:
-    """Change what holds for a heading: ``title``, ``discount_percent``, ``markup_percent``, ``support`` and so on.
+    """Change a heading's terms: ``title``, ``discount_percent``, ``markup_percent``, ``support`` and so on.
 
     Raises
     ------
     InputFault
-        If a value is not allowed.
+        If a value is invalid.
     """
     groups = {one.group: one for one in project.offer.groups}
     terms = _changed(groups.get(group) or GroupTerms(group=group), changes, f"offer.groups.{group}")
@@ -185,18 +185,18 @@ def change_group(project: Project, group: OfferGroup, **changes: Any) -> Project
 
 
 def change_terms(project: Project, **changes: Any) -> Project:
-    """Change what holds for the whole offer: ``mode``, ``discount_percent``, ``margin_floor_percent`` and so on.
+    """Change the offer-wide terms: ``mode``, ``discount_percent``, ``margin_floor_percent`` and so on.
 
     Raises
     ------
     InputFault
-        If a value is not allowed.
+        If a value is invalid.
     """
     return project.model_copy(update={"offer": _changed(project.offer, changes, "offer")})
 
 
 def with_terms(project: Project, **changes: Any) -> Project:
-    """Return the project with some of the offer's lists replaced; empty ones are as if nobody had touched them."""
+    """Return the project with some of the offer's lists replaced; empty lists become unset."""
     terms = project.offer
     kept = {name: getattr(terms, name) for name in terms.model_fields_set} | changes
     offer = OfferTerms.model_validate({name: value for name, value in kept.items() if value != ()})

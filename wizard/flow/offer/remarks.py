@@ -1,4 +1,4 @@
-"""What the vendor has to know before an offer goes out, and what stands against sending it."""
+"""Checks that run before an offer is sent; they yield notes and blockers for the vendor."""
 
 from __future__ import annotations
 
@@ -18,16 +18,16 @@ from wizard.model.text import Text
 
 @dataclass(frozen=True, slots=True)
 class Validity:
-    """Until when an offer holds: what was wanted, what it says, and the price that ends first."""
+    """An offer's requested and effective validity dates, and the price that expires first."""
 
     wanted: date
     until: date
     first: Priced | None
-    """The position whose price ends first, if that is before what was wanted."""
+    """The position whose price expires first, if that is before the requested date."""
 
 
 def validity(terms: OfferTerms, lines: Sequence[Priced], wanted: date) -> Validity:
-    """Return until when the offer holds: no longer than its shortest price that still holds, but for a reason."""
+    """Return the offer's validity, capped at the earliest unexpired price unless a reason is recorded."""
     ends = [
         (one.line.price_valid_until, one)
         for one in lines
@@ -41,9 +41,9 @@ def validity(terms: OfferTerms, lines: Sequence[Priced], wanted: date) -> Validi
 
 
 def paper_remarks(terms: OfferTerms, lines: Sequence[Priced], words: Iterable[str]) -> Iterator[Remark]:
-    """Yield what a paper lacks whatever it costs: who makes the offer, and terms of his own.
+    """Yield blockers for a missing vendor name and for example terms that were not replaced.
 
-    ``words`` are the texts of the branding that the offer prints.
+    ``brand_texts`` are the branding texts printed in the offer.
     """
     if terms.self_assessment:
         return
@@ -62,21 +62,21 @@ def paper_remarks(terms: OfferTerms, lines: Sequence[Priced], words: Iterable[st
 
 @cache
 def _examples() -> tuple[str, ...]:
-    """Return how the example terms begin: each sentence asks by itself to be replaced."""
+    """Return the opening sentences of the example terms; each one asks to be replaced."""
     texts = (folder(Assets.TEMPLATES) / "brand" / "texts").glob("terms.*.txt")
     first = (path.read_text(encoding="utf-8").splitlines()[0] for path in texts)
     return tuple(_letters(sentence) for line in first for sentence in line.split(". "))
 
 
 def _letters(text: str) -> str:
-    """Return a text without what a copy may change: lines, spaces, capitals, marks and quotes."""
+    """Strip everything that copying may alter: line breaks, spaces, case, punctuation and quotes."""
     return "".join(sign for sign in text.casefold() if sign.isalnum())
 
 
 def customer_remarks(
     terms: OfferTerms, assessment: Assessment, lines: Sequence[Priced], holds: Validity
 ) -> Iterator[Remark]:
-    """Yield what does not speak of cost."""
+    """Yield the price, article and validity remarks that reveal nothing about cost."""
     firm = terms.mode != "indication"
     level: RemarkLevel = "blocker" if firm else "note"
     if firm and assessment.catalogue_indicative:
@@ -121,7 +121,7 @@ def customer_remarks(
 
 
 def sizing_remarks(terms: OfferTerms, keys: Iterable[str], lines: Sequence[Priced]) -> Iterator[Remark]:
-    """Yield which edits do not meet the sizing any more."""
+    """Yield a note for each edit that no longer matches the sizing."""
     known = set(keys)
     by_key = {one.line.key: one for one in lines}
     for edit in terms.edits:
@@ -170,7 +170,7 @@ def _quantity_remark(one: Priced) -> Iterator[Remark]:
 
 
 def cost_remarks(terms: OfferTerms, lines: Sequence[Priced], costs: Costing, holds: Validity) -> Iterator[Remark]:
-    """Yield what the vendor alone may read: prices at or below cost, low margins, validity beyond the prices."""
+    """Yield vendor-only remarks: prices at or below cost, low margins, and validity beyond a price's expiry."""
     if holds.first is not None and holds.until == holds.wanted:
         yield Remark(
             "note",
@@ -223,7 +223,7 @@ def _margin_remarks(terms: OfferTerms, costs: Costing) -> Iterator[Remark]:
 
 
 def in_silence(remarks: Iterable[Remark], *, at_cost: bool) -> Iterator[Remark]:
-    """Yield what of the cost stands against sending it, in words that a customer may see on the screen."""
+    """Replace the cost blockers with a generic one that is safe for a customer to see on screen."""
     if at_cost:
         yield Remark(
             "blocker",
@@ -237,7 +237,7 @@ def in_silence(remarks: Iterable[Remark], *, at_cost: bool) -> Iterator[Remark]:
 
 
 def by_reason(remarks: Iterable[Remark]) -> tuple[Text, ...]:
-    """Return each reason once, with the positions that have it: for lists that people read."""
+    """Return each distinct message once, listing the positions it applies to."""
     places: dict[Text, list[str]] = {}
     for remark in remarks:
         values = dict(remark.text.values)

@@ -1,4 +1,4 @@
-"""A remedy as an option: own positions like any other, which know the bill that their price was worked out for."""
+"""Offer a remedy as an option: ordinary custom positions that record the bill they were priced against."""
 
 from __future__ import annotations
 
@@ -24,13 +24,13 @@ _LONGEST_NOTE: Final = 10_000
 
 @dataclass(frozen=True, slots=True)
 class Mending:
-    """A remedy with what only the vendor may know: the internal offers without and with it."""
+    """A remedy with its vendor-only data: the internal offers without and with it."""
 
     remedy: Remedy
     before: Offer
     after: Offer
     taken: Project
-    """The project that asks for it."""
+    """The project with the remedy applied."""
 
 
 def _ids(key: RemedyKey) -> dict[str, _Per]:
@@ -38,13 +38,13 @@ def _ids(key: RemedyKey) -> dict[str, _Per]:
 
 
 def option_lines(offer: Offer, key: RemedyKey) -> list[OfferLine]:
-    """Return the positions that were made of a remedy."""
+    """Return the positions created for a remedy."""
     ids = _ids(key)
     return [line for line in offer.lines if line.key in ids and line.priced]
 
 
 def added(before: Offer, after: Offer) -> list[OfferLine]:
-    """Return the positions of which the second offer has more."""
+    """Return the positions that are new in ``after`` or have a higher amount there."""
     there = {line.key: line.net for line in before.lines}
     return [line for line in after.lines if line.counted and line.net > there.get(line.key, ZERO)]
 
@@ -56,7 +56,7 @@ def without_option(project: Project, key: RemedyKey) -> Project:
 
 
 def with_option(mending: Mending, language: Language) -> Project:
-    """Return the project with a remedy as an option at today's price; the words of an earlier one stay."""
+    """Return the project with a remedy as an option at today's price; an earlier option keeps its text."""
     project, key = mending.before.project, mending.remedy.key
     earlier = {one.id: one for one in project.offer.positions}
     made = [
@@ -73,7 +73,7 @@ def _positions(mending: Mending, language: Language) -> Iterator[OwnPosition]:
     lines = added(before, after)
     blocked = {one.key for one in after.remarks if one.level == "blocker"}
     basis = PricedFor(bill=_digest(before), firm=not any(line.key in blocked for line in lines))
-    # The parts have had the discounts of their own headings: that of this one must not come on top.
+    # The parts are already discounted under their own headings, so offset this heading's discount.
     left = 100 - next((one.discount_percent or 0 for one in before.project.offer.groups if one.group == _HEADING), 0)
     note = f"{remedy.effect.render(language)} {remedy.parts.render(language)}"[:_LONGEST_NOTE]
     for id, per in _ids(remedy.key).items():
@@ -96,12 +96,12 @@ def _positions(mending: Mending, language: Language) -> Iterator[OwnPosition]:
 
 
 def _net(offer: Offer, per: _Per) -> Decimal:
-    """Return a sum before the discount on the whole offer, which an option gets like every position."""
+    """Return the net sum before the offer-wide discount, which applies to options like any other position."""
     return sum((group.once_net if per == "once" else group.per_year_net for group in offer.groups), ZERO)
 
 
 def _cost(offer: Offer, per: _Per) -> tuple[Decimal, Decimal]:
-    """Return what the positions cost the vendor, and what those are sold for whose cost is not known."""
+    """Return the vendor's cost, and the selling price of the positions whose cost is unknown."""
     assert offer.costing is not None
     lines = [one for one in offer.costing.lines if one.counted and one.per == per]
     unknown = sum((one.net for one in lines if one.cost_net is None), ZERO)
@@ -109,17 +109,17 @@ def _cost(offer: Offer, per: _Per) -> tuple[Decimal, Decimal]:
 
 
 def _digest(offer: Offer) -> str:
-    """Return what changes with the sized positions and their prices; it is made of what the customer may know."""
+    """Return a hash of the sized positions and their prices, using only data that the customer may see."""
     project = offer.project
     lines = [f"{line.key} {line.net:.2f}" for line in offer.lines if line.counted and not line.own]
     discounts = [f"{one.group} {one.discount_percent:.2f}" for one in project.offer.groups if one.discount_percent]
-    # More data may fit the same servers, and still cost more at a provider.
+    # More data may fit on the same servers but still cost more at a hosting provider.
     stored = 0 if offer.sized.backup is None else int(offer.sized.backup.stored.typical_bytes)
     return hashlib.sha256(repr((sorted(lines), sorted(discounts), offer.currency, stored)).encode()).hexdigest()[:16]
 
 
 def option_remarks(offer: Offer) -> Iterator[Remark]:
-    """Yield which options must not go out at the price that they have."""
+    """Yield a blocker for each remedy option whose price is outdated or not firm."""
     bases = {one.id: one.priced_for for one in offer.project.offer.positions if one.priced_for is not None}
     for line in offer.lines if bases else ():
         if line.key not in bases or not line.priced:

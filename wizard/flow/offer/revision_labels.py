@@ -23,14 +23,14 @@ def label_of(number: int) -> str:
 
 
 def is_sent(project: Project) -> bool:
-    """Whether the project is as it was last sent."""
+    """Return whether the project is unchanged since it was last sent."""
     return bool(project.revisions) and without_revisions(project) == project.revisions[-1].asked
 
 
 def revision_of(project: Project, offer: Offer) -> str:
-    """Return the letter of an offer of the project: that of the sent one where it says the same, or the next.
+    """Return the last sent revision's letter if the offer is unchanged, otherwise the next letter.
 
-    Other prices in the catalogue, or another topology that is offered, make another offer of the same answers.
+    Different catalogue prices or a different topology make a new revision even if the answers are the same.
     """
     if is_sent(project):
         last = project.revisions[-1]
@@ -41,10 +41,10 @@ def revision_of(project: Project, offer: Offer) -> str:
 
 
 def was_sent(project: Project, offer: Offer) -> bool:
-    """Whether an offer of the project is the one that was sent last."""
+    """Return whether the offer is the revision that was sent last."""
     return bool(project.revisions) and offer.revision == project.revisions[-1].label
 
 
 def without_revisions(project: Project) -> Project:
-    """Return the project without what was sent, and without names and addresses: what an offer is made of."""
+    """Return the project without its revisions and handover data, leaving only the inputs of an offer."""
     return project.model_copy(update={"revisions": (), "handover": {}})

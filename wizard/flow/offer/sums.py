@@ -1,7 +1,7 @@
-"""Sums of an offer: headings, discounts, VAT of each rate, and the vendor's own costing.
+"""Offer totals: headings, discounts, VAT per rate, and the vendor's costing.
 
-Every amount that is printed is rounded to cents, half up, and sums are of rounded amounts: quantity × unit price of a
-line, a discount on the sum of one rate of VAT, VAT on the net sum of one rate over all years.
+Every printed amount is rounded half up to cents, and totals are sums of rounded amounts. Rounding applies to each
+line's quantity × unit price, to each discount per VAT rate, and to VAT on each rate's net sum over all years.
 """
 
 from __future__ import annotations
@@ -18,7 +18,7 @@ HUNDRED = Decimal(100)
 
 
 def groups_of(lines: Sequence[OfferLine], terms: OfferTerms) -> tuple[BillGroup, ...]:
-    """Put the lines under their headings."""
+    """Group the lines under their headings, with sums and discounts."""
     groups = []
     for number, key in enumerate(HEADINGS, start=1):
         members = tuple(line for line in lines if line.group == key)
@@ -44,7 +44,7 @@ def groups_of(lines: Sequence[OfferLine], terms: OfferTerms) -> tuple[BillGroup,
 
 
 Sums = dict[Decimal, tuple[Decimal, Decimal]]
-"""By rate of VAT: once and per year."""
+"""One-off and yearly net sums by VAT rate."""
 
 
 def _by_rate(lines: Iterable[OfferLine]) -> Sums:
@@ -60,7 +60,7 @@ def _by_rate(lines: Iterable[OfferLine]) -> Sums:
 
 
 def discounts_on(sums: Sums, percent: Decimal | None) -> tuple[Discount, ...]:
-    """Return what a discount takes off, for each rate of VAT."""
+    """Return the discount amounts for each VAT rate."""
     if not percent:
         return ()
     return tuple(
@@ -83,7 +83,6 @@ def sums_by_rate(groups: Iterable[BillGroup]) -> Sums:
 
 
 def less(sums: Sums, discounts: Iterable[Discount]) -> Sums:
-    """Return sums less the discounts on them."""
     off = {one.vat_percent: one for one in discounts}
     return {
         rate: (once - off[rate].once_net, year - off[rate].per_year_net) if rate in off else (once, year)
@@ -92,7 +91,7 @@ def less(sums: Sums, discounts: Iterable[Discount]) -> Sums:
 
 
 def vat_lines(sums: Sums, years: int, country: str) -> tuple[VatLine, ...]:
-    """Return VAT of each rate on its net sum over the years."""
+    """Return the VAT for each rate, on its net sum over all years."""
     lines = []
     for rate, (once, year) in sorted(sums.items()):
         net = once + years * year
@@ -102,22 +101,23 @@ def vat_lines(sums: Sums, years: int, country: str) -> tuple[VatLine, ...]:
 
 
 def vat_together(lines: Sequence[VatLine], country: str, usual: Decimal) -> VatLine:
-    """Return VAT of all rates together."""
+    """Return the VAT of all rates combined."""
     net, vat = _sum(line.net for line in lines), _sum(line.vat for line in lines)
     percent = usual if not lines else lines[0].percent if len(lines) == 1 else None
     return VatLine(percent, net, vat, net + vat, country)
 
 
 def costing(lines: Sequence[Priced], total_net: Decimal, years: int, terms: OfferTerms) -> Costing:
-    """Return the vendor's side: cost, margin and markup of each position and of all.
+    """Return the vendor's cost, margin and markup for each position and in total.
 
-    Discounts lessen the margin of what they are on: of what is sold at known cost, as much as is paid for that.
+    Discounts reduce the margin of the positions they apply to. The total margin covers only the discounted revenue of
+    positions with a known cost.
     """
     floor = terms.margin_floor_percent
     headings: dict[str, Decimal] = {one.group: one.discount_percent or ZERO for one in terms.groups}
 
     def paid(line: OfferLine) -> Decimal:
-        """Return the share of a position that is left after the discounts below it, in ten thousandths."""
+        """Return the share of a position's price left after heading and offer discounts, in ten-thousandths."""
         return (HUNDRED - headings.get(line.group, ZERO)) * (HUNDRED - (terms.discount_percent or ZERO))
 
     costs = tuple(

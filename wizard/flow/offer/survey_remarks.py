@@ -1,4 +1,4 @@
-"""What the vendor has to know of the customer's answers beside the sizing, before an offer goes out."""
+"""Pre-send checks based on the customer's answers that do not affect sizing."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from wizard.model.text import Text
 
 
 def survey_remarks(project: Project, cores: int, lines: Sequence[Priced]) -> Iterator[Remark]:
-    """Yield what the answers ask of an offer and it does not have yet."""
+    """Yield a note for each need in the customer's answers that the offer does not cover yet."""
     trained = any(one.line.group == "training" and one.line.counted for one in lines)
     if lacks_linux(project) and not trained:
         yield Remark("note", Text("The customer has no Linux skills: include training in the offer."))

@@ -1,4 +1,4 @@
-"""Costs over the years: what is bought, what recurs, energy, and what is bought again, against staying as it is."""
+"""Costs over the years (purchase, recurring, energy and replacement), compared with the status quo."""
 
 from __future__ import annotations
 
@@ -22,22 +22,22 @@ _MONTHS = 12
 
 
 def yearly_costs(offer: Offer, costs: RunningCosts, defaults: Mapping[str, object]) -> YearlyCosts:
-    """Work out the costs of an offer year by year.
+    """Calculate an offer's costs year by year.
 
-    Amounts are net and after all discounts; a discount on the whole offer is shared out by the sums of the headings.
+    Amounts are net and after all discounts; an offer-wide discount is allocated in proportion to the heading sums.
 
     Parameters
     ----------
     offer
-        With its positions and sums.
+        The offer with its positions and sums.
     costs
-        What the project says about running costs.
+        The project's running-cost settings.
     defaults
-        What is taken where it says nothing (``running`` of the offer's terms).
+        Values for unspecified settings (``running`` in the default offer terms).
     """
     price, pue, rise, life = _assumed(costs, defaults)
     stays = kept_watts(offer)
-    # Alone it is a figure that leads to its calculation.
+    # Without kept servers, use the figure itself so that it stays linked to its calculation.
     watts = offer.sized.power.typical_watts + stays if stays else offer.sized.power.typical_watts
     if stays and costs.today_watts is None and not offer.project.existing.retire:
         costs = costs.model_copy(update={"today_watts": stays})
@@ -79,9 +79,9 @@ def _rows(offer: Offer, factors: list[Decimal], energy: Decimal, life: int) -> I
 
 
 def with_expansion(costs: YearlyCosts, found: Expansion, currency: str) -> YearlyCosts:
-    """Return the costs with what the growth needs before they end: without it a saving would be none.
+    """Add the cost of an expansion that falls within the period; omitting it would overstate the savings.
 
-    What is added is paid in the year in which the first resource runs out.
+    The expansion is paid for in the year in which the first resource runs out.
     """
     months = None if found.first is None else found.first.months
     if months is None or found.until is None or months >= costs.years * _MONTHS:
@@ -105,7 +105,7 @@ def with_expansion(costs: YearlyCosts, found: Expansion, currency: str) -> Yearl
 
 
 def _explained(costs: YearlyCosts, currency: str) -> YearlyCosts:
-    """Return the costs with how each row adds up over the years."""
+    """Attach to each row the calculation of its total over the years."""
 
     def explained(row: CostRow, key: str, watts: int | None) -> CostRow:
         made = _energy(costs, row, key, watts, currency) if row.key == "energy" else _sum(row, key, currency)

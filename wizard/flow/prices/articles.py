@@ -1,4 +1,4 @@
-"""What a price list says of a part beside its price: its numbers, and the real product that stands for a class."""
+"""Article data from a price list: part numbers, and the real product sold for a generic part."""
 
 from __future__ import annotations
 
@@ -7,12 +7,12 @@ from wizard.model.price_list import PriceRow
 
 
 def folded(name: str) -> str:
-    """Return a name or a number as it is compared."""
+    """Normalise a name or part number for comparison."""
     return " ".join(name.casefold().replace("×", "x").split())
 
 
 def is_another(part: Part, row: PriceRow) -> bool:
-    """Whether a row is of another product than the one that has stood for the part."""
+    """Return whether a row is for a different product than the one the part currently refers to."""
     if part.ean and part.ean.lstrip("0") == row.ean.lstrip("0"):
         return False
     if part.number and (number := _number(part, row)):
@@ -21,7 +21,7 @@ def is_another(part: Part, row: PriceRow) -> bool:
 
 
 def article_fields(part: Part, row: PriceRow) -> dict[str, object]:
-    """Return the fields of a part that a row changes. What was said of one product is not true of another."""
+    """Return the part fields that a row changes; for a different product, the old product's details are reset."""
     another, number = is_another(part, row), _number(part, row)
     fields: dict[str, object] = {name: said for name, said in (("number", number), ("ean", row.ean)) if said}
     repeats = folded(row.text).endswith(folded(part.name)) or (CLASS.search(part.name) and CLASS.search(row.text))
@@ -31,5 +31,5 @@ def article_fields(part: Part, row: PriceRow) -> dict[str, object]:
 
 
 def _number(part: Part, row: PriceRow) -> str:
-    """Return the manufacturer's number: a list that was made of the catalogue has our own id in its place."""
+    """Return the manufacturer's number, ignoring the part id that lists exported from the catalogue put there."""
     return "" if row.maker_number == part.id else row.maker_number

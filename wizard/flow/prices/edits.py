@@ -1,4 +1,4 @@
-"""Change the parts of a catalogue: prices, terms and names, a copy of a part, and one of one's own that goes."""
+"""Edit catalogue parts: change prices, terms and names, copy a part, or remove a custom one."""
 
 from __future__ import annotations
 
@@ -33,36 +33,36 @@ KINDS: Final[Mapping[str, Text]] = {
     "array_drives": Text("Storage system drives"),
     "hosted_backups": Text("Hosted backup"),
 }
-"""The lists of a catalogue, as a person calls them."""
+"""Display names of the catalogue's part groups."""
 _AMOUNTS: Final = ("list_net", "purchase_net", "net")
 _OF_THE_PRICE: Final = (*_AMOUNTS, "discount_percent", "date", "valid_until", "source", "confidence")
 _LARGEST: Final = Decimal(10) ** 9
 
 
 def edited(catalogue: Catalogue, id: str, field: str, value: Any, on: date, language: Language) -> Catalogue:
-    """Return a catalogue with one value of a part changed.
+    """Return a catalogue with one field of a part changed.
 
     Parameters
     ----------
     catalogue
-        What is changed; every price that it keeps stays marked as indicative where it was.
+        The catalogue to change. Untouched indicative prices stay marked as indicative.
     id
-        The part.
+        The id of the part.
     field
         A field of the part or of its price.
     value
-        What the field says from now on.
+        The new value.
     on
-        Day of the change: an amount that is entered dates from it.
+        Date of the change, which becomes the date of an entered amount.
     language
-        In which source and label say that the price was entered by hand.
+        Language of the source and label that mark the price as entered manually.
 
     Raises
     ------
     InputFault
-        If the value contradicts the others.
+        If the value conflicts with other fields.
     ValidationError
-        If the model refuses it.
+        If the value fails model validation.
     """
     part = catalogue.parts[id]
     if field in _OF_THE_PRICE:
@@ -96,7 +96,7 @@ def _price(price: Price, field: str, value: Any, on: date, language: Language) -
 
 
 def _consistent(price: Price, field: str, value: Any) -> dict[str, Any]:
-    """Return what list price, discount and purchase price make of each other."""
+    """Return the further changes that keep list price, discount and purchase price consistent."""
     _checked(price, {field: value})
     list_net = value if field == "list_net" else price.list_net
     discount = value if field == "discount_percent" else price.discount_percent
@@ -104,7 +104,7 @@ def _consistent(price: Price, field: str, value: Any) -> dict[str, Any]:
         return {}
     made = to_cents(list_net * (100 - discount) / 100)
     if field == "purchase_net":
-        # Another purchase price is no longer the list price less this discount.
+        # A different purchase price no longer equals the list price less this discount.
         return {} if value == made else {"discount_percent": None}
     return {"purchase_net": made} if field != "net" else {}
 
@@ -115,7 +115,7 @@ def _checked(price: Price, changes: Mapping[str, Any]) -> Price:
 
 
 def _with(catalogue: Catalogue, parts: Mapping[str, Part], on: date, language: Language) -> Catalogue:
-    """Return a catalogue with other parts; the indicative one becomes one of one's own."""
+    """Return a catalogue with parts replaced; the indicative catalogue becomes a custom one."""
     groups = {
         name: tuple(parts.get(part.id) or priced(catalogue, part, None) for part in group)
         for name, group in catalogue.groups.items()
@@ -131,7 +131,7 @@ def _own(catalogue: Catalogue, groups: Mapping[str, tuple[Part, ...]], on: date,
 
 
 def copied(catalogue: Catalogue, id: str, on: date, language: Language) -> tuple[Catalogue, str]:
-    """Return a catalogue with a copy of a part behind it, and the id of the copy."""
+    """Return a catalogue with a copy inserted after a part, and the id of the copy."""
     part = catalogue.parts[id]
     new = next(name for n in range(1, len(catalogue.parts) + 2) if (name := _copy_id(id, n)) not in catalogue.parts)
     twin = with_fields(
@@ -158,5 +158,5 @@ def removed(catalogue: Catalogue, id: str) -> Catalogue:
 
 
 def kind_of(catalogue: Catalogue, id: str) -> str:
-    """Return the list in which a part stands."""
+    """Return the name of the catalogue group that contains a part."""
     return next(name for name, group in catalogue.groups.items() if any(part.id == id for part in group))

@@ -1,4 +1,4 @@
-"""Put a supplier's price list into a catalogue: row by row, with a report of what could not be taken."""
+"""Apply a supplier's price list to a catalogue row by row, and report the rows that could not be used."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ _CENT = Decimal("0.01")
 
 @dataclass
 class _Taking:
-    """A list being put into a catalogue."""
+    """The state of a price list import."""
 
     catalogue: Catalogue
     prices: PriceList
@@ -34,37 +34,37 @@ class _Taking:
     problems: list[RowProblem] = field(default_factory=list)
 
     def problem(self, row: PriceRow, kind: ProblemKind, text: Text, *, taken: bool = False) -> None:
-        """Note what is wrong with a row."""
+        """Record a problem with a row."""
         self.problems.append(RowProblem(row.number, row.part, kind, text, taken))
 
 
 def take_price_list(
     path: Path, catalogue: Catalogue, on: date, known: Sequence[PriceMapping] = (), given: PriceMapping | None = None
 ) -> tuple[Catalogue, PriceReport, PriceMapping]:
-    """Read a price list and put its prices into a catalogue.
+    """Read a price list and apply it to a catalogue.
 
     Parameters
     ----------
     path
         A workbook or a CSV file.
     catalogue
-        What the prices are put into.
+        The catalogue to update.
     on
-        Day of the import: the date of a price where the list has none.
+        Date of the import, used for prices that have no date in the list.
     known, given
-        Remembered mappings, and what the user says now.
+        Saved column mappings, and the one the user specified for this import.
 
     Returns
     -------
     tuple
-        The new catalogue, the report, and the mapping to remember.
+        The new catalogue, the report, and the mapping to save.
 
     Raises
     ------
     FileFault
-        If the file cannot be read as a list of prices.
+        If the file cannot be read as a price list.
     """
-    from wizard.importers.price_list import read_price_list  # slow to import, and not needed by every window
+    from wizard.importers.price_list import read_price_list  # slow to import and often not needed
 
     prices = read_price_list(path, known, given)
     made, report = apply_price_list(catalogue, prices, on)
@@ -72,7 +72,7 @@ def take_price_list(
 
 
 def apply_price_list(catalogue: Catalogue, prices: PriceList, on: date) -> tuple[Catalogue, PriceReport]:
-    """Return a catalogue with the prices of a list, and what became of each row."""
+    """Return the catalogue with a list's prices applied, and a report on each row."""
     taking = _Taking(catalogue, prices, on)
     for row, id in _matched(catalogue, prices):
         _take(taking, row, id)
@@ -96,7 +96,7 @@ def apply_price_list(catalogue: Catalogue, prices: PriceList, on: date) -> tuple
 
 
 def _lacks(taken: Iterable[Price]) -> Text | None:
-    """Say how many parts have a purchase price alone, and what makes a selling price."""
+    """Report how many parts have only a purchase price, and how to set a selling price."""
     number = sum(price.at_cost for price in taken)
     if not number:
         return None
@@ -109,9 +109,9 @@ def _lacks(taken: Iterable[Price]) -> Text | None:
 
 
 def with_prices(catalogue: Catalogue, prices: Mapping[str, Price], label: str) -> Catalogue:
-    """Return a catalogue with other prices of some parts.
+    """Return a catalogue with new prices for some parts.
 
-    It is no longer the indicative one: what it keeps of that one is marked at each price.
+    The catalogue is no longer indicative; each remaining indicative price is marked individually.
     """
     if not prices:
         return catalogue
@@ -123,7 +123,7 @@ def with_prices(catalogue: Catalogue, prices: Mapping[str, Price], label: str) -
 
 
 def priced(catalogue: Catalogue, part: Part, price: Price | None) -> Part:
-    """Return a part with a price, or with its own one that remembers whether it was indicative."""
+    """Return a part with a new price or, if None, its current price marked indicative if the catalogue is."""
     if price is None:
         if not catalogue.indicative or part.price.indicative:
             return part
@@ -132,19 +132,19 @@ def priced(catalogue: Catalogue, part: Part, price: Price | None) -> Part:
 
 
 def with_fields(part: Part, **changes: object) -> Part:
-    """Return a part with other values, checked anew.
+    """Return a revalidated copy of a part with some fields changed.
 
     Raises
     ------
     ValidationError
-        If the model refuses one.
+        If a value is invalid.
     """
     fields = {name: getattr(part, name) for name in type(part).model_fields}
     return type(part).model_validate({**fields, **changes})
 
 
 def _matched(catalogue: Catalogue, prices: PriceList) -> list[tuple[PriceRow, str | None]]:
-    """Return each row with the id of its part, the surest first: assigned (the latest), by a number, by its text."""
+    """Return each row with its part id, most reliable match first: alias (newest first), number, then text."""
     names: dict[str, tuple[int, str | None]] = {}
     for id, part in catalogue.parts.items():
         for rank, name in enumerate((part.number, part.ean, id, part.name, f"{part.vendor} {part.name}")):
@@ -194,7 +194,7 @@ def _keep(taking: _Taking, row: PriceRow, part: Part, price: Price) -> None:
 
 
 def _price(taking: _Taking, row: PriceRow, part: Part) -> Price | None:
-    """Return the price of a row, or None with its problem noted."""
+    """Return a row's price, or record its problem and return None."""
     listed, purchase = row.list_net or None, _purchase(taking, row)
     selling = _selling(taking.prices.mapping, row, purchase)
     if selling is None:
@@ -231,7 +231,7 @@ def _price(taking: _Taking, row: PriceRow, part: Part) -> Price | None:
 
 
 def _purchase(taking: _Taking, row: PriceRow) -> Decimal | None:
-    """Return what a part costs the vendor: as the row says, else its list price less the discount."""
+    """Return the row's purchase price, or else its list price less the discount."""
     if not row.list_net or row.discount_percent is None:
         return row.purchase_net
     made = to_cents(row.list_net * (100 - row.discount_percent) / 100)
@@ -248,10 +248,10 @@ def _purchase(taking: _Taking, row: PriceRow) -> Decimal | None:
 
 
 def _selling(mapping: PriceMapping, row: PriceRow, purchase: Decimal | None) -> Decimal | None:
-    """Return what is asked for a part, or None.
+    """Return a row's selling price, or None.
 
-    Where a list has purchase prices alone they are kept as they are, and known by :attr:`Price.at_cost`. Where it has
-    selling or list prices, a row without one has none.
+    If the list has only purchase prices, they are used unchanged and identified by :attr:`Price.at_cost`. If it has a
+    selling or list price column, a row without a value there has no price.
     """
     if row.selling_net:
         return row.selling_net
@@ -276,7 +276,7 @@ def _amounts(price: Price) -> tuple[Decimal | None, ...]:
 
 
 def report_lines(report: PriceReport, language: Language) -> Iterator[str]:
-    """Write a report on lines for a terminal."""
+    """Yield the import report as lines for a terminal."""
     yield Text(
         "{file}: {rows:row|rows}, prices imported for {taken:part|parts} ({changed} changed), {untouched:part|parts} "
         "not in the list",
@@ -302,7 +302,7 @@ RowKind = Literal["taken"] | ProblemKind
 
 @dataclass(frozen=True, slots=True)
 class ReportRow:
-    """One row of a list as its reader sees it: what it was, what became of it, and why."""
+    """One price list row as displayed in the import report: its part, its outcome and the reason."""
 
     row: int
     part: str
@@ -314,7 +314,7 @@ class ReportRow:
 
 
 def report_rows(report: PriceReport) -> tuple[ReportRow, ...]:
-    """Return what became of every row, in the order of the list; a row with a remark that was taken stands once."""
+    """Return the outcome of every row in list order; an imported row with a remark appears only once."""
     remarks = {problem.row: problem for problem in report.problems if problem.taken}
     rows = [
         ReportRow(

@@ -1,4 +1,4 @@
-"""The catalogue that the program sizes and prices with: read, changed, kept, and given back for the bundled one."""
+"""Load, update and save the catalogue used for sizing and pricing, or revert to the bundled one."""
 
 from __future__ import annotations
 
@@ -18,25 +18,25 @@ OWN_CATALOGUE = "catalogue.json"
 
 
 class PriceDesk:
-    """What the window does with prices. ``changed`` is called once another catalogue is the one in use."""
+    """Catalogue operations for the user interface. ``on_change`` is called when the active catalogue changes."""
 
     def __init__(self, changed: Callable[[], object] = lambda: None) -> None:
         self._changed = changed
 
     @property
     def path(self) -> Path | None:
-        """The user's own catalogue, or None where the bundled one is used."""
+        """Path of the user's catalogue, or None if the bundled one is active."""
         named = read_settings().catalogue
         path = None if named is None else Path(named)
         return path if path is not None and path.exists() else None
 
     @property
     def proposal(self) -> Path:
-        """Where the user's own catalogue is kept unless another place is chosen: beside the settings."""
+        """Default path for the user's catalogue, next to the settings file."""
         return settings_path().with_name(OWN_CATALOGUE)
 
     def catalogue(self) -> Catalogue:
-        """Return the catalogue in use, with the parts that cannot be had.
+        """Return the active catalogue, including unavailable parts.
 
         Raises
         ------
@@ -48,32 +48,32 @@ class PriceDesk:
         return catalogue_of(self.path)
 
     def bundled(self) -> Catalogue:
-        """Return the catalogue that travels with the program."""
+        """Return the catalogue shipped with the program."""
         from wizard.persistence.catalogues import bundled_catalogue
 
         return bundled_catalogue()
 
     def open_list(self, path: Path) -> PriceTable:
-        """Open a price list, with the mapping that is remembered for its headings or a guessed one.
+        """Open a price list with the mapping saved for its headings, or a guessed one.
 
         Raises
         ------
         FileFault
             If it cannot be read.
         """
-        from wizard.importers.price_list import open_price_list  # slow to import, and not needed by every window
+        from wizard.importers.price_list import open_price_list  # slow to import and often not needed
 
         return open_price_list(path, read_settings().price_lists)
 
     def take(
         self, opened: PriceTable, mapping: PriceMapping, catalogue: Catalogue, on: date
     ) -> tuple[Catalogue, PriceReport]:
-        """Return what a catalogue would be with the prices of a list, and what became of every row.
+        """Return a catalogue with a list's prices applied, and a report on each row; nothing is saved.
 
         Raises
         ------
         FileFault
-            If no column names the parts, or none holds a price.
+            If no column identifies the parts, or none holds a price.
         """
         from wizard.flow.prices.lists import apply_price_list
         from wizard.importers.price_list import read_prices
@@ -81,16 +81,16 @@ class PriceDesk:
         return apply_price_list(catalogue, read_prices(opened, mapping), on)
 
     def remember(self, mapping: PriceMapping) -> None:
-        """Read the next list with these headings the same way."""
+        """Save a column mapping for future lists with the same headings."""
         change_settings(lambda settings: settings.with_list(mapping))
 
     def keep(self, catalogue: Catalogue, path: Path | None) -> Path:
-        """Write a catalogue and use it from now on; without a path to the one in use, or beside the settings.
+        """Save a catalogue and activate it. ``path`` defaults to the active file, then to the default path.
 
         Raises
         ------
         SaveFault
-            If it could not be written, or is the bundled one; what was used before is used on.
+            If it could not be written or is the bundled one; the previous catalogue stays active.
         """
         from wizard.persistence.catalogues import write_catalogue
 
@@ -101,12 +101,12 @@ class PriceDesk:
         return target
 
     def use(self, path: Path | None) -> Catalogue:
-        """Use another catalogue from now on; None is the bundled one. The file of the present one stays.
+        """Activate another catalogue; None selects the bundled one. The current catalogue's file is kept.
 
         Raises
         ------
         FileFault
-            If it cannot be read; what was used before is used on.
+            If it cannot be read; the previous catalogue stays active.
         """
         from wizard.persistence.catalogues import catalogue_of
 

@@ -1,4 +1,4 @@
-"""What each answer of a project is called where a sentence says that it has changed; by its field, or by its path."""
+"""Display names of a project's answers for change descriptions, keyed by field name or path."""
 
 from __future__ import annotations
 

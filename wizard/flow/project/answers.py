@@ -1,4 +1,4 @@
-"""The answers of a project by their dotted paths: read, replaced, taken back; and sites wherever they are named."""
+"""Get, set and clear a project's answers by dotted path; rename and remove sites throughout a project."""
 
 from __future__ import annotations
 
@@ -20,12 +20,12 @@ _EMPTY_PARTS: dict[str, Callable[[], BaseModel]] = {
 
 
 def changed(model: _Model, **changes: Any) -> _Model:
-    """Return a frozen model with some fields changed and all of it checked again.
+    """Return a revalidated copy of a frozen model with some fields changed.
 
     Raises
     ------
     pydantic.ValidationError
-        If the new value is not allowed.
+        If a new value is invalid.
     """
     kept = {name: getattr(model, name) for name in model.model_fields_set}
     return type(model).model_validate(kept | changes)
@@ -42,24 +42,24 @@ def answer(project: Project, path: str) -> Any:
 
 
 def is_answered(project: Project, path: str) -> bool:
-    """Whether the project says something at ``path``, rather than leaving it to a default."""
+    """Return whether the field at ``path`` is set explicitly rather than left at its default."""
     parts, _, name = path.rpartition(".")
     holder = answer(project, parts) if parts else project
     return holder is not None and name in holder.model_fields_set
 
 
 def answered(project: Project, path: str, value: Any) -> Project:
-    """Return the project with the answer at ``path`` replaced; None takes the answer back.
+    """Return the project with the answer at ``path`` replaced; None clears it.
 
     Raises
     ------
     pydantic.ValidationError
-        If the answer is not allowed.
+        If the answer is invalid.
     """
     result = _put(project, path.split("."), value)
     assert isinstance(result, Project)
     if path in result.unknown:
-        # Whoever answers it closes the question.
+        # Setting an answer closes the open question.
         result = changed(result, unknown=tuple(one for one in result.unknown if one != path))
     return result
 
@@ -76,7 +76,7 @@ def _put(holder: Any, names: list[str], value: Any) -> Any:
         inner = _EMPTY_PARTS[name]()
     inner = _put(inner, rest, value)
     if name in _EMPTY_PARTS and not inner.model_fields_set:
-        # The last answer of this part was taken back: it is as if nobody had asked.
+        # The section's last answer was cleared, so unset the section too.
         return _without(holder, name)
     return changed(holder, **{name: inner})
 
@@ -87,7 +87,7 @@ def _without(holder: BaseModel, name: str) -> BaseModel:
 
 
 def rename_site(project: Project, row: int, name: str) -> Project:
-    """Return the project with one site renamed, wherever it is named."""
+    """Return the project with a site renamed, including all references to it."""
     old = project.sites[row].name
     site = changed(project.sites[row], name=name)
 
@@ -111,7 +111,7 @@ def rename_site(project: Project, row: int, name: str) -> Project:
 
 
 def remove_sites(project: Project, rows: set[int]) -> Project:
-    """Return the project without some sites, without their links, and with their guests anywhere."""
+    """Return the project without the given sites and their links; their guests are no longer tied to a site."""
     gone = {project.sites[row].name for row in rows}
     groups = tuple(changed(g, site=None) if g.site in gone else g for g in project.workload.groups)
     return changed(
@@ -130,7 +130,7 @@ def _servers_moved(project: Project, sites: set[str], to: str | None) -> Project
 
 
 def new_link(project: Project) -> SiteLink | None:
-    """Return a link between the first two sites that have none yet."""
+    """Return a link between the first two sites that are not linked yet."""
     linked = {frozenset(link.between) for link in project.site_links}
     names = [site.name for site in project.sites]
     for number, first in enumerate(names):

@@ -1,4 +1,4 @@
-"""What is assumed for an answer that is left open: read from the sizing, so that a field cannot say anything else."""
+"""Defaults for unanswered fields, taken from the sizing itself so that the forms always agree with it."""
 
 from __future__ import annotations
 
@@ -16,17 +16,17 @@ _REMEMBERED = Remembered[tuple[Project, Rulebook], Mapping[str, str]](maxsize=2)
 
 
 def defaults(project: Project, rules: Rulebook) -> Mapping[str, str]:
-    """Return what the sizing takes for each open answer, by its path; what is not named is not needed.
+    """Return the value that sizing assumes for each unanswered field, by path; other fields need none.
 
     Parameters
     ----------
     project
-        Some of its answers decide what is usual for others, and it may change rules.
+        The project, whose answers and rule overrides can affect the defaults.
     rules
-        The rulebook as it is bundled.
+        The bundled rulebook.
     """
     given, backup = project.availability or Availability(), project.backup or Backup()
-    # Every kind of copy is asked for: then each of them has its assumption.
+    # Enable every kind of backup copy so that each one's defaults are included.
     open_answers = Project(
         format="rackwright-project/1",
         workload=_ANY,

@@ -1,4 +1,4 @@
-"""Projects to begin with: the examples of ``templates/examples`` without their invented customers."""
+"""Project templates: the examples in ``templates/examples`` without their fictitious customers."""
 
 from __future__ import annotations
 
@@ -16,18 +16,18 @@ if TYPE_CHECKING:
 
 @dataclass(frozen=True, slots=True)
 class Template:
-    """A project to begin with: what it is called, and in one sentence what it contains."""
+    """A starter project with its title and a one-sentence description."""
 
     id: str
     title: Text
     text: Text
     places: tuple[int, ...]
-    """Machines at each place, as its picture shows them."""
+    """Number of machines at each site, as shown in the template's picture."""
     beside: Beside = ""
 
     @property
     def path(self) -> Path:
-        """The example that it is made of."""
+        """Path of the example project it is based on."""
         return folder(Assets.TEMPLATES) / "examples" / f"{self.id}.json"
 
 
@@ -82,7 +82,7 @@ TEMPLATES: Final = (
 
 
 def example_files() -> dict[str, Path]:
-    """Return the example projects and storage layouts by the names of their copies."""
+    """Return the example projects and storage layouts, keyed by the file name to copy them to."""
     layouts = sorted((folder(Assets.TEMPLATES) / "layouts").glob("*.json"))
     projects = {f"{template.id}.rackwright": template.path for template in TEMPLATES}
     return projects | {layout.name: layout for layout in layouts}
@@ -94,7 +94,7 @@ def copy_example(source: Path, path: Path) -> Path | None:
     Returns
     -------
     Path or None
-        Where the file that was at ``path`` is kept.
+        The new location of the file that was previously at ``path``, if any.
 
     Raises
     ------
@@ -109,7 +109,7 @@ def copy_example(source: Path, path: Path) -> Path | None:
 
 
 def from_template(template: Template, language: Language) -> Project:
-    """Return a new project like a template: its customer is not known yet, its names speak the user's language."""
+    """Return a new project from a template, without a customer and with names translated."""
     from wizard.flow.project.answers import changed
     from wizard.model.project import Customer
     from wizard.persistence.projects import read_project

@@ -1,4 +1,4 @@
-"""Places in a project as people say them: a file counts its rows from 0 and names its fields, people do neither."""
+"""Turn field paths in validation errors into readable labels, with rows counted from 1."""
 
 from __future__ import annotations
 
@@ -36,12 +36,12 @@ _FIELDS: Final = {
     "positions": Text("Items"),
     "quantity": Text("Quantity"),
 }
-"""The names that fields have on the pages; a field without one is called as the file calls it."""
+"""Field labels as shown on the pages; other fields appear under their name in the file."""
 _PLACE: Final = re.compile(r"(?P<place>[a-z_]+(?:\.[^\s.:]+)*): (?P<said>.+)", re.DOTALL)
 
 
 def spoken(line: str, language: Language) -> str:
-    """Return what is wrong with a project in words for its reader, made of a line that begins with a field's path."""
+    """Rewrite an error line that starts with a field path to use readable labels."""
     found = _PLACE.fullmatch(line)
     parts = found["place"].split(".") if found is not None else []
     if found is None or not (_step(parts[0]) or any(part.isdecimal() for part in parts)):

@@ -1,4 +1,4 @@
-"""Undo and redo over whole values such as projects: they are frozen, so a step of history is just the two."""
+"""Undo and redo for immutable values such as projects; each step stores the value before and after."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ _Value = TypeVar("_Value")
 
 @dataclass(frozen=True, slots=True)
 class Change(Generic[_Value]):
-    """One step of history. ``key`` names the field, so that typing in one field undoes as one step."""
+    """One undo step. ``key`` identifies the field, so that consecutive typing in it is undone at once."""
 
     before: _Value
     after: _Value
@@ -22,7 +22,7 @@ class Change(Generic[_Value]):
 
 
 class History(Generic[_Value]):
-    """The value as it is, the changes that led here, and those that were taken back."""
+    """The current value with its undo and redo stacks."""
 
     def __init__(self, value: _Value) -> None:
         self._value = value
@@ -33,22 +33,22 @@ class History(Generic[_Value]):
 
     @property
     def value(self) -> _Value:
-        """The value as it is now."""
+        """The current value."""
         return self._value
 
     @property
     def dirty(self) -> bool:
-        """Whether the value differs from what was last saved; undoing back to it makes it clean again."""
+        """Whether the value differs from the saved one; undoing back to that makes it clean again."""
         return self._value is not self._saved
 
     @property
     def undo_name(self) -> Text | None:
-        """What the next undo takes back."""
+        """Name of the next change to undo."""
         return self._done[-1].name if self._done else None
 
     @property
     def redo_name(self) -> Text | None:
-        """What the next redo brings back."""
+        """Name of the next change to redo."""
         return self._undone[-1].name if self._undone else None
 
     def change(self, value: _Value, name: Text, key: str | None = None) -> bool:
@@ -67,7 +67,7 @@ class History(Generic[_Value]):
             self._done.append(Change(before, value, name, key))
             self._value = value
         else:
-            # Typed back to where it began: the very value from before, so that a saved one is clean again.
+            # Edited back to the original: reuse that object so that a saved value becomes clean again.
             self._value = before
         self._undone.clear()
         self._sealed = key is None
@@ -77,18 +77,18 @@ class History(Generic[_Value]):
         """Apply a permanent update to the current value and to every undo and redo step."""
         steps = (*self._done, *self._undone)
         values = (self._value, *(step.before for step in steps), *(step.after for step in steps))
-        # Neighbouring steps must go on sharing one object: ``dirty`` compares by identity.
+        # Neighbouring steps must keep sharing one object, because ``dirty`` compares by identity.
         updated = {id(value): update(value) for value in values}
         self._value = updated[id(self._value)]
         for stack in (self._done, self._undone):
             stack[:] = [replace(step, before=updated[id(step.before)], after=updated[id(step.after)]) for step in stack]
 
     def seal(self) -> None:
-        """End the merging: the next change of the same field is a step of its own."""
+        """Stop merging, so that the next change to the same field starts a new step."""
         self._sealed = True
 
     def undo(self) -> bool:
-        """Take the last change back; whether there was one."""
+        """Undo the last change; return whether there was one."""
         if not self._done:
             return False
         change = self._done.pop()
@@ -98,7 +98,7 @@ class History(Generic[_Value]):
         return True
 
     def redo(self) -> bool:
-        """Bring the last undone change back; whether there was one."""
+        """Redo the last undone change; return whether there was one."""
         if not self._undone:
             return False
         change = self._undone.pop()
@@ -108,10 +108,10 @@ class History(Generic[_Value]):
         return True
 
     def mark_saved(self) -> None:
-        """Remember the current value as the one that the file holds."""
+        """Mark the current value as saved."""
         self._saved = self._value
         self._sealed = True
 
     def mark_unsaved(self) -> None:
-        """Say that no file holds this value, such as after an import."""
+        """Mark the current value as not saved in any file, for example after an import."""
         self._saved = None

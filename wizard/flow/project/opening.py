@@ -1,4 +1,4 @@
-"""Open a project: its own file, or the PDF of an offer, which carries the project that it was made of."""
+"""Open a project from its own file, or from an offer PDF that embeds it."""
 
 from __future__ import annotations
 
@@ -11,11 +11,11 @@ from wizard.persistence.projects import read_project
 from wizard.persistence.sent_files import finish_sending
 
 _HEAD = 1024
-"""A PDF says within so many bytes that it is one."""
+"""The PDF signature appears within this many bytes from the start."""
 
 
 def open_project(path: Path) -> Project:
-    """Return the project of a file, once what a crash interrupted of its sent revisions is written or taken back.
+    """Load a project, first completing or rolling back any sending of a revision that a crash interrupted.
 
     Raises
     ------
@@ -27,7 +27,7 @@ def open_project(path: Path) -> Project:
         project = read_project(path, content)
         finish_sending(path, project)
         return project
-    # What reads a PDF is slow to import, and few projects come as one.
+    # The PDF reader is slow to import, and few projects are opened from a PDF.
     from wizard.documents.pdf.attachment import embedded_project
 
     with naming(path):

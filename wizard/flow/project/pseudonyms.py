@@ -1,7 +1,7 @@
-"""A project that can leave the customer: names are pseudonyms, and the plan comes out the same.
+"""Pseudonymise a project so that it can be shared and still yields the same design.
 
-Roles, sizes and relations stay: a guest is called by what it does, and what had one name has one pseudonym. Only what
-is listed here goes along, so that a field that comes later is not given away by itself.
+Roles, sizes and relations are preserved: a guest is named after its role, and equal names get the same pseudonym. Only
+the fields listed here are copied, so a field added later cannot leak by default.
 """
 
 from __future__ import annotations
@@ -17,7 +17,7 @@ from wizard.model.pseudonyms import NameKey
 from wizard.persistence.hardware import bundled_hardware
 
 _Rename = Callable[[str, str], str]
-"""Returns what stands for a name; the first argument says what bears it."""
+"""Returns the replacement for a name; the first argument is the kind of object named."""
 _KEPT: Final = frozenset(
     {
         "format",
@@ -33,11 +33,11 @@ _KEPT: Final = frozenset(
         "unknown",
     }
 )
-"""Answers without a name in them."""
+"""Project fields that are carried over to the pseudonymised project."""
 
 
 def pseudonymous(project: Project) -> tuple[Project, NameKey]:
-    """Return a project without names, prices of the vendor and sent offers, and the key to its pseudonyms."""
+    """Return the project without names, vendor prices or sent offers, and the key to its pseudonyms."""
     numbers: Counter[str] = Counter()
     known: dict[tuple[str, str], str] = {}
 
@@ -47,7 +47,7 @@ def pseudonymous(project: Project) -> tuple[Project, NameKey]:
         if (what, name) not in known:
             word = role_of(name) if what == "guest" else what
             numbers[word] += 1
-            # What is not stated of a server is looked up by its model.
+            # Keep the model name: unspecified server details are looked up by it.
             model = bundled_hardware().model_name(name) if what == "server" else ""
             known[what, name] = f"{word}-{numbers[word]} {model}".strip()
         return known[what, name]
@@ -61,7 +61,7 @@ def pseudonymous(project: Project) -> tuple[Project, NameKey]:
 
 
 def with_names(project: Project, key: NameKey) -> Project:
-    """Return a project with the names that its pseudonyms stand for, whatever else was changed in it."""
+    """Replace a project's pseudonyms with the real names, keeping any other changes made to it."""
     return _renamed(project, lambda _, name: key.names.get(name, name))
 
 

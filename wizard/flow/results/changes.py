@@ -1,4 +1,4 @@
-"""What a change of the answers did to the recommended design: each figure's difference, with its sign."""
+"""Signed differences in the recommended design's figures after the answers changed."""
 
 from __future__ import annotations
 
@@ -12,9 +12,9 @@ from wizard.model.text import Text
 
 
 def changes(before: Assessment, after: Assessment, more: Decimal | None = None) -> dict[str, Text]:
-    """Return what differs between two recommended designs, by the figure of the panel; nothing where one is missing.
+    """Return the differences between two recommended designs by panel figure; empty if either is missing.
 
-    ``more`` is by how much the total is higher now; unset it is taken from the prices of the designs.
+    ``price_delta`` is the increase in the total; it defaults to the difference of the designs' prices.
     """
     first, second = before.best, after.best
     if first is None or second is None or first.design is None or second.design is None:
@@ -30,9 +30,9 @@ def changes(before: Assessment, after: Assessment, more: Decimal | None = None) 
 
 
 def result(assessment: Assessment, total: Decimal, before: tuple[Assessment, Decimal] | None = None) -> Text:
-    """Say in one sentence what is recommended, for who cannot look over: the price, the nodes, and what is new.
+    """Summarise the recommendation in one sentence for screen readers: price, nodes and changes.
 
-    ``total`` is what the offer comes to; ``before`` is the assessment to compare with, and its total.
+    ``total`` is the offer total; ``before`` is the assessment to compare with, and its total.
     """
     best = assessment.best
     if best is None or best.design is None:
@@ -56,27 +56,25 @@ def _whole(amount: Decimal) -> Decimal:
 
 
 def money(amount: Decimal, currency: str) -> Text:
-    """Return an amount with its sign, in whole units: a change is looked at, not added up."""
+    """Format a signed amount in whole units, since differences are only displayed, never summed."""
     return Text("{amount:+number} {currency}", amount=_whole(amount), currency=currency)
 
 
 def nodes(amount: int) -> Text:
-    """Return a number of nodes with its sign."""
+    """Format a signed number of nodes."""
     return Text("{n:+node|nodes}", n=amount)
 
 
 def number(amount: int) -> Text:
-    """Return a number with its sign."""
     return Text("{n:+number}", n=amount)
 
 
 def size(amount: int) -> Text:
-    """Return a size with its sign."""
     return Text("{size:+size}", size=amount)
 
 
 def compute_nodes(design: Design) -> int:
-    """Return how many nodes of a design carry guests."""
+    """Return the number of nodes in a design that run guests."""
     return sum(one.count for one in design.nodes if one.role == "compute")
 
 
@@ -104,7 +102,7 @@ def _figures(old: Design, new: Design) -> dict[str, Text]:
 
 
 def _use(needed: int, there: int, write: Callable[[int], Text]) -> Text | None:
-    """What is bought says more than what is asked: the latter is shown where nothing else changed."""
+    """Format the change in available capacity or, if there is none, the change in demand."""
     if there:
         return write(there)
     return Text("{needed} required", needed=write(needed)) if needed else None

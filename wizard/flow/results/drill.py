@@ -1,4 +1,4 @@
-"""Failures and minutes without service, for who shows them: a sizing alone works out neither."""
+"""Add failure scenarios and downtime to designs on demand; sizing alone calculates neither."""
 
 from __future__ import annotations
 
@@ -19,19 +19,19 @@ _DRILLS = Remembered[tuple[Rulebook, Design, Answers], Drill](maxsize=2)
 
 
 def drill_of(project: Project, design: Design) -> Drill:
-    """Return the drill of a design that was sized for a project."""
+    """Return the failure drill for a design that was sized for ``project``."""
     rules = bundled_rulebook().with_changes(project.rules)
     answers = resolve(project, rules)
     return _DRILLS.answer((rules, design, answers), lambda: Drill(design, answers, rules))
 
 
 def _cabled(design: Design) -> bool:
-    """Whether there are cables to follow: a design that was put together by hand may have none."""
+    """Return whether a design has cabling; a manually built design may have none."""
     return bool(design.cabling) or any(one.design.cabling for one in design.per_site)
 
 
 def drilled(project: Project, assessment: Assessment, only: Topology | None = None) -> Assessment:
-    """Return an assessment whose designs, or one of them, have their failures and their downtime."""
+    """Return the assessment with failure scenarios and downtime added to all designs, or to ``only``."""
     topologies, used = [], set[str]()
     for one in assessment.topologies:
         if one.design is None or only not in (None, one.id) or not _cabled(one.design):
@@ -46,7 +46,7 @@ def drilled(project: Project, assessment: Assessment, only: Topology | None = No
 
 
 def drilled_offer(offer: Offer) -> Offer:
-    """Return an offer whose design has its failures and its downtime; an extension has none."""
+    """Return the offer with failure scenarios and downtime added to its design; an extension has none."""
     if not isinstance(offer.sized, Design) or offer.sized.failures or not _cabled(offer.sized):
         return offer
     topology = Topology(offer.topology)

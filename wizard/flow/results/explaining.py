@@ -1,4 +1,4 @@
-"""What stands behind a figure of the panel: its calculations, the result first, then what it is made of."""
+"""Explain a panel figure by its calculations: the result first, then its inputs."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from wizard.model.text import Text
 
 @dataclass(frozen=True, slots=True)
 class Step:
-    """One calculation, ready to be read: ``rules`` are those it uses, each with its source."""
+    """One calculation for display, with the rules it uses and their sources."""
 
     calculation: Calculation
     rules: tuple[tuple[str, str], ...]
@@ -22,14 +22,14 @@ class Step:
 
 @dataclass(frozen=True, slots=True)
 class Explanation:
-    """What a figure comes from: a sentence, and the calculations in the order in which they are read."""
+    """The derivation of a figure: a summary sentence and the calculations in reading order."""
 
     sentence: Text | None
     steps: tuple[Step, ...]
 
 
 def explain(assessment: Assessment, judged: JudgedTopology, figure: str) -> Explanation:
-    """Return what stands behind a figure of the panel (``nodes``, ``cores``, ``price`` and so on)."""
+    """Return the derivation of a panel figure (``nodes``, ``cores``, ``price`` and so on)."""
     design = judged.design
     if design is None:
         return Explanation(None, ())
@@ -37,13 +37,13 @@ def explain(assessment: Assessment, judged: JudgedTopology, figure: str) -> Expl
 
 
 def explain_lasting(assessment: Assessment, servers: Standing | Extension, one: Lasting) -> Explanation:
-    """Return how it comes that a resource of servers lasts as long as it does."""
+    """Return the derivation of a resource's runway on existing or extended servers."""
     figures = one.months, one.available, one.today, one.needed
     return Explanation(None, _steps(assessment, servers.calculations, figures))
 
 
 def explain_extension(assessment: Assessment, way: Extension, figure: str) -> Explanation:
-    """Return what stands behind a figure of the panel where the servers stay."""
+    """Return the derivation of a panel figure for an extension of the existing servers."""
     if (scarcest := first(one for one in way.lasting if one.resource == figure)) is not None:
         return explain_lasting(assessment, way, scarcest)
     return Explanation(None, _steps(assessment, way.calculations, (way.price.total_net,) if figure == "price" else ()))
@@ -55,10 +55,10 @@ def _steps(assessment: Assessment, own: Iterable[Calculation], figures: Iterable
 
 
 def _behind(keys: Iterable[str], known: Mapping[str, Calculation]) -> Iterable[Calculation]:
-    """Return calculations, then those of what they are made of, and so on; each once."""
+    """Return the calculations for ``keys`` and then for their inputs, breadth first and each once."""
     found: dict[str, Calculation] = {}
     asked = list(keys)
-    for key in asked:  # what is appended has its turn as well
+    for key in asked:  # also visits the keys appended below
         if key in known and key not in found:
             found[key] = known[key]
             asked += _keys(known[key].inputs.values())
@@ -76,12 +76,12 @@ def step(calculation: Calculation, assessment: Assessment) -> Step:
 
 
 def _figures(design: Design, figure: str) -> tuple[object, ...]:
-    """Return what the panel shows under a name, and what belongs to it."""
+    """Return the values behind a named panel figure, and related ones."""
     compute, storage, quorum = design.compute, design.storage, design.quorum
     recovery, power = design.recovery, design.power
     after = compute.failures_tolerated > 0
     match figure:
-        case "nodes" if not design.per_site:  # in a fleet each cluster votes by itself
+        case "nodes" if not design.per_site:  # in a fleet each cluster has its own quorum
             return quorum.votes, quorum.needed, quorum.node_failures_tolerated
         case "cores" if after:
             return compute.cores_needed_after_failure, compute.cores_after_failure
@@ -107,7 +107,7 @@ def _figures(design: Design, figure: str) -> tuple[object, ...]:
 
 
 def limiting(storage: Storage) -> Text | None:
-    """Say what limits the usable capacity, if something does."""
+    """Describe the factor that limits usable capacity, if there is one."""
     return Text("Capacity limited by: {limit}", limit=storage.limited_by) if str(storage.limited_by) else None
 
 

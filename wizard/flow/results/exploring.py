@@ -1,4 +1,4 @@
-"""What other answers would change, as lines of text for a terminal."""
+"""Format an exploration of alternative answers as lines for a terminal."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from wizard.model.text import Language, Text
 
 
 def exploration_lines(assessment: Assessment, language: Language) -> Iterator[str]:
-    """Yield the variants, the relaxed requirements and the sensitivities, if they were asked for."""
+    """Yield the variants, relaxed requirements and sensitivities, if the assessment includes them."""
     found, currency = assessment.exploration, assessment.currency
     if found is None:
         return
@@ -42,7 +42,7 @@ def exploration_lines(assessment: Assessment, language: Language) -> Iterator[st
 
 
 def own_figures(project: Project, assessment: Assessment) -> Figures | None:
-    """Return the key figures of the recommended design at the offer's total."""
+    """Return the key figures of the recommended design, priced at the offer's total."""
     return figures(assessment.best, partial(offered_total, project, assessment.priced_on))
 
 

@@ -1,4 +1,4 @@
-"""What an assessment comes to: the chosen extension of the servers, else the recommended design."""
+"""The outcome of an assessment: the chosen extension of the existing servers, else the recommended design."""
 
 from __future__ import annotations
 
@@ -14,21 +14,21 @@ if TYPE_CHECKING:
 
 
 def offered(assessment: Assessment | None) -> Extension | Design | None:
-    """Return what an offer would hold."""
+    """Return the extension or design that an offer would contain."""
     if assessment is None:
         return None
     return assessment.extension or (None if assessment.best is None else assessment.best.design)
 
 
 def offered_name(assessment: Assessment) -> Text | None:
-    """Return what it is called."""
+    """Return the display name of the offered extension or topology."""
     if assessment.extension is not None:
         return assessment.extension.title
     return None if assessment.recommended is None else TOPOLOGIES[assessment.recommended]
 
 
 def beyond_budget(assessment: Assessment) -> Decimal | None:
-    """Return how much the budget is short of it; None where it is enough."""
+    """Return the amount by which the offered solution exceeds the budget, or None if it fits."""
     way, budget = assessment.extension, assessment.budget_net
     if way is None:
         return None if assessment.best is None else assessment.best.missing_net

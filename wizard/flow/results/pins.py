@@ -1,4 +1,4 @@
-"""Pinned choices as a what-if: which there are, what stands against them, and how to let them go."""
+"""Pinned choices for what-if sizing: list them, explain why they cannot be met, and clear them."""
 
 from __future__ import annotations
 
@@ -8,21 +8,21 @@ from wizard.model.exploration import Variant
 from wizard.model.project import Preferences, Project
 
 PINS = ("topology", "platform", "cpu", "drive", "nodes_per_site", "copies")
-"""What can be pinned, as fields of the preferences."""
+"""The preference fields that can be pinned."""
 
 
 def pinned(project: Project) -> tuple[str, ...]:
-    """Return what a project pins."""
+    """Return the names of the project's pinned preferences."""
     return tuple(name for name in PINS if getattr(project.preferences, name) is not None)
 
 
 def taken(project: Project, variant: Variant) -> Project:
-    """Return the project that asks for a variant; all other answers stay."""
+    """Return the project with a variant's settings applied; all other answers are kept."""
     return changed(project, **dict(variant.asks))
 
 
 def released(project: Project) -> Project:
-    """Return the project without any pin; its other preferences stay."""
+    """Return the project without pins; its other preferences are kept."""
     kept = {
         name: getattr(project.preferences, name) for name in project.preferences.model_fields_set if name not in PINS
     }
@@ -30,10 +30,10 @@ def released(project: Project) -> Project:
 
 
 def against(project: Project, assessment: Assessment) -> tuple[Reason, ...]:
-    """Return why nothing fits the pins: of the pinned topology, or of those with the fewest reasons against them.
+    """Return why no design fits the pins: the pinned topology's reasons, or those of the closest topologies.
 
-    Nothing if a design was found or nothing is pinned. Beside a pinned topology that cannot be, another may be
-    recommended: the reasons are returned all the same.
+    Empty if a design was found or nothing is pinned. If the pinned topology is infeasible, its reasons are returned
+    even when another topology is recommended.
     """
     topology = project.preferences.topology
     if topology is not None:

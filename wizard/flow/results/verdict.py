@@ -1,4 +1,4 @@
-"""The verdict on the servers of today in words, and the ways on from it: the same for window and terminal."""
+"""Text for the verdict on the existing servers and their upgrade options, shared by the GUI and terminal."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ RESOURCES: Final[Mapping[Resource, Text]] = {
 
 @dataclass(frozen=True, slots=True)
 class Choice:
-    """A way on, in the lines by which all of them are compared. Without a ``way`` everything is bought new."""
+    """An upgrade option with its comparison rows. ``way`` is None if everything is bought new."""
 
     way: Way | None
     title: Text
@@ -35,7 +35,7 @@ class Choice:
 
 
 def question(project: Project) -> Text:
-    """Return what the verdict answers."""
+    """Return the question that the verdict answers."""
     count = sum(one.count for one in project.existing.servers)
     if not count:
         return Text("What happens to your servers?")
@@ -45,7 +45,7 @@ def question(project: Project) -> Text:
 
 
 def in_short(assessment: Assessment) -> Text | None:
-    """Say the verdict where it stands beside something else; nothing where no servers were judged."""
+    """Return a one-line verdict for display next to other results; None if no servers were assessed."""
     standing = assessment.existing
     if standing is None or not standing.tried:
         return None
@@ -53,12 +53,12 @@ def in_short(assessment: Assessment) -> Text | None:
 
 
 def case(failures: int) -> Text:
-    """Name the case in which so many servers are down."""
+    """Return the label for the case in which ``failures`` servers are down."""
     return Text("{n:server|servers} down", n=failures) if failures else Text("No failure")
 
 
 def until(one: Lasting) -> Text:
-    """Say until when a resource suffices."""
+    """Describe when a resource runs out."""
     return Text("already insufficient") if one.short_today else _month(one.until)
 
 
@@ -67,7 +67,7 @@ def _month(day: date | None) -> Text:
 
 
 def first(lasting: Iterable[Lasting]) -> Lasting | None:
-    """Return what runs out first; of what is short already, what lacks most."""
+    """Return the runway that ends first; among those already short, the one with the largest shortfall."""
 
     def order(one: Lasting) -> tuple[float, float]:
         months = -1 if one.short_today else inf if one.months is None else one.months
@@ -77,19 +77,19 @@ def first(lasting: Iterable[Lasting]) -> Lasting | None:
 
 
 def findings(assessment: Assessment) -> list[Finding]:
-    """Return what is to be said about the servers and the chosen extension, the gravest first."""
+    """Return the findings on the existing servers and the chosen extension, most severe first."""
     found = [one for part in (assessment.existing, assessment.extension) if part is not None for one in part.findings]
     return sorted({str(one.text): one for one in found}.values(), key=lambda one: list(Level).index(one.level))
 
 
 def unpriced(bill: Sequence[BillLine]) -> Text | None:
-    """Say what the sum of a bill lacks, if anything."""
+    """Return a note on the bill lines priced on request, which the total omits; None if there are none."""
     count = sum(line.on_request for line in bill)
     return Text("Plus {n:item|items} priced on request", n=count) if count else None
 
 
 def line_price(line: BillLine, currency: str) -> Text:
-    """Say what a line of the bill costs, and whether that is an estimate."""
+    """Describe a bill line's price and whether it is an estimate."""
     if line.on_request:
         return Text("price on request")
     said = Text("{net:money} {currency}", net=line.net, currency=currency)
@@ -99,7 +99,7 @@ def line_price(line: BillLine, currency: str) -> Text:
 
 
 def choices(assessment: Assessment) -> list[Choice]:
-    """Return the extensions, the cheapest first, and then buying everything new."""
+    """Return the extensions, cheapest first, followed by the option to buy everything new."""
     ways = () if assessment.existing is None else assessment.existing.ways
     found = [Choice(one.way, one.title, one.price, one.bill, _extended(one), one.chosen) for one in ways]
     design = None if assessment.best is None else assessment.best.design
@@ -130,5 +130,5 @@ def _lines(end: Text, warranty: Text, bought: Extension | Design, work: Text) ->
 
 
 def with_way(project: Project, way: Way | None) -> Project:
-    """Return the project that asks for an extension, or without one for everything new."""
+    """Return the project set to an extension, or to buying everything new if ``way`` is None."""
     return answered(answered(project, "existing.keep_nodes", way is not None), "existing.way", way)

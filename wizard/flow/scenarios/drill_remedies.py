@@ -1,4 +1,4 @@
-"""Which remedy of an offer makes a failure milder. It is tried: the failure is played on the design with it."""
+"""Find the remedies that mitigate a failure, by simulating it on the design with each remedy applied."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from wizard.model.text import Text
 
 
 def remedies_for(rows: Iterable[Failure], mendings: Iterable[Mending]) -> dict[Text, Remedy]:
-    """Return the cheapest remedy of each standstill that has one, by the title of its row."""
+    """Return the cheapest remedy for each outage that has one, keyed by the failure's title."""
     grave = {row.title: row for row in rows if row.state == "stops"}
     found: dict[Text, Remedy] = {}
     for one in sorted(mendings, key=lambda one: one.after.total_net):

@@ -1,4 +1,4 @@
-"""When a design is full under the stated growth, and what the next step is and costs."""
+"""Forecast when a design runs out of capacity under the specified growth, and price the next expansion."""
 
 from __future__ import annotations
 
@@ -26,25 +26,24 @@ from wizard.model.units import count
 
 _MONTHS = 12
 _FARTHEST = 20
-"""Years to which the growth is followed."""
 
 
 def expansion(
     project: Project, offer: Offer, size: Callable[[Project, date], Assessment], assessed: Assessment
 ) -> Expansion:
-    """Return when cores, memory and storage run out, and the step that follows.
+    """Return when cores, memory and storage run out, and the next expansion step.
 
-    The next step is the cheapest set of parts that, added to the offered design, reaches the first horizon at which it
-    does not suffice. Nothing that was sold is exchanged; where adding cannot do it, the text says why.
+    The next step is the cheapest set of additional parts that carries the offered design to the first horizon at which
+    it would fall short. Sold parts are never replaced; if adding parts is not enough, the text explains why.
 
     Parameters
     ----------
     project
-        What was asked.
+        The requirements.
     offer
-        What is offered.
+        The offer to expand.
     size
-        Assesses a project on a day.
+        Assesses a project as of a date.
     assessed
         The assessment of the project.
     """
@@ -58,7 +57,7 @@ def expansion(
     if months is None:
         return replace(found, text=Text("The capacity is sufficient for at least {n:year|years}.", n=_FARTHEST))
     found = replace(found, until=_later(offer.date, months))
-    # Where the costs are compared for longer than it lasts, the step reaches the end of the comparison.
+    # If the cost comparison outlasts the capacity, size the step to the end of the comparison.
     compared = project.offer.costs.years
     nearest = max(months // _MONTHS, years) + 1
     short: tuple[Text, ...] = ()
@@ -79,7 +78,7 @@ def expansion(
 
 
 def _lasting(design: Design, growth: Fraction, years: int) -> Expansion:
-    """Return how long each resource suffices, without what follows."""
+    """Return how long each resource lasts, without an expansion step."""
     runways = tuple(_followed(one, growth, years) if growth else one for one in _runways(design))
     ending = [one for one in runways if one.months is not None]
     first = min(ending, key=lambda one: one.months or 0, default=None)
@@ -88,7 +87,7 @@ def _lasting(design: Design, growth: Fraction, years: int) -> Expansion:
 
 
 def _followed(runway: Runway, growth: Fraction, years: int) -> Runway:
-    """Return a runway with its months, where they are few enough to be followed."""
+    """Return the runway with its length in months, if that is within the forecast range."""
     made = _months(runway, growth, years)
     assert isinstance(made.result, int)
     return replace(runway, calculation=made, months=None if made.result > _FARTHEST * _MONTHS else made.result)
@@ -107,7 +106,7 @@ def _runways(design: Design) -> Iterator[Runway]:
 
 
 def _months(runway: Runway, growth: Fraction, years: int) -> Calculation:
-    """Work out the whole months from today for which a resource suffices; what is needed is at the horizon."""
+    """Calculate the whole months from today that a resource lasts; ``needed`` is the demand at the horizon."""
     unit = "cores" if runway.key == "cores" else "bytes"
     inputs = {
         "months": (_MONTHS, "months"),
@@ -126,14 +125,14 @@ def _later(day: date, months: int) -> date:
 
 
 def _expanded(project: Project, offer: Offer, horizon: int, more: int) -> Project:
-    """Return the project that asks for the offered design with parts added for so many years more."""
+    """Return a project that requests the offered design plus parts for ``extra_years`` more years."""
     changed = {
         "workload": project.workload.model_copy(update={"years": horizon}),
         "preferences": project.preferences.model_copy(update={"topology": offer.topology}),
         "budget": project.budget.model_copy(update={"net": None}),
         "revisions": (),
     }
-    # Stages that the project has already are those of the topology that it pins.
+    # The project's existing expansion stages apply only to the topology it pins.
     rules = dict(project.rules)
     if project.preferences.topology is not offer.topology:
         rules = {name: value for name, value in rules.items() if name not in RULES}
@@ -142,7 +141,7 @@ def _expanded(project: Project, offer: Offer, horizon: int, more: int) -> Projec
 
 
 def _why_not(ways: list[JudgedTopology]) -> Text:
-    """Return what stands against adding to a topology, and against making the larger one of it."""
+    """Explain why neither the topology nor its larger successor can be reached by adding parts."""
     own, larger = ways[0].reasons[0].text, ways[-1].reasons[0].text
     if own == larger:
         return own
@@ -150,7 +149,7 @@ def _why_not(ways: list[JudgedTopology]) -> Text:
 
 
 def _step(found: Expansion, sold: Design, way: JudgedTopology, horizon: int, offer: Offer) -> Expansion:
-    """Return the expansion that makes another design of the sold one."""
+    """Return the expansion that turns the sold design into the candidate's design."""
     grown = way.design
     assert grown is not None
     if offer.view == "customer" and any(line.at_cost for line in grown.bill):
@@ -176,7 +175,7 @@ def _step(found: Expansion, sold: Design, way: JudgedTopology, horizon: int, off
 
 
 def _more(these: tuple[BillLine, ...], those: tuple[BillLine, ...]) -> Iterator[ExpansionPart]:
-    """Yield what one bill has and the other has not; equal parts at one price together."""
+    """Yield the parts in ``bill`` beyond those in ``baseline``, merging equal parts at the same price."""
     there: Counter[tuple[str, str]] = Counter()
     for line in those:
         there[line.group, line.part] += line.quantity

@@ -1,4 +1,4 @@
-"""A remedy is priced by making the offer that has it: the difference of the two is what it costs."""
+"""Price a remedy as the difference between the offers with and without it."""
 
 from __future__ import annotations
 
@@ -28,14 +28,14 @@ Size = Callable[[Project, date], Assessment]
 
 
 def with_remedies(offer: Offer, record: Project, size: Size) -> Offer:
-    """Return an offer of either view with its remedies; ``record`` is the vendor's project. A bid names none."""
+    """Add remedies to an offer in either view; ``full_project`` is the vendor's project. Bids get none."""
     if offer.mode == "tender":
         return offer
     return replace(offer, remedies=tuple(one.remedy for one in mendings(record, offer.topology, size, offer.date)))
 
 
 def mendings(project: Project, solution: Solution, size: Size, on: date) -> tuple[Mending, ...]:
-    """Return the cheapest way to end each warning of an offer that money can mend; each takes a sizing or two.
+    """Return the cheapest remedy for each warning that a purchase can resolve; each takes one or two sizings.
 
     Raises
     ------
@@ -55,13 +55,13 @@ def mendings(project: Project, solution: Solution, size: Size, on: date) -> tupl
 
 
 def _rank(one: Mending) -> tuple[bool, Decimal]:
-    """The cheapest comes first; in an offer that binds, the cheapest with firm prices."""
+    """Sort by price; for a binding offer, remedies with firm prices come first."""
     return one.remedy.estimated and one.before.mode != "indication", one.after.total_net
 
 
 def _tried(cure: Cure, offer: Offer, kept: Asked, size: Size) -> Iterator[Mending]:
     findings = offer.sized.findings if option_lines(offer, cure.key) else offer.findings
-    # An extension only advises a backup, for the customer may have one.
+    # For an extension, a backup is only advice, because the customer may already have one.
     grave = [one for one in findings if one.level is Level.WARNING or cure.key == "backup"]
     cause = next((one for rule in cure.rules for one in grave if one.rule == rule), None)
     if cause is None:
@@ -81,7 +81,7 @@ def _tried(cure: Cure, offer: Offer, kept: Asked, size: Size) -> Iterator[Mendin
 
 
 def _offer(project: Project, size: Size, on: date) -> Offer | None:
-    """Return the offer as a binding one, whose remarks say which lines could not be ordered."""
+    """Build a binding offer, so that its remarks show which lines cannot be ordered."""
     firm = project.model_copy(update={"offer": project.offer.model_copy(update={"mode": "binding"})})
     try:
         return make_offer(firm, size(firm, on), on=on, view="internal")
@@ -90,7 +90,7 @@ def _offer(project: Project, size: Size, on: date) -> Offer | None:
 
 
 def _comparable(before: Offer, after: Offer) -> bool:
-    """Whether the difference of the sums pays for all that the sizing adds, and gives no purchase price away."""
+    """Return whether the price difference covers everything the sizing adds and reveals no purchase price."""
     old, new = (
         dict(zip(line_keys(bill), (line.quantity for line in bill), strict=True))
         for bill in (before.sized.bill, after.sized.bill)
@@ -118,7 +118,7 @@ def _remedy(cure: Cure, before: Offer, after: Offer) -> Remedy:
 
 
 def _effect(cure: Cure, after: Offer) -> Text:
-    """Say what it does, and its catch where it has one."""
+    """Describe a remedy's effect and any caveat."""
     backup = after.sized.backup
     if cure.key == "offsite" and backup is not None and (copy := backup.offsite_copy) is not None:
         text = Text("{effect} You provide a location for a second backup server and a link of {mbps} Mbit/s.")
@@ -149,7 +149,7 @@ def _parts(before: Offer, after: Offer) -> Text:
 
 
 def _as_offered(remedy: Remedy, offer: Offer) -> Remedy:
-    """Return a remedy at the price of its option, where it is one: the vendor may have set another."""
+    """Return the remedy at the price of its option, if it has one; the vendor may have changed that price."""
     lines = [line for line in option_lines(offer, remedy.key) if line.kind == "optional"]
     if not lines:
         return remedy

@@ -1,4 +1,4 @@
-"""The warnings that money can mend, and the other answers that may end each. Whether they do, a sizing says."""
+"""Warnings that a purchase can resolve, and the answer changes to try for each; a sizing verifies them."""
 
 from __future__ import annotations
 
@@ -17,12 +17,12 @@ from wizard.model.units import count
 from wizard.persistence.rulebook import bundled_rulebook
 
 Asked = Mapping[str, object]
-"""Answers by their paths; None takes one back."""
+"""New answers by field path; None clears an answer."""
 
 
 @dataclass(frozen=True, slots=True)
 class Cure:
-    """What is tried against the findings of some rules: the first of these that an offer has must end."""
+    """A remedy to try against the findings of some rules; it must resolve the first of them that the offer has."""
 
     key: RemedyKey
     title: Text
@@ -36,7 +36,7 @@ def _rules(project: Project) -> Rulebook:
 
 
 def _more_nodes(offer: Offer) -> Asked:
-    """Lift a limit on the nodes that the design has reached."""
+    """Remove the node limit if the design has reached it."""
     reached = offer.project.preferences.max_nodes_per_site == _nodes(offer)
     return {"preferences.max_nodes_per_site": None} if reached else {}
 
@@ -62,7 +62,7 @@ def _failover(offer: Offer) -> Iterator[Asked]:
     yield {
         "availability.ha": True,
         "availability.node_failures": 1,
-        # Unsaid, HA would mean that nothing may be lost: far more than who does without it has asked for.
+        # With no RPO, HA would imply zero data loss, far more than a customer without HA has asked for.
         "availability.rpo_minutes": _rules(project)("replication.interval_default") if stated is None else stated,
         "workload.groups": tuple(changed(one, ha=None) if one.ha is False else one for one in project.workload.groups),
         "preferences.topology": None,
@@ -83,12 +83,13 @@ def _offline(offer: Offer) -> Iterator[Asked]:
 
 def _history(offer: Offer) -> Iterator[Asked]:
     rules = _rules(offer.project)
-    weeks = count(rules("backup.oldest_days") / timedelta(weeks=1).days) + 1  # the newest of them may be of today
+    # the newest weekly backup may be from today
+    weeks = count(rules("backup.oldest_days") / timedelta(weeks=1).days) + 1
     yield {"backup.keep": changed(resolve(offer.project, rules).keep, weekly=weeks)}
 
 
 def _restore(offer: Offer) -> Iterator[Asked]:
-    # One more card may make fewer, larger nodes cheaper: a faster restore must not cost the cluster a node.
+    # An extra NIC can make fewer, larger nodes cheaper; a faster restore must not cost the cluster a node.
     cluster = offer.extension is None and not offer.design.per_site and _nodes(offer) > 2
     yield {"backup.own_network": True, **({"preferences.nodes_per_site": _nodes(offer)} if cluster else {})}
 
@@ -172,4 +173,4 @@ CURES = (
         _switches,
     ),
 )
-"""The gravest first."""
+"""Ordered by severity, most severe first."""

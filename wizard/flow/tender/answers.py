@@ -1,7 +1,7 @@
-"""Answers to a buyer's requirements: what the design proves, and what the bidder says himself.
+"""Answer a buyer's requirements from the design's figures and the bidder's own answers.
 
-Yes is proposed only where all of a requirement is understood and the design's own figures meet it. All else stays open,
-with the nearest figures as a hint: an open answer costs a minute, a wrong yes the bid.
+"Yes" is proposed only if the whole requirement is understood and the design's figures meet it. Everything else stays
+open, with the closest figures as a hint: an open answer takes a minute to fill in, but a wrong "yes" can lose the bid.
 """
 
 from __future__ import annotations
@@ -51,29 +51,29 @@ CLASSES: Mapping[RequirementClass, Text] = {
 }
 _TEXTS: tuple[RequirementField, ...] = ("comment", "value", "evidence")
 _SHOWN = 80
-"""Letters of an own answer in the checklist."""
+"""Number of characters of the bidder's answer shown in the checklist."""
 _HINTS = 3
-"""Figures that are named beside an open requirement."""
+"""Number of figures listed next to an open requirement."""
 
 
 def answers(requirements: RequirementList, offer: Offer, project: Project) -> tuple[Answer, ...]:
-    """Return an answer to each requirement: the bidder's own where there is one, and else what the design proposes.
+    """Return an answer to each requirement: the bidder's own if there is one, otherwise the proposed one.
 
-    An own answer counts only while the buyer's text is the one that was answered.
+    The bidder's answer applies only while the requirement's text is unchanged.
     """
     return with_own(proposals(requirements, offer), project)
 
 
 def proposals(requirements: RequirementList, offer: Offer) -> tuple[Answer, ...]:
-    """Return what the design proves of each requirement."""
+    """Return the answer that the design supports for each requirement."""
     proved = proofs_of(offer)
     return tuple(propose(requirement, proved) for requirement in with_checkpoints(requirements.requirements))
 
 
 def with_own(proposed: Sequence[Answer], project: Project) -> tuple[Answer, ...]:
-    """Return the answers with the bidder's own in the place of what was proposed.
+    """Replace proposed answers with the bidder's own.
 
-    What the project says goes before what is written in the list, each part by itself.
+    For each field, the answer stored in the project takes precedence over the one written in the list.
     """
     by_row: dict[int, list[TenderAnswer]] = defaultdict(list)
     for own in project.tender:
@@ -82,7 +82,7 @@ def with_own(proposed: Sequence[Answer], project: Project) -> tuple[Answer, ...]
 
 
 def _own(proposed: Answer, said: TenderAnswer | None) -> Answer:
-    """Return an answer with what the project says, else what is written in the list, else what was proposed."""
+    """Merge an answer from the project, the list and the proposal, in that order of precedence."""
     written = proposed.requirement.written
     if said is None and written is None:
         return proposed
@@ -93,7 +93,7 @@ def _own(proposed: Answer, said: TenderAnswer | None) -> Answer:
         status = written.status
         if written.open:
             proposed = Answer(proposed.requirement, None, hint=proposed.hint)
-    if status not in (None, *MET):  # what the design proves does not stand beside a no
+    if status not in (None, *MET):  # drop the design's proofs if the answer is negative
         proposed = Answer(proposed.requirement, None, hint=proposed.hint)
     texts = {**by_hand, **told}
     changed = written is not None and written.status is not None and status not in (None, written.status)
@@ -109,7 +109,7 @@ def _own(proposed: Answer, said: TenderAnswer | None) -> Answer:
 
 
 def status_words(one: Answer) -> Text:
-    """Return how a requirement is answered; what is neither yes nor no is said as the bidder wrote it."""
+    """Return an answer's status label; an answer that is neither yes nor no is quoted as written."""
     if one.status is not None:
         return STATUS_WORDS[one.status]
     if not one.own:
@@ -121,7 +121,7 @@ def status_words(one: Answer) -> Text:
 
 
 def answer_requirement(project: Project, requirement: Requirement, **said: str | None) -> Project:
-    """Return the project with the bidder's own answer to a requirement; without a word of it the proposal holds again.
+    """Store the bidder's answer to a requirement; with no fields set, the proposal applies again.
 
     Raises
     ------
@@ -137,7 +137,7 @@ def answer_requirement(project: Project, requirement: Requirement, **said: str |
 
 
 def change_answer(project: Project, requirement: Requirement, **changes: str | None) -> Project:
-    """Return the project with a part of the bidder's own answer changed; None takes that part back to the proposal."""
+    """Change some fields of the bidder's answer; None resets a field to the proposal."""
     said = requirement.own_answer(project.tender)
     kept: dict[str, str | None] = {}
     if said is not None:
@@ -151,7 +151,7 @@ def change_answer(project: Project, requirement: Requirement, **changes: str | N
 
 
 def propose(requirement: Requirement, proved: Sequence[Proof]) -> Answer:
-    """Return what the design proves of a requirement: all of it, or nothing but a hint."""
+    """Return a fulfilled answer if the design proves the whole requirement, otherwise an open one with a hint."""
     row = parse_row(requirement)
     found = [_proof(condition, proved, row) for condition in row.conditions]
     if None in found or not found:
@@ -161,12 +161,12 @@ def propose(requirement: Requirement, proved: Sequence[Proof]) -> Answer:
 
 
 def _sentences(proofs: Sequence[Proof]) -> Text:
-    """Return figures with what they are, as the bid prints them."""
+    """Format figures with their labels, as printed in the bid."""
     return joined((Text("{name}: {value}", name=proof.label, value=proof.value) for proof in proofs), "; ")
 
 
 def _proof(condition: Condition, proved: Sequence[Proof], row: ParsedRow) -> Proof | None:
-    """Return the figure that proves a demand. What is left after failures counts only if the design plans for them."""
+    """Return the figure that proves a condition. Post-failure figures count only for planned failures."""
     if condition.scope == "failed" and condition.subject != "quorum":
         lost = Amount("count", condition.failures)
         planned = [Condition(subject, lost, "at least") for subject in ("failures", "planned")]
@@ -176,9 +176,9 @@ def _proof(condition: Condition, proved: Sequence[Proof], row: ParsedRow) -> Pro
 
 
 def _hint(row: ParsedRow, proved: Sequence[Proof]) -> Text | None:
-    """Return the figures next to what is asked: of the same subject, and about the same if there is one."""
+    """Return the figures closest to a requirement: same subject and, if possible, same scope."""
     open_ = [(one.subject, one.scope) for one in row.conditions if _proof(one, proved, row) is None]
-    # A sentence that was not understood names servers and guests whatever it is about.
+    # An unparsed sentence often mentions servers and guests regardless of its subject.
     subjects = [name for name, _ in open_] or [name for name in row.subjects if name not in ("servers", "guests")]
     near = [proof for proof in proved if proof.subject in subjects]
     same = [proof for proof in near if any(name == proof.subject and scope in proof.scopes for name, scope in open_)]
@@ -186,7 +186,7 @@ def _hint(row: ParsedRow, proved: Sequence[Proof]) -> Text | None:
 
 
 def blocking(found: tuple[Answer, ...]) -> Iterator[Text]:
-    """Say which requirements keep the bid from going out, and what helps."""
+    """Yield a message for each requirement that blocks the bid, with advice on resolving it."""
     for one in found:
         if one.blocks:
             name = _name(one.requirement)

@@ -1,7 +1,7 @@
-"""Write a tender bid: offer, price sheet and the buyer's own list with its answers, named as portals demand.
+"""Write a tender bid: offer, price sheet and the buyer's answered list, with portal-safe file names.
 
-Nothing is released while an exclusion criterion is open or the offer may not be sent. Own terms are not among the
-files: they would make the bid differ from the tender.
+Nothing is released while an exclusion criterion is open or the offer has blockers. The bidder's own terms are left out,
+because they would make the bid deviate from the tender.
 """
 
 from __future__ import annotations
@@ -48,7 +48,7 @@ from wizard.process import Run, here
 
 @dataclass(frozen=True, slots=True)
 class BundleFile:
-    """One file of the bundle, under its name."""
+    """One file of a bid."""
 
     name: str
     content: bytes
@@ -56,7 +56,7 @@ class BundleFile:
 
 @dataclass(frozen=True, slots=True)
 class Bundle:
-    """A bid: its files, the answers, what blocks it and what is still missing."""
+    """A bid: its files, answers, blockers and remaining tasks."""
 
     offer: Offer
     answers: tuple[Answer, ...]
@@ -66,13 +66,13 @@ class Bundle:
 
     @property
     def releasable(self) -> bool:
-        """Whether nothing stands against handing it in."""
+        """Whether the bid can be submitted."""
         return not self.blockers
 
 
 @cache
 def portal_rules() -> Mapping[str, Any]:
-    """Return what portals accept, and what buyers usually ask for beside the offer."""
+    """Return the portals' upload limits and the documents that buyers usually require with a bid."""
     return tomllib.loads((folder(Assets.TEMPLATES) / "offer" / "portals.toml").read_text(encoding="utf-8"))
 
 
@@ -87,28 +87,28 @@ def make_bundle(
     brand: Brand | None = None,
     run: Run = here,
 ) -> Bundle:
-    """Make a bid of a project and a buyer's requirement list.
+    """Build a bid from a project and a buyer's requirement list.
 
     Parameters
     ----------
     project
-        With the bidder's own answers, if there are some.
+        The project, including any answers by the bidder.
     requirements
-        The buyer's file; it is read, and never changed.
+        The buyer's file; it is never modified.
     size
-        Assesses a project on a day.
+        Assesses a project as of a date.
     on
-        Day of the bid.
+        Date of the bid.
     language
         Language of the documents and the answers.
     columns
         Headings of the buyer's columns that cannot be guessed, by field.
     progress
-        Called with the percentage that is done.
+        Called with the percentage done.
     brand
-        Branding of the documents; its terms stay out.
+        Branding of the documents; its terms are left out.
     run
-        Where the documents are made.
+        Runs the rendering of the documents.
 
     Raises
     ------
@@ -138,7 +138,7 @@ def _documents(
     brand: Brand | None,
     progress: Callable[[int], None],
 ) -> Bundle:
-    """Make the files of a bid."""
+    """Render the files of a bid."""
     offer, speech = drilled_offer(offer), regional(offer, language)
     document, content = _branded(offer, speech, brand, lambda share: progress(40 + round(40 * share)))
     stem = f"{ascii_name(offer.number, 40) or 'bid'}_Rev{offer.revision}"
@@ -162,7 +162,7 @@ def _documents(
 
 
 def other_sheets(listed: RequirementList) -> Iterator[Text]:
-    """Yield the sheets whose requirements nobody has answered with this one: some may exclude the bid."""
+    """Yield a blocker for each other sheet whose unanswered requirements could exclude the bid."""
     for other in listed.others:
         if any(one.klass in ("exclusion", "unknown") for one in other.requirements):
             yield Text(
@@ -175,7 +175,7 @@ def other_sheets(listed: RequirementList) -> Iterator[Text]:
 def _branded(
     offer: Offer, speech: Language, brand: Brand | None, tell: Callable[[float], None]
 ) -> tuple[Document, bytes]:
-    """Return the offer's document, and what it is on paper."""
+    """Return the offer's document and its PDF."""
     dressed = dress(brand)
     document = offer_document(offer, speech, dressed.look.measure, brand=brand)
     return document, document_pdf(document, dressed=dressed, tell=tell)
@@ -201,7 +201,7 @@ def _buyer_name(stem: str, requirements: Path, language: Language) -> str:
 def _with_evidence(
     found: tuple[Answer, ...], pages: Mapping[str, tuple[str, int]], name: str, language: Language
 ) -> tuple[Answer, ...]:
-    """Name the pages on which the figures of the answers are printed."""
+    """Add references to the pages on which each answer's figures are printed."""
 
     def proven(one: Answer) -> Answer:
         places = dict.fromkeys(proof_anchor(proof.chapter) for proof in one.proofs)
@@ -226,7 +226,7 @@ def _missing(
     files: tuple[BundleFile, ...],
     language: Language,
 ) -> Iterator[Text]:
-    """Yield what the bidder still has to do."""
+    """Yield the tasks that the bidder still has to complete."""
     for one in found:
         lacking = one.status in ("not", "partly") or (one.status is None and "answer" not in one.kept)
         if lacking and one.requirement.klass in ("evaluated", "unknown"):
@@ -262,16 +262,16 @@ def _against_rules(files: tuple[BundleFile, ...]) -> Iterator[Text]:
 
 
 def write_bundle(bundle: Bundle, directory: Path, language: Language, *, draft: bool = False) -> tuple[Path, ...]:
-    """Write the files of a bid into ``upload`` and a checklist beside it.
+    """Write a bid's files to ``upload``, with a checklist next to that folder.
 
-    A bid that may not go out is written only as a draft, into ``draft``; otherwise only its checklist is.
+    A blocked bid is written to ``draft`` if a draft is requested; otherwise only its checklist is written.
 
     Raises
     ------
     SaveFault
         If a file cannot be written.
     OSError
-        If a folder cannot be made.
+        If a folder cannot be created.
     """
     contents = {}
     if bundle.releasable or draft:
@@ -280,13 +280,13 @@ def write_bundle(bundle: Bundle, directory: Path, language: Language, *, draft: 
     checklist = directory / f"{_file_word('checklist', language)}.txt"
     lines = "\r\n".join(checklist_lines(bundle, language))
     contents[checklist] = lines.encode("utf-8-sig")
-    # What is kept of earlier work is not uploaded.
+    # Backups of earlier files are kept outside the upload folder.
     write_reproducible(contents, directory)
     return tuple(contents)
 
 
 def checklist_lines(bundle: Bundle, language: Language) -> Iterator[str]:
-    """Yield the checklist: what blocks, what is missing, every file, every answer."""
+    """Yield the checklist: blockers, remaining tasks, files and answers."""
 
     def say(text: Text) -> str:
         return text.render(language)

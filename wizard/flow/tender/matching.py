@@ -1,4 +1,4 @@
-"""Whether a figure of the design proves a demand."""
+"""Match the design's figures against a requirement's conditions."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from wizard.model.tender import Bound, Proof
 
 
 def proves(proof: Proof, condition: Condition) -> bool:
-    """Whether a figure is about what is demanded, and meets it."""
+    """Return whether a figure has the condition's subject and scope, and meets it."""
     same = proof.subject == condition.subject and condition.scope in proof.scopes and condition.kinds <= proof.kinds
     if not same:
         return False

@@ -1,7 +1,7 @@
-"""Reads out of a buyer's sentence what it demands: subject, comparison, amount, unit, and what it is about.
+"""Parse a buyer's requirement sentence into conditions: subject, comparison, amount, unit and scope.
 
-A sentence is understood only as a whole. One word that is not known may turn its meaning round, so it leaves all of it
-to the bidder; what was recognised then serves as a hint alone.
+A sentence is parsed completely or not at all. One unknown word could reverse its meaning, so the whole sentence is then
+left to the bidder, and the recognised words serve only as a hint.
 """
 
 from __future__ import annotations
@@ -23,7 +23,7 @@ Comparison = Literal["at least", "more", "exactly", "at most", "less"]
 _DAY = HOURS_PER_DAY * SECONDS_PER_HOUR
 _TIMES = {"s": 1, "m": SECONDS_PER_MINUTE, "h": SECONDS_PER_HOUR, "d": _DAY, "w": 7 * _DAY}
 _TIME_WORDS = {"std": "h", "stu": "h", "tag": "d"}
-"""Units whose first letter is that of another one."""
+"""Time units that their first letter does not identify."""
 _NUMBER_WORDS = {
     word: number
     for number, words in enumerate(
@@ -56,12 +56,12 @@ _BREAKS = re.compile(r"[,;:.!?()\[\]/–—•·]+")
 _ENGLISH = re.compile(r"\b(the|of|at|must|shall|each|with|least|per|is|are|and|for)\b")
 _GERMAN = re.compile(r"\b(der|die|das|mit|je|pro|und|mindestens|höchstens|ist|sind|für|ein|eine|muss|von)\b")
 _LONGEST = 600
-"""Letters of a sentence that one may hope to understand."""
+"""Longer sentences, in characters, are not parsed."""
 
 
 @dataclass(frozen=True, slots=True)
 class Condition:
-    """One demand. Without an amount it asks for the thing itself, or with ``asks_figure`` for its figure."""
+    """One condition. Without an amount it requires the feature itself or, with ``asks_figure``, asks its value."""
 
     subject: str
     amount: Amount | None = None
@@ -70,13 +70,13 @@ class Condition:
     kinds: frozenset[str] = frozenset()
     speed: tuple[Comparison, Fraction] | None = None
     failures: int = 1
-    """Servers that have failed, where the scope is what is left after it."""
+    """Number of failed servers, if the scope is the capacity left after a failure."""
     asks_figure: bool = False
 
 
 @dataclass(frozen=True, slots=True)
 class Reading:
-    """What was read out of a sentence: its demands if all of it was understood, and the subjects that it names."""
+    """A parsed sentence: its conditions, if it was fully understood, and the subjects it mentions."""
 
     conditions: tuple[Condition, ...]
     subjects: tuple[str, ...]
@@ -86,29 +86,29 @@ _ALONE = {
     "!no loss": Condition("loss", Amount("seconds", 0), "at most"),
     "!ha": Condition("restart", kinds=frozenset(("automatic",))),
 }
-"""Words that are a demand by themselves, wherever they stand."""
+"""Tokens that form a condition on their own, wherever they occur."""
 
 
 @dataclass(slots=True)
 class _Part:
-    """What one part of a sentence says."""
+    """The tokens and amounts of one clause of a sentence."""
 
     words: set[str] = field(default_factory=set)
     kinds: set[str] = field(default_factory=set)
     scopes: set[str] = field(default_factory=set)
-    """Scopes, and ``all`` for all servers: each of them, unless the sentence adds them up."""
+    """Scopes, plus ``all`` for all servers, which means each server unless the sentence sums them."""
     amounts: list[tuple[Comparison | None, Amount]] = field(default_factory=list)
     speed: tuple[Comparison | None, Fraction] | None = None
     comparison: Comparison | None = None
-    """Said, and not yet followed by an amount."""
+    """A comparison that has not been followed by an amount yet."""
     failures: int = 1
     binary: Fraction = Fraction(1)
-    """Makes the size that was read one of memory, which is sold as GB and holds GiB."""
+    """Converts the parsed size for memory, which is sold in GB but measured in GiB."""
     asks_figure: bool = False
     clash: bool = False
 
     def joined(self, other: _Part) -> _Part:
-        """Return this part and the next one as one."""
+        """Return this clause merged with the next one."""
         return _Part(
             self.words | other.words,
             self.kinds | other.kinds,
@@ -123,13 +123,13 @@ class _Part:
         )
 
     def compared(self, amount: Amount) -> None:
-        """Add an amount with the comparison before it."""
+        """Add an amount with the comparison that precedes it."""
         self.amounts.append((self.comparison, amount))
         self.comparison = None
 
 
 def read(text: str) -> Reading:
-    """Return what a requirement demands; nothing where a word of it is not known."""
+    """Parse a requirement sentence; it yields no conditions if any word is unknown."""
     return _read(text) if len(text) <= _LONGEST else Reading((), ())
 
 
@@ -142,7 +142,7 @@ def _read(text: str) -> Reading:
     if not whole:
         return Reading((), subjects)
     said = [part for part in parts if part not in (_Part(), _Part(scopes={"total"}))]
-    # After which event nothing is lost is no demand by itself.
+    # A clause that only names the failure event for "no data loss" is not a condition itself.
     found = () if extra and all(part == _Part(scopes={"failed"}) for part in said) else _conditions(said, ())
     if found is None or not (found or extra) or not _clear((*found, *extra), parts):
         return Reading((), subjects)
@@ -150,9 +150,9 @@ def _read(text: str) -> Reading:
 
 
 def _clear(found: Sequence[Condition], parts: Iterable[_Part]) -> bool:
-    """Whether it is said which machines are meant, and in which event guests move, run again or lose nothing.
+    """Return whether the sentence specifies the machines meant and the event for moves, restarts and data loss.
 
-    To migrate guests may also be a service of the bidder's; to move them while they run is none.
+    Migrating guests could also mean a service by the bidder; only live migration is unambiguous.
     """
     subjects = {one.subject for one in found}
     event = any("failed" in part.scopes or "failures" in part.words for part in parts)
@@ -163,7 +163,7 @@ def _clear(found: Sequence[Condition], parts: Iterable[_Part]) -> bool:
 
 
 def _parts(text: str) -> tuple[list[_Part], list[Condition], bool]:
-    """Return the parts of a sentence, demands of single words, and whether every word was understood."""
+    """Return a sentence's clauses, its standalone conditions, and whether every word was understood."""
     parts, extra, whole = [_Part()], list[Condition](), True
     english = _ENGLISH.search(text) is not None and _GERMAN.search(text) is None
     at = 0
@@ -194,7 +194,7 @@ def _parts(text: str) -> tuple[list[_Part], list[Condition], bool]:
 
 
 def _say(said: str, word: str, parts: list[_Part], extra: list[Condition]) -> None:
-    """Add to the last part what a word says."""
+    """Apply a word's meaning to the last clause."""
     part = parts[-1]
     if said in _ALONE:
         extra.append(_ALONE[said])
@@ -222,7 +222,7 @@ def _say(said: str, word: str, parts: list[_Part], extra: list[Condition]) -> No
 
 
 def _decimal(written: str, *, english: bool) -> Fraction | None:
-    """Return a number as its language writes it; None where thousands and a fraction cannot be told apart."""
+    """Parse a number in English or German notation; None if its separator could mark thousands or decimals."""
     if written in _NUMBER_WORDS:
         return Fraction(_NUMBER_WORDS[written])
     plain = re.sub(r"[\u00a0 '’]", "", written)
@@ -235,7 +235,7 @@ def _decimal(written: str, *, english: bool) -> Fraction | None:
 
 
 def _amount(text: str, at: int, number: Fraction, part: _Part) -> int:
-    """Add a number with its unit, and return where the text goes on."""
+    """Add a number and its unit to the clause, and return the position after them."""
     if (times := _TIMES_SIGN.match(text, at)) is not None:
         part.compared(Amount("count", number))
         if _PORTS.match(text, times.end()) is not None:
@@ -271,12 +271,12 @@ def _amount(text: str, at: int, number: Fraction, part: _Part) -> int:
 
 
 def _short(unit: str) -> str:
-    """Return the letters of a unit of size: ``gbyte`` and ``gigabyte`` are gb."""
+    """Abbreviate a size unit: ``gbyte`` and ``gigabyte`` become ``gb``."""
     return {"giga": "gb", "tera": "tb"}.get(unit[:4], unit.replace("byte", "b").rstrip("s"))
 
 
 def _conditions(parts: Sequence[_Part], before: tuple[Condition, ...]) -> tuple[Condition, ...] | None:
-    """Return the demands of all parts, joined to as few as can be understood, or None."""
+    """Return the conditions of all clauses, merging as many clauses as can be parsed together, or None."""
     if not parts:
         return before
     for count in range(len(parts), 0, -1):
@@ -290,7 +290,7 @@ def _conditions(parts: Sequence[_Part], before: tuple[Condition, ...]) -> tuple[
 
 
 def _condition(part: _Part, before: tuple[Condition, ...]) -> Condition | None:
-    """Return the demand of one part; what it does not say, it takes from the parts before."""
+    """Return the condition of one clause; unspecified details are inherited from the previous conditions."""
     fitting = [rule for rule in RULES if rule.needs <= part.words <= rule.needs | rule.may]
     if len(fitting) != 1 or part.clash or part.comparison is not None or len(part.amounts) > 1:
         return None
@@ -313,7 +313,7 @@ def _condition(part: _Part, before: tuple[Condition, ...]) -> Condition | None:
         "quorum": scope != "failed",
     }
     if unsaid.get(rule.subject, False):
-        return None  # which ports, what kind of drives, a majority after what
+        return None  # the port type, drive type or failure event is missing
     if rule.subject in ("failures", "quorum") and not part.amounts:
         return replace(condition, amount=Amount("count", part.failures), comparison="at least", failures=1)
     if not part.amounts:
@@ -328,7 +328,7 @@ def _condition(part: _Part, before: tuple[Condition, ...]) -> Condition | None:
 
 
 def _understood(condition: Condition) -> Condition:
-    """Return a demand with what its words mean where nothing else is said: the harder of two readings."""
+    """Fill in an unspecified kind with the stricter interpretation."""
     kinds = condition.kinds
     if condition.subject == "kept" and not kinds & {"daily", "monthly"}:
         return replace(condition, kinds=kinds | {"daily"})
@@ -338,7 +338,7 @@ def _understood(condition: Condition) -> Condition:
 
 
 def _scope(part: _Part, rule: Rule, before: Iterable[Condition]) -> Scope | None:
-    """Return what a demand is about: as it says, else as the parts before say, else the stricter of both readings."""
+    """Return a condition's scope: as stated, else inherited from earlier clauses, else the stricter one."""
     said = part.scopes
     if "all" in said:
         said = said - {"all"} if "total" in said else said - {"all"} | {"each"}

@@ -25,7 +25,7 @@ class ParsedRow:
     conditions: tuple[Condition, ...]
     subjects: tuple[str, ...]
     topics: tuple[frozenset[str], ...] = ()
-    """The chapters that each topic of the row admits."""
+    """The chapters allowed by each of the row's topics."""
 
     def admits(self, proof: Proof) -> bool:
         """Return whether a figure belongs to every topic of the row."""
@@ -50,7 +50,7 @@ def _values(requirement: Requirement) -> list[str]:
     values = [cell.text for cell in requirement.cells if cell.is_value]
     written = requirement.written
     if written is not None and written.status is None:
-        # Without an answer beside it, text under "Value" or "Remarks" may be the buyer's.
+        # Without an answer in the row, text under "Value" or "Remarks" may be the buyer's.
         values += [text for field, text in written.words.items() if field in ("value", "comment")]
     return [text for value in values if (text := _NEUTRAL.sub("", value).strip())]
 

@@ -1,4 +1,4 @@
-"""What the window does with a tender: the buyer's list opened, answered from the design, and written as a bid."""
+"""The tender workflow: open the buyer's list, answer it from the design, and write the bid."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ if TYPE_CHECKING:
 
 @dataclass(frozen=True, slots=True)
 class OpenedList:
-    """A buyer's list: its columns, what they were read as, and the list itself where that suffices."""
+    """A buyer's list: its table, its column mapping, and its requirements if the mapping is sufficient."""
 
     path: Path
     table: Understood
@@ -34,26 +34,26 @@ class OpenedList:
 
     @property
     def headings(self) -> tuple[str, ...]:
-        """By these the next list of the buyer is known."""
+        """The headings, which identify later lists from the same buyer."""
         return _headings(self.table)
 
 
 @dataclass(frozen=True, slots=True)
 class Draft:
-    """What the design proves of a list, before the documents are made: without the pages that print it."""
+    """The proposed answers to a list before the documents are rendered, and so without page references."""
 
     offer: Offer
     proposed: tuple[Answer, ...]
 
 
 class TenderDesk:
-    """Joins reader, answers and documents. What is slow to read is read when it is first used."""
+    """Connects the list reader, the answers and the documents. Slow modules are imported on first use."""
 
     def __init__(self, size: Callable[[Project, date], Assessment], run: Run = here) -> None:
         self._size, self._run = size, run
 
     def open(self, path: Path, columns: Mapping[RequirementField, str] | None = None) -> OpenedList:
-        """Open a buyer's list, with the columns that are said, or those of the last list with the same headings.
+        """Open a buyer's list with the given column mapping, or the one saved for the same headings.
 
         Raises
         ------
@@ -72,7 +72,7 @@ class TenderDesk:
         return OpenedList(path, table, read, listed, remembered=known is not None and columns == known.columns)
 
     def open_named(self, path: Path, named: Mapping[RequirementField, str]) -> OpenedList:
-        """Open a buyer's list with some columns named; they win over what was remembered of the others.
+        """Open a buyer's list with some columns specified; they take precedence over the saved mapping.
 
         Raises
         ------
@@ -87,7 +87,7 @@ class TenderDesk:
         return self.open(path, {**kept, **named})
 
     def remember(self, opened: OpenedList) -> None:
-        """Remember what the headings of a list mean.
+        """Save a list's column mapping.
 
         Raises
         ------
@@ -100,7 +100,7 @@ class TenderDesk:
         change_settings(lambda settings: settings.with_list(mapping))
 
     def draft(self, project: Project, listed: RequirementList, on: date) -> Draft:
-        """Answer a list from the design.
+        """Propose answers to a list from the design.
 
         Raises
         ------
@@ -117,7 +117,7 @@ class TenderDesk:
         return Draft(offer, proposals(listed, offer))
 
     def again(self, project: Project, draft: Draft) -> tuple[Answer, ...]:
-        """Return the answers after the bidder has changed one of them; the design is as before."""
+        """Return the answers after the bidder has edited one, without sizing again."""
         from wizard.flow.tender.answers import with_own
 
         return with_own(draft.proposed, project)
@@ -131,7 +131,7 @@ class TenderDesk:
         progress: Callable[[int], None] = lambda percent: None,
         look: Order = USUAL,
     ) -> Bundle:
-        """Make the bid with all its documents, in the branding that an offer would have; of ``look`` it is all."""
+        """Build the bid and its documents, branded like an offer; only the branding of ``order`` is used."""
         from wizard.flow.quoting import brand_of
         from wizard.flow.tender.bundle import make_bundle
 

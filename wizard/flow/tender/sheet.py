@@ -1,4 +1,4 @@
-"""Writes the answers of a bid into the buyer's own list, in the buyer's words."""
+"""Write a bid's answers into the buyer's own list, using the buyer's wording."""
 
 from __future__ import annotations
 
@@ -20,12 +20,12 @@ from wizard.model.text import Language, Text
 _CROSS = "x"
 _SHEET = re.compile(r"(?:'?(?P<sheet>[^!]+?)'?!)?(?P<area>\$?[A-Z]{1,3}\$?\d+(?::\$?[A-Z]{1,3}\$?\d+)?)")
 _FREE = re.compile(r"antwort|angabe|answer|response", re.IGNORECASE)
-"""Headings under which a figure may stand that was asked for."""
+"""Headings of answer columns that may hold a requested figure."""
 _Words = tuple[str, ...]
 
 
 def fill_list(path: Path, listed: RequirementList, found: tuple[Answer, ...], language: Language) -> Filled:
-    """Return the buyer's list with the answers in it.
+    """Return the buyer's list with the answers filled in.
 
     Raises
     ------
@@ -54,7 +54,7 @@ def fill_list(path: Path, listed: RequirementList, found: tuple[Answer, ...], la
 
 
 class _Choices:
-    """The words that the buyer admits in a cell."""
+    """The values that the workbook's drop-down validations allow in each cell."""
 
     def __init__(self, path: Path, content: bytes, listed: RequirementList) -> None:
         self._path, self._sheet = path, listed.sheet
@@ -62,7 +62,7 @@ class _Choices:
         self._known: dict[str, _Words | None] = {}
 
     def at(self, row: int, column: int) -> _Words | None:
-        """Return the words for a cell: none where anything may be written, None where they are not known."""
+        """Return the values allowed in a cell: empty if it is unrestricted, None if they cannot be determined."""
         for places, formula in self._lists:
             if any(top <= row <= bottom and left <= column <= right for top, left, bottom, right in places):
                 if formula not in self._known:
@@ -92,7 +92,7 @@ class _Choices:
 
 
 def _places(areas: str) -> list[tuple[int, int, int, int]]:
-    """Return first row, first column, last row and last column of each area."""
+    """Return the first row, first column, last row and last column of each range."""
     found = []
     for area in areas.split():
         ends = [(int(each[2]), column_number(each[1])) for each in REFERENCE.finditer(area)]
@@ -104,7 +104,7 @@ def _places(areas: str) -> list[tuple[int, int, int, int]]:
 def _cells(
     one: Answer, listed: RequirementList, lists: _Choices | None, language: Language
 ) -> Iterator[tuple[int, str | None]]:
-    """Yield the columns of an answer with what they say; None where the buyer has no word for it."""
+    """Yield an answer's columns and texts; the text is None if the buyer offers no matching choice."""
     if one.status is None:
         return
     if listed.marks:
@@ -123,7 +123,7 @@ def _cells(
 def _marks(
     one: Answer, status: AnswerStatus, marks: Mapping[AnswerStatus, int], lists: _Choices | None
 ) -> Iterator[tuple[int, str | None]]:
-    """Yield the cross of an answer, unless it stands there; crosses by hand that say something else are taken away."""
+    """Yield the answer's cross unless it is already there, and clear conflicting manual crosses."""
     written = one.requirement.written
     crosses = frozenset[AnswerStatus]() if written is None else written.crosses
     if written is not None and crosses and written.status == status:
@@ -136,7 +136,7 @@ def _marks(
 
 
 def _status(one: Answer, admitted: _Words | None, heading: str, language: Language) -> str | None:
-    """Return an answer in the buyer's words: those of the cell's list, else those of the heading, else our own."""
+    """Return the status in the buyer's wording, from the cell's list or the heading, else the default label."""
     if admitted is None or one.status is None:
         return None
     known = admitted or offered(heading)
@@ -150,7 +150,7 @@ def _status(one: Answer, admitted: _Words | None, heading: str, language: Langua
 
 
 def _words(one: Answer, field: RequirementField, columns: Mapping[RequirementField, int], language: Language) -> str:
-    """Return explanation, figure or evidence; what has no column of its own stands in the explanation."""
+    """Return the comment, value or evidence; a value or evidence without its own column joins the comment."""
     value = "" if one.value is None else one.value.render(language)
     if field != "comment":
         return value if field == "value" else one.evidence

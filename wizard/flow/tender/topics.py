@@ -1,4 +1,4 @@
-"""Topics that head or label a buyer's requirements, and the figures that may answer under each.
+"""Topics that head or label a buyer's requirements, and the figures that may answer each.
 
 This is an allow list: an unknown label may name another machine, such as a management server.
 """
@@ -27,7 +27,7 @@ _TOPICS: Final = {
     r"energie|energy|strom|power|umwelt|kühlung|cooling|rack|support|services?|wartung|maintenance|lizenzen|"
     r"licen[cs](es|ing)|subs[ck]ription(en|s)?": "running",
 }
-"""Pattern of a topic, and the values of ``Proof.chapter`` that it admits."""
+"""Maps each topic pattern to the values of ``Proof.chapter`` that it allows."""
 _FILLER: Final = re.compile(
     r"\b((los|lot|teil|part|kapitel|chapter|abschnitt|section) \w{1,2}|"
     r"((mindest|ausschluss|bewertungs|zuschlags|leistungs|muss|soll|kann|ko|a|b) ?)?"

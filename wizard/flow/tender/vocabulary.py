@@ -1,8 +1,8 @@
-"""The words of requirements that are understood, German and English, and what each of them says.
+"""The German and English vocabulary of the requirement parser.
 
-A sentence with any other word is left to the bidder. What a word says: a subject (``cores``), a kind (``+ecc``), what a
-figure is about (``@each``), how it compares (``=at least``), where another part begins (``|``), or nothing (an empty
-text). Patterns are tried in this order on text without capitals, where ß is ss.
+A sentence with any other word is left to the bidder. A word's meaning is a subject (``cores``), a kind (``+ecc``), a
+scope (``@each``), a comparison (``=at least``), a clause boundary (``|``), or nothing (an empty string). Patterns are
+tried in order on case-folded text, in which ß is ss.
 """
 
 from __future__ import annotations
@@ -23,7 +23,7 @@ _GUESTS = (
 )
 
 WORDS: tuple[tuple[str, str], ...] = (
-    # What a figure is about.
+    # Scopes.
     (
         "@failed",
         r"(?:auch )?(?:nach|beim?|trotz|im falle|after|following|despite|during|in case of|with)"
@@ -49,7 +49,7 @@ WORDS: tuple[tuple[str, str], ...] = (
         r"platform|environment",
     ),
     ("@guests", r"(?:für|for) (?:die |alle |the |all )?" + _GUESTS),
-    # How it compares.
+    # Comparisons.
     ("+daily", r"(?:mindestens |at least )(?:ein ?mal )?(?:täglich|once a day|daily)"),
     (
         "=at least",
@@ -83,7 +83,7 @@ WORDS: tuple[tuple[str, str], ...] = (
         r"welche[rsn]?|which|what|(?:total )?number of|angabe|"
         r"(?:zeit|dauer) (?:für|der)|in (?:watt|w|kw|btu/h|tib|tb|gib|gb|minuten|minutes|he)",
     ),
-    # Whole phrases, since a negation in them is no negation.
+    # Whole phrases, so that a negation inside them is not parsed separately.
     (
         "!no loss",
         r"(?:ohne|kein(?:en|erlei)?|without|no|zero)(?: any)? (?:datenverlust|verlust von daten|"
@@ -151,7 +151,7 @@ WORDS: tuple[tuple[str, str], ...] = (
     ),
     ("to another", r"zwischen den servern|between (?:the )?(?:hosts|servers|nodes)"),
     ("to another", r"(?:auf|to) (?:einen |einem |den )?(?:anderen|another|andere) " + _SERVER),
-    # What it is about.
+    # Subjects and kinds.
     (
         "restore one",
         r"(?:rücksicherung|wiederherstellung|restore|restoration) (?:einer|einer einzelnen|eines|of a|"
@@ -264,7 +264,7 @@ WORDS: tuple[tuple[str, str], ...] = (
     ("", r"(?:für|for) (?:alle|all|every) (?:geräte|devices?)"),
     ("guests", _GUESTS),
     ("servers", _SERVER),
-    # What says nothing by itself.
+    # Filler words.
     (
         "",
         r"(?:für|for) (?:die |the )?(?:virtualisierung|virtualisation|virtualization)|teil des angebots|"
@@ -311,27 +311,27 @@ UNITS: Mapping[str, str] = {
     r"weeks?",
     "months": r"monat(?:en?)?|months?|jahr(?:en?)?|years?",
 }
-"""Units of amounts, by what they measure."""
+"""Unit patterns by the quantity they measure."""
 
 
 @dataclass(frozen=True, slots=True)
 class Rule:
-    """Which words make a demand for a subject: some have to be there, others may."""
+    """The required and optional words that form a condition on a subject."""
 
     subject: str
     needs: frozenset[str]
     may: frozenset[str] = frozenset()
     units: tuple[str, ...] = ()
     bare: bool = False
-    """Whether it can be demanded without an amount."""
+    """Whether the condition is valid without an amount."""
     scope: Scope | None = None
-    """What is meant where nothing is said: of servers the stricter reading, each of them."""
+    """The scope if none is stated; for servers this is the stricter one, each server."""
 
 
 def _rule(
     subject: str, needs: str = "", may: str = "", units: str = "", *, bare: bool = False, scope: Scope | None = None
 ) -> Rule:
-    """Return a rule; words of several parts are joined by ``_``."""
+    """Build a rule; multi-word tokens are written with ``_``."""
     needed, allowed = (frozenset(word.replace("_", " ") for word in words.split()) for words in (needs or subject, may))
     return Rule(subject, needed, allowed, tuple(units.split()), bare, scope)
 
@@ -373,7 +373,7 @@ RULES = (
     _rule("tape", may="backup", units="generation", bare=True),
     _rule("elsewhere", "elsewhere backup", "copy", bare=True),
     _rule("out of reach", "out_of_reach backup", "guarded", bare=True),
-    # Neither says what exactly is meant, so no figure meets it; it is named as a hint.
+    # Both are too vague for any figure to satisfy; they only produce a hint.
     _rule("restore all", "restore"),
     _rule("out of reach", "immutable"),
     _rule("power", units="watts"),

@@ -1,4 +1,4 @@
-"""The cells of one column as sizes in bytes: with their own units or that of the heading, alone or several in one."""
+"""Parse the cells of a column as sizes in bytes, using the unit in the cell or in the heading."""
 
 from __future__ import annotations
 
@@ -14,14 +14,14 @@ from wizard.importers.files.tables import Cell
 from wizard.model.units import GIB, TIB, sizes
 
 MOST_BYTES: Final = 1 << 60
-"""More than this is a broken number and not a guest."""
+"""A larger size is a corrupt value, not a real guest."""
 _NUMBER: Final = r"\d(?:[\d.,'’ \u00a0\u202f]*\d)?(?:E[+-]\d\d)?"
 _PIECE: Final = re.compile(rf"(?:(\d{{1,3}})\s*[x×*]\s*)?({_NUMBER})\s*([a-zA-Z]{{0,9}})", re.ASCII)
 _PLUS: Final = re.compile(r"(?<![Ee])\+|[,;/\s]\s*(?=[A-Za-z]:)|\n|(?<=[Bb]),\s")
 _ASIDE: Final = re.compile(
     r"\b(?:ca|circa|approx|etwa|about|rund|ram|ssd|hdd|nvme)\b\.?|[~≈]|\*$|\((?![kmgt]i?b\))[^\d()]*\)", re.IGNORECASE
 )
-"""What people write around a size and that leaves it as it is."""
+"""Annotations around a size that do not change its value."""
 _DRIVE: Final = re.compile(r"\s*[A-Za-z]:\\?")
 """“C: 60 GB, D: 500 GB” are two disks of one machine."""
 _PAIR: Final = re.compile(r"(\d{1,9})\s*/\s*(\d{1,9})\s*[a-zA-Z]*")
@@ -31,19 +31,19 @@ _STATED: Final = re.compile(_NUMBER)
 
 
 def is_unknown(cell: Cell) -> bool:
-    """Whether a cell says nothing: an empty one, or one with a word for it."""
+    """Whether a cell is empty or holds a word for “unknown”."""
     return cell == "" or (isinstance(cell, str) and " ".join(cell.casefold().split()) in CELLS["unknown"])
 
 
 @cache
 def factor(unit: str) -> int | None:
-    """Return the bytes of a unit: GB stands for GiB, as it does for memory and virtual disks."""
+    """Return the bytes per unit. GB is read as GiB, as is usual for memory and virtual disks."""
     found = sizes(f"1 {unit}", binary=True)
     return found[0] if found else None
 
 
 class Sizes:
-    """How one column writes its sizes, decided from all of its cells."""
+    """Parser for the sizes in one column; the decimal mark is detected from all of its cells."""
 
     def __init__(self, cells: Iterable[Cell], unit: str) -> None:
         self.unit = unit
@@ -52,10 +52,10 @@ class Sizes:
         self._read: dict[str, Number | None] = {}
 
     def bytes(self, cell: Cell) -> Number | None:
-        """Return a cell in exact bytes, or None where it states nothing or no size."""
+        """Return a cell's size in exact bytes, or None if it is empty or not a size."""
         if not isinstance(cell, str):
             return self._bytes(cell)
-        if cell not in self._read:  # most sizes stand in many rows
+        if cell not in self._read:  # most sizes occur in many rows
             self._read[cell] = self._bytes(cell)
         return self._read[cell]
 
@@ -68,8 +68,8 @@ class Sizes:
             return None if number is None or bare is None else _plausible(Fraction(number) * bare)
         cell = _ASIDE.sub("", cell).strip()
         if (pair := _PAIR.fullmatch(cell)) and int(pair[1]) > int(pair[2]):
-            return None  # two disks, or a size and what is free of it
-        # “19.5 / 32 GB” says what is used, and then the size.
+            return None  # two disks, or a size and its free space
+        # “19.5 / 32 GB” gives the used space, then the size.
         disks = (_DRIVE.sub("", piece, count=1).rpartition("/")[2].strip() for piece in _PLUS.split(cell))
         pieces = [_PIECE.fullmatch(disk) for disk in disks]
         last = pieces[-1]
@@ -87,12 +87,12 @@ class Sizes:
         bare = factor(unit)
         number = number_of(piece[2], self._mark)
         if number is not None and bare is not None and bare >= TIB and number >= 1000:
-            number = number_of(piece[2], "," if "," in piece[2] else ".")  # nobody has thousands of terabytes
+            number = number_of(piece[2], "," if "," in piece[2] else ".")  # thousands of terabytes are implausible
         return None if number is None or bare is None else Fraction(number) * bare
 
 
 def _before_shortening(amount: Fraction) -> Fraction:
-    """Return the GiB of which a spreadsheet has left six digits: 137438953472 is saved as 1,37439E+11."""
+    """Restore whole GiB that a spreadsheet rounded to six digits: 137438953472 is saved as 1,37439E+11."""
     whole = round(amount / GIB) * GIB
     return Fraction(whole) if abs(whole - amount) * _KEPT < amount else amount
 
@@ -112,9 +112,9 @@ def bare_numbers(cells: Sequence[Cell]) -> list[Fraction]:
 
 
 def unit_by_size(field: str, numbers: Sequence[Fraction]) -> str | None:
-    """Return the unit that the bare numbers of a column must have, or None where two are thinkable.
+    """Infer the unit of a column's unitless numbers from their magnitude; None if it is ambiguous.
 
-    Nobody runs a machine on 100 MB of memory, nor are there many with terabytes of it.
+    Machines with 100 MB of memory do not occur in practice, and machines with terabytes of it are rare.
 
     Examples
     --------

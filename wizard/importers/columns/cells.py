@@ -1,7 +1,7 @@
-"""The columns of a table by what they mean, and their cells as numbers, truths and texts.
+"""Look up table columns by field, and parse their cells as numbers, booleans and text.
 
-Headings differ between versions and tools, and numbers may be text with the separators of the country where
-the file was saved again. How a column writes its numbers is decided once per column, from all of its cells.
+Headings differ between versions and tools, and numbers may be text with the separators of the locale in which the file
+was last saved. The number format is detected once per column, from all of its cells.
 """
 
 from __future__ import annotations
@@ -38,23 +38,23 @@ T = TypeVar("T")
 R = TypeVar("R")
 
 Number = int | Fraction
-"""Exact; whole numbers, which most are, without the weight of a fraction."""
+"""An exact number. Most values are whole and stay ``int``, which is cheaper than ``Fraction``."""
 
 
 def squash(heading: str) -> str:
-    """Return a heading by which spellings meet: ``Free % `` and ``free %``, ``In Use MiB`` and ``InUse MiB``."""
+    """Normalise a heading so that spellings match: ``Free % `` and ``free %``, ``In Use`` and ``InUse``."""
     return _ASIDE.sub("", heading.casefold())
 
 
 def rows_text(numbers: Iterable[int]) -> str:
-    """Return row numbers for an audit entry, the first few of them."""
+    """Format the first few row numbers for an audit entry."""
     listed = sorted(numbers)
     shown = ", ".join(map(str, listed[:ROWS_SHOWN]))
     return shown if len(listed) <= ROWS_SHOWN else f"{shown} … (+{len(listed) - ROWS_SHOWN})"
 
 
 def truth(cell: Cell) -> bool | None:
-    """Return a cell as a truth in the languages Excel writes them in, or None where it is neither."""
+    """Parse a boolean in any of the languages Excel writes; None if the cell is not one."""
     if isinstance(cell, bool):
         return cell
     folded = str(cell).strip().casefold()
@@ -62,14 +62,14 @@ def truth(cell: Cell) -> bool | None:
 
 
 def each_once(read: Callable[[T], R], values: Sequence[T]) -> list[R]:
-    """Return what is read of each value; equal ones are read once, and many guests are alike."""
+    """Map ``convert`` over the values, calling it once per distinct value, since many guests are alike."""
     checkpoint()
     different = set(values)
     return list(map(dict(zip(different, map(read, different), strict=True)).__getitem__, values))
 
 
 class Row(NamedTuple):
-    """One row of a sheet: its number in the file, its cells, and its place among the rows."""
+    """A sheet row: its row number in the file, its cells, and its index in the table."""
 
     number: int
     cells: list[Cell]
@@ -77,15 +77,15 @@ class Row(NamedTuple):
 
 
 class Sheet:
-    """A table whose columns are found by meaning.
+    """A table whose columns are looked up by field name.
 
     Parameters
     ----------
     table
         The cells.
     fields
-        Field name to the headings that carry it, the preferred one first, as :func:`squash` writes them.
-        An internal heading (``vInfoCPUs`` on the sheet ``vInfo``) is matched without the name of the sheet.
+        Maps each field name to its headings, preferred first, normalised by :func:`normalise_heading`. An internal
+        heading (``vInfoCPUs`` on the sheet ``vInfo``) is matched without the sheet name.
     """
 
     def __init__(self, table: Table, fields: Mapping[str, tuple[str, ...]], prefix: str) -> None:
@@ -112,7 +112,7 @@ class Sheet:
         self._marks: dict[int, str] = {}
         self._thousandths: dict[str, bool] = {}
         self._rows = [Row(number, cells, at) for at, (number, cells) in enumerate(table.rows)]
-        # Each column is read once, whoever asks for its cells.
+        # Each column is parsed once and cached.
         self._laid: list[tuple[Cell, ...]] = list(zip_longest(*(cells for _, cells in table.rows), fillvalue=""))
         self._nothing: Sequence[None] = [None] * len(self._rows)
         self._cells: dict[str, Sequence[Cell]] = {}
@@ -130,11 +130,11 @@ class Sheet:
         return bool(self.columns.get(field))
 
     def heading(self, field: str) -> str:
-        """Return the heading that carries a field, as the file writes it."""
+        """Return the heading of a field as written in the file."""
         return self.table.header[self.columns[field][0]].strip() if self.has(field) else ""
 
     def cells(self, field: str) -> Sequence[Cell]:
-        """Return for each row the first cell of this field that is not empty."""
+        """Return, for each row, the first non-empty cell among the field's columns."""
         if field not in self._cells:
             found: Sequence[Cell] = ()
             for index in reversed(self.columns.get(field, ())):
@@ -150,11 +150,11 @@ class Sheet:
         return self._laid[index] if index < len(self._laid) else [""] * len(self._rows)
 
     def cell(self, row: Row, field: str) -> Cell:
-        """Return the first cell of this field that is not empty."""
+        """Return the row's first non-empty cell among the field's columns."""
         return self.cells(field)[row.at]
 
     def text(self, row: Row, field: str) -> str | None:
-        """Return a cell as text; a whole number, as Excel makes of an identifier, without a decimal point."""
+        """Return a cell as text. A whole number (an identifier converted by Excel) has no decimal point."""
         return (self._texts.get(field) or self.texts(field))[row.at] or None
 
     def texts(self, field: str) -> Sequence[str]:
@@ -164,18 +164,18 @@ class Sheet:
         return self._texts[field]
 
     def number(self, row: Row, field: str) -> Number | None:
-        """Return a cell as an exact number, or None where it is empty or none."""
+        """Return a cell as an exact number, or None if it is empty or not numeric."""
         return (self._numbers.get(field) or self.numbers(field))[row.at]
 
     def numbers(self, field: str) -> Sequence[Number | None]:
-        """Return for each row the number of this field, or None where it is empty or none."""
+        """Return the field's number for each row; None for an empty or non-numeric cell."""
         if field not in self._numbers:
             found: Sequence[Number | None] = self._nothing
             for index in reversed(self.columns.get(field, ())):
                 column = self._column(index)
                 kinds = set(map(type, column))
                 mark = self._mark(index) if str in kinds else "."
-                if bool in kinds:  # A truth is no number, and equal to one.
+                if bool in kinds:  # A bool is not a number, but compares equal to one.
                     column = [str(cell) if type(cell) is bool else cell for cell in column]
                 read = each_once(partial(number_of, mark=mark), column)
                 if str in kinds:
@@ -185,7 +185,7 @@ class Sheet:
         return self._numbers[field]
 
     def amount(self, row: Row, field: str) -> Number | None:
-        """Return a cell as money: ``30.000`` is thousands beside ``12.50`` too, but not beside ``0.125``."""
+        """Parse a cell as money: ``30.000`` is thousands in a column with ``12.50``, but not with ``0.125``."""
         value, cell = self.number(row, field), self.cell(row, field)
         found = readings(cell) if isinstance(cell, str) else ()
         if len(found) < 2 or value == found[0] or self._has_thousandths(field):
@@ -207,18 +207,17 @@ class Sheet:
         return self._thousandths[field]
 
     def unreadable(self, field: str) -> list[int]:
-        """Return the rows whose cell holds something that is no number."""
+        """Return the numbers of the rows whose cell is neither empty nor numeric."""
         read = zip(self._rows, self.cells(field), self.numbers(field), strict=True)
         return [row.number for row, cell, number in read if number is None and cell != ""]
 
     def rows_with(self, values: Iterable[object], wrong: Callable[[Any], bool]) -> list[int]:
-        """Return the rows whose value is wrong, of values that were read of this sheet; equal ones are judged once."""
+        """Return the numbers of the rows with an invalid value, testing each distinct value once."""
         values = list(values)
         found = {value for value in set(values) if wrong(value)}
         return [row.number for row, value in zip(self._rows, values, strict=True) if value in found] if found else []
 
     def _mark(self, index: int) -> str:
-        """Return the decimal mark of a column."""
         if index not in self._marks:
             column = self._column(index)
             written = [cell.translate(_FILLERS) for cell in column if isinstance(cell, str) and cell]
@@ -275,13 +274,13 @@ def decimal_mark(written: list[str]) -> tuple[str, bool]:
     if not marked:
         return ".", True
     mark = "." if "." in marked[0] else ","
-    # Every marked number looks like thousands. Where others are as long without a mark, that is no longer certain.
+    # Every separator looks like a thousands separator. That is uncertain if equally long numbers have none.
     unmarked = any(len(one) > 3 and one.lstrip("-").isdigit() for one in written)
     return ("," if mark == "." else "."), len(marked) > 1 and not unmarked
 
 
 def number_of(cell: Cell, mark: str) -> Number | None:
-    """Return a cell as an exact number, in a column with this decimal mark; None where it is none."""
+    """Parse a cell as an exact number, given its column's decimal mark; None if it is not numeric."""
     if isinstance(cell, bool):
         return None
     if isinstance(cell, int):
@@ -291,5 +290,5 @@ def number_of(cell: Cell, mark: str) -> Number | None:
             return int(cell)
         return Fraction(str(cell)) if math.isfinite(cell) else None
     found = readings(cell)
-    # A cell that can be thousands or a fraction follows its column.
+    # An ambiguous cell (thousands or a fraction) follows its column's decimal mark.
     return None if not found else found[-1 if mark in cell else 0]

@@ -1,7 +1,7 @@
-"""What the headings of a table mean, in whichever words, language and units somebody wrote them.
+"""Map table headings to fields, across wordings, languages and units.
 
-Known headings stand as :func:`wizard.importers.columns.cells.squash` writes them, the surest ones first: where two
-columns could have one meaning, the surer one has it.
+Known headings are stored normalised, the most reliable first: if two columns match one field, the more reliable heading
+wins.
 """
 
 from __future__ import annotations
@@ -26,31 +26,31 @@ def _squashed(words: Iterable[str]) -> tuple[str, ...]:
 
 
 GUESTS: Final[Mapping[str, tuple[str, ...]]] = {field: _squashed(words) for field, words in _WORDS["guests"].items()}
-"""Of lists of machines, by the field of a row of guests."""
+"""Headings of machine lists, by guest row field."""
 PRICES: Final[Mapping[PriceField, tuple[str, ...]]] = {
     field: _squashed(_WORDS["prices"][field]) for field in get_args(PriceField)
 }
-"""Of price lists, by the field of a price."""
+"""Headings of price lists, by price field."""
 REQUIREMENTS: Final[Mapping[RequirementField, tuple[str, ...]]] = {
     field: _squashed(_WORDS["requirements"][field]) for field in get_args(RequirementField)
 }
-"""Of a buyer's requirements, by the field of one."""
+"""Headings of a buyer's requirement list, by requirement field."""
 REQUIREMENT_VALUES: Final = _squashed(_WORDS["requirement_values"]["headings"])
 OTHERS: Final = frozenset(_squashed(_WORDS["headings"]["other"]))
-"""Headings that mean nothing of it, whichever words are in them."""
+"""Headings that map to no field, even if they contain a known word."""
 DISKS: Final = frozenset(_squashed(_WORDS["headings"]["disks"]))
 CORES: Final = frozenset(_squashed(_WORDS["headings"]["cores"]))
 PARTS: Final[Mapping[str, frozenset[str]]] = {field: frozenset(words) for field, words in _WORDS["parts"].items()}
-"""Single words of longer headings; those of ``not`` make a heading mean something else."""
+"""Keywords within longer headings. A keyword listed under ``not`` rules the heading out."""
 CELLS: Final[Mapping[str, frozenset[str]]] = {
     kind: frozenset(" ".join(word.casefold().split()) for word in words) for kind, words in _WORDS["cells"].items()
 }
 POWER: Final[Mapping[str, str]] = {
     squash(word): kind for kind in ("suspended", "off", "on") for word in _WORDS["cells"][kind]
 }
-"""What the words of a power state mean: on, off or suspended."""
+"""Maps each word for a power state to on, off or suspended."""
 SUMS: Final = frozenset(squash(word) or word for word in _WORDS["cells"]["sum"])
-"""What stands as the name of a row that adds the others up."""
+"""Labels that mark a total row."""
 
 _UNIT: Final = re.compile(
     r"(?P<rest>.*?)[\s_(\[/,|]*(?:\bin\s+)?(?P<unit>[kmgt](?:i?b|bytes?|o)|bytes?)[\s)\]]*", re.IGNORECASE
@@ -65,7 +65,7 @@ _EACH: Final = re.compile(
 
 @dataclass(frozen=True, slots=True)
 class Meaning(Generic[Field]):
-    """What a column holds, and the unit of its bare numbers where the heading names one."""
+    """The field a column holds, and the unit of its unitless numbers if the heading names one."""
 
     field: Field
     unit: str = ""
@@ -78,9 +78,9 @@ def _anything(field: object, number: int) -> bool:
 def meanings(
     headings: Sequence[str], fields: Mapping[Field, Sequence[str]], fits: Callable[[Field, int], bool] = _anything
 ) -> tuple[Meaning[Field] | None, ...]:
-    """Return what each heading means among ``fields``; each field is meant once.
+    """Match each heading to one of ``fields``; each field is assigned at most once.
 
-    ``fits`` says whether the cells of a column can be of a field.
+    ``accepts`` tests whether the cells of a column are plausible for a field.
 
     Examples
     --------
@@ -89,7 +89,7 @@ def meanings(
     """
     places = _places(fields)
     found = sorted(
-        (rank, not unit, number, field, unit)  # “Disk” beside “Disk GB” is their number
+        (rank, not unit, number, field, unit)  # “Disk” next to “Disk GB” is the disk count
         for number, heading in enumerate(headings)
         for plain, unit in forms(heading)
         for field, rank in places.get(plain, ())
@@ -104,12 +104,12 @@ def meanings(
 
 
 def known_fields(headings: Sequence[str], fields: Mapping[Any, Sequence[str]]) -> int:
-    """Return how many of ``fields`` some headings name."""
+    """Return how many of ``fields`` the headings match."""
     return sum(one is not None for one in meanings(headings, fields))
 
 
 def _places(fields: Mapping[Field, Sequence[str]]) -> dict[str, list[tuple[Field, int]]]:
-    """Return the fields that a heading can mean, with its place among their words."""
+    """Map each known heading to its possible fields and its rank among each field's headings."""
     places: dict[str, list[tuple[Field, int]]] = {}
     for field, words in fields.items():
         for rank, word in enumerate(words):
@@ -118,9 +118,9 @@ def _places(fields: Mapping[Field, Sequence[str]]) -> dict[str, list[tuple[Field
 
 
 def forms(heading: str) -> list[tuple[str, str]]:
-    """Return a heading as it stands, and without its unit and “per guest”, each with the unit that was taken off.
+    """Return the heading and its variants without unit and “per guest”, each with the removed unit.
 
-    Currency and “net” are units, too, wherever they stand: ``HEK netto`` and ``Net price (EUR)``.
+    Currency and “net” also count as units, in any position: ``HEK netto`` and ``Net price (EUR)``.
     """
     heading = heading.replace("\uff08", "(").replace("\uff09", ")")  # as East Asian keyboards write them
     found, rest, unit = [(squash(heading), "")], heading, ""

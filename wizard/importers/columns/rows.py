@@ -1,4 +1,4 @@
-"""What the rows of any list are: titles, headings, headings once more, sums."""
+"""Classify the rows of a list as titles, header rows, repeated headers or totals."""
 
 from __future__ import annotations
 
@@ -20,22 +20,22 @@ from wizard.model.text import Text
 from wizard.model.understood import SumCompared
 
 _HEAD_LINES: Final = 60
-"""Titles and addresses may stand above the headings."""
+"""Titles and addresses may precede the header row."""
 _HEADINGS: Final = 3
-"""So many known words in a row are no machine."""
+"""A row with this many known headings is a header row, not a machine."""
 _SAMPLE: Final = 200
 _SUM: Final = re.compile(r"(\D*?)[\s:=]*(?:\d[\d.,]*\s*(?:vms?|server|gäste|guests)?)?", re.IGNORECASE)
 
 
 def known_guests(headings: Sequence[str]) -> int:
-    """Return how many fields of a machine some headings name."""
+    """Return how many guest fields the headings match."""
     return known_fields(headings, GUESTS)
 
 
 def headed(table: Table, known: Callable[[Sequence[str]], int] = known_guests) -> Table:
-    """Begin a table at its headings, where titles stand above them; two rows of headings become one.
+    """Return the table from its header row on, dropping titles above it and merging a two-row header.
 
-    ``known`` counts the fields that some headings name.
+    ``count_fields`` counts the fields that a row of headings matches.
     """
     lines = [(0, list[Cell](table.header)), *islice(table.rows, _HEAD_LINES)]
     filled = [sum(cell != "" for cell in cells) for _, cells in lines]
@@ -50,7 +50,7 @@ def headed(table: Table, known: Callable[[Sequence[str]], int] = known_guests) -
             for candidate in (texts, _laid_over(above, texts), _joined(above, texts)):
                 if (count := known(candidate)) > max(most, 1):
                     best, header, most = number, tuple(candidate), count
-    # One known word alone is no heading beside a figure: a machine may be called “Server”.
+    # A single known word next to a number is not a header: a machine may be called “Server”.
     if best == 0 and known(header) < 2 and any(str(cell)[:1].isdigit() for cell in header):
         return lettered(table)
     units = lines[best + 1][1] if best + 1 < len(lines) else []
@@ -60,9 +60,9 @@ def headed(table: Table, known: Callable[[Sequence[str]], int] = known_guests) -
 
 
 def lists_in(table: Table) -> Iterator[Table]:
-    """Yield the lists of machines in a table: other headings further down begin another one.
+    """Yield the machine lists in a table; a different header row further down starts a new list.
 
-    Where each machine has a column, and the headings stand at the left, the table is turned.
+    A table with one column per machine and the headings on the left is transposed.
     """
     if len(table.rows) < _HEAD_LINES and known_guests(table.header) < 2:
         lines = [*([] if is_lettered(table) else [table.header]), *(cells for _, cells in table.rows)]
@@ -86,19 +86,19 @@ def _heads_machines(cells: Sequence[Cell]) -> bool:
 
 
 def lettered(table: Table) -> Table:
-    """Name the columns of a table without headings as spreadsheets do."""
+    """Give a headerless table spreadsheet column letters as headings."""
     width = max(len(table.header), *(len(cells) for _, cells in table.rows[:_SAMPLE]), 0)
     first = (max(table.rows[0][0] - 1, 1) if table.rows else 1, list[Cell](table.header))
     return replace(table, header=tuple(ascii_uppercase[:width]), rows=(first, *table.rows))
 
 
 def is_lettered(table: Table) -> bool:
-    """Whether a table has no headings of its own."""
+    """Whether a table has column letters instead of real headings."""
     return table.header != () and "".join(table.header) == ascii_uppercase[: len(table.header)]
 
 
 def _laid_over(above: Sequence[str], below: Sequence[str]) -> list[str]:
-    """Return two rows as one where cells that reach over both stand in the upper one."""
+    """Merge two header rows in which cells spanning both are stored in the upper one."""
     return [lower or upper for upper, lower in zip_longest(above, below, fillvalue="")]
 
 
@@ -113,27 +113,27 @@ def _is_unit(cell: Cell) -> bool:
 
 
 def is_sum(cells: Sequence[Cell]) -> bool:
-    """Whether a row adds others up: its only word is one for sums, and all else in it are figures."""
+    """Whether a row is a total: its only text is a total label and all other cells are numbers."""
     words = (text for cell in cells if (text := str(cell).strip()) and not text[0].isdigit())
     first = next(words, "")
     return next(words, None) is None and is_sum_word(first)
 
 
 def is_sum_word(text: str) -> bool:
-    """Whether a text stands for a sum: alone, or with the number of machines behind it."""
+    """Whether a text is a total label, optionally followed by the number of machines."""
     match = _SUM.fullmatch(text)
     return match is not None and (squash(match[1]) or match[1].strip()) in SUMS
 
 
 def repeats(cells: Sequence[Cell], header: Sequence[str]) -> bool:
-    """Whether a row repeats the headings, which are squashed; the first cell that differs says no."""
+    """Whether a row repeats the normalised ``header``; stops at the first differing cell."""
     return len(cells) >= len(header) and all(
         squash(str(cell)) == text for cell, text in zip(cells, header, strict=False)
     )
 
 
 class Sums:
-    """What the rows of a table add up to, in all and since the last row of sums."""
+    """Running column totals of a table, overall and since the last total row."""
 
     def __init__(self) -> None:
         self.rows: list[int] = []
@@ -142,21 +142,21 @@ class Sums:
         self._since: defaultdict[str, Number] = defaultdict(int)
 
     def add(self, figures: Mapping[str, Number | None], times: int = 1) -> None:
-        """Count a row."""
+        """Add a row's values to the totals."""
         for name, figure in figures.items():
             if figure:
                 self._all[name] += figure * times
                 self._since[name] += figure * times
 
     def explain(self, figures: Mapping[str, Number | None]) -> bool:
-        """Whether figures are what the rows add up to, in all or since the last row of sums."""
+        """Whether the values equal the running totals, overall or since the last total row."""
         known = {name: figure for name, figure in figures.items() if figure}
         return bool(known) and any(
             all(figure == sums[name] for name, figure in known.items()) for sums in (self._all, self._since)
         )
 
     def compare(self, row: int, stated: Mapping[str, tuple[str, Number | None]]) -> None:
-        """Compare a row of sums, by field with its heading and figure."""
+        """Compare a total row with the running totals; ``stated`` maps each field to its heading and value."""
         self.rows.append(row)
         for name, (heading, figure) in stated.items():
             if figure is not None:
@@ -166,7 +166,7 @@ class Sums:
         self._since.clear()
 
     def note(self, sheet: str, audit: Audit) -> None:
-        """Say that rows of sums are no guests, and whether they fit the rows above them."""
+        """Report that total rows were skipped, and whether they match the rows above them."""
         wrong = [one for one in self.compared if not one.fits]
         for heading in dict.fromkeys(one.heading for one in wrong):
             text = Text(

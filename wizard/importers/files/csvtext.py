@@ -1,4 +1,4 @@
-"""The text of a CSV file: its encoding, its delimiter, its records."""
+"""Parse CSV text: detect its encoding and delimiter, and split it into records."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ _DELIMITERS = ",;\t"
 _BINARY_SAMPLE = 4096
 _GAP = re.compile(r"^.*\S {2,}\S.*$", re.MULTILINE)
 _NO_TEXT = re.compile(r"\x1b\[[\d;]*m|```\w*")
-"""The colours of a terminal, and what a chat puts around a table."""
+"""Terminal colour codes and Markdown code fences."""
 _DRAWN = dict.fromkeys(range(0x2500, 0x2580), "-") | dict.fromkeys(map(ord, "│┃║"), "|")
 _UNDERLINE = re.compile(r"^ *-{2,}(?: +-{2,})+ *\r?$", re.MULTILINE)
 _LINES = 60
@@ -30,13 +30,13 @@ _WORD = re.compile(r"\S+")
 _BARS = re.compile(r"^[ \t]*[|│┃║].*[|│┃║][ \t\r]*$", re.MULTILINE)
 _RULE = re.compile(r"[\s|+:=-]*")
 _HEAD = 1 << 16
-"""The delimiter is looked for in this much of the text."""
+"""Number of characters searched for the delimiter."""
 
 
 def decode(content: bytes) -> str:
-    """Return the text: by its byte order mark, else UTF-8, else the encoding of a western Windows.
+    """Decode by the byte order mark, else as UTF-8, else as Windows-1252.
 
-    An accent is part of its letter: macOS stores it as a sign of its own, and then no word is like another.
+    The text is normalised to NFC: macOS stores accents as combining characters, which breaks word matching.
 
     Raises
     ------
@@ -59,19 +59,19 @@ def _decode(content: bytes) -> str:
 
 
 def is_page_of(head: bytes) -> bool:
-    """Whether a file that begins like this is a web page with a table, which can be read."""
+    """Whether the first bytes of a file belong to an HTML page with a table."""
     return b"<table" in head.replace(b"\0", b"").lower()
 
 
 def is_document(head: bytes) -> bool:
-    """Whether a text is JSON or XML, perhaps below a prompt, and is no table."""
-    # Past the byte order mark, and the zeros of UTF-16, in which PowerShell saves what a command prints.
+    """Whether the first bytes are JSON or XML, possibly after a shell prompt, and not a table."""
+    # Skip the byte order mark and the zero bytes of UTF-16, which PowerShell uses for redirected output.
     text = head.replace(b"\0", b"").lstrip(b"\xef\xbb\xbf\xff\xfe \t\r\n").decode("latin-1")
     return not is_page_of(head) and (text.startswith(("{", "[", "<")) or BEGINNING.search(text) is not None)
 
 
 def delimiter(text: str) -> tuple[str, int]:
-    """Return the delimiter and where the table begins: Excel may announce the one in a line of its own."""
+    """Return the delimiter and the offset of the table, which may follow Excel's ``sep=`` line."""
     first = text[:32].splitlines()[:1]
     if first and len(first[0]) == len("sep=;") and first[0].casefold().startswith("sep="):
         return first[0][-1], text.index(first[0]) + len(first[0])
@@ -84,7 +84,7 @@ def delimiter(text: str) -> tuple[str, int]:
         elif sign in "\r\n" and not quoted:
             if max(counts.values()) > 1:
                 break
-            # A line with no more than one may be a title above the table, with a comma in it.
+            # A line with at most one delimiter may be a title containing a comma.
             first_counts = first_counts or (counts if any(counts.values()) else {})
             counts = dict.fromkeys(_DELIMITERS, 0)
         elif sign in counts and not quoted:
@@ -99,12 +99,12 @@ def delimiter(text: str) -> tuple[str, int]:
 
 
 def parse(content: bytes) -> tuple[Iterator[tuple[int, list[str | int | float | bool]]], Text | None]:
-    """Return the records with their numbers, and a note where the quotes of the file do not fit.
+    """Return the numbered records, and a note if the file has unbalanced quotes.
 
     Raises
     ------
     FileFault
-        If it is binary, or a field or the table is larger than any that was written by a program.
+        If it is binary, or a field or the table is larger than any real export.
     """
     text = decode(content).replace("\u00a0", " ")  # from web pages and e-mails
     if is_page(text[:_HEAD]):
@@ -123,21 +123,21 @@ def parse(content: bytes) -> tuple[Iterator[tuple[int, list[str | int | float | 
         note = Text("the file has unmatched quotation marks: rows may be missing or merged; export it again")
     if text.startswith('"') and _in_one_column(records):
         return parse("\n".join(str(record[0]) if record else "" for record in records).encode(errors="replace"))
-    # After the line of the delimiter the rest of that line is an empty record, so numbers fit in both cases.
+    # The remainder of a ``sep=`` line is an empty record, so row numbers are right with or without it.
     return enumerate(records, 1), note
 
 
 def _in_one_column(records: list[list[str | int | float | bool]]) -> bool:
-    """Whether each line of a table is one quoted cell: a spreadsheet of another country opened and saved it."""
+    """Whether each line is one quoted cell, as after saving in a spreadsheet with another locale."""
     first = str(records[0][0]) if len(records) > 1 and records[0] else ""
     alone = all(len(record) <= 1 for record in records)
     return alone and '"' not in first and any(first.count(sign) > 1 for sign in _DELIMITERS)
 
 
 def aligned(text: str) -> list[list[str | int | float | bool]]:
-    """Return the records of a table whose columns stand below each other between blanks or bars, or nothing.
+    """Return the records of a table aligned with spaces or pipes; empty if the text is not one.
 
-    Programs and wikis print such tables, and an e-mail keeps them. Lines above and below are records of one cell.
+    Programs and wikis print such tables, and e-mails preserve them. Lines above and below become one-cell records.
     """
     if len(_BARS.findall(text[:_HEAD])) > 1:
         return [_barred(line.translate(_DRAWN)) for line in text.splitlines()]
@@ -156,21 +156,21 @@ def aligned(text: str) -> list[list[str | int | float | bool]]:
         return []
     table = lines[begin:end]
     words = [line.split() for line in table]
-    # A name that is longer than its column pushes the rest of its line.
+    # A name wider than its column shifts the rest of its line.
     whole = words if len({len(line) for line in words}) == 1 else [_GAPS.split(line.strip()) for line in table]
     cells = _between_rivers(table) or whole
     return [list(row) for row in ([[line.strip()] for line in lines[:begin]] + cells + [[one] for one in lines[end:]])]
 
 
 def _barred(line: str) -> list[str | int | float | bool]:
-    """Return the cells of a line between bars; one that only rules has none."""
+    """Return the cells of a pipe-delimited line; a separator line has none."""
     if _RULE.fullmatch(line):
         return []
     return [cell.strip() for cell in line.strip().removeprefix("|").removesuffix("|").split("|")]
 
 
 def _between_rivers(lines: list[str]) -> list[list[str]]:
-    """Split lines where all of them are blank and the first one begins a word; nothing where cells would be joined."""
+    """Split lines at columns that are blank throughout and precede a heading; empty if cells would merge."""
     width = max(map(len, lines))
     written = bytearray(width)
     for line in with_checkpoints(lines):

@@ -1,4 +1,4 @@
-"""Tables that are none in their file: a web page, as many programs save it as .xls, and lines of an e-mail."""
+"""Extract tables from HTML, which many programs save as .xls, and from lists in e-mails."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ _NAMED = re.compile(r"[\s>*•·–-]*(?P<name>[^\s:,;][^:,;]{0,60}?)\s*(?::|\s[
 """``- DC01: 2 CPU, 8 GB RAM``."""
 _PIECE = re.compile(r"(?P<size>\d[\d.,]*(?:\s*[kmgt]i?b\b)?)\s*(?P<what>[^\d\s][^,;]{0,30})?", re.IGNORECASE)
 _CELLS = re.compile(r"\t|[;,]\S")
-"""What lines of a table have, and sentences do not."""
+"""Separators that occur in table rows but not in sentences."""
 _BETWEEN = re.compile(r"[,;]\s+|\s+(?:und|and)\s+")
 
 
@@ -51,7 +51,7 @@ def page_rows(text: str) -> list[list[str]]:
 
 
 def spoken_rows(text: str) -> list[list[str]]:
-    """Return lines that say of each name the same things as a table with its headings, or nothing.
+    """Convert lines that list the same properties for each name to a table with a header; else empty.
 
     Examples
     --------
@@ -65,11 +65,11 @@ def spoken_rows(text: str) -> list[list[str]]:
                 return []
             continue
         pieces = [_PIECE.fullmatch(piece.strip()) for piece in _BETWEEN.split(named["rest"])]
-        # “8 GB RAM, 100 GB”: the size that nobody names is that of the disk.
+        # “8 GB RAM, 100 GB”: an unlabelled size is the disk size.
         found = [((piece["what"] or "Disk").strip(), piece["size"]) for piece in pieces if piece]
         whats = [what for what, _ in found]
         rows = rows or [["Name", *whats]]
         if len(pieces) < 2 or whats != rows[0][1:] or len(set(whats)) < len(pieces):
-            return []  # Whoever says other things of each has to be read by a person.
+            return []  # Lines with differing properties cannot be parsed reliably.
         rows.append([named["name"], *(size for _, size in found)])
     return rows if len(rows) > 2 else []

@@ -1,4 +1,4 @@
-"""JSON as it is copied from a terminal or a chat: with a prompt, a fence or a greeting around it."""
+"""Parse JSON copied from a terminal or chat, ignoring a surrounding prompt, code fence or greeting."""
 
 from __future__ import annotations
 
@@ -14,12 +14,12 @@ DAMAGED = Text("is damaged or incomplete JSON: export it again")
 
 
 def json_in(text: str, file: str) -> Any:
-    r"""Return the one value that a command has printed.
+    """Return the single JSON value in the output of a command.
 
     Raises
     ------
     FileFault
-        If it is damaged, or more of it follows.
+        If it is malformed, or more JSON follows.
 
     Examples
     --------
@@ -34,7 +34,7 @@ def json_in(text: str, file: str) -> Any:
     except (ValueError, RecursionError) as error:
         raise FileFault(file, [DAMAGED]) from error
     rest = text[end:].lstrip()
-    if rest.startswith((",", "]", "}")):  # a part of something whose beginning was not copied
+    if rest.startswith((",", "]", "}")):  # a fragment whose beginning was not copied
         raise FileFault(file, [DAMAGED])
     if BEGINNING.search(rest):
         raise FileFault(file, [Text("contains the output of several commands: save each to a separate file")])

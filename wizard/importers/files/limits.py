@@ -1,27 +1,27 @@
-"""What a foreign file may cost. Far above the largest inventories that were seen, far below what hurts a laptop."""
+"""Resource limits for imported files: far above the largest inventories seen, yet safe on a laptop."""
 
-# The child process imports this, so it stays free of everything that is slow to load, wizard.model.units included.
+# The child process imports this module, so it avoids slow imports, including wizard.model.units.
 _MIB, _GIB = 1 << 20, 1 << 30
 
 FILE_BYTES = 512 * _MIB
-"""A workbook as it lies on the disk."""
+"""Size of a workbook on disk."""
 OLD_BYTES = 64 * _MIB
-"""A workbook of the old kind, which is not packed."""
+"""Size of a legacy .xls workbook, which is not compressed."""
 EXPANDED_BYTES = _GIB
-"""All entries of a workbook together, unpacked."""
+"""Total uncompressed size of all entries of a workbook."""
 ENTRIES = 5_000
 DIRECTORY_BYTES = 2 * _MIB
-"""The zip directory: read at once, so it is limited before it is read."""
+"""Size of the zip directory, which is loaded whole and so is checked first."""
 SHEET_CELLS = 20_000_000
-"""The rectangle around the filled cells of one sheet: calamine allocates all of it."""
+"""Cells in the bounding box of a sheet's non-empty cells: calamine allocates all of them."""
 SHEET_ROWS = 1 << 20
-"""Excel has no more."""
+"""Excel's row limit."""
 RESULT_CELLS = 20_000_000
 RESULT_BYTES = 256 * _MIB
-"""What the child may hand back, in all sheets together: the parent has no limit of its own to protect it."""
+"""Total output of the child process for all sheets; the parent has no memory limit of its own."""
 CHILD_MEMORY = 2 * _GIB
 CHILD_SECONDS = 120
-"""Of work, not of waiting: on a busy machine the same file takes longer."""
+"""CPU time, not wall-clock time: the same file takes longer on a busy machine."""
 CELL_CHARACTERS = 32_767
 """Excel's own limit for the text of one cell."""
 CSV_FILES = 200

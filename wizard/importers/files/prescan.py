@@ -1,8 +1,8 @@
-"""Look at a workbook before it is opened: is it what it says, and how much memory would it take?
+"""Validate a workbook and estimate its memory use before opening it.
 
-A workbook is a zip of XML. One that says "a value in A1 and one in XFD1048576" is 1.4 kB on the disk and 16 thousand
-million cells in memory, and a zip entry of 1 MB may expand to 1 GB. Both are recognised here while reading
-as a stream. This runs in the child process, before the reader does.
+A workbook is a zip of XML. One with values in only A1 and XFD1048576 is 1.4 kB on disk but 16 billion cells in memory,
+and a zip entry of 1 MB may expand to 1 GB. Both are detected here by streaming the file. This runs in the child
+process, before the reader.
 """
 
 from __future__ import annotations
@@ -20,7 +20,7 @@ from wizard.importers.files import limits
 
 
 class RefusedError(Exception):
-    """A workbook that is not read: the name of the reason in ``refusals``, and the values of its sentence."""
+    """A rejected workbook, with the key of the reason in ``refusals`` and the values for its message."""
 
     def __init__(self, reason: str, **values: str | int) -> None:
         super().__init__(reason)
@@ -38,18 +38,18 @@ FAULTS: Final = (
     ValueError,
     KeyError,
 )
-"""What reading a damaged archive, or one that lacks a part, may end in."""
+"""Exceptions that reading a damaged or incomplete archive may raise."""
 _END_OF_DIRECTORY = b"PK\x05\x06"
 _END_BYTES, _LONGEST_COMMENT = 22, 65_535
 _CHUNK = 1 << 20
 _ENCRYPTED_FLAG = 0x1
 
-# A row or a cell: its kind, column letters and row number where it names them, whether it closes itself, and
-# whether it closes at once. The reader keeps only cells with content, so only these count.
+# Matches a row or cell tag. Groups: kind, column letters and row number if given, whether it is self-closing, and
+# whether a closing tag follows at once. The reader keeps only cells with content, so only those count.
 _ELEMENT = re.compile(
     rb"""<(?:[\w.-]+:)?(row|c)(?=[\s/>])(?:\s(?:[^<>]*?\s)?r\s*=\s*["']([A-Za-z]{0,3})(\d{1,7})["'])?[^<>]*?(/?)>(</)?"""
 )
-# The way in which every common program writes a cell.
+# The cell syntax that all common programs write.
 _PLAIN_COLUMN = re.compile(rb'<c r="([A-Z]{1,3})\d')
 _PLAIN_ROW = re.compile(rb'<c r="[A-Z]{1,3}(\d{1,7})"')
 _ROW = re.compile(rb"<(?:[\w.-]+:)?row\s[^<>]*>")
@@ -62,7 +62,7 @@ _DECLARATION = re.compile(rb"<!(?:DOCTYPE|ENTITY)", re.IGNORECASE)
 
 
 def check(file: IO[bytes]) -> dict[str, list[int]]:
-    """Refuse a file that is not a sound workbook of a bearable size; return the hidden rows of its sheets.
+    """Reject a malformed or oversized workbook; return the hidden rows of each sheet.
 
     Raises
     ------
@@ -76,7 +76,7 @@ def check(file: IO[bytes]) -> dict[str, list[int]]:
 
 @contextmanager
 def opened(file: IO[bytes]) -> Iterator[zipfile.ZipFile]:
-    """Open the archive that a workbook is; what is damaged in it is refused when it is read.
+    """Open a workbook as a zip archive; damage found while reading it becomes a rejection.
 
     Raises
     ------
@@ -93,7 +93,7 @@ def opened(file: IO[bytes]) -> Iterator[zipfile.ZipFile]:
 
 
 def _check_directory(file: IO[bytes]) -> None:
-    """Limit the zip directory before ``zipfile`` loads it as a whole."""
+    """Check the size of the zip directory before ``zipfile`` loads all of it."""
     size = file.seek(0, io.SEEK_END)
     file.seek(max(0, size - _END_BYTES - _LONGEST_COMMENT))
     tail = file.read()
@@ -124,7 +124,7 @@ def _check_entries(entries: list[zipfile.ZipInfo]) -> None:
 
 
 def sheet_parts(archive: zipfile.ZipFile) -> dict[str, str]:
-    """Return the part of the archive that holds each sheet, by the name of the sheet."""
+    """Map each sheet name to the archive part that holds the sheet."""
     listed = []
     for name in _LISTS:
         with archive.open(name) as stream:
@@ -139,9 +139,9 @@ def sheet_parts(archive: zipfile.ZipFile) -> dict[str, str]:
 
 
 def _check_entry(archive: zipfile.ZipFile, entry: zipfile.ZipInfo) -> list[int]:
-    """Read an entry to its end, which also proves its checksum, and measure it when it is XML.
+    """Read an entry to its end, which verifies its checksum, and measure its cell range if it is XML.
 
-    Returns the rows that are hidden in it.
+    Returns its hidden rows.
     """
     hidden: list[int] = []
     with archive.open(entry) as stream:
@@ -159,7 +159,7 @@ def _check_entry(archive: zipfile.ZipFile, entry: zipfile.ZipInfo) -> list[int]:
                     int(row) for tag in _ROW.findall(text) if _HIDDEN.search(tag) for row in _NUMBER.findall(tag)
                 ]
     if box.cells() > limits.SHEET_CELLS:
-        # The quick look counts empty cells too, and people format whole columns: look again.
+        # The fast scan also counts empty cells, and users often format whole columns, so rescan precisely.
         with archive.open(entry) as stream:
             box = _Box()
             for text in _pieces(stream):
@@ -169,7 +169,7 @@ def _check_entry(archive: zipfile.ZipFile, entry: zipfile.ZipInfo) -> list[int]:
 
 
 def _pieces(stream: IO[bytes]) -> Iterator[bytes]:
-    """Yield the text in pieces that do not cut a tag."""
+    """Yield the XML in chunks that do not split a tag."""
     rest = b""
     first = True
     while chunk := stream.read(_CHUNK):
@@ -177,7 +177,7 @@ def _pieces(stream: IO[bytes]) -> Iterator[bytes]:
             raise RefusedError("letters")
         first = False
         chunk = rest + chunk
-        # A cell is judged with the two characters behind its tag, so a piece ends before a tag that opens something.
+        # Matching a cell needs the two characters after its tag, so a chunk ends before an opening tag.
         cut = chunk.rfind(b"<")
         while cut > 0 and chunk[cut + 1 : cut + 2] in (b"/", b""):
             cut = chunk.rfind(b"<", 0, cut)
@@ -191,14 +191,14 @@ def _pieces(stream: IO[bytes]) -> Iterator[bytes]:
 
 
 class _Box:
-    """The rectangle from A1 around the filled cells of a sheet: the reader walks all of it."""
+    """The rectangle from A1 that encloses a sheet's non-empty cells; the reader iterates over all of it."""
 
     def __init__(self) -> None:
         self.bottom = self.right = self.row = self.column = 0
         self.columns: dict[bytes, int] = {}
 
     def add_quickly(self, text: bytes) -> None:
-        """Include the cells of a piece, empty ones as well: a box that is at least as large as the real one."""
+        """Extend the box by all cells of a chunk, including empty ones, for a fast upper bound."""
         letters, digits = _PLAIN_COLUMN.findall(text), _PLAIN_ROW.findall(text)
         if not len(letters) == len(digits) == text.count(b"<c") or b":c" in text or b":row" in text:
             self.add(text)
@@ -208,7 +208,7 @@ class _Box:
             self.row, self.column = int(digits[-1]), self._number(letters[-1])
 
     def add(self, text: bytes) -> None:
-        """Include the cells of a piece that hold something."""
+        """Extend the box by the non-empty cells of a chunk."""
         for kind, letters, digits, closed, closes in _ELEMENT.findall(text):
             if kind == b"row":
                 self.row = int(digits) if digits else self.row + 1
@@ -238,11 +238,10 @@ class _Box:
         return number
 
     def cells(self) -> int:
-        """Return how many cells the rectangle has."""
         return self.bottom * self.right
 
     def judge(self) -> None:
-        """Refuse a sheet whose rectangle is too large."""
+        """Reject the sheet if its bounding box is too large."""
         cells = self.cells()
         if cells > limits.SHEET_CELLS:
             raise RefusedError("sparse", cells=cells, limit=limits.SHEET_CELLS)

@@ -1,6 +1,6 @@
-"""Why a workbook is not read.
+"""Messages for rejected workbooks.
 
-The child that looks at it names the reason only: loading sentences would take it as long as all its other work.
+The child process reports only the key of the reason: loading the messages would double its run time.
 """
 
 from __future__ import annotations

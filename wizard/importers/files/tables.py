@@ -1,4 +1,4 @@
-"""Plain tables of cells out of workbooks and CSV files, whatever is in them."""
+"""Read workbooks and CSV files into plain tables of cells, regardless of their content."""
 
 from __future__ import annotations
 
@@ -26,22 +26,22 @@ from wizard.model.text import Text
 from wizard.process import FROZEN_SWITCH
 
 ANY_SHEET: Final = frozenset({worker.ANY})
-"""Asks for all sheets of a workbook that has none of those asked for by name."""
+"""Selects all sheets if the workbook has none of those requested by name."""
 Cell = str | int | float | bool
-"""An empty cell is an empty text."""
+"""An empty cell is an empty string."""
 
 _TOO_LONG: Final = getattr(signal, "SIGXCPU", 24)
-"""What ends a process that has worked longer than it may. Windows has no signals, and no status below 0."""
+"""The signal that ends a process at its CPU limit. Windows has no signals and no negative exit status."""
 _MOMENT: Final = 0.2
-"""Seconds until somebody who no longer wants the answer is heard."""
+"""Interval between checks for cancellation."""
 _ROWS_SHOWN: Final = 12
 _SHOWN: Final = 40
-"""Of a text that no format knows, this much is said."""
+"""Number of characters quoted from a text that no format recognises."""
 
 
 @dataclass(frozen=True)
 class Table:
-    """One sheet or one CSV file: a header and the rows that hold values, each with its number in the file."""
+    """A sheet or CSV file: a header and the non-empty rows, each with its row number in the file."""
 
     name: str
     header: tuple[str, ...]
@@ -51,33 +51,33 @@ class Table:
 
 @dataclass(frozen=True)
 class Source:
-    """What one import file, or one folder, holds."""
+    """The content of one imported file or folder."""
 
     name: str
     tables: dict[str, Table]
-    """The tables that some format wants, by their folded name."""
+    """The tables requested by any format, by case-folded name."""
     sheets: tuple[str, ...]
-    """The names of all sheets or files, to say what was found."""
+    """The names of all sheets or files, for error messages."""
     digest: str
-    """The same content has the same digest, under any name."""
+    """A hash of the content, independent of the file name."""
     text: str = ""
-    """The whole content of a file that is no table, such as JSON."""
+    """The whole content of a non-tabular file, such as JSON."""
     notes: tuple[Text, ...] = ()
-    """What was left out before anything was read."""
+    """Notes on content that was skipped before parsing."""
     given: Mapping[str, str] = field(default_factory=dict)
-    """What a person said about its columns: by field a heading, which may have a unit behind it."""
+    """The user's column mapping: a heading for each field, optionally followed by a unit."""
     own: Mapping[str, Sequence[str]] = field(default_factory=dict)
-    """What heads the columns of a table of ours, whose rows come back from a spreadsheet; by field."""
+    """The headings of the application's own table, by field, for rows pasted back from a spreadsheet."""
 
 
 def fold_name(name: str) -> str:
-    """Return a sheet name as formats know it: RVTools wrote ``tabvInfo`` before it wrote ``vInfo``."""
+    """Normalise a sheet name for lookup: older RVTools versions wrote ``tabvInfo`` for ``vInfo``."""
     folded = name.strip().casefold()
     return folded.removeprefix("tab") if folded.startswith(("tabv", "tabdv")) else folded
 
 
 def table(name: str, rows: Iterable[tuple[int, list[Cell]]]) -> Table:
-    """Return rows as a table: blank rows go, the first row that holds a value is the header."""
+    """Build a table from rows, dropping blank ones; the first non-empty row is the header."""
     kept = [(number, row) for number, row in rows if any(row) or row.count("") < len(row)]
     if not kept:
         return Table(name, (), ())
@@ -85,7 +85,7 @@ def table(name: str, rows: Iterable[tuple[int, list[Cell]]]) -> Table:
 
 
 def digest(paths: Iterable[Path]) -> str:
-    """Return what identifies the content of these files."""
+    """Return a SHA-256 hash of the content of the files."""
     whole = hashlib.sha256()
     for path in paths:
         with path.open("rb") as file:
@@ -102,7 +102,7 @@ def read_csv(path: Path, name: str) -> Table:
     Raises
     ------
     FileFault
-        If the file is too large, or no text.
+        If the file is too large or binary.
     """
     if path.stat().st_size > limits.CSV_BYTES:
         raise _too_large(path, limits.CSV_BYTES)
@@ -113,12 +113,12 @@ def read_csv(path: Path, name: str) -> Table:
 
 
 def read_text(path: Path) -> Source:
-    """Return a file of text that is no table.
+    """Read a non-tabular text file.
 
     Raises
     ------
     FileFault
-        If the file is too large, or no text.
+        If the file is too large or binary.
     """
     if path.stat().st_size > limits.CSV_BYTES:
         raise _too_large(path, limits.CSV_BYTES)
@@ -131,21 +131,21 @@ def read_text(path: Path) -> Source:
 
 
 def read_workbook(path: Path, wanted: frozenset[str], left_out: Mapping[str, Iterable[int]] | None = None) -> Source:
-    """Return the wanted sheets of a workbook, read in a process of its own.
+    """Read the requested sheets of a workbook in a child process.
 
     Parameters
     ----------
     path
         The workbook.
     wanted
-        Names of sheets, folded by :func:`fold_name`, and :data:`ANY_SHEET`.
+        Sheet names normalised by :func:`normalise_sheet_name`, and :data:`ANY_SHEET`.
     left_out
-        The columns of a sheet that nobody reads, from 0 on: then the tables have none of them.
+        Zero-based indices of unused columns, by sheet; they are omitted from the tables.
 
     Raises
     ------
     FileFault
-        If the file is damaged, protected, hostile, or too large.
+        If the file is damaged, password-protected, malicious or too large.
     """
     if path.stat().st_size > limits.FILE_BYTES:
         raise _too_large(path, limits.FILE_BYTES)
@@ -160,14 +160,14 @@ def read_workbook(path: Path, wanted: frozenset[str], left_out: Mapping[str, Ite
 
 
 def child_command() -> list[str]:
-    """Return how this program starts itself as the reader; the only place that knows."""
+    """Return the command that starts this program as the workbook reader; it is defined only here."""
     if getattr(sys, "frozen", False):
         return [sys.executable, FROZEN_SWITCH]
     return [sys.executable, "-P", "-m", worker.__name__]
 
 
 def _reader(path: Path, sheets: list[str]) -> subprocess.Popen[bytes]:
-    # The current folder may be the customer's: -P keeps its modules out, and the package is named instead.
+    # The working directory may hold customer files: -P keeps it off sys.path, and PYTHONPATH locates the package.
     home = str(Path(__file__).resolve().parents[3])
     environment = dict(os.environ) | {"PYTHONPATH": os.pathsep.join(filter(None, (home, os.environ.get("PYTHONPATH"))))}
     flags = getattr(subprocess, "CREATE_NO_WINDOW", 0)
@@ -182,11 +182,11 @@ def _reader(path: Path, sheets: list[str]) -> subprocess.Popen[bytes]:
 
 
 def _said(reader: subprocess.Popen[bytes]) -> Iterator[dict[str, Any]]:
-    """Yield what the reader says while it reads on; a fault follows where it does not come to a good end."""
+    """Yield the reader's messages as they arrive; raise a ``FileFault`` if it exits with an error."""
     lines: SimpleQueue[bytes] = SimpleQueue()
 
-    def listen() -> None:  # Windows cannot wait for a pipe with a limit of time.
-        with suppress(OSError, ValueError):  # closed: nobody wants the answer any more
+    def listen() -> None:  # Windows cannot wait on a pipe with a timeout.
+        with suppress(OSError, ValueError):  # the pipe is closed when the read is cancelled
             for line in reader.stdout or ():
                 lines.put(line)
         lines.put(b"")
@@ -200,9 +200,10 @@ def _said(reader: subprocess.Popen[bytes]) -> Iterator[dict[str, Any]]:
 
 
 def _next_line(lines: SimpleQueue[bytes], process: int) -> bytes:
-    """Wait for the reader.
+    """Wait for the reader's next line.
 
-    On a busy machine that may take long: as long as it gets on, its own limit ends it. So does whoever asked for it.
+    This can take long on a busy machine. While the reader makes progress, only its own CPU limit or cancellation ends
+    the wait.
     """
     before, since = None, monotonic()
     while True:
@@ -222,7 +223,7 @@ def _next_line(lines: SimpleQueue[bytes], process: int) -> bytes:
 
 
 def _work_of(process: int) -> int | None:
-    """Return how long a process has worked, in ticks of the system; None where the system does not tell."""
+    """Return the CPU time of a process in clock ticks, or None if the system does not report it."""
     try:
         fields = Path(f"/proc/{process}/stat").read_text(encoding="ascii", errors="replace").rpartition(")")[2].split()
     except OSError:
@@ -264,7 +265,7 @@ def _source(path: Path, said: Iterable[dict[str, Any]]) -> Source:
 
 
 def _with_hidden(found: Table, hidden: Iterable[int]) -> Table:
-    """Say which rows somebody does not see in the file that are counted all the same."""
+    """Add a note listing the rows that are hidden in the file but still counted."""
     concealed = set(hidden)
     rows = [number for number, _ in found.rows if number in concealed] if concealed else []
     if not rows:

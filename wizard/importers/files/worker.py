@@ -1,12 +1,12 @@
-"""Read a workbook in a process of its own: ``python -m wizard.importers.files.worker FILE SHEET…``.
+"""Read a workbook in a child process: ``python -m wizard.importers.files.worker FILE SHEET…``.
 
-Behind the name of a sheet, after a colon, may stand the columns that are not read: ``vinfo:3,27``.
+A sheet name may be followed by a colon and the columns to skip: ``vinfo:3,27``.
 
-The reader is native code. What it allocates cannot be caught, and where memory is limited it ends the process: so it
-runs here, under a limit, and the program that asked survives. The answer is lines of JSON on standard output, sent
-while it reads: the names of all ``sheets``, then for each wanted one its name as ``sheet`` and, piece by piece, its
-``rows`` and which are ``hidden``. A sheet that begins once more counts from there. Any line may say which share of the
-work is ``done``. Where the file is not read, the last line says why it is ``refused``.
+The reader is native code whose allocation failures cannot be caught and end the process. It therefore runs here, under
+a memory limit, so that the parent survives. The result is streamed as JSON lines on standard output: the names of all
+``sheets``, then for each requested one its name as ``sheet`` and, in batches, its ``rows`` and which of them are
+``hidden``. If a sheet is announced again, its earlier rows are discarded. Any line may report the fraction of the work
+that is ``done``. If the file is rejected, the last line gives the reason as ``refused``.
 """
 
 from __future__ import annotations
@@ -26,30 +26,30 @@ from wizard.importers.files import limits, prescan, xls_prescan, xlsx_fast
 from wizard.importers.files.xlsx_trim import thinned
 
 Wanted = Mapping[str, Sequence[int]]
-"""By the folded name of a sheet the columns of it that are not read."""
+"""The columns to skip, by normalised name of each requested sheet."""
 Hidden = Mapping[str, list[int]]
-"""By sheet the numbers of the rows that nobody sees."""
+"""The numbers of the hidden rows, by sheet."""
 _AS_IT_IS = frozenset({float, bool})
 _CELLS_AT_ONCE, _ROWS_AT_ONCE = 1_000, 100
 REFUSED = 3
-"""Exit status where the last line of the answer says why."""
+"""Exit status for a rejected file; the last output line gives the reason."""
 ANY = "*"
-"""Asks for every sheet where none is there of those that are asked for by name; no sheet can be called this."""
+"""Selects every sheet if none of those requested by name exists. It is not a valid sheet name."""
 
 
 class _Answer:
-    """What the parent is told, and how much of it."""
+    """Write JSON lines to the parent process and enforce the limits on their size."""
 
     def __init__(self, stream: IO[str]) -> None:
         self.stream = stream
         self.written = self.cells = 0
 
     def say(self, **what: object) -> None:
-        """Send one line."""
+        """Send one JSON line."""
         print(json.dumps(what), file=self.stream, flush=True)
 
     def rows(self, rows: Sequence[Sequence[Any]], done: float) -> None:
-        """Send rows, a few in each line: the parent reads a line at once, and has no limit of its own."""
+        """Send rows in small batches: the parent loads each line whole and has no memory limit."""
         step = max(1, _CELLS_AT_ONCE // max(1, *map(len, rows)))
         for start in range(0, len(rows), step):
             some = rows[start : start + step]
@@ -62,9 +62,9 @@ class _Answer:
 
 
 def main(arguments: Sequence[str]) -> int:
-    """Answer on standard output; the status says whether it is an answer or a refusal."""
+    """Write the result to standard output; the exit status tells success from rejection."""
     _limit_work()
-    gc.disable()  # Nothing here refers to itself, and looking for it takes a tenth of the time.
+    gc.disable()  # No reference cycles are created here, and collection takes a tenth of the run time.
     sys.stdout.reconfigure(encoding="utf-8", newline="\n")  # type: ignore[union-attr]
     answer = _Answer(sys.stdout)
     asked = (one.partition(":") for one in arguments[1:])
@@ -88,7 +88,7 @@ def main(arguments: Sequence[str]) -> int:
 def _limit_work() -> None:
     try:
         import resource
-    except ImportError:  # Windows: the scan before the reader is the guard there.
+    except ImportError:  # On Windows the prescan is the only guard.
         return
     wanted = {
         resource.RLIMIT_AS: limits.CHILD_MEMORY,
@@ -96,14 +96,14 @@ def _limit_work() -> None:
         resource.RLIMIT_CORE: 0,  # running out of memory is expected and needs no core dump
     }
     for kind, limit in wanted.items():
-        # macOS refuses an address space limit below what is already mapped; the scan is the guard there too.
+        # macOS rejects an address space limit below the size already mapped; the prescan is the guard there too.
         with suppress(ValueError, OSError):
             _, hard = resource.getrlimit(kind)
             resource.setrlimit(kind, (limit if hard == resource.RLIM_INFINITY else min(limit, hard), hard))
 
 
 def _read_known(book: IO[bytes], wanted: Wanted, answer: _Answer) -> None:
-    """Answer with sheets whose columns are known: with plain ones soon, with the others as with any workbook."""
+    """Send sheets with known columns, using the fast reader for plain sheets and calamine for the rest."""
     with prescan.opened(book) as archive:
         parts = prescan.sheet_parts(archive)
         rest = {folded: name for name in parts if (folded := name.strip().casefold()) in wanted}
@@ -148,15 +148,15 @@ def _read(book: IO[bytes], wanted: Wanted, answer: _Answer, hidden: Hidden) -> N
     except (prescan.RefusedError, MemoryError):
         raise
     except BaseException as error:
-        # A panic of the native reader is no Exception; whatever the file caused, it is the file that is at fault.
+        # A panic in the native reader is not an Exception; any failure here is attributed to the file.
         raise prescan.RefusedError("damaged", detail=f"{type(error).__name__}: {error}"[:120]) from error
 
 
 def _rows(sheet: Any, left_out: Sequence[int]) -> Iterator[list[Any]]:
-    """Yield the cells of a sheet from the first row and column on, blank ones as well."""
+    """Yield the rows of a sheet starting at cell A1, including blank ones."""
     if not sheet.start:
         return
-    # The reader leaves out empty columns on the left, but not empty rows above.
+    # The reader omits empty columns on the left, but not empty rows at the top.
     first, last = sheet.start[1], sheet.end[1]
     margin = [""] * sum(column not in left_out for column in range(first))
     kept = [column not in left_out for column in range(first, last + 1)]

@@ -1,7 +1,7 @@
-"""Look at a workbook of the old kind (.xls) before it is opened: how large are its sheets?
+"""Measure the sheets of a legacy workbook (.xls) before opening it.
 
-Such a file is a small file system of sectors with a stream of records in it. The reader allocates the rectangle around
-the cells of each sheet, so two cells in opposite corners are as costly as a full one. Runs in the child process.
+Such a file is a small sector-based file system that holds a stream of records. The reader allocates each sheet's
+bounding box, so two cells in opposite corners cost as much as a full sheet. Runs in the child process.
 """
 
 from __future__ import annotations
@@ -23,7 +23,7 @@ _IN_HEADER, _SHORT = 109, 64
 _BEGIN, _PASSWORD = 0x809, 0x2F
 _SEARCHED = 1 << 20
 _TEXTS = re.compile(rb"\xfc\x00")
-"""Begins the record of all texts; its length and their number follow."""
+"""Start of the shared string table record; its length and the string count follow."""
 _LONGEST_RECORD, _MOST_WORDS, _FORMATTED = 8224, 60, 8
 _CELLS = frozenset({0x06, 0xBD, 0xBE, 0xD6, 0xFD, 0x201, 0x203, 0x204, 0x205, 0x27E, 0x406, 0x206})
 """Records that begin with their row and column."""
@@ -32,7 +32,7 @@ _MANY = frozenset({0xBD, 0xBE})
 
 
 def check(file: IO[bytes]) -> dict[str, list[int]]:
-    """Refuse an old workbook that is protected, damaged, or spreads its values too far; hidden rows are not told.
+    """Reject an .xls file that is protected, damaged or too sparse. Hidden rows are not detected.
 
     Raises
     ------
@@ -67,7 +67,7 @@ def check(file: IO[bytes]) -> dict[str, list[int]]:
 
 
 def first_words(head: bytes) -> list[str]:
-    """Return the first texts of an old workbook, without asking where its sectors belong: for a glance alone."""
+    """Return the first shared strings of an .xls file, ignoring sector order; for format detection only."""
     for match in _TEXTS.finditer(head):
         length, every, different = struct.unpack_from("<HII", head.ljust(match.end() + 10, b"\0"), match.end())
         if different <= every < _SEARCHED and different > 0 and length <= _LONGEST_RECORD:
@@ -76,7 +76,7 @@ def first_words(head: bytes) -> list[str]:
 
 
 def _words(texts: bytes, count: int) -> Iterator[str]:
-    """Yield texts, each with its length before it, and with its formats behind it where it has some."""
+    """Yield length-prefixed strings, skipping any formatting runs that follow them."""
     at = 0
     for _ in range(count):
         signs, kind, formats = struct.unpack_from("<HBH", texts.ljust(at + 5, b"\0"), at)
@@ -87,7 +87,7 @@ def _words(texts: bytes, count: int) -> Iterator[str]:
 
 
 def _stream(content: bytes) -> bytes:
-    """Return the stream of records."""
+    """Extract the workbook's record stream from the compound file."""
     size = 1 << struct.unpack_from("<H", content, 30)[0]
     if size not in (512, 4096):
         raise ValueError(size)
@@ -107,7 +107,7 @@ def _stream(content: bytes) -> bytes:
         if name in _STREAMS and length >= smallest:
             return _chain(sectors, start, size, following)[:length]
         if name in _STREAMS:
-            # Short streams lie together in one of their own, that of the first entry.
+            # Short streams are stored in the mini stream, which belongs to the root entry.
             shared = _chain(sectors, struct.unpack_from("<I", directory, 116)[0], size, following)
             return _chain(shared, start, _SHORT, _chain(sectors, small, size, following))[:length]
     raise RefusedError("old")
@@ -121,7 +121,7 @@ def _sector(content: bytes, number: int, size: int) -> bytes:
 
 
 def _chain(content: bytes, number: int, size: int, following: bytes) -> bytes:
-    """Return the sectors from a number on, each of which names the next one in a table."""
+    """Join the chain of sectors that starts at ``number``, following the allocation table ``fat``."""
     parts: list[bytes] = []
     while number < _NO_SECTOR:
         parts.append(_sector(content, number, size))

@@ -1,8 +1,8 @@
-"""The columns that count, out of sheets as programs write them: without a cell for each of the others.
+"""Fast reader that extracts only the needed columns from machine-written sheets.
 
-An inventory has a hundred columns, a quarter of them are read. One pattern finds a whole row with these cells in it.
-Whatever is written in another way, such as a formula, a date or a text in several colours, is left to the reader of
-workbooks, which knows all of it and takes three times as long.
+An inventory has about a hundred columns, of which a quarter are used. One regular expression matches a whole row and
+captures those cells. Anything else, such as a formula, a date or rich text, is left to the general workbook reader,
+which handles all of it but takes three times as long.
 """
 
 from __future__ import annotations
@@ -27,21 +27,21 @@ _ESCAPED = re.compile(r"_x[0-9A-Fa-f]{4}_")
 _STRING = re.compile(r"<si><t[^<>]*+(?:(?<=/)>|>([^<]*+)</t>)</si>")
 _FORMAT = re.compile(rb"<xf\s[^<>]*?numFmtId=\"(\d+)\"")
 _NUMBERS = frozenset({0, 1, 2, 3, 4, 9, 10, 11, 37, 38, 39, 40, 48, 49})
-"""The formats that spreadsheets know by themselves and that show no day or time."""
+"""Built-in number formats that show no date or time."""
 _VALUE = r"(?:(?<=/)>|>(?:<(?:v|is><t[^<>]*+)>([^<]*+)</(?:v|t></is)>)?+</c>)"
 _ANY = "(?:<v>[^<]*+</v></c>|(?<=/>)|</c>|<is><t[^<]*+</t></is></c>)"
 
 
 class UnusualError(ValueError):
-    """Something is written in a way that is not known here."""
+    """The sheet uses markup that the fast reader does not support."""
 
 
 NOT_PLAIN = (ValueError, IndexError)
-"""What a sheet may lead to that is left to the reader of workbooks."""
+"""Exceptions after which a sheet is handed to the general workbook reader."""
 
 
 class Piece(NamedTuple):
-    """Some rows of a sheet, the numbers of the hidden ones, and the bytes that they were written in."""
+    """A batch of rows, the numbers of the hidden ones, and the size of their XML in bytes."""
 
     rows: list[Sequence[Any]]
     hidden: list[int]
@@ -49,7 +49,7 @@ class Piece(NamedTuple):
 
 
 class PlainBook:
-    """A workbook of which some sheets are read row by row."""
+    """Streaming reader for the plain sheets of a workbook."""
 
     def __init__(self, book: zipfile.ZipFile) -> None:
         self._book = book
@@ -57,7 +57,7 @@ class PlainBook:
         self._dated = _dated(book)
 
     def rows(self, part: str, left_out: Collection[int]) -> Iterator[Piece]:
-        """Yield the rows of a sheet piece by piece, without some columns.
+        """Yield the rows of a sheet in batches, without the ``skipped`` columns.
 
         Raises
         ------
@@ -91,7 +91,7 @@ class PlainBook:
             raise UnusualError
 
     def _read(self, kinds: Sequence[bytes], texts: Sequence[bytes]) -> Iterable[Any]:
-        """Return the cells of a column; in most columns all are of one kind, and many are equal."""
+        """Parse the cells of a column; usually all have one type and many are equal."""
         readers = {kind: self._reader(kind) for kind in set(compress(kinds, texts))}
         if len(readers) != 1:
             return [readers[kind](text) if text else "" for kind, text in zip(kinds, texts, strict=True)]
@@ -99,7 +99,7 @@ class PlainBook:
         return map({text: read(text) if text else "" for text in set(texts)}.__getitem__, texts)
 
     def _reader(self, kind: bytes) -> Callable[[bytes], Any]:
-        """Return what reads cells with these attributes."""
+        """Return the parser for cells with the given attributes."""
         said = dict(re.findall(rb'(\w+)="(\w*)"', kind))
         match said.get(b"t", b"n"):
             case b"s":
@@ -132,7 +132,7 @@ def _strings(book: zipfile.ZipFile) -> list[str]:
 
 
 def _dated(book: zipfile.ZipFile) -> frozenset[bytes]:
-    """Return the numbers of the styles that may show a day."""
+    """Return the indices of the styles that may show a date."""
     if "xl/styles.xml" not in book.namelist():
         return frozenset()
     styles = book.read("xl/styles.xml").partition(b"<cellXfs")[2].partition(b"</cellXfs>")[0]
@@ -159,7 +159,7 @@ def _first(name: str) -> str:
 
 
 def _pattern(text: bytes, left_out: Collection[int]) -> re.Pattern[bytes]:
-    """Return what finds a row with its number, its attributes, and for each column that counts attributes and value."""
+    """Compile a pattern for a row's number and attributes, and each kept cell's attributes and value."""
     names = [*ascii_uppercase, *(f"{first}{last}" for first in ascii_uppercase for last in ascii_uppercase)]
     width = 1 + max((names.index(name.decode()) for name in set(_PLACE.findall(text))), default=0)
     if width > _MOST_COLUMNS:

@@ -1,7 +1,7 @@
-"""A workbook without the columns that nobody reads, made before a reader makes a cell of each.
+"""Strip unused columns from a workbook before the reader parses them.
 
-An inventory has a hundred columns, a fifth of them are read, and a cell costs more to read than to skip. What is
-written in an unusual way stays in: then it takes longer, and means the same.
+An inventory has about a hundred columns, of which a fifth are used, and parsing a cell costs more than skipping it.
+Cells with unusual markup are kept, which is slower but gives the same result.
 """
 
 from __future__ import annotations
@@ -21,12 +21,12 @@ _XML = (".xml", ".rels")
 
 
 def thinned(file: IO[bytes], wanted: Mapping[str, Collection[int]]) -> IO[bytes]:
-    """Return a workbook with the wanted sheets alone, by their folded names, each without the columns listed there.
+    """Return a copy with only the sheets in ``wanted`` (by normalised name), minus the listed columns.
 
     Raises
     ------
     RefusedError
-        If the file is no sound workbook.
+        If the file is not a valid workbook.
     """
     small = io.BytesIO()
     with prescan.opened(file) as book, zipfile.ZipFile(small, "w") as out:
@@ -44,7 +44,7 @@ def thinned(file: IO[bytes], wanted: Mapping[str, Collection[int]]) -> IO[bytes]
 
 
 def _whole_cells(source: IO[bytes]) -> Iterator[bytes]:
-    """Yield a text in pieces that begin with a cell: a single one that stays in makes the sheet wide again."""
+    """Yield the XML in chunks that start at a cell: one missed cell would make the sheet wide again."""
     rest = b""
     while chunk := source.read(_CHUNK):
         cut = chunk.rfind(_CELL)
@@ -54,7 +54,7 @@ def _whole_cells(source: IO[bytes]) -> Iterator[bytes]:
 
 
 def _cells_of(columns: Iterable[int]) -> re.Pattern[bytes]:
-    """Return what finds the plain cells of some columns: with a value, a text of their own, or nothing."""
+    """Compile a pattern for the plain cells of ``columns``: with a value, an inline string or empty."""
     last: dict[str, str] = {}
     for first, letter in (divmod(column, len(ascii_uppercase)) for column in columns):
         if first <= len(ascii_uppercase):

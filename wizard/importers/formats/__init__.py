@@ -1,7 +1,7 @@
-"""The formats of inventories: each module or package in this folder is one, and says in ``FORMAT`` what it is.
+"""Inventory formats: each module or package in this folder is one and declares itself in ``FORMAT``.
 
-Nothing else names a format. What is here is read by ``rackwright import``, by a drop on the window, offered by the file
-dialog and named where a file cannot be read.
+There is no other registry. Every format here is accepted by ``rackwright import`` and by drag and drop, offered in the
+file dialog, and listed in the error for an unreadable file.
 """
 
 from __future__ import annotations
@@ -20,11 +20,11 @@ from wizard.model.text import Text
 
 
 class Match(IntEnum):
-    """How sure a format is that a file is its own."""
+    """A format's confidence that it recognises a file."""
 
     NO = 0
     PERHAPS = 1
-    """It can be read, and a more particular format goes first: a plain list of machines."""
+    """Readable, but a more specific format takes precedence. Used for a plain list of machines."""
     YES = 2
 
 
@@ -38,36 +38,36 @@ def _no_sheet(file: str, headings: tuple[str, ...]) -> str | None:
 
 @dataclass(frozen=True)
 class Format:
-    """What a module declares of its format."""
+    """The declaration of an inventory format."""
 
     name: Text
-    """As the user knows it, such as the program that writes it."""
+    """The display name, such as that of the program that writes the format."""
     endings: tuple[str, ...]
-    """Of its files, such as ``xlsx``: for the file dialog, and for sentences. A file is known by its content."""
+    """File extensions such as ``xlsx``, for the file dialog and messages. Detection uses the content."""
     match: Callable[[Source], Match]
-    """Judges a source by what is in it. While a file is dragged, the source holds only the beginning of it."""
+    """Rates a source by its content. During a drag, the source holds only the start of the file."""
     read: Callable[[Source], Part]
-    """Returns what a source says. Missing is None; what is left out, filled in or doubted becomes a note."""
+    """Parses a source. Missing values are None; skipped, filled-in or doubtful data produces a note."""
     lacks: Text
-    """What sizing would use and no file of this format says, in one sentence for the audit."""
+    """One sentence for the audit, naming the sizing inputs that this format never provides."""
     sheets: frozenset[str] = ANY_SHEET
-    """The sheets of a workbook that it reads, as :func:`~wizard.importers.files.tables.fold_name` writes them."""
+    """The normalised names of the workbook sheets that the format reads."""
     reads: Callable[[str, str], bool] = _everything
-    """Whether it has a use for a column of one of these sheets, by its heading: the others are not even loaded."""
+    """Whether a column is used, given its sheet and heading; other columns are not loaded."""
     csv_sheet: Callable[[str, tuple[str, ...]], str | None] = _no_sheet
-    """Where several CSV files make one export: which sheet the one with this name and these headings is."""
+    """For exports made of several CSV files: the sheet that a file represents, given its name and headings."""
 
 
 def formats() -> tuple[Format, ...]:
-    """Return every format; the modules are imported when they are first asked for."""
+    """Return every format, importing the modules on first use."""
     names = sorted(module.name for module in pkgutil.iter_modules(__path__))
     return tuple(import_module(f"{__name__}.{name}").FORMAT for name in names)
 
 
 def best(source: Source) -> tuple[Format | None, Match]:
-    """Return the format that is surest of a source, and how sure it is; None where none knows it."""
+    """Return the best-matching format and its confidence; the format is None if none matches."""
     found: tuple[Format | None, Match] = (None, Match.NO)
-    # Who knows many sheets by their names says so at once; others look at every heading.
+    # Try formats with many named sheets first: they decide quickly, while others inspect every heading.
     for one in sorted(formats(), key=lambda each: -len(each.sheets)):
         match = one.match(source)
         if match is Match.YES:
@@ -78,12 +78,12 @@ def best(source: Source) -> tuple[Format | None, Match]:
 
 
 def csv_sheet(name: str, headings: tuple[str, ...]) -> str | None:
-    """Return the sheet of an export that a CSV file is, or None where it stands alone."""
+    """Return the export sheet that a CSV file represents, or None for a standalone file."""
     return next((sheet for one in formats() if (sheet := one.csv_sheet(name, headings))), None)
 
 
 def headed_sheets(found: Mapping[str, Table]) -> dict[str, Table]:
-    """Return tables from their headings on, each by the name that the tool gives it which wrote such headings."""
+    """Trim each table to its header row and key it by the sheet name that its headings indicate."""
     named: dict[str, Table] = {}
     for name, table in found.items():
         whole = headed(table)
@@ -92,5 +92,5 @@ def headed_sheets(found: Mapping[str, Table]) -> dict[str, Table]:
 
 
 def understood() -> Text:
-    """Return the names of all formats with the endings of their files."""
+    """List the names of all formats with their file extensions."""
     return joined(Text("{name} ({endings})", name=one.name, endings=", ".join(one.endings)) for one in formats())

@@ -1,4 +1,4 @@
-"""vRealize Operations and Aria Operations: a view as CSV, its headings made of groups with ``|`` between them."""
+"""vRealize Operations and Aria Operations: a view as CSV, with headings made of ``|``-separated groups."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ _STATISTICS = frozenset({"last", "avg", "average", "max", "maximum", "min", "min
 
 
 def _written(heading: str) -> str:
-    """Return a heading without the kind of object before it and the statistic behind it."""
+    """Strip the leading object type and the trailing statistic from a heading."""
     parts = [part.strip() for part in heading.split("|")]
     if parts[0].casefold() in ("vm", "virtual machine") and len(parts) > 1:
         parts = parts[1:]
@@ -22,7 +22,7 @@ def _written(heading: str) -> str:
 
 
 def _newest(found: list[Machine], source: Source, audit: Audit) -> None:
-    """Take one row for each guest: a view with an interval has one for every hour or day."""
+    """Keep the last row of each guest: a view with an interval has one row per hour or day."""
     last = {(machine.name, machine.texts.get("cluster")): machine for machine in found}
     repeated = len(found) - len(last)
     if repeated:

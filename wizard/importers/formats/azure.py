@@ -1,4 +1,4 @@
-"""Azure Migrate: the CSV file that it imports, and the workbooks of its export, in which machines stand many times."""
+"""Azure Migrate: its CSV import file, and its export workbooks, which list each machine several times."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from wizard.model.text import Text
 
 
 def _running(found: list[Machine], source: Source, audit: Audit) -> None:
-    """Take machines for running where the file has no power state: it lists what was measured."""
+    """Treat machines without a power state as running, since the file lists measured machines."""
     for machine in found:
         machine.texts.setdefault("power", "on")
 

@@ -1,6 +1,6 @@
 """Ceph: ``ceph df``, ``ceph osd df tree``, ``ceph osd pool ls detail`` and ``ceph status``, each with ``-f json``.
 
-They name no VMs. They add to the list of Proxmox VE, which knows no drives and only the first disk of a guest.
+These outputs list no VMs. They supplement the Proxmox VE list, which has no drives and only a guest's first disk.
 """
 
 from __future__ import annotations
@@ -25,18 +25,18 @@ from wizard.model.units import KIB
 
 _SIGNS = re.compile(r'"(?:total_avail_bytes|kb_avail|pg_placement_num|pgmap)"\s*:')
 _NO_NUMBER = re.compile(r":\s*-?(?:nan|inf)\b")
-"""What some releases print for an empty OSD."""
+"""The ``nan`` and ``inf`` values that some releases print for an empty OSD."""
 _ERASURE = 3
 _KINDS: dict[str, Literal["flash", "disk"]] = {"ssd": "flash", "nvme": "flash", "hdd": "disk"}
 
 
 def match(source: Source) -> Match:
-    """Know the fields that only Ceph has."""
+    """Recognise Ceph output by fields that only Ceph has."""
     return Match.YES if _SIGNS.search(source.text) else Match.NO
 
 
 def read(source: Source) -> Part:
-    """Return what a cluster holds, and on which drives.
+    """Read a cluster's stored data and drives.
 
     Raises
     ------
@@ -45,7 +45,7 @@ def read(source: Source) -> Part:
     """
     found = json_in(_NO_NUMBER.sub(":0", source.text), source.name)
     try:
-        found = found.get("data", found) if isinstance(found, dict) else found  # as the API of Proxmox VE wraps it
+        found = found.get("data", found) if isinstance(found, dict) else found  # the Proxmox VE API wraps the result
         said, cluster = list(_said(found)), _cluster(found)
     except (ValueError, RecursionError, LookupError, TypeError, AttributeError) as error:
         raise FileFault(source.name, [DAMAGED]) from error
@@ -60,7 +60,7 @@ def _cluster(found: Any) -> Cluster:
         return Cluster(pools=tuple(map(_pool, found)))
     nodes = found.get("nodes", ())
     hosts = {
-        child: _name(node["name"]).partition("~")[0]  # a tree for each class repeats the hosts
+        child: _name(node["name"]).partition("~")[0]  # the shadow tree of each device class repeats the hosts
         for node in nodes
         if node["type"] == "host"
         for child in node.get("children", ())
@@ -118,7 +118,7 @@ def _said(found: Any) -> Iterator[Text]:
 
 
 def _osds(nodes: Any) -> Iterator[Text]:
-    """Add up each OSD once: hosts and roots repeat their sizes, and a second root the OSDs themselves."""
+    """Sum the OSDs by class, each once: hosts and roots repeat their sizes, and a second root their entries."""
     classes: dict[str, list[Any]] = {}
     for osd in {node["id"]: node for node in nodes if node["type"] == "osd"}.values():
         classes.setdefault(str(osd.get("device_class") or "–")[:40], []).append(osd)

@@ -12,13 +12,13 @@ from wizard.model.units import TIB
 
 
 def _dynamic(found: list[Machine], source: Source, audit: Audit) -> None:
-    """Size a guest with dynamic memory on the most that it may take, where somebody has set that."""
+    """Size a guest with dynamic memory at its maximum, if one is configured."""
     unset = []
     for machine in found:
         most = machine.figures.get("most_memory")
         if not most or not truth(machine.texts.get("dynamic", "")):
             continue
-        if most >= TIB:  # the default, which nobody changed
+        if most >= TIB:  # the unchanged default
             unset.append(machine.row)
         else:
             machine.figures["memory"] = most

@@ -5,7 +5,7 @@ from __future__ import annotations
 from wizard.importers.inventory.known_exports import Tool, tool_format
 from wizard.model.text import Text
 
-# The sheet of the guests states their first disk only.
+# The VMs sheet lists only each guest's first disk.
 _DISKS = {"name": ("VM Name",), "identity": ("MOB ID",), "disk": ("Capacity",), "used": ("Used",)}
 _LOAD = {"name": ("VM Name",), "identity": ("MOB ID",), "cpu_use": ("Average vCPU %",)}
 

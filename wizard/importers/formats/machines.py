@@ -1,4 +1,4 @@
-"""A list of machines that somebody wrote, or that a tool made which nobody here knows."""
+"""A generic list of machines, written by hand or by an unknown tool."""
 
 from __future__ import annotations
 
@@ -21,24 +21,24 @@ _SIZED = frozenset({"vcpus", "memory", "disk", "used"})
 
 
 def match(source: Source) -> Match:
-    """Take any table that says what machines have."""
+    """Accept any table that lists machines and their resources."""
     return Match.PERHAPS if _lists(source) else Match.NO
 
 
 def _lists(source: Source) -> list[Columns]:
-    """Return the tables that name machines, or leave open which column does, and say how large they are."""
+    """Return the tables that have a size column and a name column, which may still be ambiguous."""
     tables = [one for table in source.tables.values() for one in lists_in(table)]
     found = [understand(table, source.given, (GUESTS, source.own)) for table in tables if table.rows]
     return [one for one in found if any(map(one.knows, _SIZED)) and one.knows("name")]
 
 
 def read(source: Source) -> Part:
-    """Return the machines of all tables that list some.
+    """Read the machines from every table that lists any.
 
     Raises
     ------
     OpenQuestions
-        If something has to be asked first.
+        If the user must answer questions about the columns first.
     """
     audit = Audit(source.name)
     found = _lists(source)
@@ -74,7 +74,7 @@ def read(source: Source) -> Part:
 
 
 def _guess(one: ColumnMeaning) -> Text:
-    """Say what a column was taken for without being certain."""
+    """Describe how an uncertain column was interpreted."""
     if one.field in FIELDS:
         text = Text("“{heading}” is read as the {what}: {reason}", what=FIELDS[one.field])
     else:
@@ -83,7 +83,7 @@ def _guess(one: ColumnMeaning) -> Text:
 
 
 def _each_once(listed: Sequence[Listed], audit: Audit) -> None:
-    """Leave out what a sheet repeats of an earlier one: people keep copies and extracts in one workbook."""
+    """Drop rows that an earlier sheet also has: workbooks often contain copies and extracts."""
     seen: set[tuple[object, ...]] = set()
     for one in listed:
         own = {id(machine): (machine.name.casefold(), *sorted(machine.figures.items())) for machine in one.machines}

@@ -1,4 +1,4 @@
-"""Nutanix Collector: a workbook whose sheets are called like those of RVTools and have other headings."""
+"""Nutanix Collector: a workbook with the same sheet names as RVTools but different headings."""
 
 from __future__ import annotations
 

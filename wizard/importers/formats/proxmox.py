@@ -41,7 +41,7 @@ _LIST = Tool(
 
 
 def match(source: Source) -> Match:
-    """Know the fields of the API, and the headings of the lists."""
+    """Recognise the fields of the API or the headings of the command-line lists."""
     if any(all(f'"{sign}"' in source.text for sign in signs) for signs in _SIGNS):
         return Match.YES
     return Match.YES if _LIST.main(source) else Match.NO
@@ -81,7 +81,7 @@ def read(source: Source) -> Part:
 
 
 def _resources(source: Source) -> list[dict[str, Any]]:
-    """Return the records, which the API wraps in ``data``."""
+    """Return the resource records, unwrapping the API's ``data`` envelope."""
     found = json_in(source.text, source.name)
     listed = found.get("data", found) if isinstance(found, dict) else found
     return [row for row in (listed if isinstance(listed, list) else [listed]) if isinstance(row, dict)]
@@ -103,7 +103,7 @@ def _machine(number: int, row: dict[str, Any]) -> Machine:
         texts["cpu_use"] = f"{100 * busy:.2f}"
     texts["kind"] = _KINDS.get(str(row.get("type")), "vm")
     excluded: Reason | None = "template" if row.get("template") in (1, "1", True) else None
-    # “disk” is what is used, and always 0 for a VM.
+    # “disk” is the used space and is always 0 for a VM.
     figures: dict[str, Number | None] = {
         "vcpus": _whole(row, "maxcpu") or _whole(row, "cpus"),
         "memory": _whole(row, "maxmem"),
@@ -113,7 +113,7 @@ def _machine(number: int, row: dict[str, Any]) -> Machine:
 
 
 def _host(node: Node) -> FoundHost:
-    # “maxcpu” of a node counts threads: its cores are not known.
+    # A node's “maxcpu” counts threads, so its core count is unknown.
     return FoundHost(key("host", node.name.casefold()), None, None, node.memory_bytes)
 
 
@@ -135,7 +135,7 @@ def _status(row: dict[str, Any], file: str) -> Status | None:
     cpu, memory = row.get("cpuinfo"), row.get("memory")
     if not isinstance(cpu, dict) or not isinstance(memory, dict):
         return None
-    # “cores” are those of all sockets.
+    # “cores” is the total over all sockets.
     cores, total = _whole(cpu, "cores", MOST_THREADS), _whole(memory, "total")
     if not cores or not total:
         return None
@@ -153,11 +153,11 @@ def _status(row: dict[str, Any], file: str) -> Status | None:
 
 def _store(row: dict[str, Any]) -> Store | None:
     content, plugin = set(_text(row, "content").split(",")), _text(row, "plugintype")
-    # An iSCSI target holds nothing itself, and tells what a shared volume group lies on.
+    # An iSCSI target stores no guests itself, but identifies the backing of a shared volume group.
     if not content & _OF_GUESTS and plugin != "iscsi":
         return None
     size, used = _whole(row, "maxdisk") or 0, _whole(row, "disk") or 0
-    size = size if size >= GIB else 0  # no guest lies on less
+    size = size if size >= GIB else 0  # anything smaller cannot hold a guest
     return Store(
         _text(row, "storage"),
         _text(row, "node"),

@@ -1,4 +1,4 @@
-"""The list of virtual machines that the vSphere client exports; each cell has its own unit."""
+"""The VM list exported by the vSphere client, in which each cell has its own unit."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ FORMAT = tool_format(
     Tool(
         name="vSphere Client",
         signs=("Name", "State", "Provisioned Space"),
-        # “Host CPU” and “Host Mem” are what a guest uses at the moment, not what it has.
+        # “Host CPU” and “Host Mem” are a guest's current usage, not its allocation.
         columns={
             "name": ("Name",),
             "power": ("State",),

@@ -1,1 +1,1 @@
-"""From tables to an inventory of VMs and hosts."""
+"""Build an inventory of VMs and hosts from tables."""

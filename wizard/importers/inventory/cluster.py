@@ -1,6 +1,6 @@
-"""Makes what exists of the files of a Proxmox VE cluster.
+"""Derive the existing infrastructure from the files of a Proxmox VE cluster.
 
-Equal nodes are one entry that bears all their names: by these a file that comes later finds them again.
+Identical nodes form one entry that lists all their names, so that a later file can be matched to them.
 """
 
 from __future__ import annotations
@@ -26,30 +26,31 @@ _TOPOLOGIES = {
     "zfs": (Topology.SINGLE_ZFS, Topology.TWO_NODE_REPLICATED, Topology.CLUSTER_REPLICATED),
     "local": (Topology.SINGLE_RAID, None, None),
 }
-"""By where the guests lie: with one node, two, and more."""
+"""The topology by guest storage type, for one node, two nodes, and more."""
 _REPLICATION = {"zfs": "assumed", "local": "none"}
 _MOST_POOLS = 100
 
 
 class StorageUse(NamedTuple):
-    """What the storages of a cluster hold [bytes]."""
+    """Bounds on the guest data in a cluster's storages [bytes]."""
 
     least: int
-    """Data that is known to belong to the guests, each replica counted once."""
+    """Data known to belong to the guests, with replicated data counted once."""
     most: int | None
-    """All that may belong to them; None where a storage does not state it."""
+    """All data that may belong to the guests; None if a storage does not report its usage."""
     unattributed: int
-    """On shared storage that may hold other data as well."""
+    """Data on shared storage that may also hold other data."""
 
     def of_guests(self, first_disks: int) -> int | None:
-        """Return the space that the guests take up, given the size of their first disks."""
+        """Estimate the space used by the guests, given the total size of their first disks."""
         return None if self.most is None else max(self.least, min(first_disks, self.most))
 
 
 def with_cluster(existing: Existing, cluster: Cluster, first_disks: int = 0) -> tuple[Existing, list[Text]]:
-    """Return what exists with what the files say of it, and what was assumed or could not be used.
+    """Merge the cluster data into ``existing``; return it with notes on assumptions and unused data.
 
-    What they do not say stays as it was entered. ``first_disks`` is the size of the disks that the guests list [bytes].
+    Values absent from the files keep the user's input. ``first_disks`` is the total size of the disks listed for the
+    guests [bytes].
     """
     if pools := _ceph_pools(cluster):
         existing = existing.model_copy(update={"ceph_pools": pools})
@@ -82,7 +83,7 @@ def with_cluster(existing: Existing, cluster: Cluster, first_disks: int = 0) -> 
 
 
 def storage_use(cluster: Cluster) -> StorageUse:
-    """Return what the storages hold. Local ZFS pools are assumed to hold each guest twice: it and one replica."""
+    """Estimate storage usage. Local ZFS pools are assumed to hold each guest plus one replica."""
     where = _where(_listed([], cluster.nodes), cluster)
     stores = {one.name: one for one in cluster.stores if one.shared and one.only_guests}.values()
     ceph = max((sum({one.used for one in stores if one.plugin == "rbd"}), *(cluster.stored if where == "ceph" else ())))
@@ -92,7 +93,7 @@ def storage_use(cluster: Cluster) -> StorageUse:
     for one in local:
         zfs[one.node] += one.used if one.plugin == "zfspool" else 0
     replicas = min(zfs.total() // 2, zfs.total() - max(zfs.values(), default=0))
-    # An iSCSI target states no use: only a volume group on it does.
+    # An iSCSI target reports no usage; only a volume group on it does.
     targets = ("iscsi",) if any(one.plugin == "lvm" for one in stores) else ()
     stated = all(one.online for one in cluster.nodes) and all(
         one.size or one.plugin in targets for one in cluster.stores
@@ -104,12 +105,12 @@ def storage_use(cluster: Cluster) -> StorageUse:
 
 
 def _may_hold_other_data(store: Store) -> bool:
-    """What a share calls used is that of the whole volume, whoever put it there."""
+    """Whether the usage may include other data: a share reports the usage of its whole volume."""
     return not (store.only_guests and store.plugin in ("rbd", "lvm"))
 
 
 def _local(cluster: Cluster, where: str) -> list[Store]:
-    """Return each local storage once; one that also takes backups only where the guests are on local storage."""
+    """Return each local storage once; one that also holds backups counts only if guest storage is local."""
     found = {(one.node, one.name): one for one in cluster.stores if one.size and not one.shared}.values()
     return [one for one in found if one.only_guests or where in _REPLICATION]
 
@@ -152,7 +153,7 @@ def _online(nodes: Iterable[Node]) -> list[Node]:
 
 
 def _listed(servers: list[Server], nodes: Iterable[Node]) -> list[Server]:
-    """Return the servers with the nodes of a list, which counts threads: half as many cores are the fewest."""
+    """Merge a node list into the servers. The list gives only threads, so at least half as many cores."""
     places = {one.name: at for at, one in enumerate(servers)}
     for node in sorted(nodes, key=lambda one: one.name):
         if not node.threads or not node.memory_bytes:
@@ -171,7 +172,7 @@ def _listed(servers: list[Server], nodes: Iterable[Node]) -> list[Server]:
 
 
 def _with_statuses(servers: Sequence[Server], statuses: Sequence[Status]) -> list[Server]:
-    """Give each server the status that is named after it, else in turn those with its threads and memory."""
+    """Give each server the status file named after it, else the least used one with its threads and memory."""
     names = [one.name for one in servers]
     whose = {one: named_in(one.file, names) for one in sorted(statuses, key=lambda one: one.file)}
     turns: Counter[Status] = Counter(one for one, name in whose.items() if name)
@@ -199,7 +200,7 @@ def named_in(file: str, names: Iterable[str]) -> str | None:
 
 
 def _where(servers: Sequence[Server], cluster: Cluster) -> str:
-    """Return where most data of the guests lie. Ceph is the nodes' own unless its OSDs are seen to be elsewhere."""
+    """Return the type of storage with most guest data. Ceph is hyperconverged unless its OSDs are elsewhere."""
     if {one.host for one in cluster.osds} & {one.name for one in servers}:
         return "ceph"
     stores = [one for one in cluster.stores if one.size]
@@ -214,7 +215,7 @@ def _where(servers: Sequence[Server], cluster: Cluster) -> str:
 
 
 def _shared(cluster: Cluster, where: str) -> list[Store]:
-    """Return each shared storage once: every node repeats it, pools share their room, and shares their volume."""
+    """Return each shared storage once: every node lists it, and pools or shares may have common capacity."""
     found: dict[object, Store] = {}
     for one in sorted(
         {one.name: one for one in cluster.stores if one.shared and one.size}.values(),
@@ -232,7 +233,7 @@ def _external(store: Store, cluster: Cluster, first_disks: int) -> ExternalStora
     kind = block if store.plugin == "lvm" else _KINDS.get(store.plugin, "plugin")
     use, other = storage_use(cluster), 0
     if _may_hold_other_data(store) and use.unattributed:
-        # The first disks that no other storage accounts for are taken to be on the shares, in proportion.
+        # First disks that no other storage accounts for are assumed to be on the shares, in proportion.
         other = store.used * max(0, use.unattributed - max(0, first_disks - use.least)) // use.unattributed
     return ExternalStorage.model_validate({"kind": kind, "usable": store.size, "other_data": other or None})
 
@@ -240,7 +241,7 @@ def _external(store: Store, cluster: Cluster, first_disks: int) -> ExternalStora
 def _with_drives(server: Server, cluster: Cluster, where: str) -> Server:
     drives = together({one.id: one.drive for one in cluster.osds if one.host == server.name}.values())
     if not server.drives and where not in ("ceph", "shared"):
-        # Datasets of one pool, and directories on it, have the same free space.
+        # Datasets and directories on the same pool report the same free space.
         local = sorted(
             (one for one in cluster.stores if one.node == server.name and not one.shared), key=lambda one: one.size
         )

@@ -1,6 +1,6 @@
-"""What the columns of any list of machines mean: by what was said about them, their headings, their cells.
+"""Detect the fields of a machine list's columns from user overrides, headings and cell content.
 
-What is not certain becomes a question with its choices. The surest reason wins, not the first column.
+An uncertain mapping becomes a multiple-choice question. The strongest evidence wins, not the first column.
 """
 
 from __future__ import annotations
@@ -43,11 +43,11 @@ FIELDS: Final[Mapping[str, Text]] = {
     "power": Text("power state"),
     "count": Text("number of VMs"),
 }
-"""What may be asked about, as it is said."""
+"""Display labels of the fields that the user may be asked about."""
 _SIZED: Final = ("vcpus", "memory", "disk")
-"""What every machine has."""
+"""The resources that every machine has."""
 SEVERAL: Final = " + "
-"""Between the headings of one field: a machine has the sum of its disks."""
+"""Separates several headings of one field, such as disk columns that are summed."""
 _SAMPLE: Final = 200
 _SHOWN: Final = 5
 _WORD: Final = re.compile(r"[^\W\d_]+|%")
@@ -61,7 +61,7 @@ _NUMBERED: Final = re.compile(r"\d+|(?<=\s)[a-z]:?(?=\s*(?:[\[(].*)?$)", re.IGNO
 
 @dataclass
 class Columns:
-    """The columns of a table while their meanings are found."""
+    """The state of column detection for one table."""
 
     table: Table
     found: dict[int, ColumnMeaning] = field(default_factory=dict)
@@ -69,31 +69,31 @@ class Columns:
     questions: list[Question] = field(default_factory=list)
 
     def sample(self, number: int) -> list[Cell]:
-        """Return the first cells of a column that state something."""
+        """Return the first cells of a column, skipping empty and unknown ones."""
         if number not in self.samples:
             rows = (cells[number] for _, cells in self.table.rows[:_SAMPLE] if number < len(cells))
             self.samples[number] = [_whole(cell) for cell in rows if not is_unknown(cell)]
         return self.samples[number]
 
     def of(self, name: str) -> list[int]:
-        """Return the columns of a field."""
+        """Return the indices of the columns assigned to a field."""
         return [number for number, one in self.found.items() if one.field == name]
 
     def knows(self, name: str) -> bool:
-        """Whether a column is of a field, or may be and has to be asked about."""
+        """Whether a field has a column or an open question about one."""
         return bool(self.of(name)) or any(question.field == name for question in self.questions)
 
     def take(self, number: int, name: str, reason: Text, sure: Sureness, unit: str = "") -> None:
-        """Say what a column means."""
+        """Assign a field to a column."""
         self.found[number] = ColumnMeaning(self.table.header[number].strip(), name, reason, sure, unit)
 
     def fits(self, name: str, number: int) -> bool:
-        """Whether most cells of a column can be of a field; an empty column can be of any but the name."""
+        """Whether most cells of a column are valid for a field; an empty column suits any field but the name."""
         cells = self.sample(number)
         if name == "name":
             sizes = Sizes(cells, "")  # “1.5 TB” has letters, too
             if None not in map(truth, cells) and not _differ(cells):
-                return False  # “VM: yes” names none
+                return False  # “VM: yes” is a flag, not a name
             return any(isinstance(cell, str) and _LETTER.search(cell) and sizes.bytes(cell) is None for cell in cells)
         reads: Callable[[Cell], object]
         if name in SIZES:
@@ -108,11 +108,11 @@ class Columns:
 
 
 def count_of(cell: Cell) -> int | None:
-    """Return a whole number of things, which may have “vCPU” behind it."""
+    """Parse a whole count, optionally followed by “vCPU”."""
     if isinstance(cell, bool):
         return None
     if isinstance(cell, int | float):
-        return int(cell) if 0 <= cell <= 1 << 16 and cell == int(cell) else None  # an infinity is no count
+        return int(cell) if 0 <= cell <= 1 << 16 and cell == int(cell) else None  # infinity is not a count
     if times := _TIMES.fullmatch(cell):
         return count_of(int(times[1]) * int(times[2] or 1))
     found = measures(cell, "vCPU")
@@ -120,22 +120,22 @@ def count_of(cell: Cell) -> int | None:
 
 
 def is_power(cell: Cell) -> bool:
-    """Whether a cell says if a machine runs."""
+    """Whether a cell holds a power state."""
     return isinstance(cell, bool) or squash(str(cell)) in POWER
 
 
 def understand(table: Table, given: Mapping[str, str], words: Sequence[Words] = (GUESTS,)) -> Columns:
-    """Return what the columns of a list mean, of machines unless its words are others.
+    """Detect the fields of a list's columns, by default for a list of machines.
 
     Parameters
     ----------
     table
-        The list, from its headings on.
+        The list, starting at its header row.
     given
-        What a person said: by field its heading, which may have a unit behind it, or several with :data:`SEVERAL`
-        between them. What is of no field, an empty text, is not read.
+        The user's mapping from field to heading. A heading may be followed by a unit, and several may be joined by
+        :data:`HEADING_SEPARATOR`. A column mapped to the empty field name is ignored.
     words
-        By field what heads it, the surest first; later ones say what earlier ones leave over.
+        Known headings by field, most reliable first; later vocabularies apply to the remaining columns.
     """
     columns = Columns(table)
     _take_given(columns, given)
@@ -152,12 +152,12 @@ def understand(table: Table, given: Mapping[str, str], words: Sequence[Words] = 
 
 
 def names_columns(headings: Sequence[str], words: Words) -> bool:
-    """Whether some headings say anything that is known."""
+    """Whether any of the headings is recognised."""
     return any(meanings(headings, words)) or any(_has_part(text, name) for text in headings for name in PARTS)
 
 
 def understood(columns: Columns, sums: Sequence[SumCompared] = (), machines: int = 0) -> Understood:
-    """Return what was found as a value that can be shown."""
+    """Return the detection result as a value for display."""
     header, rows = columns.table.header, columns.table.rows
     every = tuple(columns.found.get(number, ColumnMeaning(text.strip())) for number, text in enumerate(header))
     first = tuple(as_written(cells) for _, cells in islice((row for row in rows if not is_sum(row[1])), _SHOWN))
@@ -166,7 +166,7 @@ def understood(columns: Columns, sums: Sequence[SumCompared] = (), machines: int
 
 
 def _whole(cell: Cell) -> Cell:
-    """Return a number as people write it: a workbook has no other than 512.0."""
+    """Convert a whole float to ``int``: a workbook stores 512 as 512.0."""
     return int(cell) if isinstance(cell, float) and cell.is_integer() else cell
 
 
@@ -200,7 +200,7 @@ def _take_headings(columns: Columns, words: Words) -> None:
 
 
 def _take_cells(columns: Columns) -> None:
-    """Tell the columns of a table without headings by their cells. One answer, the vCPUs, settles the others."""
+    """Assign the columns of a headerless table by content. Identifying the vCPUs determines the rest."""
     if not is_lettered(columns.table):
         return
     free = [at for at in range(len(columns.table.header)) if at not in columns.found and columns.sample(at)]
@@ -223,7 +223,7 @@ def _take_cells(columns: Columns) -> None:
 
 
 def _smaller(columns: Columns, one: int, other: int) -> int | None:
-    """Return which of two columns has the smaller size in every row: nobody has more memory than disk."""
+    """Return the column with the smaller size in every row, if any: memory never exceeds disk size."""
     one_sizes, other_sizes = (Sizes(columns.sample(at), "GB") for at in (one, other))
     less = {
         size < larger
@@ -241,14 +241,14 @@ def _has_unit(cell: Cell) -> bool:
 
 
 def _take_disks(columns: Columns) -> None:
-    """Take “Disk 1” and “Disk 2”, or “SSD” and “HDD”, together: a machine has the sum of them."""
+    """Assign columns such as “Disk 1” and “Disk 2”, or “SSD” and “HDD”, to the disk field to be summed."""
     header, taken = columns.table.header, columns.of("disk")
     more = [
         at
         for at, text in enumerate(header)
         if at not in columns.found and _is_a_disk(text) and columns.fits("disk", at)
     ]
-    # “Disk” is the first one before “Disk 2”, and their sum beside “Disk 1”.
+    # “Disk” is the first disk next to “Disk 2”, but the total next to “Disk 1”.
     if taken and more and not _is_a_disk(header[taken[0]]) and "2" not in header[more[0]]:
         return
     for at in more:
@@ -261,7 +261,7 @@ def _is_a_disk(heading: str) -> bool:
 
 
 def _doubt_cores(columns: Columns) -> None:
-    """Have somebody look where cores stand beside processors: they may be those of each."""
+    """Flag the vCPU column for review if both cores and processors are listed: cores may be per socket."""
     header = [squash(text) for text in columns.table.header]
     cores = [at for at, text in enumerate(header) if text in CORES and columns.sample(at)]
     several = any((count_of(cell) or 1) > 1 for at in columns.of("sockets") for cell in columns.sample(at))
@@ -275,7 +275,7 @@ def _doubt_cores(columns: Columns) -> None:
 
 
 def _take_parts(columns: Columns) -> None:
-    """Take a longer heading by a word in it, where nothing else is of that field; two such columns are a question."""
+    """Assign unmatched fields by a keyword in a longer heading; ask the user if several columns match."""
     for name in _SIZED:
         if columns.of(name):
             continue
@@ -297,7 +297,7 @@ def _has_part(heading: str, name: str) -> bool:
 
 
 def _take_name(columns: Columns) -> None:
-    """Find the names where no heading says which column has them: each row has another one."""
+    """Find the name column by its unique values when no heading identifies it."""
     if columns.of("name") or not any(columns.knows(name) for name in _SIZED):
         return
     free = [
@@ -305,7 +305,7 @@ def _take_name(columns: Columns) -> None:
     ]
     differing = [at for at in free if columns.sample(at) and _differ(columns.sample(at))]
     texts = [at for at in differing if columns.fits("name", at)]
-    # Some people number their machines.
+    # Machine names may be plain numbers.
     named = [at for at in texts or differing if _names(columns.table.header[at])]
     fitting = named or (texts if is_lettered(columns.table) else [])
     if len(fitting) == 1:
@@ -333,7 +333,7 @@ def _ask(columns: Columns, name: str, numbers: Sequence[int]) -> None:
 
 
 def _take_units(columns: Columns) -> None:
-    """Find the unit of bare numbers: one that cannot be another, or a question."""
+    """Infer the unit of unitless numbers, or ask the user if it is ambiguous."""
     for number, one in list(columns.found.items()):
         if one.field not in SIZES or one.unit:
             continue
@@ -341,13 +341,13 @@ def _take_units(columns: Columns) -> None:
         if unit is not None:
             columns.found[number] = replace(one, unit=unit)
             continue
-        if one.field == "memory_used":  # nothing is sized on it unless somebody wants that
+        if one.field == "memory_used":  # sizing uses it only on request
             continue
         columns.questions.append(unit_question(one.field, one.heading, columns.sample(number)))
 
 
 def unit_question(name: str, heading: str, cells: Sequence[Cell]) -> Question:
-    """Return the question in which unit the bare numbers of a column are."""
+    """Build the question that asks for the unit of a column's unitless numbers."""
     units = ("GB", "MB") if name == "memory" else ("GB", "TB", "MB")
     question = Text(
         "“{heading}”: what unit are values such as {cells} in?", heading=heading, cells=", ".join(map(str, cells[:3]))

@@ -1,4 +1,4 @@
-"""Ports and drives of hosts, from sheets with a row for each."""
+"""Read host ports and drives from sheets with one row per device."""
 
 from __future__ import annotations
 
@@ -27,26 +27,26 @@ DRIVES = {
 }
 MOST_THREADS, MOST_SOCKETS = 100_000, 64
 _MOST_PARTS = 100
-"""No server has more, and no project takes more."""
+"""The most ports or drives that a project accepts for a server; no real server has more."""
 _MBPS = 1000
 _LOCAL = re.compile(r"local |t10\.(nvme|ata)", re.IGNORECASE)
 _NO_DRIVE = re.compile(r"perc|raid|logical|virtual|boss|ns204|usb|cd-rom|sd.?card|dual sd|idsdm", re.IGNORECASE)
-"""Volumes of controllers, and what a host starts from."""
+"""Controller volumes and boot devices."""
 
 
 def installed(memory_bytes: int) -> int:
-    """Return memory with what a system keeps of the last GiB."""
+    """Round reported memory up to whole GiB, restoring the part that the system reserves."""
     return -(-memory_bytes // GIB) * GIB
 
 
 def together(drives: Iterable[ServerDrives]) -> tuple[ServerDrives, ...]:
-    """Return single drives with equal ones counted, the largest first."""
+    """Group identical drives into entries with a count, largest first."""
     alike = Counter(sorted(drives, key=lambda one: (-one.size, one.kind or ""))[:_MOST_PARTS])
     return tuple(one.model_copy(update={"count": count}) for one, count in alike.items())
 
 
 def ports_of(sheet: Sheet) -> dict[tuple[str, str], tuple[ServerPorts, ...]]:
-    """Return the ports by management server and host. One without a link states no speed, and is left out."""
+    """Return the ports by management server and host. A port without a link has no speed and is skipped."""
     found: dict[tuple[str, str], dict[str | int, Fraction]] = {}
     for row in sheet:
         vcenter, host, device = ((sheet.text(row, one) or "").casefold() for one in ("vcenter", "host", "device"))
@@ -60,7 +60,7 @@ def ports_of(sheet: Sheet) -> dict[tuple[str, str], tuple[ServerPorts, ...]]:
 
 
 def drives_of(sheet: Sheet) -> dict[str, tuple[ServerDrives, ...]]:
-    """Return by host the drives whose names say that they are in it: the LUNs of an array stand in the same list."""
+    """Return each host's local drives, identified by name because the list also includes array LUNs."""
     found: dict[str, list[ServerDrives]] = {}
     for row in sheet:
         host, name, model = (sheet.text(row, one) or "" for one in ("host", "name", "model"))

@@ -1,4 +1,4 @@
-"""Guests out of a table whose columns are understood: the one reader behind every list and most tools."""
+"""Read guests from a table with detected columns; used for all generic lists and most tool exports."""
 
 from __future__ import annotations
 
@@ -44,18 +44,18 @@ def is_vcls(name: str) -> bool:
 
 
 def plain_name(name: str) -> str:
-    """Return a name without control characters, and no longer than a project accepts."""
+    """Replace control characters in a name and truncate it to the length a project accepts."""
     return (name if name.isprintable() else name.translate(_CONTROLS))[:_LONGEST_NAME].strip()
 
 
 def short_name(host: str) -> str:
-    """Return a host name without its domain; nothing of an address."""
+    """Return a host name without its domain, or an empty string for an IP address."""
     first = host.partition(".")[0]
     return "" if first.isdigit() or ":" in host else first
 
 
 def note_left_out(rows: Iterable[tuple[int, Reason | None]], sheet: str, audit: Audit) -> None:
-    """Say which rows are not sized, and why."""
+    """Report which rows are excluded from sizing, and why."""
     by_reason: dict[Reason | None, list[int]] = {}
     for row, reason in rows:
         by_reason.setdefault(reason, []).append(row)
@@ -66,29 +66,29 @@ def note_left_out(rows: Iterable[tuple[int, Reason | None]], sheet: str, audit: 
 
 @lru_cache(maxsize=1024, typed=True)
 def power_of(cell: Cell) -> Power | None:
-    """Return what a cell says about a machine: running, off, or suspended."""
+    """Parse a cell as on, off or suspended."""
     return POWER.get(squash(str(cell)))  # type: ignore[return-value]
 
 
 @dataclass
 class Machine:
-    """One row while it is read."""
+    """A parsed row of a machine list."""
 
     row: int
     name: str
     texts: dict[str, str]
-    """Power state, cluster and the like, by field."""
+    """Text values such as power state and cluster, by field."""
     figures: dict[str, Number | None]
-    """vCPUs, and sizes in exact bytes."""
+    """The vCPU count and the sizes in exact bytes, by field."""
     excluded: Reason | None = None
     count: int = 1
     days: int | None = None
-    """How long its load was measured."""
+    """The number of days over which the load was measured."""
 
 
 @dataclass
 class Listed:
-    """All rows of a table, and what was left out."""
+    """The machines of one table, with its row counts and total comparisons."""
 
     name: str
     machines: list[Machine]
@@ -98,7 +98,7 @@ class Listed:
 
 
 def machines(columns: Columns, audit: Audit) -> Listed:
-    """Return the machines of a table; rows that are none are left out and said."""
+    """Read the machines of a table; other rows are skipped and reported in the audit."""
     sizes = {
         at: Sizes([cells[at] for _, cells in columns.table.rows if at < len(cells)], one.unit)
         for at, one in columns.found.items()
@@ -138,9 +138,9 @@ def machines(columns: Columns, audit: Audit) -> Listed:
 
 
 def _adds_up(machine: Machine, sums: Sums) -> bool:
-    """Whether a row is called like a sum, and nothing that only a machine has stands in it.
+    """Whether a row is labelled as a total and has no machine-specific text.
 
-    “Summe IT” may be a machine: it is a sum where it adds the rows above it up.
+    “Summe IT” may be a machine; it counts as a total if it equals the sum of the rows above.
     """
     if any(text for name, text in machine.texts.items() if name != "name"):
         return False
@@ -152,14 +152,14 @@ def _adds_up(machine: Machine, sums: Sums) -> bool:
 
 
 def _is_another_disk(machine: Machine, sums: Sums) -> bool:
-    """Whether a row has a disk and nothing else, as where the other cells are merged with those above."""
+    """Whether a row has only a disk, as when its other cells are merged with the row above."""
     if machine.name or [name for name, figure in machine.figures.items() if figure] != ["disk"]:
         return False
     return not sums.explain(machine.figures)
 
 
 def _note_doubts(found: Listed, audit: Audit) -> None:
-    """Name rows that are read as they stand, though they may be meant otherwise."""
+    """Report rows that are imported as written but may be mistakes."""
     every = found.machines
     if rows := [one.row for one in every if not one.count]:
         audit.add("info", found.name, Text("skipped: rows with a VM count of 0"), rows)
@@ -175,7 +175,7 @@ def _note_doubts(found: Listed, audit: Audit) -> None:
 
 
 class _Left:
-    """The rows that are no machines."""
+    """Skipped rows and unreadable cells, collected for the audit."""
 
     def __init__(self) -> None:
         self.headings: list[int] = []
@@ -185,7 +185,7 @@ class _Left:
         self.strange: dict[str, list[int]] = {}
 
     def unread(self, number: int, cells: Sequence[Cell], columns: Columns, machine: Machine) -> None:
-        """Remember cells that hold something else than their column promises."""
+        """Record the cells of a row that are invalid for their column."""
         for name, figure in machine.figures.items():
             for at in columns.of(name) if figure is None else ():
                 if at < len(cells) and not is_unknown(cells[at]) and str(cells[at]) not in ("0", "0.0"):
@@ -208,7 +208,7 @@ class _Left:
 def _stated(
     cells: Sequence[Cell], columns: Columns, sizes: Mapping[int, Sizes]
 ) -> dict[str, tuple[str, Number | None]]:
-    """Return the figures of a row of sums; a field of several columns has none."""
+    """Return the values of a total row, omitting fields that span several columns."""
     return {
         one.field: (one.heading, sizes[at].bytes(cells[at]) if at in sizes else count_of(cells[at]))
         for at, one in columns.found.items()
@@ -237,7 +237,7 @@ def _machine(number: int, cells: Sequence[Cell], columns: Columns, sizes: Mappin
 
 
 def guests(found: Iterable[Machine], digest: str, origin: str = "") -> Iterator[FoundGuest]:
-    """Yield machines as the guests of an inventory, each of several equal ones by itself."""
+    """Yield the machines as inventory guests, expanding a row with a count into separate guests."""
     for machine in found:
         guest = _guest(machine, digest, origin)
         if machine.count == 1:
@@ -249,7 +249,7 @@ def guests(found: Iterable[Machine], digest: str, origin: str = "") -> Iterator[
 
 
 def _use(machine: Machine) -> dict[str, Any]:
-    """Return what a machine used, where it was measured while the machine ran: nobody runs without memory."""
+    """Return a machine's utilisation if it was measured while running; zero memory means unmeasured."""
     memory, held = machine.figures.get("memory"), machine.figures.get("memory_used") or None
     share = percent(machine.texts.get("memory_use", ""))
     if held is None and memory and share:

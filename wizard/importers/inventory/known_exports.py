@@ -1,4 +1,4 @@
-"""Exports of known tools: their headings, the units that these leave unsaid, and what has to be known of them."""
+"""Describe the exports of known tools by their headings, implicit units and special handling."""
 
 from __future__ import annotations
 
@@ -20,44 +20,44 @@ from wizard.model.text import Text
 from wizard.model.understood import Sureness
 
 Headings = Mapping[str, Sequence[str]]
-"""By field how a tool heads it, the preferred heading first; units need not be in it."""
+"""A tool's headings by field, preferred first; units may be omitted."""
 
 
 def _nothing(found: list[Machine], source: Source, audit: Audit) -> None:
-    """Add nothing to what the rows say."""
+    """Leave the rows unchanged."""
 
 
 @dataclass(frozen=True)
 class Tool:
-    """What is known of the tables of one tool."""
+    """The table layout of one tool's exports."""
 
     name: str
     signs: tuple[str, ...]
-    """Headings that together no other table has."""
+    """A combination of headings that no other table has."""
     columns: Headings
     units: Mapping[str, str] = field(default_factory=dict)
-    """Of bare numbers, by field, where the heading names none."""
+    """The unit of unitless numbers by field, used if the heading names none."""
     beside: tuple[tuple[tuple[str, ...], Headings], ...] = ()
-    """Other sheets by their headings, whose rows add up to a field of the guest."""
+    """The signature and headings of other sheets whose rows are summed into fields of the guest."""
     hosts: tuple[tuple[str, ...], Headings] | None = None
-    """The sheet that lists the hosts."""
+    """The signature and headings of the sheet that lists the hosts."""
     numbered: str = ""
-    """Heads several columns with a number in it, whose sum is the disk."""
+    """The heading, without its number, of numbered columns that are summed to give the disk size."""
     between: str = ""
-    """What joins the parts of its headings: at least two of them have it."""
+    """The separator within the tool's headings; at least two headings must contain it."""
     written: Callable[[str], str] = str
-    """Returns a heading without what the tool adds to it."""
+    """Strips the tool's prefixes and suffixes from a heading."""
     moment: bool = False
-    """Whether it states the load of one moment, and not of days."""
+    """Whether the load is a point-in-time value, not a measurement over days."""
     finish: Callable[[list[Machine], Source, Audit], None] = _nothing
-    """Settles what only this tool does."""
+    """Applies tool-specific adjustments to the rows."""
 
     def plain(self, table: Table) -> Table:
-        """Return a table under plain headings."""
+        """Return the table with cleaned headings."""
         return replace(table, header=tuple(map(self.written, table.header))) if self.between else table
 
     def main(self, source: Source) -> Table | None:
-        """Return the table that lists the guests; of several the one that says most: they repeat each other."""
+        """Return the table that lists the guests; if several do, the most complete one, as they overlap."""
         joined = (table for table in source.tables.values() if sum(self.between in one for one in table.header) > 1)
         fitting = [table for table in map(self.plain, joined) if has(table, self.signs)]
         return max(fitting, key=lambda one: (len(columns_of(one, self).found), len(one.rows)), default=None)
@@ -70,7 +70,7 @@ def has(table: Table, signs: Iterable[str]) -> bool:
 
 
 def columns_of(table: Table, tool: Tool, headings: Headings | None = None) -> Columns:
-    """Return the columns of a table as its tool means them."""
+    """Map the columns of a table using a tool's known headings."""
     columns = Columns(table)
     reason = Text("a heading used by {tool}", tool=tool.name)
     words = {name: tuple(map(squash, known)) for name, known in (headings or tool.columns).items()}
@@ -88,7 +88,7 @@ def columns_of(table: Table, tool: Tool, headings: Headings | None = None) -> Co
 def tool_format(
     tool: Tool, lacks: Text, endings: tuple[str, ...] = ("csv", "xlsx"), sheets: frozenset[str] = ANY_SHEET
 ) -> Format:
-    """Return the format of a tool."""
+    """Build the inventory format for a tool profile."""
 
     def match(source: Source) -> Match:
         return Match.YES if tool.main(source) else Match.NO
@@ -101,7 +101,7 @@ def tool_format(
 
 def _read(tool: Tool, source: Source) -> Part:
     table = tool.main(source)
-    assert table is not None  # as match() said
+    assert table is not None  # guaranteed by match()
     audit = Audit(source.name)
     columns = columns_of(table, tool)
     listed = machines(columns, audit)
@@ -128,7 +128,7 @@ def _read(tool: Tool, source: Source) -> Part:
 
 
 def _add(found: Sequence[Machine], other: Listed) -> None:
-    """Add the rows of another sheet up for each guest, found by its identifier, else by its name."""
+    """Sum the rows of another sheet for each guest, matching by identifier, else by name."""
     sums: dict[str, dict[str, Number]] = {}
     loads: dict[str, dict[str, str]] = {}
     for row in other.machines:

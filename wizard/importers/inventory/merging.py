@@ -1,4 +1,4 @@
-"""What one file said, and several of them joined into an inventory."""
+"""The parsed content of one file, and the merging of several into an inventory."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ Level = Literal["info", "warning", "error"]
 
 @dataclass(frozen=True)
 class Note:
-    """An audit entry before a language is chosen."""
+    """An audit entry that has not yet been rendered in a language."""
 
     level: Level
     text: Text
@@ -34,41 +34,41 @@ class Note:
 
 @dataclass
 class Audit:
-    """Collects what the reader of the import has to know."""
+    """Collects the notes shown to the user about one imported file."""
 
     file: str
     notes: list[Note] = field(default_factory=list)
 
     def add(self, level: Level, sheet: str, template: Text, rows: Iterable[int] = ()) -> None:
-        """Note something about a sheet, and about some of its rows."""
+        """Add a note about a sheet and, optionally, some of its rows."""
         listed = rows_text(rows)
-        # A CSV file is a sheet of its own, and several of them may be one source.
+        # Each CSV file is its own sheet, and several may form one source.
         where = sheet if sheet in self.file.split(", ") else ", ".join(filter(None, (self.file, sheet)))
         self.notes.append(
             Note(level, Text("{text}; rows {rows}", text=template, rows=listed) if listed else template, where)
         )
 
     def take(self, sheet: Sheet) -> None:
-        """Note what was decided about the columns of a sheet."""
+        """Add a sheet's notes on how its columns were interpreted."""
         for text in sheet.notes:
             self.add("warning", sheet.table.name, text)
 
 
 @dataclass(frozen=True, slots=True)
 class FoundGuest:
-    """A named row: the guest, whether it is sized, and what tells it from others."""
+    """A guest from a named row, with its exclusion reason and identity."""
 
     guest: Guest
     row: int
     excluded: Reason | None = None
     used_stated: int | None = None
-    """What the file states as used; ``guest.used_bytes`` may be filled from elsewhere."""
+    """The used space reported in the file; ``guest.used_bytes`` may come from a fallback."""
     identity: str | None = None
-    """An identifier that holds across files, or none."""
+    """An identifier that is stable across files, if there is one."""
     origin: str = ""
     """The management server that issued the identity."""
     rounded: Mapping[str, Fraction] = field(default_factory=dict)
-    """What whole bytes took from a figure, by its field: a sum has it."""
+    """The fraction lost by rounding to whole bytes, by field; it is added back in totals."""
 
 
 @dataclass(frozen=True)
@@ -88,7 +88,7 @@ class FoundHost:
 
 @dataclass(frozen=True)
 class Part:
-    """All that one file, or one folder, says."""
+    """The parsed content of one file or folder."""
 
     file: SourceFile
     digest: str
@@ -97,20 +97,20 @@ class Part:
     unnamed: int
     guests: tuple[FoundGuest, ...]
     hosts: tuple[FoundHost, ...] | None
-    """None where the file has no list of hosts; empty where it has one without rows."""
+    """None if the file has no host list; empty if the list has no rows."""
     notes: tuple[Note, ...]
     tables: tuple[Understood, ...] = ()
-    """What the columns were taken for, where their headings alone do not settle it."""
+    """The detected column mappings, for tables whose headings alone do not determine them."""
     cluster: Cluster = field(default_factory=Cluster)
 
 
 def key(*parts: str) -> str:
-    """Return an identifier that keeps apart what differs and tells nothing: it may come from addresses and names."""
+    """Return a unique but opaque identifier, since the parts may be addresses and names."""
     return hashlib.sha256("\0".join(parts).encode(errors="surrogatepass")).hexdigest()[:20]
 
 
 def merge(parts: Sequence[Part], language: Language = ENGLISH) -> Inventory:
-    """Return the inventory of several files: each file once, each guest once, each host once."""
+    """Merge several files into one inventory, deduplicating files, guests and hosts."""
     notes: list[Note] = []
     kept = _each_file_once(parts, notes)
     guests = _each_guest_once(kept, notes)
@@ -137,7 +137,7 @@ def merge(parts: Sequence[Part], language: Language = ENGLISH) -> Inventory:
 
 
 def known_sum(values: Iterable[int | None]) -> int | None:
-    """Return the sum of what is known; None where nothing is, 0 where there is nothing to know."""
+    """Sum the known values; None if all are unknown, 0 if there are no values."""
     listed = list(values)
     known = [value for value in listed if value is not None]
     return sum(known) if known or not listed else None
@@ -153,7 +153,7 @@ def _each_file_once(parts: Sequence[Part], notes: list[Note]) -> list[Part]:
 
 
 def _each_guest_once(parts: Sequence[Part], notes: list[Note]) -> list[FoundGuest]:
-    """Drop a guest that an earlier file has; of two dated exports the newer says what it is like."""
+    """Drop guests that an earlier file has; if both exports are dated, keep the newer data."""
     if len(parts) == 1:
         return list(parts[0].guests)
     kept: list[FoundGuest] = []
@@ -183,7 +183,7 @@ def _each_guest_once(parts: Sequence[Part], notes: list[Note]) -> list[FoundGues
 
 
 def _note_gone(parts: Sequence[Part], notes: list[Note]) -> None:
-    """Name the guests that a newer export of the same server no longer has: they may have been deleted."""
+    """Report guests missing from a newer export of the same server, as they may have been deleted."""
     newest: dict[str, Part] = {}
     for part in sorted((part for part in parts if part.created), key=lambda one: one.created or ""):
         newest |= dict.fromkeys({found.origin for found in part.guests if found.origin}, part)
@@ -208,7 +208,7 @@ def _note_gone(parts: Sequence[Part], notes: list[Note]) -> None:
 
 
 def _same(one: FoundGuest, other: FoundGuest) -> bool:
-    """The same identity from two servers is a guest that moved where it kept its name, and a copy otherwise."""
+    """Whether guests with one identity are the same. Across servers, only an equal name means a move."""
     if one.origin and one.origin == other.origin:
         return True
     return one.guest.name.casefold() == other.guest.name.casefold()
@@ -241,7 +241,7 @@ def _each_host_once(parts: Sequence[Part], notes: list[Note]) -> tuple[FoundHost
 
 
 def _servers(hosts: Iterable[FoundHost]) -> tuple[Server, ...]:
-    """Return the hosts as servers of today, by their model."""
+    """Convert the hosts to existing servers, grouping identical models."""
     alike = Counter(
         Server(
             name=host.model,

@@ -1,4 +1,4 @@
-"""What names say: an operating system's, whether it is licensed by core or old; a guest's, what it does."""
+"""Classify operating systems (licensed per core, outdated) and guest roles by name."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ _KINDS: Final[Mapping[str, re.Pattern[str]]] = {
 
 @lru_cache(maxsize=1024)
 def is_windows_server(system: str) -> bool:
-    """Whether a system is a Windows Server.
+    """Whether an operating system is Windows Server.
 
     Examples
     --------
@@ -33,7 +33,7 @@ def is_windows_server(system: str) -> bool:
 
 @lru_cache(maxsize=1024)
 def is_old(system: str) -> bool:
-    """Whether a system is older than the drivers that guests of KVM have today; “or later” says that it need not be.
+    """Whether an operating system predates current KVM guest drivers; “or later” versions do not count.
 
     Examples
     --------
@@ -44,7 +44,7 @@ def is_old(system: str) -> bool:
 
 
 def role_of(name: str) -> str:
-    """Return what a guest does as far as its name says it, in one short word.
+    """Guess a guest's role from its name, as one short word.
 
     Examples
     --------

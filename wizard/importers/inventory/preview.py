@@ -1,6 +1,6 @@
-"""The beginning of a file, read in a moment: the same tables as the whole file has, with their first rows alone.
+"""Quickly read the start of a file: the same tables as a full import, but only their first rows.
 
-Only the first bytes of each part are looked at, and no reader of workbooks is asked, so no file can do harm here.
+Only the first bytes of each part are read and no workbook reader is involved, so any file is safe here.
 """
 
 from __future__ import annotations
@@ -19,7 +19,7 @@ from wizard.importers.files.tables import Cell, Source, Table, fold_name, table
 _BYTES, _STRINGS = 1 << 14, 1 << 16
 _SHEETS = 40
 _ROWS, _ROWS_MORE = 40, 4
-"""Of the first sheet, which may have a letterhead, and of each other one: somebody drags the file meanwhile."""
+"""Rows read from the first sheet, which may have a letterhead, and from the others; this runs during a drag."""
 _ATTRIBUTE = re.compile(r"""([\w:.-]+)\s*=\s*["']([^"'<]*)["']""")
 _KIND = re.compile(r"""\st\s*=\s*["'](\w+)""")
 _PLACE = re.compile(r"""\sr\s*=\s*["']([A-Z]{1,3})""")
@@ -35,7 +35,7 @@ def of_text(name: str, head: bytes) -> Table:
     FileFault
         If it is binary.
     """
-    # The last line may be cut, and a web page may have no other.
+    # The last line may be truncated, but in an HTML page it may be the only line.
     records, _ = csvtext.parse(head if csvtext.is_page_of(head) else head[: head.rfind(b"\n") + 1] or head)
     return table(name, records)
 
@@ -46,7 +46,7 @@ def of_workbook(name: str, book: zipfile.ZipFile) -> Source:
     Raises
     ------
     KeyError
-        If the archive is no workbook, or lacks a part.
+        If the archive is not a workbook or lacks a part.
     """
     strings = []
     if "xl/sharedStrings.xml" in book.namelist():
@@ -74,7 +74,7 @@ def _element(name: str) -> re.Pattern[str]:
 
 
 def _elements(xml: str, name: str) -> Iterator[tuple[str, str]]:
-    """Yield the attributes and the content of each element of a name; none of them holds another one."""
+    """Yield the attributes and content of each element called ``name``; they must not be nested."""
     return ((found[2] or "", found[3] or "") for found in _element(name).finditer(xml))
 
 
@@ -87,7 +87,7 @@ def _words(xml: str) -> str:
 
 
 def _row(xml: str, strings: list[str]) -> list[Cell]:
-    """Return the cells of a row in their places; those that are not written are blank."""
+    """Return the cells of a row in their columns; omitted cells are blank."""
     row: list[Cell] = []
     for attributes, inner in _elements(xml, "c"):
         place = _PLACE.search(attributes)

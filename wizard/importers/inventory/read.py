@@ -1,4 +1,4 @@
-"""Reads the files of an inventory: opened as tables or text, each read by the format that knows it, and joined."""
+"""Import an inventory: open the files as tables or text, parse each with its format, and merge them."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ from wizard.model.text import ENGLISH, Language, Text
 
 _WORKBOOKS = (b"PK", MAGIC)
 _Loose = tuple[Path, str, Table]
-"""A CSV file, the sheet that it is, and its cells."""
+"""A CSV file's path, sheet name and table."""
 _HEAD = 1 << 14
 _TABLES = frozenset({".csv", ".xlsx", ".xls", ".xlsm", ".txt", ".json"})
 
@@ -32,9 +32,9 @@ _TABLES = frozenset({".csv", ".xlsx", ".xls", ".xlsm", ".txt", ".json"})
 def import_files(
     paths: Sequence[Path], language: Language = ENGLISH, given: Mapping[str, str] | None = None
 ) -> Inventory:
-    """Return the inventory of files and folders, several of them joined.
+    """Import files and folders into one merged inventory.
 
-    ``given`` is what a person said about the columns: by field a heading, which may have a unit behind it.
+    ``overrides`` is the user's column mapping: a heading for each field, optionally followed by a unit.
 
     Raises
     ------
@@ -47,7 +47,7 @@ def import_files(
                 sources = [replace(source, given=given or {}) for source in open_sources(paths)]
             with stage(0.55, 0.95):
                 parts = in_stages(_part, sources)
-            del sources  # or each of their cells is looked at as soon as garbage is looked for again
+            del sources  # otherwise the next garbage collection traverses all their cells
             with stage(0.95, 1):
                 return merging.merge(parts, language)
     except OSError as error:
@@ -57,7 +57,7 @@ def import_files(
 
 @contextmanager
 def _no_collecting() -> Iterator[None]:
-    """Look for no garbage meanwhile: of a hundred thousand new cells and guests none refers to itself."""
+    """Pause garbage collection: the hundred thousand new cells and guests have no reference cycles."""
     was = gc.isenabled()
     gc.disable()
     try:
@@ -68,7 +68,7 @@ def _no_collecting() -> Iterator[None]:
 
 
 def _part(source: Source) -> Part:
-    """Return what a source says, and what its format never does."""
+    """Parse a source and add a note on the data that its format never provides."""
     known = format_of(source)
     part = known.read(source)
     notes = (Note("warning", text, source.name) for text in source.notes)
@@ -76,12 +76,12 @@ def _part(source: Source) -> Part:
 
 
 def format_of(source: Source) -> Format:
-    """Return the format that knows a source.
+    """Return the format that recognises a source.
 
     Raises
     ------
     FileFault
-        If none does; it says what was found and what is understood.
+        If none does; the message lists the content found and the supported formats.
     """
     known, _ = best(source)
     if known is None:
@@ -94,7 +94,7 @@ def format_of(source: Source) -> Format:
 
 
 def open_sources(paths: Sequence[Path]) -> list[Source]:
-    """Return the content of files and folders; CSV files of one folder that complete each other are one source."""
+    """Open files and folders; CSV files in one folder that complement each other form one source."""
     sources: list[Source] = []
     loose: list[_Loose] = []
     for at, path in enumerate(paths):
@@ -111,7 +111,7 @@ def open_sources(paths: Sequence[Path]) -> list[Source]:
 
 
 def _workbook(path: Path) -> Source:
-    """Return the sheets that some format knows by name, or all of them where that does not tell what the file is."""
+    """Read the sheets that a format knows by name, or all sheets if those do not identify the format."""
     unread = _unread(path)
     source = tables.read_workbook(path, _wanted(), unread)
     if best(source)[1] is Match.YES:
@@ -122,7 +122,7 @@ def _workbook(path: Path) -> Source:
 
 
 def _unread(path: Path) -> dict[str, list[int]]:
-    """Return the columns that the format of a workbook has no use for, by sheet, as far as a glance shows them."""
+    """Return, by sheet, the columns that the workbook's format does not use, judging by a preview."""
     try:
         with zipfile.ZipFile(path) as book:
             glance = preview.of_workbook(path.name, book)
@@ -144,12 +144,12 @@ def _wanted() -> frozenset[str]:
 
 
 def file_kind(path: Path) -> str:
-    """Return whether a file is a ``workbook``, a table of text (``csv``), or other ``text`` such as JSON.
+    """Classify a file as a ``workbook``, a text table (``csv``), or other ``text`` such as JSON.
 
     Raises
     ------
     FileFault
-        If it is neither: it is not there, or empty.
+        If it is missing, not a regular file, or empty.
     """
     if not path.exists():
         raise FileFault(path.name, [Text("does not exist: check the name and the folder")])
@@ -165,7 +165,7 @@ def file_kind(path: Path) -> str:
 
 
 def _folder(path: Path) -> list[Source]:
-    """Return the exports of a folder: its workbooks, or its CSV files, which may be of several servers."""
+    """Open the exports in a folder: workbooks, or CSV files that may come from several servers."""
     files = sorted(file for file in path.iterdir() if file.is_file() and file.suffix.casefold() in _TABLES)
     files = [file for file in files if not file.name.startswith(("~$", "."))]
     if not files:
@@ -187,7 +187,7 @@ def _folder(path: Path) -> list[Source]:
 
 
 def _csv(path: Path) -> tuple[str, Table]:
-    """Return a CSV file as the sheet that it is."""
+    """Read a CSV file and return its sheet name and table."""
     if file_kind(path) == "workbook":
         raise FileFault(
             path.name, [Text("is named as a CSV file but is a workbook: rename it to .xlsx and import that")]
@@ -198,9 +198,9 @@ def _csv(path: Path) -> tuple[str, Table]:
 
 
 def _grouped(read: Sequence[_Loose]) -> list[Source]:
-    """Join the CSV files of a folder that are sheets of one export.
+    """Group the CSV files of a folder that are sheets of one export.
 
-    Where a sheet is there twice, there are several exports, and what else is in the names says which file is of which.
+    A sheet that occurs twice means several exports; the rest of the file name then determines the group.
     """
     groups: list[tuple[tuple[Path, str], dict[str, Table], list[Path]]] = []
     times = Counter((path.resolve().parent, sheet) for path, sheet, _ in read)
@@ -218,7 +218,7 @@ def _grouped(read: Sequence[_Loose]) -> list[Source]:
 
 
 def _csv_source(found: dict[str, Table], files: list[Path]) -> Source:
-    """Return CSV files as one source; what a single one is about is seen from its headings."""
+    """Combine CSV files into one source; a single file is described by its headings."""
     names = tuple(file.name for file in files)
     seen = next(iter(found.values())).header if len(files) == 1 else names
     return Source(", ".join(names)[:120], found, seen, tables.digest(files))

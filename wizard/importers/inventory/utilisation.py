@@ -1,4 +1,4 @@
-"""What an export says about the load: how busy guests were, and for how long somebody watched them."""
+"""Parse utilisation in exports: the load of the guests and the length of the measurement."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ _LINES: Final = 60
 
 
 def percent(cell: Cell) -> Fraction | None:
-    """Return a cell as a percentage, or None where it is none.
+    """Parse a cell as a percentage from 0 to 100, or return None.
 
     Examples
     --------
@@ -35,7 +35,7 @@ def percent(cell: Cell) -> Fraction | None:
 
 
 def days_measured(tables: Iterable[Table]) -> int | None:
-    """Return for how many days an export measured, where a list of its settings says so; 0 is less than one."""
+    """Return the measurement period in days from an export's settings, if given; 0 means under a day."""
     for table in tables:
         for cells in (table.header, *(cells for _, cells in islice(table.rows, _LINES))):
             stated = len(cells) > 1 and squash(str(cells[0])) in _PERIODS and _PERIOD.search(str(cells[1]))

@@ -1,6 +1,6 @@
-"""What a bidder has written into a buyer's list by hand: yes and no, a cross, a sentence.
+"""Parse the answers that a bidder wrote into a buyer's list: yes or no, a tick, a sentence.
 
-What is neither a yes nor a no stays the bidder's own words: nobody else can tell what they mean.
+Text that is neither yes nor no is kept verbatim, since only the bidder can interpret it.
 """
 
 from __future__ import annotations
@@ -15,28 +15,28 @@ _STATUS: Mapping[str, AnswerStatus] = {
     word: status for status, words in reversed(list(BUYERS_WORDS.items())) for word in words
 }
 _LEADING = {word for word in _STATUS if len(word) > len("ja")} | {"ja", "no"}
-"""Answers that more may follow after a comma; shorter ones are initials and units as well."""
+"""Answers that may be followed by a comma and more text; shorter ones could be initials or units."""
 _BEGINS = re.compile(
     f"({'|'.join(re.escape(word) for word in sorted(_LEADING - {'no', 'nicht'}, key=len, reverse=True))})(?!\\w)"
 )
-"""Answers that a sentence goes on after, such as ``erfüllt durch``; ``no single point of failure`` is none."""
+"""Answers that may start a sentence, such as ``erfüllt durch``, but not ``no single point of failure``."""
 _CLAUSE = re.compile(r"[,;:!(\n]|\s[-–—]\s")
 _DOUBT = re.compile(
     r"\?|\b(aber|jedoch|nur|erst|nicht|außer|ausser|teilweise|bedingt|sofern|falls|wenn|geplant|voraussichtlich|"
     r"but|however|only|not|except|partly|partially|unless|if|cannot|planned)\b"
 )
-"""Words that may take a yes back."""
+"""Words that may qualify or retract a yes."""
 _BOX = re.compile(r"([☐☑☒✓✔])\s*([^☐☑☒✓✔]+)")
 _SAYS = re.compile(r"[^\W_]|[✓✔☑☒●•]")
 _ASKS = re.compile(
     r"\W*((bitte|please)\b[^.]{0,40}\b((aus)?wählen|ausfüllen|eintragen|angeben|ankreuzen|choose|select|enter|fill)\b"
     r"[^.]{0,30}|(vom bieter )?(auszufüllen|einzutragen)|to be (filled in|completed)( by the bidder)?)\W*"
 )
-"""What buyers put into a cell that waits for an answer."""
+"""Placeholder text that buyers put in an unanswered cell."""
 
 
 def offered(words: str) -> tuple[str, ...]:
-    """Return the answers among which a text lets choose, such as ``Fulfilled (yes/no)``.
+    """Return the answer options listed in a text such as ``Fulfilled (yes/no)``.
 
     Examples
     --------
@@ -51,7 +51,7 @@ def offered(words: str) -> tuple[str, ...]:
 
 
 def status_said(words: str) -> AnswerStatus | None:
-    """Return the answer that a text gives, or None where it is neither yes nor no.
+    """Return the answer status that a text expresses, or None if it is unclear.
 
     Examples
     --------
@@ -75,14 +75,14 @@ def status_said(words: str) -> AnswerStatus | None:
 
 
 def read_written(cells: Mapping[RequirementField, str], marks: Mapping[AnswerStatus, str]) -> Written | None:
-    """Return what the bidder has written beside a requirement, or None.
+    """Return the bidder's answer to a requirement, or None.
 
     Parameters
     ----------
     cells
-        What stands in the columns for answers.
+        The content of the answer columns.
     marks
-        What stands in the columns whose headings are the answers.
+        The content of the columns whose headings are themselves answers.
     """
     words = {field: said for field, cell in cells.items() if (said := _without_choices(cell))}
     crossed = {status: said for status, cell in marks.items() if (said := _without_choices(cell)) and _stands(said)}
@@ -100,12 +100,12 @@ def read_written(cells: Mapping[RequirementField, str], marks: Mapping[AnswerSta
 
 
 def _stands(said: str) -> bool:
-    """Whether a cell under an answer's own heading says anything: a box that is not ticked holds ``FALSE``."""
+    """Whether a cell under an answer heading is marked; an unticked checkbox holds ``FALSE``."""
     return ticked(said) is not False or said.casefold() in _STATUS
 
 
 def _without_choices(cell: str) -> str:
-    """Return what somebody has written or chosen; what the buyer offers to choose among is no answer."""
+    """Return the bidder's text or selection, ignoring the buyer's placeholders and option lists."""
     said = cell.strip()
     if "☐" in said:
         return ", ".join(words.strip() for box, words in _BOX.findall(said) if box != "☐")

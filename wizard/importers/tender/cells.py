@@ -1,4 +1,4 @@
-"""The cells of a buyer's row that belong to the requirement besides its text."""
+"""Read the cells of a buyer's row that belong to a requirement in addition to its text."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ _RATING: Final = re.compile(
 
 
 class CellReader:
-    """Reads rows from top to bottom. An empty label left of the text continues the one above, as merged cells do."""
+    """Reads rows in order. An empty label left of the text inherits the one above, as in merged cells."""
 
     def __init__(self, head: Head, columns: Mapping[RequirementField, int], classes: ClassColumns) -> None:
         self._headings = dict(enumerate(head.words))
@@ -35,7 +35,7 @@ class CellReader:
         self._labels: dict[int, str] = {}
 
     def start_section(self) -> None:
-        """Stop continuing the labels above."""
+        """Stop inheriting labels from the rows above."""
         self._labels.clear()
 
     def read(self, row: Sequence[str]) -> tuple[RequirementCell, ...]:

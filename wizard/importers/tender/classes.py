@@ -1,6 +1,6 @@
-"""Which requirements are exclusion criteria, as buyers say it: a word, a cross, a heading above them, a verb.
+"""Classify requirements, such as exclusion criteria, by a keyword, a tick, a section heading or a verb.
 
-What no word explains has no class. It is never taken for an ordinary requirement.
+A requirement without a recognised indicator has no class; it is never assumed to be an ordinary one.
 """
 
 from __future__ import annotations
@@ -31,18 +31,18 @@ _NEUTRAL = frozenset(_BESIDE.split())
 _NOT = frozenset(("nicht", "kein", "keine", "not", "non", "no"))
 _TICKS, _BLANKS = frozenset("✓✔☑☒●•j"), frozenset("-–☐")
 _LETTERS = 4
-"""A shorter word in a heading or in brackets may count something else: part B, (b), (i)."""
+"""A shorter word in a heading or in brackets may be an enumeration: part B, (b), (i)."""
 _STRONG = re.compile(
     r"(?<!kein )(?<!keine )(?<!not an )\b(ausschlusskriteri|k\.?-?\s?o\.?[- ]?kriteri|muss-?kriteri|a-kriteri|"
     r"mindestanforderung|exclusion criteri|mandatory requirement|führt zum ausschluss|pass/fail)"
 )
 _BINDING = re.compile(r"\b(muss|müssen|zwingend|unabdingbar|pflicht|must|shall|mandatory|(is|are) required)\b")
 _WISHED = re.compile(r"[^,;.]*\b(sollten?|wünschenswert|should|desirable)\b[^,;.]*\.?\s*")
-"""Of several clauses only one may be a wish."""
+"""Matches a single clause only: in a longer text, the other clauses may be mandatory."""
 
 
 def class_of(written: str) -> RequirementClass | None:
-    """Return the class that a cell or a heading names, or None where no word of it is known.
+    """Return the class that a cell or heading names, or None if it has no known keyword.
 
     Examples
     --------
@@ -65,7 +65,7 @@ def class_of(written: str) -> RequirementClass | None:
 
 
 def _stem(written: str) -> str:
-    """Return a word without what all such words share: ``Ausschlusskriterium 3`` is ``ausschluss``."""
+    """Strip the generic suffix and number from a word: ``Ausschlusskriterium 3`` becomes ``ausschluss``."""
     word = squash(written).rstrip("0123456789")
     bare = _KIND.sub("", word)
     spellings = (bare, *(bare.removesuffix(end) for end in ("s", "e", "en", "es")))
@@ -73,7 +73,7 @@ def _stem(written: str) -> str:
 
 
 def class_in_text(text: str) -> RequirementClass | None:
-    """Return the class that a requirement names itself: a mark in brackets, a word before a colon, or its verb."""
+    """Return the class stated in a requirement's text: in brackets, before a colon, or by its verb."""
     folded = text.casefold()
     if names_exclusion(text):
         return "exclusion"
@@ -87,14 +87,14 @@ def class_in_text(text: str) -> RequirementClass | None:
 
 
 def names_exclusion(text: str) -> bool:
-    """Whether a requirement calls itself an exclusion criterion, whatever stands beside it."""
+    """Whether a requirement's text declares it an exclusion criterion, regardless of other columns."""
     folded = text.casefold()
     marked = re.findall(r"\[([^\]]{1,40})\]|\(([^)]{2,40})\)|^\s*([^:]{2,30}):", folded)
     return _STRONG.search(folded) is not None or any(class_of("".join(one)) == "exclusion" for one in marked)
 
 
 def class_of_block(heading: str) -> RequirementClass | None:
-    """Return the class that a heading between the rows gives to those below it.
+    """Return the class that a section heading gives to the rows below it.
 
     Examples
     --------
@@ -109,22 +109,22 @@ def class_of_block(heading: str) -> RequirementClass | None:
 
 @dataclass(frozen=True, slots=True)
 class ClassColumns:
-    """Where a list says the class: a column of words, or crosses under headings that are classes themselves."""
+    """The columns that give the class: one column of keywords, or tick columns headed by a class."""
 
     words: int | None = None
     marks: tuple[tuple[int, RequirementClass], ...] = ()
     blank_is_no: bool = False
-    """Whether a row without a cross is no exclusion criterion: not where others say no."""
+    """Whether a blank cell means “not an exclusion criterion”; false if other rows have an explicit no."""
     short: bool = False
     """Whether M, S and K stand for must, should and could."""
 
     @property
     def columns(self) -> tuple[int, ...]:
-        """All of them."""
+        """The indices of all class columns."""
         return (self.words,) if self.words is not None else tuple(column for column, _ in self.marks)
 
     def read(self, cells: Sequence[Cell]) -> tuple[RequirementClass | None, str]:
-        """Return the class of a row, and the words that it was read from."""
+        """Return the class of a row and the text it was read from."""
         if self.words is not None:
             said = _cell(cells, self.words)
             return ("evaluated" if self.short and squash(said) == "k" else class_of(said)), said
@@ -143,20 +143,20 @@ class ClassColumns:
 def find_classes(
     headings: Sequence[str], rows: Sequence[Sequence[Cell]], free: Sequence[int], likely: int | None, *, named: bool
 ) -> ClassColumns:
-    """Find where a list says the class of its requirements.
+    """Find the columns that give the class of a list's requirements.
 
     Parameters
     ----------
     headings
-        Of all columns.
+        The headings of all columns.
     rows
-        The requirements.
+        The requirement rows.
     free
-        Columns that mean nothing else.
+        The columns not assigned to another field.
     likely
         The column whose heading names a class.
     named
-        Whether the reader has said that it is this one.
+        Whether the user selected ``likely`` as the class column.
     """
     columns = [likely] if named and likely is not None else list(free)
     written = {column: [said for cells in rows if (said := _cell(cells, column))] for column in columns}
@@ -185,7 +185,7 @@ def _cell(cells: Sequence[Cell], column: int) -> str:
 
 
 def ticked(said: str) -> bool | None:
-    """Return a cross or a yes as true, a no as false, and None for anything else."""
+    """Return True for a tick or yes, False for a no, and None for anything else."""
     folded = said.casefold()
     if not folded:
         return None

@@ -1,4 +1,4 @@
-"""What the columns of a buyer's list mean, and which of its rows heads them."""
+"""Find the header row of a buyer's list and map its columns to fields."""
 
 from __future__ import annotations
 
@@ -16,14 +16,14 @@ from wizard.model.tender import BUYERS_WORDS, AnswerStatus, RequirementField
 _KNOWN: Final = frozenset(word for words in REQUIREMENTS.values() for word in words)
 _BRACKETS: Final = re.compile(r"[\[(].*?[\])]")
 _LONG: Final = 7
-"""Letters of a heading that is known again with more words behind it."""
+"""Minimum length of a known heading for it to match as a prefix."""
 _HEADING: Final = 40
-"""Letters of the longest one; what is longer is a sentence."""
+"""Maximum length of a heading; longer text is a sentence."""
 
 
 @dataclass(frozen=True, slots=True)
 class Head:
-    """The heading of a list: its words, and what its columns mean."""
+    """The header row of a requirement list and its column mapping."""
 
     words: tuple[str, ...] = ()
     columns: dict[RequirementField, int] = field(default_factory=dict)
@@ -32,23 +32,23 @@ class Head:
 
     @property
     def known(self) -> int:
-        """How many columns mean something."""
+        """The number of mapped columns."""
         return len(self.columns) + len(self.marks)
 
     @property
     def is_answered(self) -> bool:
-        """Whether the list has requirements and room for answers."""
+        """Whether the list has a requirement column and columns for answers."""
         return "text" in self.columns and bool({"answer", "comment"} & set(self.columns) or self.marks)
 
 
 def from_heading(table: Table, given: Mapping[str, str]) -> tuple[Table, Head]:
-    """Return a list from its heading on, and what that says."""
+    """Find the header row; return the table from there on and its column mapping."""
     found = headed(table, lambda words: head_of(words, given).known)
     return found, head_of(found.header, given)
 
 
 def head_of(header: Sequence[str], given: Mapping[str, str]) -> Head:
-    """Return what the headings of a row mean; an empty heading that was said tells that there is no such column."""
+    """Map a header row to fields. An empty override marks the column as absent."""
     words = tuple(word.strip() for word in header)
     marks = _status_columns(words) if "answer" not in given else {}
     columns: dict[RequirementField, int] = {}
@@ -64,7 +64,7 @@ def head_of(header: Sequence[str], given: Mapping[str, str]) -> Head:
 
 
 def _plain(heading: str) -> str:
-    """Return the part of a heading that is known: all of it, all but brackets, or its beginning."""
+    """Return the recognised part of a heading: all of it, the text outside brackets, or a prefix."""
     if squash(heading) in _KNOWN:
         return heading
     bare = squash(_BRACKETS.sub("", heading))
@@ -84,7 +84,7 @@ def _status_columns(words: Sequence[str]) -> dict[AnswerStatus, int]:
     }
     found: dict[AnswerStatus, int] = {}
     for column, status in statuses.items():
-        # "No" heads the row numbers, unless it stands among answers that include "Yes".
+        # "No" is the row number column, unless it is adjacent to answer columns that include "Yes".
         if headings[column] != "no" or ("yes" in headings and statuses.keys() & {column - 1, column + 1}):
             found.setdefault(status, column)
     return found if {"fulfilled", "not"} <= set(found) else {}

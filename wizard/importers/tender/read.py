@@ -1,4 +1,4 @@
-"""Reads a buyer's requirement list, a workbook or CSV: which columns it has, and every requirement with its row."""
+"""Read a buyer's requirement list from a workbook or CSV file: its columns and each requirement's row."""
 
 from __future__ import annotations
 
@@ -34,7 +34,7 @@ from wizard.model.understood import AS_SAID, BY_CELLS, BY_HEADING, ColumnMeaning
 
 _HEAD_ROWS, _SHOWN = 60, 3
 _SENTENCE = re.compile(r"\d|[.?!]\s*$|(\S+\s+){8}")
-"""What a heading between requirements does not have."""
+"""Features of a sentence that a section heading does not have."""
 _NUMBERED = re.compile(r"(\d+(?:\.\d+)*)\.?\s")
 _NUMBER_AND_WORDS = 2
 
@@ -45,9 +45,9 @@ def read_requirements(path: Path, given: Mapping[str, str] | None = None) -> Req
     Parameters
     ----------
     path
-        A workbook or a CSV file, as the buyer gave it.
+        The buyer's original workbook or CSV file.
     given
-        Headings of fields that cannot be guessed.
+        Headings for fields that cannot be detected.
 
     Raises
     ------
@@ -63,7 +63,7 @@ def read_requirements(path: Path, given: Mapping[str, str] | None = None) -> Req
 
 
 def open_requirements(path: Path, given: Mapping[str, str] | None = None) -> tuple[Understood, RequirementList | None]:
-    """Return what the columns of a list were taken for, and the list itself where that suffices.
+    """Return the detected column mapping and, if the mapping is sufficient, the list itself.
 
     Raises
     ------
@@ -90,7 +90,7 @@ def open_requirements(path: Path, given: Mapping[str, str] | None = None) -> tup
 
 
 def _from_fullest(table: Table) -> Table:
-    """Begin a table at the row that says most: a person chooses among its words where no heading is known."""
+    """Use the fullest row as the header, so that the user can pick columns if no heading is known."""
     rows = [table.header, *(as_written(cells) for _, cells in table.rows[:_HEAD_ROWS])]
     at = max(range(len(rows)), key=lambda at: len(_filled(rows[at])))
     return replace(table, header=rows[at], rows=table.rows[at:])
@@ -99,7 +99,7 @@ def _from_fullest(table: Table) -> Table:
 def _understood(
     table: Table, head: Head, columns: Mapping[RequirementField, int], given: Mapping[str, str]
 ) -> Understood:
-    """Return the first rows of a list, and why each column is read as it is."""
+    """Return the first rows of a list and the reason for each column's mapping."""
     every = [ColumnMeaning(heading.strip()) for heading in table.header]
     headed = head_of(table.header, {}).columns
     for at in head.marks.values():
@@ -118,7 +118,7 @@ def _tables(path: Path) -> Iterator[Table]:
 
 
 def _list(file: str, table: Table, head: Head, given: Mapping[str, str]) -> RequirementList | None:
-    """Return the list that a table holds, or None."""
+    """Return the requirement list in a table, or None."""
     columns = dict(head.columns)
     likely = columns.pop("class", None)
     taken = {*columns.values(), *head.marks.values()}
@@ -147,7 +147,7 @@ def _requirements(
     *,
     classless: bool,
 ) -> Iterator[Requirement]:
-    """Yield the requirements; what stands above some of them as a heading is said to each."""
+    """Yield the requirements, each with the section headings above it."""
     reader, previous = CellReader(head, columns, classes), ""
     chapters: dict[str, str] = {}
     block: RequirementClass | None = None
@@ -196,7 +196,7 @@ def _cell_text(cells: Sequence[Cell], column: int | None) -> str:
 
 
 def _between(words: str, text: str, *, numbered: bool) -> bool:
-    """Whether the only words of a row are a heading: beside numbers each requirement has one, else it must say so."""
+    """Whether a row's only text is a section heading: it lacks a number in a numbered list, or names a class."""
     if not text.strip():
         return True
     return not _SENTENCE.search(words.lstrip("0123456789. ")) and (numbered or class_of_block(words) is not None)
@@ -205,13 +205,13 @@ def _between(words: str, text: str, *, numbered: bool) -> bool:
 def _class(
     classes: ClassColumns, cells: list[Cell], text: str, block: RequirementClass | None
 ) -> tuple[RequirementClass | None, str]:
-    """Return the class of a requirement by its column, else by the heading above it, else by its own words."""
+    """Return a requirement's class from its column, else from its section heading, else from its text."""
     found, said = classes.read(cells)
     if names_exclusion(text):
         return "exclusion", said
     if found is not None:
         return found, said
     own = class_in_text(text)
-    if said:  # a word that is not known may mean anything but less than what the sentence demands
+    if said:  # an unknown keyword could mean anything, but cannot weaken a mandatory sentence
         return ("exclusion" if own == "exclusion" else None), said
     return block or own, said

@@ -1,1 +1,1 @@
-"""The failure drill: devices that can be switched off, and what follows from it."""
+"""Widgets of the failure drill: switch devices off and see the consequences."""

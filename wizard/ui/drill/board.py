@@ -1,4 +1,4 @@
-"""The drawing of the drill. Every device is a button, so that mouse, keyboard and screen reader reach it alike."""
+"""The drill's device diagram. Each device is a button, accessible by mouse, keyboard and screen reader."""
 
 from __future__ import annotations
 
@@ -40,7 +40,7 @@ def _purpose(device: Device) -> list[str]:
 
 
 class DeviceButton(QAbstractButton):
-    """One device; checked while it has failed."""
+    """A device in the diagram; checked while it is failed."""
 
     reached = Signal()
 
@@ -65,7 +65,7 @@ class DeviceButton(QAbstractButton):
             self.lower()
 
     def tell(self, failure: Failure) -> None:
-        """Show what a failure does to the device."""
+        """Show the effect of a failure on this device."""
         key = self.spot.key
         guests = next((one for one in failure.nodes if one.device == key), None)
         check(self, key in failure.devices)
@@ -78,7 +78,7 @@ class DeviceButton(QAbstractButton):
         self.update()
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
-        """Take Enter as a click, and leave the arrows to the board."""
+        """Treat Enter as a click and pass arrow keys on to the board."""
         if event.key() in (*_ACROSS, *_WITHIN):
             event.ignore()
         elif event.key() in (Qt.Key.Key_Return, Qt.Key.Key_Enter):
@@ -87,7 +87,7 @@ class DeviceButton(QAbstractButton):
             super().keyPressEvent(event)
 
     def focusInEvent(self, event: QFocusEvent) -> None:
-        """Tell the board where the keyboard is."""
+        """Notify the board that this device has the focus."""
         super().focusInEvent(event)
         self.reached.emit()
 
@@ -155,7 +155,10 @@ class DeviceButton(QAbstractButton):
 
 
 class Board(ScrollArea):
-    """One stop of Tab. Left and right lead from device to device, up and down through its drives and cables."""
+    """The device diagram, a single Tab stop.
+
+    Left and Right move between devices, Up and Down through their drives and cables.
+    """
 
     switched = Signal(str)
 
@@ -176,19 +179,19 @@ class Board(ScrollArea):
         self._at = 0
 
     def show_layout(self, layout: Layout, devices: Mapping[str, Device]) -> None:
-        """Show other devices."""
+        """Replace the displayed devices."""
         self._layout, self._devices = layout, devices
         self._arrange()
 
     def tell(self, failure: Failure) -> None:
-        """Show what is off, and where the guests are."""
+        """Show which devices are off and where the guests run."""
         self._failure = failure
         for one in self.buttons:
             one.tell(failure)
 
     @guarded
     def resizeEvent(self, event: QResizeEvent) -> None:
-        """Use the width that there is."""
+        """Lay the devices out for the new width."""
         super().resizeEvent(event)
         self._arrange()
 
@@ -197,7 +200,7 @@ class Board(ScrollArea):
         if spots == [one.spot for one in self.buttons]:
             return
         old, self.networks = self.buttons, styles(one.network for one in spots if one.network)
-        # Red means a failure here.
+        # Red is reserved for failures here.
         self.networks |= {name: ("slate", dash) for name, (role, dash) in self.networks.items() if role == "red"}
         self.buttons = [self._button(spot) for spot in spots]
         self._at = min(self._at, len(spots) - 1)
@@ -221,17 +224,17 @@ class Board(ScrollArea):
         self._at = next((number for number, one in enumerate(self.buttons) if one.hasFocus()), self._at)
 
     def focusInEvent(self, event: QFocusEvent) -> None:
-        """Hand the keyboard to the device that had it last."""
+        """Restore the focus to the device that had it last."""
         if self.buttons and event.reason() in (Qt.FocusReason.TabFocusReason, Qt.FocusReason.BacktabFocusReason):
             self._go(self.buttons[self._at])
 
     def focusNextPrevChild(self, forward: bool) -> bool:
-        """Leave from the board's own place in the order."""
+        """Make Tab leave the board from the board's own position in the tab order."""
         self.setFocus(Qt.FocusReason.OtherFocusReason)
         return super().focusNextPrevChild(forward)
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
-        """Go to another device."""
+        """Move the focus with the arrow keys."""
         step = _ACROSS.get(event.key()) or _WITHIN.get(event.key())
         if step is None or not self.buttons:
             super().keyPressEvent(event)

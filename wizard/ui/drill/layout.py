@@ -1,6 +1,7 @@
-"""Where everything that can fail stands, in pixels. Unlike in the topology picture, each cable has a line of its own.
+"""Pixel layout of every device that can fail. Unlike in the topology diagram, each cable has its own line.
 
-Machines stand in rows. What they are plugged into is a bar across the row, so that no two cables share a way.
+Machines are arranged in rows. The devices they connect to are drawn as bars across the row, so that no two cables
+overlap.
 """
 
 from __future__ import annotations
@@ -25,7 +26,7 @@ from wizard.ui.widgets.graphics.drawing import measure
 
 INSET: Final = 10
 REACH: Final = 5
-"""So far beside a cable a click hits it."""
+"""Maximum distance from a cable at which a click hits it [px]."""
 _NARROWEST, _WIDEST, _GAP = 134, 230, 16
 _BAR, _BAR_STEP, _LANE, _WORDS = 24, 36, 12, 64
 _DRIVE, _DRIVE_HEIGHT = 14, 24
@@ -33,7 +34,7 @@ _DRIVE, _DRIVE_HEIGHT = 14, 24
 
 @dataclass(frozen=True)
 class Spot:
-    """A device in its place. Drives and cables have ``owners``: what they are plugged into."""
+    """A device with its position. For drives and cables, ``owners`` are the devices they are plugged into."""
 
     key: str
     kind: Literal["machine", "bar", "chip", "site", "drive", "cable"]
@@ -41,7 +42,7 @@ class Spot:
     title: str = ""
     owners: tuple[str, ...] = ()
     way: tuple[QPoint, ...] = ()
-    """Of a cable, within its box."""
+    """Corner points of a cable, relative to its box."""
     network: str = ""
 
 
@@ -50,7 +51,7 @@ class _Cable:
     key: str
     network: str
     ends: tuple[str, str]
-    """The second is empty where it leads out of the picture."""
+    """The second end is empty if the cable leaves the diagram."""
 
 
 @dataclass(frozen=True)
@@ -61,13 +62,13 @@ class _Row:
 
 
 def site_of(key: str) -> int | None:
-    """Return the number of the site of a fleet that a device belongs to."""
+    """Return the number of the fleet site that a device belongs to, or None if it has none."""
     number, _, rest = key.partition(":")
     return int(number) if rest and number.isdigit() else None
 
 
 class Layout:
-    """The devices of a design; of a fleet, those of one site and what all share."""
+    """Layout of a design's devices; for a fleet, those of one site plus the shared ones."""
 
     def __init__(self, design: Design, devices: Mapping[str, Device], voice: Voice, site: int = 1) -> None:
         self._titles = {key: voice.say(one.title) for key, one in devices.items() if site_of(key) in (None, site)}
@@ -105,14 +106,14 @@ class Layout:
     def _cable(self, run: CableRun, site: int) -> _Cable:
         def end(port: PortEnd) -> str:
             side = ((port.path or 1) - 1) // (2 if port is run.start else 1) % 2 + 1
-            if port.device == "lan":  # each site has a pair of its own
+            if port.device == "lan":  # each site has its own switch pair
                 return self._known(f"lan/{2 * (site - 1) + side}")
             return self._known(f"{port.device}/{side}", port.device, f"{port.device}-link")
 
         return _Cable(self._known(f"cable-{run.number}"), run.network, (end(run.start), end(run.end)))
 
     def spots(self, width: int) -> list[Spot]:
-        """Lay everything out. Machines that are cabled to each other stay in one row, even beyond the width."""
+        """Lay out all devices. Machines cabled to each other stay in one row, even if it exceeds the width."""
         width += _GAP
         rows = list(self._rows(max(width // _NARROWEST, 2)))
         every = sum(len(row.machines) for row in rows)
@@ -177,7 +178,7 @@ class Layout:
             yield Spot(drive, "drive", place.translated(box.topLeft()), owners=(key,))
 
     def _chips(self, keys: Iterable[str], y: int, width: int) -> Iterator[Spot]:
-        """Yield what has no place in the picture, such as power feeds."""
+        """Yield a chip for each device that is not part of the diagram, such as a power feed."""
         x = 0
         for key in keys:
             wide = min(ceil(measure(self._titles[key], 12, "regular")) + 2 * INSET + 4, width)
@@ -188,7 +189,7 @@ class Layout:
 
 
 def _add(found: list[Spot], new: Spot) -> None:
-    """Add a spot; what two sites beside each other share is one bar across both."""
+    """Append a device; a bar shared by two adjacent sites is merged into one across both."""
     for number, one in enumerate(found if new.kind == "bar" else ()):
         if (one.key, one.box.y()) == (new.key, new.box.y()):
             found[number] = replace(one, box=one.box.united(new.box))
@@ -215,7 +216,7 @@ def _port(box: QRect, cable: _Cable, beside: Sequence[_Cable]) -> int:
 
 
 def _loops(direct: Sequence[_Cable], down: Sequence[_Cable], boxes: Mapping[str, QRect]) -> Iterator[Spot]:
-    """Yield cables from machine to machine, below them: the short ones inside of the long ones."""
+    """Yield machine-to-machine cables as loops below the machines, short ones nested inside long ones."""
 
     def port(cable: _Cable, end: str) -> int:
         def turn(one: _Cable) -> tuple[bool, int, int]:
@@ -239,7 +240,7 @@ def _loops(direct: Sequence[_Cable], down: Sequence[_Cable], boxes: Mapping[str,
 def _drops(
     cables: Sequence[_Cable], down: Sequence[_Cable], boxes: Mapping[str, QRect], machines: Sequence[str]
 ) -> Iterator[Spot]:
-    """Yield straight cables: from the middle of a machine to a bar, and beside those from bar to bar."""
+    """Yield vertical cables: from the middle of a machine to a bar, and next to those from bar to bar."""
     places = [boxes[key] for key in machines]
     free = (x for n in count(1) for box in places for x in (box.left() + n * INSET, box.right() - n * INSET))
     up = [one for one in cables if one not in down]

@@ -1,4 +1,4 @@
-"""All failures as a table, from the harmless to the grave."""
+"""Table of all failures, ordered by increasing severity."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ _QUARTERS: Final = {"runs": 4, "returns": 2, "manual": 1}
 
 
 class _Painter(CellPainter):
-    """Gives each state a shape beside its words: a full disc, half a disc, a quarter, a crossed square."""
+    """Draws an icon next to each state: a full, half or quarter disc, or a crossed square."""
 
     @guarded
     def paint(
@@ -53,11 +53,11 @@ class _Painter(CellPainter):
 
 
 class Matrix(TableView):
-    """The selected row is the failure that is played."""
+    """Table of failures; the selected row is the one being simulated."""
 
     chosen = Signal(object)
     asked = Signal()
-    """Somebody wants the figures behind the selected row."""
+    """The user asked for the calculation behind the selected row."""
 
     def __init__(self) -> None:
         super().__init__()
@@ -84,18 +84,18 @@ class Matrix(TableView):
         self.doubleClicked.connect(self.asked)
 
     def show_rows(self, rows: tuple[Failure, ...]) -> None:
-        """Show the failures of another design."""
+        """Replace the displayed failures."""
         self.records.show(rows)
         self.show_remedies({})
 
     def show_remedies(self, remedies: dict[Text, str]) -> None:
-        """Name what can be bought against some of them."""
+        """Show the purchasable remedies, keyed by failure title."""
         self._remedies = remedies
         self._fit()
         self.viewport().update()
 
     def follow(self, failure: Failure) -> None:
-        """Select the row of these devices, or the only one that says the same of their kind."""
+        """Select the row with the same devices, or else the only equivalent row."""
         rows = self.records.shown()
         same = [n for n, one in enumerate(rows) if set(one.devices) == set(failure.devices)]
         same = same[:1] or [n for n, one in enumerate(rows) if _gist(one) == _gist(failure)]
@@ -111,7 +111,7 @@ class Matrix(TableView):
             self.chosen.emit(self.records.shown()[rows[0]])
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
-        """Ask for the figures with Enter."""
+        """Request the details on Enter."""
         if event.key() in (Qt.Key.Key_Return, Qt.Key.Key_Enter):
             self.asked.emit()
         else:
@@ -119,7 +119,7 @@ class Matrix(TableView):
 
     @guarded
     def resizeEvent(self, event: QResizeEvent) -> None:
-        """Share out the width."""
+        """Refit the columns to the new width."""
         super().resizeEvent(event)
         self._fit()
 

@@ -1,4 +1,4 @@
-"""The minutes without service of a year: the range, its causes, its parameters and what is not in it."""
+"""Expected annual downtime: its range, causes, parameters and exclusions."""
 
 from __future__ import annotations
 
@@ -16,7 +16,10 @@ from wizard.ui.widgets.scroll import ScrollPage
 
 
 class MinutesPage(ScrollPage):
-    """The parameters are rules of the project: the offer has the same figures, and names each change."""
+    """The downtime estimate with its editable parameters.
+
+    The parameters are project rules, so the offer has the same figures and lists each change.
+    """
 
     def __init__(self, session: Session, found: Downtime) -> None:
         super().__init__()
@@ -49,7 +52,7 @@ class MinutesPage(ScrollPage):
         self.setWidget(inner)
 
     def tell(self, found: Downtime) -> None:
-        """Show the newest figures."""
+        """Show the latest downtime estimate."""
         minutes = found.minutes_per_year
         self.say(tr("{low} to {high} min", low=minutes.low, high=minutes.high), shown(found.text))
         self.model.setEnabled(True)
@@ -64,7 +67,7 @@ class MinutesPage(ScrollPage):
             self._causes.addWidget(amount, row, 2, Qt.AlignmentFlag.AlignRight)
 
     def say(self, headline: str, words: str) -> None:
-        """Show words in the place of the figures."""
+        """Show a headline and description, and clear the causes."""
         self.range.setText(headline)
         self._words.setText(words)
         self.model.setEnabled(False)

@@ -1,4 +1,4 @@
-"""The drawing, the four answers beside it and the table below: all three show the same failure."""
+"""The drill's main view: diagram, consequences and failure table, all showing the same failure."""
 
 from __future__ import annotations
 
@@ -30,7 +30,7 @@ _ANSWERS, _ANSWERS_HEIGHT, _AROUND_BOARD, _FEW_ROWS = 380, 466, 76, 170
 
 
 class Consequences(ScrollPage):
-    """What has failed, and a customer's four questions with their answers."""
+    """The current failure, with the answers to a customer's four standard questions."""
 
     def __init__(self) -> None:
         super().__init__()
@@ -56,7 +56,7 @@ class Consequences(ScrollPage):
         self.setWidget(inner)
 
     def tell(self, failure: Failure) -> None:
-        """Show the answers, and say them."""
+        """Show the answers and announce them to screen readers."""
         self._title.setText(cut(shown(failure.title), 140))
         self._remedy.setText(shown(failure.remedy))
         said = [f"{self._title.text()}."]
@@ -73,7 +73,7 @@ class Consequences(ScrollPage):
 
 
 class Stage(QSplitter):
-    """Of a fleet it draws one site at a time."""
+    """Diagram and consequences above the failure table. A fleet is drawn one site at a time."""
 
     def __init__(self, voice: Voice) -> None:
         super().__init__(Qt.Orientation.Vertical)
@@ -102,7 +102,7 @@ class Stage(QSplitter):
             QWidget.setTabOrder(before, after)
 
     def show_design(self, design: Design, devices: dict[str, Device]) -> None:
-        """Show a design whose failures were played through."""
+        """Show a design whose failures have been simulated."""
         self._design, self._devices = design, devices
         if not self.site.count():
             self.site.addItems([one.site for one in design.per_site])
@@ -113,12 +113,12 @@ class Stage(QSplitter):
 
     @guarded
     def resizeEvent(self, event: QResizeEvent) -> None:
-        """Share out the height anew."""
+        """Redistribute the height."""
         super().resizeEvent(event)
         self._share()
 
     def _share(self) -> None:
-        """Give drawing and answers the height that they need, and the table the rest."""
+        """Give the diagram and consequences the height they need, and the table the rest."""
         drawn = (
             there(self.board.widget()).height() + _AROUND_BOARD + (0 if self.site.isHidden() else self.site.height())
         )
@@ -126,7 +126,7 @@ class Stage(QSplitter):
         self.setSizes([upper, self.height() - upper - self.handleWidth()])
 
     def tell(self, failure: Failure) -> None:
-        """Show a failure."""
+        """Show a failure in all three widgets."""
         self.board.tell(failure)
         self.consequences.tell(failure)
         self.matrix.follow(failure)

@@ -1,7 +1,7 @@
-"""Autosave: a copy of unsaved work every few seconds, and the copies that a crash left behind.
+"""Save unsaved work every few seconds, and recover it after a crash.
 
-Each window has a file of its own with a lock beside it. A copy whose lock nobody holds was left by a program that
-ended without closing.
+Each window has its own autosave file with a lock file next to it. An unlocked autosave was left by a process that did
+not shut down cleanly.
 """
 
 from __future__ import annotations
@@ -37,7 +37,7 @@ SECONDS: Final = 3
 
 @dataclass(frozen=True)
 class Left:
-    """A copy that a crash left behind; its lock is held, so that no other window offers it too."""
+    """An autosave left by a crash. Its lock is held so that no other window offers it too."""
 
     file: Path
     recovery: Recovery
@@ -45,7 +45,7 @@ class Left:
 
 
 class Autosave(QObject):
-    """Writes the copy of one window. What cannot be written is said once; it never stops the work."""
+    """Writes one window's autosave file. A write error is reported once and never interrupts the user."""
 
     saved = Signal(object)
     failed = Signal(str)
@@ -57,7 +57,7 @@ class Autosave(QObject):
         self._lock: QLockFile | None = None
         self._left: list[Left] = []
         self.unreadable: list[FileFault] = []
-        """Copies of another version, or broken ones."""
+        """Errors of autosaves that are corrupt or from another version."""
         self._told = False
         self._worker = Worker(session.services.faults, self)
         self._worker.answered.connect(self._on_answered)
@@ -68,7 +68,7 @@ class Autosave(QObject):
         session.assessed.connect(self._on_assessed)
 
     def save(self) -> None:
-        """Write the copy beside the GUI thread, or remove it where a file holds everything."""
+        """Write the autosave in the background, or remove it if there are no unsaved changes."""
         self._waits = False
         if not self._session.dirty:
             self._remove()
@@ -83,17 +83,17 @@ class Autosave(QObject):
         self._worker.ask(work)
 
     def finish(self) -> None:
-        """Remove the copy: the window closes as it should."""
+        """Remove the autosave and release the locks on a clean exit."""
         self._timer.stop()
         self._worker.finish()
         self._remove()
         for left in self._left:
             left.lock.unlock()
 
-    # --- what a crash left -------------------------------------------------------------------------------------------
+    # --- crash recovery ---------------------------------------------------------------------------------------------
 
     def left(self) -> list[Left]:
-        """Return the copies that nobody works on, the newest first. What cannot be read is named, and stays."""
+        """Return the unlocked autosaves, newest first. Unreadable ones are recorded and left on disk."""
         self.unreadable.clear()
         for file in recovery_folder().glob("*.json"):
             lock = _lock_of(file)
@@ -107,7 +107,7 @@ class Autosave(QObject):
         return sorted(self._left, key=lambda left: left.recovery.saved_at, reverse=True)
 
     def restore(self, left: Left) -> None:
-        """Go on with a copy. It goes only when this window has written its own."""
+        """Open an orphaned autosave; it is deleted only after this window has written its own."""
         recovery = left.recovery
         path = Path(recovery.path) if recovery.path else None
         self._session.open(recovery.project, path, version=recovery.version, saved=False)
@@ -123,13 +123,13 @@ class Autosave(QObject):
             self.discard(left)
 
     def discard(self, left: Left) -> None:
-        """Remove a copy."""
+        """Delete an orphaned autosave."""
         self._left.remove(left)
         with suppress(OSError):
             left.file.unlink(missing_ok=True)
         left.lock.unlock()
 
-    # --- the own copy ------------------------------------------------------------------------------------------------
+    # --- this window's autosave -------------------------------------------------------------------------------------
 
     def _copy(self) -> Recovery:
         session = self._session
@@ -138,7 +138,7 @@ class Autosave(QObject):
             for key, draft in session.drafts.items()
         }
         path = None if session.path is None else str(session.path.absolute())
-        # The very project, not a checked copy of it: it is frozen, and it may be large.
+        # Skip validation and copying: the project is immutable and may be large.
         return Recovery.model_construct(
             format="rackwright-recovery/1",
             saved_at=datetime.now(UTC),
@@ -171,10 +171,10 @@ class Autosave(QObject):
             self._timer.start()
 
     def _on_due(self) -> None:
-        """Save; while a keystroke is being sized right after it, as both at once would keep the person waiting."""
+        """Save now, or right after a running sizing: doing both at once would delay the result."""
         if self._session.busy and not self._waits:
             self._waits = True
-            self._timer.start()  # however long that takes, the copy is not put off a second time
+            self._timer.start()  # defer only once, however long the sizing takes
         else:
             self.save()
 
@@ -191,7 +191,7 @@ class Autosave(QObject):
             self._tell(self._reason(answer.fault) if answer.fault else str(answer.report))
 
     def _reason(self, fault: Fault | OSError) -> str:
-        # The name of the copy means nothing to anybody.
+        # Omit the autosave's file name, which is meaningless to the user.
         return fault_lines(fault, i18n.current(), self._file.name)[0]
 
     def _tell(self, reason: str) -> None:
@@ -202,6 +202,6 @@ class Autosave(QObject):
 
 def _lock_of(file: Path) -> QLockFile:
     lock = QLockFile(str(file.with_suffix(".lock")))
-    # Never stale by age: only when the program that held it has ended.
+    # The lock never expires by age, only when its process has ended.
     lock.setStaleLockTime(0)
     return lock

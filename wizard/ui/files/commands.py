@@ -1,4 +1,4 @@
-"""Files in and out: open, save, import, export. Reading and writing happen beside the GUI thread."""
+"""File commands: open, save and import. Reading and writing run on a worker thread."""
 
 from __future__ import annotations
 
@@ -37,15 +37,15 @@ if TYPE_CHECKING:
 
 
 class Files(QObject):
-    """What the file menu does. A fault is shown with its lines, and what was open stays as it is."""
+    """The commands of the file menu. On an error, its details are shown and the open project is unchanged."""
 
     busy_changed = Signal(str)
     cancelled = Signal()
-    """What was begun with ``ask`` was stopped."""
+    """The background task was stopped before it finished."""
     began = Signal()
-    """Another project takes the place of the one that was open."""
+    """The open project is about to be replaced."""
     opened = Signal(object)
-    """Another project is open; with the step to begin at, or None."""
+    """A project was opened; carries the step to start at, or None."""
 
     def __init__(self, session: Session, dialogs: Dialogs, window: QWidget) -> None:
         super().__init__(window)
@@ -64,22 +64,22 @@ class Files(QObject):
 
     @property
     def can_cancel(self) -> bool:
-        """Whether what is done now can be ended: reading can, a file that is being written cannot."""
+        """Whether the current task can be cancelled: reading can, writing cannot."""
         return self._reading
 
     def cancel(self) -> None:
-        """End reading; what comes of it is not shown, and what was open stays."""
+        """Cancel reading and discard its result; the open project is unchanged."""
         if self._reading:
             self._worker.cancel()
             self._then, self._reading = None, False
             self.busy_changed.emit("")
 
     def stop_writing(self) -> None:
-        """End writing at its next checkpoint; ``cancelled`` says that it came to that."""
+        """Stop writing at the next checkpoint; ``cancelled`` is emitted if it stopped early."""
         self._worker.stop()
 
     def finish(self) -> None:
-        """Wait for what is being written, before the window goes."""
+        """Cancel reading and wait for writing to finish, before the window closes."""
         if self._reading:
             self._worker.cancel()
         self._worker.wait()
@@ -87,13 +87,13 @@ class Files(QObject):
     # --- projects ----------------------------------------------------------------------------------------------------
 
     def new(self, project: Project | None = None, step: StepId = StepId.CUSTOMER) -> None:
-        """Begin another project, from nothing or like a template."""
+        """Start a new project, empty or from a template."""
         if self.may_leave():
             self._begin(project or new_project(i18n.current().code), None)
             self.opened.emit(step)
 
     def copy(self, *, variant: bool) -> None:
-        """Go on with a copy of the project, which no file holds yet."""
+        """Continue with an unsaved copy of the project, as a variant or a new offer."""
         from wizard.flow.export.status import as_new, as_variant
         from wizard.flow.offer.offer_number import random_number, with_number
 
@@ -106,58 +106,58 @@ class Files(QObject):
             self.opened.emit(StepId.CUSTOMER)
 
     def take(self, paths: list[Path], *, anew: bool) -> None:
-        """Take files that were dropped: open a project, or read an inventory, ``anew`` into a project of its own."""
+        """Open a project file or import an inventory, optionally into a new project."""
         if what_happens(paths, at_start=anew).action == "project":
             self.open_path(paths[0])
         elif paths and (not anew or self.may_leave()):
             self.read_inventory(paths, anew=anew)
 
     def open(self) -> None:
-        """Ask for a project and open it."""
+        """Ask for a project file and open it."""
         if self.may_leave() and (path := self._dialogs.open_project(self._window)) is not None:
             self.read(path)
 
     def open_path(self, path: Path) -> None:
-        """Open a known project, such as a recent one."""
+        """Open a project by path, such as a recent one, after asking about unsaved changes."""
         if self.may_leave():
             self.read(path)
 
     def read(self, path: Path) -> None:
-        """Read a project; only one without a fault takes the place of the current one."""
+        """Load a project; the current one is replaced only if loading succeeds."""
         from wizard.flow.offer.customer_view import answers_alone
 
         read_project = self._session.services.read_project
 
         def read() -> tuple[str, Project]:
-            # Looked at first: what somebody saves between the two is asked about later.
+            # Get the version first, so that a save by someone else in between is detected as a conflict later.
             return version_of(path), read_project(path)
 
         def opened(found: tuple[str, Project]) -> None:
             version, project = found
-            # What comes out of the PDF of an offer has no file of its own yet: saving must not replace the PDF.
+            # A project extracted from an offer PDF has no file yet: saving must not overwrite the PDF.
             self._begin(project, None if path.suffix.casefold() == PDF_SUFFIX else path, version)
             self._session.services.recent.remember(path)
             if answers_alone(project) != project:
-                # Somebody makes an offer of it: the questions for customers do not show that.
+                # The project contains offer data, which plain mode does not show.
                 self._session.set_plain(plain=False)
             self.opened.emit(None)
 
         self.ask(tr("{name} cannot be opened.", name=path.name), tr("Reading …"), read, opened)
 
     def save(self) -> bool:
-        """Save the project; whether a file holds it now. Where the version of somebody else was chosen, open that."""
+        """Save the project and return whether it was saved. If the user chose the other version, open that."""
         saved = self.saving.save()
         self._open_taken()
         return saved
 
     def save_as(self) -> bool:
-        """Ask for a file and save there; whether it was saved."""
+        """Ask for a path and save there; return whether the project was saved."""
         saved = self.saving.save_as()
         self._open_taken()
         return saved
 
     def settle(self) -> bool:
-        """Ask which version counts where somebody else has changed the file; whether the project may go on into it."""
+        """Resolve an external change to the file; return whether the current project may be saved to it."""
         settled = self.saving.settle()
         taken = self.saving.taken is not None
         self._open_taken()
@@ -169,7 +169,7 @@ class Files(QObject):
             self.read(taken)
 
     def may_leave(self) -> bool:
-        """Ask about changes that no file holds; whether the project may be left."""
+        """Ask about unsaved changes and return whether the project may be closed."""
         self.saving.look()
         if not self._session.dirty:
             return True
@@ -188,19 +188,19 @@ class Files(QObject):
     # --- inventories -------------------------------------------------------------------------------------------------
 
     def import_inventory(self, *, anew: bool = False) -> None:
-        """Ask for the files of an inventory and take their guests as the workload."""
+        """Ask for inventory files and import their guests as the workload."""
         paths = self._dialogs.inventories(self._window)
         if paths:
             self.take(paths, anew=anew)
 
     def read_inventory(self, paths: list[Path], *, anew: bool = False) -> None:
-        """Read an inventory; where it is not certain, or the project has guests, somebody is asked first."""
+        """Import an inventory, asking the user first if it is ambiguous or the project already has guests."""
         from wizard.flow.inventory.importing import Reading
         from wizard.flow.inventory.machine_lists import read_machines
 
         def begin() -> None:
             self._begin(new_project(i18n.current().code), None)
-            # Who has an inventory of a virtualisation goes on in its terms, as the start page says.
+            # A user with a hypervisor inventory continues in expert mode, as the start page announces.
             self._session.set_plain(plain=False)
 
         def take(found: MachineList, kept: tuple[GuestGroup, ...]) -> None:
@@ -209,7 +209,7 @@ class Files(QObject):
 
         def read(found: MachineList) -> None:
             groups = () if anew else self._session.project.workload.groups
-            # A file that only tells of servers takes the place of no VM.
+            # A file that lists only servers replaces no VMs.
             if found.is_certain and not (groups and found.inventory and found.inventory.totals.guests):
                 take(found, groups)
                 return
@@ -225,7 +225,7 @@ class Files(QObject):
         self.ask(tr("The inventory cannot be read."), tr("Reading …"), with_progress(self._window, work), read)
 
     def show_columns(self, imported: Imported) -> None:
-        """Show what the columns of an import were taken for; what is changed there is read anew."""
+        """Show the column mapping of an import, and re-import if the user changes it."""
 
         def take() -> None:
             if dialog.found is not imported.found:
@@ -235,16 +235,16 @@ class Files(QObject):
         dialog.accepted.connect(take)
 
     def show_pasted(self, found: MachineList, take: Callable[[MachineList], None], again: bool) -> None:
-        """Show how a list from the clipboard reads, and hand it back as somebody says."""
+        """Show how a pasted list is interpreted, and pass the confirmed result to ``on_accepted``."""
         dialog = self.show_list(found, again=again)
         dialog.accepted.connect(lambda: take(dialog.found))
 
     def read_again(self, imported: Imported, reading: Reading) -> None:
-        """Take the guests of an inventory again, counted in another way; it can be undone."""
+        """Re-import an inventory's guests with different options; undoable."""
         self._count_again(imported, imported.found, reading)
 
     def show_list(self, found: MachineList, there: int = 0, *, again: bool = False) -> ListDialog:
-        """Ask how a list reads; what is said is remembered for the next one of this sender."""
+        """Open the import review dialog; accepted answers are saved for later lists from the same sender."""
         from wizard.ui.files.list_dialog import ListDialog
 
         dialog = ListDialog(found, there, self._window, again=again)
@@ -273,7 +273,7 @@ class Files(QObject):
         return dialog
 
     def _remember(self, found: MachineList) -> None:
-        # A list that has to be looked at once more is no reason to keep its machines out.
+        # Failing to save the mapping only means reviewing the next list again; it must not block the import.
         with suppress(*self._session.services.faults):
             found.remember()
 
@@ -289,7 +289,7 @@ class Files(QObject):
         begin: Callable[[], None] | None,
         kept: Callable[[], tuple[GuestGroup, ...]],
     ) -> None:
-        """Make guests of an inventory; what none of them states is asked for, and they are counted with the answer."""
+        """Convert an inventory to guest groups, asking the user for any figure that no guest specifies."""
         from wizard.flow.inventory.importing import UnstatedProblem
 
         services, language, inventory = self._session.services, i18n.current(), found.inventory
@@ -318,7 +318,7 @@ class Files(QObject):
         self.ask(title, tr("Reading …"), count, counted)
 
     def _ask_unstated(self, problem: UnstatedProblem) -> int | None:
-        """Ask what each guest has of something that the files do not state; None where nobody knows."""
+        """Ask for a per-guest figure that the inventory lacks; return None if the user cancels."""
         entry: Entry = NumberEntry(whole=True) if problem.field == "vcpus" else GUEST_SIZE
         question = tr("Roughly how much does each VM have? You can change this later for each row.")
         lines = [*problem.lines_in(i18n.current()), question]
@@ -345,7 +345,7 @@ class Files(QObject):
             obstacles=together(found_before, imported.workload.obstacles),
         )
         title = {} if project.title else {"title": imported.title}
-        # The very rows of the project: by them it is known again where they came from.
+        # Record the project's own row objects: the import is later looked up by their identity.
         existing = with_inventory(project.existing, inventory, added=bool(joined))
         made = changed(project, workload=workload, existing=existing, **title)
         audit = (*inventory.audit, *draft.audit)
@@ -353,12 +353,12 @@ class Files(QObject):
         names = ", ".join(file.name for file in inventory.files)
         session.change(made, Text("Import of {names}", names=names))
 
-    # --- beside the GUI thread ---------------------------------------------------------------------------------------
+    # --- background work --------------------------------------------------------------------------------------------
 
     def ask(
         self, title: str, words: str, function: Callable[[], Any], then: Callable[[Any], None], *, reading: bool = True
     ) -> None:
-        """Run a function and hand on what it returns, or show under ``title`` why it could not."""
+        """Run ``function`` on the worker and pass its result on, or show its error under ``error_title``."""
         if self.busy:
             return
         self._title, self._then, self._reading = title, then, reading

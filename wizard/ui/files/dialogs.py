@@ -1,4 +1,4 @@
-"""Questions that stop the window: which file, which folder, and whether to keep what is not saved."""
+"""Modal dialogs: file and folder pickers, confirmations and error messages."""
 
 from __future__ import annotations
 
@@ -21,12 +21,12 @@ if TYPE_CHECKING:
     from wizard.flow.export.conflicts import OtherVersion
 
 PROJECT_SUFFIX = ".rackwright"
-"""Tied to the program by its installers; projects that end in ``.json`` are older."""
+"""File extension registered by the installers; older projects end in ``.json``."""
 PDF_SUFFIX = ".pdf"
 
 
 class Unsaved(Enum):
-    """The answer to: what about the changes?"""
+    """The user's choice about unsaved changes."""
 
     SAVE = auto()
     DISCARD = auto()
@@ -34,7 +34,7 @@ class Unsaved(Enum):
 
 
 class Counts(Enum):
-    """The answer to: which version shall the file hold?"""
+    """The user's choice of which version to keep in a save conflict."""
 
     BOTH = auto()
     THEIRS = auto()
@@ -43,7 +43,7 @@ class Counts(Enum):
 
 
 class Dialogs:
-    """The dialogs of the platform. A test replaces those that only the platform can answer."""
+    """The application's modal dialogs. Tests override those that need a native dialog."""
 
     def open_project(self, parent: QWidget) -> Path | None:
         """Ask for a project file."""
@@ -54,7 +54,7 @@ class Dialogs:
     def save_project(self, parent: QWidget, proposal: str) -> Path | None:
         """Ask where to save a project."""
         kinds = f"{tr('Projects')} (*{PROJECT_SUFFIX} *.json)"
-        # What lies there is compared before it is replaced: a question here would be the second.
+        # No overwrite prompt: an existing file is compared before it is replaced, which asks its own question.
         name, _ = QFileDialog.getSaveFileName(
             parent,
             tr("Save project"),
@@ -90,18 +90,18 @@ class Dialogs:
         return Path(name) if name else None
 
     def save_catalogue(self, parent: QWidget, proposal: str) -> Path | None:
-        """Ask where to keep a catalogue."""
+        """Ask where to save a catalogue."""
         kinds = f"{tr('Catalogues')} (*.json)"
         name, _ = QFileDialog.getSaveFileName(parent, tr("Save catalogue"), proposal, kinds)
         return Path(name) if name else None
 
     def file(self, parent: QWidget, title: str, endings: str) -> Path | None:
-        """Ask for a file of a kind, such as ``*.p12``."""
+        """Ask for a file matching ``patterns``, such as ``*.p12``."""
         name, _ = QFileDialog.getOpenFileName(parent, title, "", f"{endings} ({endings});;{tr('All files')} (*)")
         return Path(name) if name else None
 
     def passphrase(self, parent: QWidget, name: str) -> str | None:
-        """Ask what opens a certificate; nobody keeps it."""
+        """Ask for a certificate's passphrase, which is never stored."""
         box = QInputDialog(parent)
         dress(box)
         box.setWindowTitle(tr("Signature"))
@@ -118,7 +118,7 @@ class Dialogs:
         return box.textValue() if box.exec() else None
 
     def confirm(self, parent: QWidget, title: str, lines: Sequence[str], action: str) -> bool:
-        """Ask before something that cannot be taken back."""
+        """Ask for confirmation of an irreversible action."""
         box = _box(parent)
         box.setIcon(QMessageBox.Icon.Question)
         box.setWindowTitle(title)
@@ -132,18 +132,18 @@ class Dialogs:
         return box.clickedButton() is yes
 
     def send(self, parent: QWidget, sending: Sending) -> Path | None:
-        """Ask once before an offer is frozen; return the folder of its files, or None where it is not to be."""
+        """Confirm freezing an offer; return the folder for its files, or None if cancelled."""
         title = tr("Output folder")
         box = SendDialog(sending, lambda above: self.folder(above, title), parent)
         return box.folder if box.exec() else None
 
     def colour(self, parent: QWidget, colour: str) -> str | None:
-        """Ask for a colour, as ``#0B6B63``."""
+        """Ask for a colour; return it as hex, such as ``#0B6B63``."""
         chosen = QColorDialog.getColor(QColor(colour), parent, tr("Choose a colour"))
         return chosen.name().upper() if chosen.isValid() else None
 
     def unsaved(self, parent: QWidget, unreadable: Sequence[str] = (), words: str = "") -> Unsaved:
-        """Ask what to do with changes that no file holds; ``unreadable`` are texts that no file can hold."""
+        """Ask how to handle unsaved changes; ``invalid_inputs`` are entries that cannot be saved."""
         box = _box(parent)
         box.setIcon(QMessageBox.Icon.Question)
         box.setWindowTitle(tr("Unsaved changes"))
@@ -162,7 +162,7 @@ class Dialogs:
         return Unsaved.DISCARD if box.clickedButton() is discard else Unsaved.CANCEL
 
     def versions(self, parent: QWidget, other: OtherVersion, *, known: bool) -> Counts:
-        """Ask which version a file shall hold; ``known``: it was opened here, and changed by somebody else since."""
+        """Ask which version to keep; ``is_open_file`` means it was opened here and then changed externally."""
         box = _box(parent)
         box.setIcon(QMessageBox.Icon.Question)
         name = other.path.name
@@ -184,7 +184,7 @@ class Dialogs:
         return next((choice for made, choice in choices.items() if made is box.clickedButton()), Counts.NEITHER)
 
     def about(self, parent: QWidget, lines: Sequence[str]) -> None:
-        """Show the versions of the program; they can be copied."""
+        """Show the About box, with selectable text."""
         box = _box(parent)
         box.setWindowTitle(tr("About Rackwright"))
         box.setText("Rackwright")
@@ -193,7 +193,7 @@ class Dialogs:
         box.exec()
 
     def faults(self, parent: QWidget, title: str, lines: tuple[str, ...]) -> None:
-        """Show why an input cannot be used, one line per fault; what was open stays."""
+        """Show why an input was rejected, one line per error."""
         box = _box(parent)
         box.setIcon(QMessageBox.Icon.Warning)
         box.setWindowTitle(title)
@@ -204,12 +204,12 @@ class Dialogs:
         box.exec()
 
     def report(self, parent: QWidget, details: str) -> None:
-        """Show a bug of the program; the log keeps it."""
+        """Log a bug and show its report."""
         write_log(report_text(details))
         ReportDialog(details, parent).exec()
 
     def show_file(self, path: Path) -> None:
-        """Open a file with the program that the system has for it."""
+        """Open a file in the system's default application."""
         QDesktopServices.openUrl(QUrl.fromLocalFile(str(path)))
 
     def show_folder(self, path: Path) -> None:

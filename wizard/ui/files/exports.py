@@ -1,4 +1,4 @@
-"""The offer on its way out: written as files, or sent, which freezes it as a revision."""
+"""Export an offer as files, or send it, which freezes it as a revision."""
 
 from __future__ import annotations
 
@@ -37,7 +37,7 @@ T = TypeVar("T")
 Written = tuple[Path, ...]
 Progress = Callable[[int], None]
 _STEM: Final = 60
-"""Length of the name that a project gets."""
+"""Maximum length of a generated project file name."""
 Picked = Literal["certificate", "template", "columns"]
 _KINDS: Final[dict[Picked, tuple[Text, str]]] = {
     "certificate": (Text("Certificate with private key (PKCS#12)"), "*.p12 *.pfx"),
@@ -47,15 +47,15 @@ _KINDS: Final[dict[Picked, tuple[Text, str]]] = {
 
 
 class Exports(QObject):
-    """Writes what the session has ordered. What stood in the folder stays until all new files are complete."""
+    """Writes the documents selected in the session. Existing files stay until all new ones are complete."""
 
     exported = Signal(object)
-    """The files that were written, or None where they are no longer those of the project."""
+    """Carries the written files, or None once they no longer match the project."""
     progress_changed = Signal(int)
     copy_saved = Signal(str)
-    """What to do with a copy without names, and with its key."""
+    """Carries the instructions for a pseudonymised copy and its key file."""
     answers_saved = Signal(object)
-    """The file for the partner, where it is another than that of the project."""
+    """Carries the path of the answers file for the partner, if it is not the project file."""
 
     def __init__(self, session: Session, dialogs: Dialogs, files: Files, window: QWidget) -> None:
         super().__init__(window)
@@ -63,13 +63,13 @@ class Exports(QObject):
         self.written: Written | None = None
         self._printed: QTemporaryDir | None = None
         self._folder: Path | None = None
-        """Where files were written last."""
+        """Folder of the most recent export."""
         files.began.connect(self._forget)
         session.project_changed.connect(self._on_changed)
         session.replaced.connect(self._on_replaced)
 
     def export(self) -> None:
-        """Ask for a folder and write the files there: of the offer, or in everyday words the report for oneself."""
+        """Ask for a folder and write the offer there, or the self-assessment report in plain mode."""
         plain = self._session.plain
         title = tr("Report folder") if plain else tr("Output folder")
         if not self._can_offer() or (folder := self._dialogs.folder(self._window, title)) is None:
@@ -80,7 +80,7 @@ class Exports(QObject):
             self._begin(folder, self._session.view, self._done)
 
     def print_offer(self) -> None:
-        """Make the PDF that is ordered and open it with the program of the system, which prints it."""
+        """Write the selected PDF and open it in the system viewer for printing."""
         if not self._can_offer():
             return
         session, plain = self._session, self._session.plain
@@ -88,7 +88,7 @@ class Exports(QObject):
         code = session.project.customer.language
         language = i18n.current() if plain else session.services.language(code)
         if self._printed is None:
-            self._printed = QTemporaryDir()  # for its owner alone; it goes with the window
+            self._printed = QTemporaryDir()  # private to the user; deleted with the window
         folder = Path(self._printed.path())
 
         def write(offer: Offer, _: Progress) -> Path:
@@ -99,7 +99,7 @@ class Exports(QObject):
         self._write("customer" if plain else session.view, order, write, self._dialogs.show_file)
 
     def send(self) -> None:
-        """Freeze the customer's offer as a revision: ask once, and then write its files and the project."""
+        """Freeze the offer as a revision: confirm once, then write its files and the project."""
         from wizard.flow.export.revisions import send
 
         session = self._session
@@ -129,7 +129,7 @@ class Exports(QObject):
         self._write("customer", order, write, lambda sent: self._sent(path, base, *sent))
 
     def write_again(self, revision: Revision) -> None:
-        """Write the files of a sent revision once more, as they went out."""
+        """Write the files of a sent revision again, exactly as they were sent."""
         path, again = self._session.path, self._session.services.write_again
         title = tr("Output folder for revision {label}", label=revision.label)
         if path is not None and (folder := self._dialogs.folder(self._window, title)) is not None:
@@ -137,7 +137,7 @@ class Exports(QObject):
             self._files.ask(title, tr("Writing …"), lambda: again(path, revision, folder), self._done, reading=False)
 
     def _question(self, offer: Offer, frozen: Project) -> Sending:
-        """Return what is asked before an offer is frozen."""
+        """Return the content of the confirmation shown before an offer is frozen."""
         from wizard.flow.offer.remarks import by_reason
 
         sent, order = frozen.revisions[-1], self._session.order
@@ -170,7 +170,7 @@ class Exports(QObject):
         return Sending(title, lines, self._folder or (None if path is None else path.parent), happens)
 
     def _project_file(self, folder: Path) -> Path:
-        """Return the file of the project; one that has none gets a new one beside the files of the offer."""
+        """Return the project's path, or an unused one in ``folder`` if the project has none."""
         if self._session.path is not None:
             return self._session.path
         project = self._session.project
@@ -179,7 +179,7 @@ class Exports(QObject):
         return next(folder / name for name in names if not (folder / name).exists())
 
     def save_answers(self) -> None:
-        """Save the answers for the partner; beside an offer they get a file of their own, without its prices."""
+        """Save the answers for the partner; if the project has offer data, to a separate file without prices."""
         from wizard.flow.offer.customer_view import answers_alone
 
         session = self._session
@@ -192,14 +192,14 @@ class Exports(QObject):
             self.answers_saved.emit(path)
 
     def save_without_names(self) -> None:
-        """Save a copy with pseudonyms instead of names; the key to them lies beside it and stays with the customer."""
+        """Save a pseudonymised copy and, next to it, a key file that stays with the customer."""
         from wizard.flow.project.pseudonyms import pseudonymous
 
         copy, key = pseudonymous(self._session.project)
 
         def write(path: Path) -> None:
             self._session.services.write_project(copy, path, None)
-            set_aside(_key_of(path))  # the key to a copy that went out before
+            set_aside(_key_of(path))  # keep the key of an earlier copy
             write_key(key, _key_of(path))
 
         path = self._save_copy(tr("without names"), write)
@@ -208,7 +208,7 @@ class Exports(QObject):
             self.copy_saved.emit(tr("Share {copy} and keep {key}: it maps the pseudonyms to the real names.", **names))
 
     def _save_copy(self, name: str, write: Callable[[Path], object]) -> Path | None:
-        """Ask for a file beside that of the project, and write it; None where it was not written."""
+        """Ask for a path other than the project's and write there; return None if nothing was written."""
         session = self._session
         path = self._dialogs.save_project(self._window, plain_name(name, _STEM))
         if path is None:
@@ -238,11 +238,11 @@ class Exports(QObject):
         return None
 
     def cancel(self) -> None:
-        """Stop before the next page, sheet or sizing."""
+        """Cancel the export before the next page, sheet or sizing."""
         self._files.stop_writing()
 
     def pick(self, what: Picked) -> None:
-        """Ask for a file that the order needs."""
+        """Ask for the certificate, template or column file that the export needs."""
         title, endings = _KINDS[what]
         path = self._dialogs.file(self._window, shown(title), endings)
         if path is not None:
@@ -278,7 +278,7 @@ class Exports(QObject):
         if order is None:
             return
         services, project = self._session.services, self._session.project
-        # A report is for the person at the window, an offer for the customer.
+        # A report is in the user's language, an offer in the customer's.
         language = i18n.current() if fixed is REPORT else services.language(project.customer.language)
 
         def write(offer: Offer, progress: Progress) -> Written:
@@ -289,7 +289,7 @@ class Exports(QObject):
     def _write(
         self, view: View, order: Order, write: Callable[[Offer, Progress], T], then: Callable[[T], None]
     ) -> None:
-        """Make the offer with all that belongs to it, and hand it to ``write``, beside the window."""
+        """Build the complete offer and pass it to ``write``, on the worker thread."""
         session = self._session
         services, project, today = session.services, session.project, session.services.today()
         known = session.assessment if session.assessed_project is project else None
@@ -338,18 +338,18 @@ class Exports(QObject):
         session.mark_saved(path, project_version(frozen))
         session.services.recent.remember(path)
         if now != with_number(base, frozen.revisions[-1].number):
-            # Something was typed while the files were written: it belongs to the next revision.
+            # The project was edited while the files were written: those edits belong to the next revision.
             number = changed(now.offer, number=frozen.offer.number)
             later = now.model_copy(update={"offer": number, "revisions": frozen.revisions})
             session.change(later, Text("Changes made while the files were being written"))
         self._done(paths)
 
     def _on_replaced(self) -> None:
-        # The next offer is not proposed to go to the customer before.
+        # Do not propose the previous customer's folder for the next offer.
         self._folder = None
 
     def _on_changed(self) -> None:
-        # Nobody shall send files that say something else than the window.
+        # Stop offering files that no longer match the project on screen.
         if self.written is not None:
             self._forget()
 
@@ -359,5 +359,5 @@ class Exports(QObject):
 
 
 def _key_of(path: Path) -> Path:
-    """Return where the key to the pseudonyms of a file lies."""
+    """Return the path of the key file for a pseudonymised copy."""
     return path.with_name(f"{path.stem}-{tr('names')}.json")

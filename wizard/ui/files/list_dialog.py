@@ -1,4 +1,4 @@
-"""One look at a list before its machines come in: what its columns mean, and what has to be answered first."""
+"""Review dialog for a VM list before import: its column mapping and open questions."""
 
 from __future__ import annotations
 
@@ -20,13 +20,14 @@ from wizard.ui.widgets.inventory.read_columns import MACHINES, ReadTables
 
 _LEAST: Final = 720
 _IN_A_ROW: Final = 3
-"""So many answers stand beside their question; more of them below it."""
+"""Up to this many answers fit next to their question; more go below it."""
 
 
 class ListDialog(QDialog):
-    """Asks what a list leaves open, and what becomes of the guests that are there. It waits without holding the window.
+    """Asks a list's open questions, and whether to add to or replace the existing guests.
 
-    ``said`` carries all that was said about the columns: whoever hears it reads the list anew and shows what comes.
+    It does not block the event loop. ``answers_changed`` carries all answers about the columns; the receiver re-reads
+    the list and shows the result.
     """
 
     said = Signal(object)
@@ -36,7 +37,7 @@ class ListDialog(QDialog):
         dress(self)
         self.found, self._there, self._again = found, there, again
         self.replaces: bool | None = None if there else False
-        """Whether the machines take the place of those that are there; None until somebody says it."""
+        """Whether the list replaces the existing guests; None until the user has chosen."""
         self._reading = self._pressed = False
         self._with_columns = again or not found.is_certain
         self.setObjectName("list-dialog")
@@ -80,10 +81,10 @@ class ListDialog(QDialog):
         row.addLayout(buttons)
         return row
 
-    # --- what is shown -----------------------------------------------------------------------------------------------
+    # --- display ----------------------------------------------------------------------------------------------------
 
     def show_found(self, found: MachineList) -> None:
-        """Show how the list reads now; the keyboard stays where it was, or goes on to the next question."""
+        """Show the re-read list; the focus stays in place or moves to the next open question."""
         at = cast("QWidget | None", self.focusWidget())
         name = at.objectName() if at is not None else ""
         self.found, self._reading = found, False
@@ -94,13 +95,13 @@ class ListDialog(QDialog):
         self._show_questions()
         self._show_totals()
         if not name.startswith("meaning-"):
-            # At first no answer has the keyboard: it would look as if it were chosen.
+            # Initially no answer has the focus, which would make it look selected.
             ((self._first if name else None) or self.take_button).setFocus(Qt.FocusReason.OtherFocusReason)
         if self._pressed:
             self._on_take()
 
     def refuse(self, words: str) -> None:
-        """Say that the list cannot be read as somebody said, and show it as it was."""
+        """Report that the list cannot be read with the new answers, and restore the previous state."""
         self._pressed = False
         self.show_found(self.found)
         self._proof.setText(words)
@@ -161,7 +162,7 @@ class ListDialog(QDialog):
             column.addWidget(label(value, "price"))
             column.addWidget(label(words, "small"))
             self._totals.addLayout(column)
-        # What is still open may be the very column that is added up.
+        # Skip the sum check while questions are open: they may concern the summed column.
         tables = () if self.found.inventory is None else self.found.tables
         compared = [(table, one) for table in tables for one in table.sums]
         wrong = [_difference(table, one) for table, one in compared if not one.fits]
@@ -194,7 +195,7 @@ class ListDialog(QDialog):
         if (disks := totals.provisioned_bytes or totals.used_bytes) is not None:
             yield language.size(disks), tr("disks")
 
-    # --- what is said ------------------------------------------------------------------------------------------------
+    # --- user input -------------------------------------------------------------------------------------------------
 
     def _on_meant(self, heading: str, name: str, unit: str) -> None:
         self._read_anew(self.found.meaning(heading, name, unit))
@@ -216,7 +217,7 @@ class ListDialog(QDialog):
         (self._first or self.take_button).setFocus(Qt.FocusReason.OtherFocusReason)
 
     def _on_take(self) -> None:
-        """Take the machines, or go to the question that is still open."""
+        """Accept the dialog, or focus the first open question."""
         self._pressed = self._reading
         if self._reading:
             return
@@ -227,7 +228,7 @@ class ListDialog(QDialog):
 
 
 def _difference(table: Understood, one: SumCompared) -> str:
-    """Return by how much a row of sums differs from its rows."""
+    """Describe the mismatch between a sum row and the total of its rows."""
     language = i18n.current()
     field = next((column.field for column in table.columns if column.heading == one.heading), "")
     write = language.number if field == "vcpus" else language.size

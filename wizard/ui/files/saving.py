@@ -1,4 +1,4 @@
-"""The project on its way into its file. What lies there is looked at first: no version is ever in no file."""
+"""Save the project. The target file is checked first, so that no version is ever lost."""
 
 from __future__ import annotations
 
@@ -25,11 +25,11 @@ if TYPE_CHECKING:
     from wizard.ui.state.session import Session
 
 _SETTLED_MS = 300
-"""Whoever replaces a file may remove it first."""
+"""Delay before checking a changed file: other programs may delete it before replacing it."""
 
 
 class Saving(QObject):
-    """Saves the project of the window, and notices what others do to its file."""
+    """Saves the window's project and watches its file for external changes."""
 
     notice = Signal(str)
 
@@ -37,7 +37,7 @@ class Saving(QObject):
         super().__init__(window)
         self._session, self._dialogs, self._window = session, dialogs, window
         self.taken: Path | None = None
-        """The file that is to be opened, because its version was chosen."""
+        """The file to open next, because the user chose its version in a conflict."""
         self._seen: tuple[Path, str, str] | None = None
         self._watcher = QFileSystemWatcher(self)
         self._settled = QTimer(self, singleShot=True, interval=_SETTLED_MS)
@@ -47,15 +47,15 @@ class Saving(QObject):
         session.state_changed.connect(self._watch)
 
     def save(self) -> bool:
-        """Save to the file that is known, or ask for one; whether it was saved."""
+        """Save to the project's file, or ask for one; return whether it was saved."""
         path, self.taken = self._session.path, None
         if path is None:
             return self.save_as()
-        # Into a folder that is gone nothing can be saved: the reason was said, another place is asked for.
+        # If the folder no longer exists, the error has been shown; ask for another location.
         return self._write(path, self._session.version) or (not path.parent.is_dir() and self.save_as())
 
     def save_as(self) -> bool:
-        """Ask for a file and save there; whether it was saved."""
+        """Ask for a path and save there; return whether the project was saved."""
         session, self.taken = self._session, None
         words = " ".join(part for part in (session.project.customer.name, session.project.title) if part)
         proposal = "".join(letter if letter.isalnum() else "-" for letter in words or tr("project"))[:60].strip("-")
@@ -66,14 +66,14 @@ class Saving(QObject):
         return self._write(path, session.version if path == session.path else "")
 
     def settle(self) -> bool:
-        """Ask which version counts where somebody else has changed the file; whether that is settled."""
+        """Ask which version to keep if the file was changed externally; return whether no conflict remains."""
         path, known, self.taken = self._session.path, self._session.version, None
         if path is None or known is None or version_of(path) in ("", known):
             return True
         return self._choose(path)
 
     def look(self) -> None:
-        """Notice that the file of the project is gone, or that somebody else has changed it."""
+        """Notify the user if the project's file was deleted or changed externally."""
         session, path = self._session, self._session.path
         if path is None or not session.version:
             return
@@ -121,7 +121,7 @@ class Saving(QObject):
         return True
 
     def _choose(self, path: Path) -> bool:
-        """Ask which version the file shall hold; the other one gets a file beside it."""
+        """Ask which version the file should hold, and save the other one next to it."""
         there = version_of(path)
         match self._dialogs.versions(self._window, self._other(path), known=path == self._session.path):
             case Counts.MINE:
@@ -129,7 +129,7 @@ class Saving(QObject):
                 if kept.fault is not None:
                     self._dialogs.faults(self._window, path.name, fault_lines(kept.fault, i18n.current(), path.name))
                     return False
-                # What was saved while the question stood there was not seen: it is asked about again.
+                # A version saved while the dialog was open raises a new conflict.
                 return self._write(path, there) and self._tell(kept.value)
             case Counts.BOTH:
                 return self._write_beside(path)

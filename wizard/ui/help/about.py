@@ -1,4 +1,4 @@
-"""What runs here: the versions of the program and of what it stands on, and how old its prices are."""
+"""Content of the About box: versions of the program and its dependencies, and the age of its prices."""
 
 from __future__ import annotations
 
@@ -15,11 +15,11 @@ from wizard.ui.text import i18n
 from wizard.ui.text.i18n import tr
 
 _SHOWN = 8
-"""So many signs of a digest tell two rulebooks apart."""
+"""Number of hex digits shown; enough to distinguish two rulebooks."""
 
 
 def about(services: Services) -> Iterator[str]:
-    """Yield one line for each; a catalogue that cannot be read is named with its fault."""
+    """Yield the lines of the About box, including the error if the catalogue cannot be read."""
     yield tr("Version {version}", version=__version__)
     yield f"Python {platform.python_version()} · Qt {qVersion()}"
     written = (folder(Assets.RESOURCES) / "rulebook.toml").read_bytes().replace(b"\r\n", b"\n")

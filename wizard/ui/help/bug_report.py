@@ -1,4 +1,4 @@
-"""The report of a bug: what happened, what was kept, and a text to copy."""
+"""The bug report dialog and its copyable text."""
 
 from __future__ import annotations
 
@@ -12,12 +12,12 @@ from wizard.ui.theme import dress
 
 
 def report_text(details: str) -> str:
-    """Return the report: versions first, then the details. It names no customer and no file of the project."""
+    """Return the report: versions, then details. It contains no customer or project file names."""
     return f"{versions()}\n\n{details}"
 
 
 class ReportDialog(QDialog):
-    """Shows a report and copies it."""
+    """Shows a bug report with a button to copy it."""
 
     def __init__(self, details: str, parent: QWidget | None = None) -> None:
         super().__init__(parent)

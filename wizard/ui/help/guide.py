@@ -1,4 +1,4 @@
-"""The user guide in a window of its own: F1 leads to the page of what is shown."""
+"""The user guide window. F1 opens it at the page for the current view."""
 
 from __future__ import annotations
 
@@ -45,11 +45,11 @@ PAGES: Final = {
     "keys": Text("Keyboard"),
     "glossary": Text("Glossary"),
 }
-"""The pages of the guide; the last two are made from the program itself."""
+"""Page titles by key; the last two pages are generated."""
 
 
 class Guide(QDialog):
-    """Pages at the left, words and pictures at the right. It stays open beside the window."""
+    """Non-modal guide window: page list on the left, content on the right."""
 
     def __init__(self, actions: Actions, parent: QWidget) -> None:
         super().__init__(parent)
@@ -66,7 +66,7 @@ class Guide(QDialog):
         self.text.document().setDocumentMargin(18)
         close = button(tr("Close"), name="close-guide")
         close.clicked.connect(self.close)
-        # Enter in the line of the search is no answer to the dialog.
+        # Enter in the search field must not close the dialog.
         close.setAutoDefault(False)
         left = QVBoxLayout()
         left.addWidget(self._search_line())
@@ -104,7 +104,7 @@ class Guide(QDialog):
         return self.list
 
     def open_at(self, page: str, heading: str = "") -> None:
-        """Show a page, from one of its headings on."""
+        """Open a page, optionally scrolled to a heading."""
         self.search.clear()
         self._choose(page)
         self._show_page(page, heading)
@@ -112,7 +112,7 @@ class Guide(QDialog):
         self.raise_()
         self.activateWindow()
 
-    # --- the list: pages, or what was found -------------------------------------------------------------------------
+    # --- page list and search results -------------------------------------------------------------------------------
 
     def _titles(self) -> list[Place]:
         return [Place(page, shown(title), "") for page, title in PAGES.items()]
@@ -152,12 +152,12 @@ class Guide(QDialog):
                 self._choose(self._page)
 
     def _on_return(self) -> None:
-        """Go to the first place that was found."""
+        """Go to the first search result."""
         if self.search.text().strip() and self._into_list():
             self.text.setFocus(Qt.FocusReason.OtherFocusReason)
 
     def _into_list(self) -> bool:
-        """Go to the chosen row, else to the first one; tell whether there is any."""
+        """Focus the selected row, or else the first; return whether the list has any."""
         if self.list.item(0).flags() == Qt.ItemFlag.NoItemFlags:
             return False
         if self.list.currentRow() < 0:
@@ -189,7 +189,7 @@ class Guide(QDialog):
         self._go_to(heading)
 
     def _go_to(self, heading: str) -> None:
-        """Put a heading at the top of what is seen."""
+        """Scroll a heading to the top of the view."""
         block = self.text.document().begin()
         while block.isValid():
             if block.blockFormat().headingLevel() and anchor(block.text()) == heading:
@@ -200,9 +200,9 @@ class Guide(QDialog):
             block = block.next()
 
     def _space(self, *, terms: bool) -> None:
-        """Set paragraphs apart: Markdown is read without distances. A term stays close to what it means.
+        """Add paragraph spacing, which Markdown import omits. A glossary term stays close to its definition.
 
-        In one edit: each would lay everything out anew.
+        Uses one edit block, because every separate edit would trigger a full layout.
         """
         cursor = QTextCursor(self.text.document())
         cursor.beginEditBlock()
@@ -232,7 +232,7 @@ class Guide(QDialog):
 
 
 def _heading(level: int) -> QTextCharFormat:
-    """Return how a heading looks: as those of the window, where Markdown has them larger."""
+    """Return the heading format used in the main window; Markdown's default is larger."""
     form = QTextCharFormat()
     form.setProperty(QTextFormat.Property.FontPixelSize, TITLE_PIXELS if level == 1 else HEADING_PIXELS)
     form.setFontWeight(QFont.Weight.DemiBold)

@@ -1,4 +1,4 @@
-"""What the log and the report of a bug begin with."""
+"""The version line that starts the log and every bug report."""
 
 import platform
 import sys
@@ -9,5 +9,5 @@ from wizard import __version__
 
 
 def versions() -> str:
-    """Return what runs here, in one line."""
+    """Return the versions of Rackwright, Python and Qt and the platform, in one line."""
     return f"Rackwright {__version__} · Python {platform.python_version()} · Qt {qVersion()} · {sys.platform}"

@@ -1,4 +1,4 @@
-"""Tables on the clipboard: their cells as text."""
+"""Parsing and formatting of tables as clipboard text."""
 
 from __future__ import annotations
 
@@ -9,11 +9,11 @@ from typing import Final
 from wizard.importers.files.csvtext import aligned
 
 _CELL: Final = re.compile(r'"((?:[^"]|"")*)"(?=[\t\n]|$)|([^\t\n]*)')
-"""A cell between tabs. One with a tab or a line end in it stands in quotation marks; others may hold some."""
+"""One tab-separated cell, quoted if it has a tab or line break. Unquoted cells may contain quotes."""
 
 
 def cells_of(text: str) -> list[tuple[str, ...]]:
-    """Return the cells of a text that a spreadsheet put on the clipboard; empty lines are left out.
+    """Split clipboard text from a spreadsheet into rows of cells, skipping empty lines.
 
     Examples
     --------
@@ -23,7 +23,7 @@ def cells_of(text: str) -> list[tuple[str, ...]]:
     text = text.replace("\r\n", "\n").replace("\r", "\n")
     between = {line.count(";") for line in text.strip().split("\n")}
     if "\t" not in text and len(between) == 1 < text.strip().count("\n") + 1 and between != {0}:
-        # The text of a CSV file, as Excel writes it in German.
+        # Semicolon-separated CSV, as written by German Excel.
         text = text.replace(";", "\t")
     if "\t" not in text and (records := aligned(text)):
         lines = [[str(cell) for cell in record] for record in records]
@@ -34,7 +34,7 @@ def cells_of(text: str) -> list[tuple[str, ...]]:
         at = 0
         while at <= len(text):
             found = _CELL.match(text, at)
-            assert found is not None  # an empty cell is one, too
+            assert found is not None  # the pattern also matches an empty cell
             lines[-1].append(found[2] if found[1] is None else found[1].replace('""', '"'))
             at = found.end() + 1
             if text[found.end() : at] == "\n":
@@ -43,7 +43,7 @@ def cells_of(text: str) -> list[tuple[str, ...]]:
 
 
 def text_of(lines: Iterable[Sequence[str]]) -> str:
-    """Return cells as a spreadsheet takes them, and :func:`cells_of` reads them again."""
+    """Format rows as tab-separated text for spreadsheets; the inverse of :func:`parse_clipboard_table`."""
     return "\n".join("\t".join(map(_quoted, cells)) for cells in lines)
 
 

@@ -1,4 +1,4 @@
-"""The columns of an editable table: how each cell is read, written and shown."""
+"""Column definitions of editable tables."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ Option = tuple[Any, str]
 
 @dataclass(frozen=True)
 class Column:
-    """One column: how its cells are read, written and shown."""
+    """Defines how a column's cells are parsed, formatted and stored."""
 
     key: str
     title: Text
@@ -29,17 +29,17 @@ class Column:
     wanted: Callable[[Project], bool] | None = None
 
     field: str = ""
-    """The field of the row, where it is not called like the column."""
+    """Name of the row's field, if it differs from the column key."""
     known: tuple[str, ...] = ()
-    """What else heads such a column in tables from elsewhere (:mod:`wizard.importers.columns.headings`)."""
+    """Other headings for this column in external tables (:mod:`wizard.importers.columns.headings`)."""
 
     @property
     def fields(self) -> tuple[str, ...]:
-        """The fields of a row that the column edits."""
+        """The row fields that the column edits."""
         return (self.field or self.key,)
 
     def text(self, value: Any, project: Project, language: Language) -> str:
-        """Return what a cell with a value shows."""
+        """Format a value for display in a cell."""
         if self.options is not None:
             return next((words for option, words in self.options(project) if option == value), "–")
         if value is None:
@@ -47,7 +47,7 @@ class Column:
         return self.brief(value, language) if self.brief else self.entry.write(value, language)
 
     def exact(self, value: Any, project: Project, language: Language) -> str:
-        """Return what a cell with a value says to another program, and to this one when it is pasted again."""
+        """Format a value at full precision, for other applications and for pasting back."""
         return self.text(value, project, language) if self.options is not None else self.entry.write(value, language)
 
     def value(self, row: Any) -> Any:

@@ -1,6 +1,6 @@
-"""Records that were worked out, in a table whose cells change the project: each change is a step of undo.
+"""Table model of computed records whose cells edit the project; each edit is one undo step.
 
-What cannot be taken stays in its cell as a draft of the session, with its reason, until it is mended or given up.
+Rejected input stays in its cell as a session draft, with the reason, until it is corrected or discarded.
 """
 
 from __future__ import annotations
@@ -27,55 +27,55 @@ _Record = TypeVar("_Record")
 
 
 class EditedModel(GridModel[_Record, Column]):
-    """Records in rows. A subclass says what names a record, how it is written, and what a change of it makes."""
+    """One record per row. Subclasses define a record's key, its formatting and the effect of an edit."""
 
     def __init__(self, session: Session, path: str, columns: Sequence[Column], parent: QObject | None = None) -> None:
         super().__init__(columns, parent)
         self.session, self.path = session, path
         self._drafts: dict[str, Draft] = {}
 
-    # --- what a subclass says ---------------------------------------------------------------------------------------
+    # --- subclass hooks -----------------------------------------------------------------------------------------------
 
     def key(self, record: _Record) -> str:
-        """Return what names a record, wherever it stands."""
+        """Return a key that identifies the record regardless of its row."""
         raise NotImplementedError
 
     def name(self, record: _Record, column: Column) -> Text:
-        """Return what undo calls a change."""
+        """Return the name of an edit in the undo history."""
         raise NotImplementedError
 
     def changed(self, record: _Record, column: Column, value: Any) -> Project:
-        """Return the project with a record changed; None takes the change back. Raises one of REFUSALS."""
+        """Return the project with the edit applied; None reverts it. Raise an input error if it is rejected."""
         raise NotImplementedError
 
     def editable(self, record: _Record, column: Column) -> bool:
-        """Whether a cell can be edited."""
+        """Return whether a cell can be edited."""
         raise NotImplementedError
 
     def write(self, record: _Record, column: Column) -> str:
-        """Return what a cell shows."""
+        """Return the text displayed in a cell."""
         raise NotImplementedError
 
     def typed(self, record: _Record, column: Column) -> str:
-        """Return what an editor starts from."""
+        """Return the initial text of the cell's editor."""
         return column.entry.write(column.value(record), i18n.current())
 
     def raw(self, record: _Record, column: Column) -> Any:
-        """Return which of the choices of a column a record has."""
+        """Return the record's value in a column that has options."""
         return column.value(record)
 
     def hint(self, record: _Record, column: Column) -> str:
-        """Return what is said about a cell."""
+        """Return the cell's tooltip."""
         return self.write(record, column)
 
     def ink(self, record: _Record, column: Column) -> str | None:
-        """Return the role of the colour of a cell's words, or None for the usual one."""
+        """Return the theme colour role of the cell's text, or None for the default."""
         return None
 
     # --- records ----------------------------------------------------------------------------------------------------
 
     def show(self, records: Sequence[_Record]) -> None:
-        """Show other records. What stays keeps its height, and an open editor in it."""
+        """Replace the records; rows that remain keep their height and any open editor."""
         before, after = self._records, tuple(records)
         drafts = {key: one for key, one in self.session.drafts.items() if key.startswith(f"{self.path}.")}
         self._take(after, map(self.key, before), map(self.key, after))
@@ -84,13 +84,13 @@ class EditedModel(GridModel[_Record, Column]):
         self._drafts = drafts
 
     def draft_key(self, record: _Record, column: Column) -> str:
-        """Return under what the session keeps a text of a cell that could not be taken."""
+        """Return the key under which the session stores a cell's rejected input."""
         return f"{self.path}.{self.key(record)}.{column.key}"
 
-    # --- what Qt asks -----------------------------------------------------------------------------------------------
+    # --- Qt model interface -------------------------------------------------------------------------------------------
 
     def flags(self, index: Index) -> Qt.ItemFlag:
-        """Some cells can be edited."""
+        """Return the item flags, marking editable cells."""
         base = super().flags(index)
         record = self.record(index.row()) if index.isValid() else None
         if record is None or not self.editable(record, self.columns[index.column()]):
@@ -98,7 +98,7 @@ class EditedModel(GridModel[_Record, Column]):
         return base | Qt.ItemFlag.ItemIsEditable
 
     def data(self, index: Index, role: int = Qt.ItemDataRole.DisplayRole) -> Any:
-        """Return what a cell shows, what its editor starts from, and what is wrong with it."""
+        """Return a cell's display text, edit text, tooltip or validation error."""
         record = self.record(index.row()) if index.isValid() else None
         if record is None:
             return None
@@ -122,7 +122,7 @@ class EditedModel(GridModel[_Record, Column]):
         return record if role == RECORD_ROLE else None
 
     def setData(self, index: Index, value: Any, role: int = Qt.ItemDataRole.EditRole) -> bool:
-        """Change a record; nothing typed takes the change back, and the old words give a refused text up."""
+        """Apply an edit. Empty input reverts the change, and re-entering the old value discards the draft."""
         record = self.record(index.row()) if index.isValid() else None
         if record is None or role != Qt.ItemDataRole.EditRole:
             return False
@@ -144,7 +144,7 @@ class EditedModel(GridModel[_Record, Column]):
 
 
 def exact(value: Any) -> Any:
-    """Return a number as the commercial model takes it: exact, or refused by the model itself."""
+    """Convert a Fraction to the Decimal that the offer model expects; the model rejects inexact values."""
     if not isinstance(value, Fraction):
         return value
     return Decimal(value.numerator) / Decimal(value.denominator)

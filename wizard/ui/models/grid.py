@@ -1,4 +1,4 @@
-"""Records in rows under titled columns: what every table of the window answers in the same way."""
+"""Base table model for records in rows under titled columns, shared by all tables."""
 
 from __future__ import annotations
 
@@ -19,19 +19,19 @@ RECORD_ROLE = Qt.ItemDataRole.UserRole + 1
 _LEFT: Final = Qt.AlignmentFlag.AlignLeft | Qt.AlignmentFlag.AlignVCenter
 _RIGHT: Final = Qt.AlignmentFlag.AlignRight | Qt.AlignmentFlag.AlignVCenter
 _MOST_RUNS: Final = 40
-"""Where more runs of rows come and go at once, as with other words of a search, all rows are new to the view."""
+"""If more row ranges than this are inserted or removed at once, as after a new search, the model is reset."""
 
 
 class Titled(Protocol):
-    """A column, as far as its head is concerned."""
+    """The column properties needed to display a header."""
 
     @property
     def title(self) -> Text:
-        """What stands in the head."""
+        """The header text."""
 
     @property
     def numeric(self) -> bool:
-        """Whether its cells are figures, which stand at the right."""
+        """Whether the cells are numbers, which are right-aligned."""
 
 
 _Record = TypeVar("_Record")
@@ -39,7 +39,7 @@ _Column = TypeVar("_Column", bound=Titled)
 
 
 class GridModel(QAbstractTableModel, Generic[_Record, _Column]):
-    """A subclass says what a cell shows."""
+    """Holds the records and columns; subclasses provide the cell data."""
 
     def __init__(self, columns: Sequence[_Column], parent: QObject | None = None) -> None:
         super().__init__(parent)
@@ -68,12 +68,12 @@ class GridModel(QAbstractTableModel, Generic[_Record, _Column]):
             return _RIGHT if self.columns[section].numeric else _LEFT
         return None
 
-    # --- other records ----------------------------------------------------------------------------------------------
+    # --- replacing records --------------------------------------------------------------------------------------------
 
     def _take(self, records: Sequence[_Record], old: Iterable[Hashable], new: Iterable[Hashable]) -> None:
-        """Take other records, known by names that ``old`` and ``new`` give them.
+        """Replace the records, matching old and new rows by ``old_keys`` and ``new_keys``.
 
-        What stays keeps its row in the view, wherever it stands then: the focus, and an editor in it, go with it.
+        A record that remains keeps its row in the view even if it moves, so the focus and any open editor follow it.
         """
         before, after = _numbered(old), _numbered(new)
         if before != after:
@@ -98,7 +98,7 @@ class GridModel(QAbstractTableModel, Generic[_Record, _Column]):
         self._records = tuple(records)
 
     def _arrange(self, before: list[Hashable], after: list[Hashable]) -> None:
-        """Put the same rows into another order."""
+        """Reorder the existing rows from the key order ``before`` to ``after``."""
         if before == after:
             return
         self.layoutAboutToBeChanged.emit()
@@ -112,7 +112,7 @@ class GridModel(QAbstractTableModel, Generic[_Record, _Column]):
 
 
 def _numbered(keys: Iterable[Hashable]) -> list[Hashable]:
-    """Return names that occur once each: a repeated row has the name of the first."""
+    """Make keys unique by numbering repeats, because a duplicated row has the same key as its original."""
     named, seen = list(keys), Counter[Hashable]()
     if len(set(named)) == len(named):
         return named
@@ -124,7 +124,7 @@ def _numbered(keys: Iterable[Hashable]) -> list[Hashable]:
 
 
 def _runs(numbers: Iterable[int]) -> list[tuple[int, int]]:
-    """Return rising numbers as first and last of those that follow each other."""
+    """Group ascending numbers into (first, last) ranges of consecutive values."""
     runs: list[tuple[int, int]] = []
     for number in numbers:
         if runs and runs[-1][1] == number - 1:
@@ -135,7 +135,7 @@ def _runs(numbers: Iterable[int]) -> list[tuple[int, int]]:
 
 
 def of_draft(draft: Draft, role: int) -> Any:
-    """Return what a cell says of a text that could not be taken; None where it has nothing to do with it."""
+    """Return the data for ``role`` of a cell with rejected input, or None if the draft does not affect it."""
     match role:
         case Qt.ItemDataRole.DisplayRole | Qt.ItemDataRole.EditRole:
             return draft.text

@@ -1,4 +1,4 @@
-"""The headings of an offer as an editable table: own words, discount, and how their prices are made."""
+"""Editable table model of an offer's sections: custom title, discount and pricing method."""
 
 from __future__ import annotations
 
@@ -47,52 +47,52 @@ def _columns(view: View) -> tuple[Column, ...]:
 
 
 class HeadingsModel(EditedModel[BillGroup]):
-    """One row for each heading that the offer has. The internal view is about how prices are made."""
+    """One row per section of the offer. The internal view shows the markup and margin."""
 
     def __init__(self, session: Session, view: View, parent: QObject | None = None) -> None:
         super().__init__(session, f"offer.heading-{view}", _columns(view), parent)
         self._voice = Voice(i18n.current(), "EUR")
 
     def speak(self, voice: Voice) -> None:
-        """Write sums in another way."""
+        """Set the formatter used for amounts and section names."""
         self._voice = voice
 
     def key(self, record: BillGroup) -> str:
-        """Return the heading."""
+        """Return the section's key."""
         return record.key
 
     def name(self, record: BillGroup, column: Column) -> Text:
-        """Return the column and the heading."""
+        """Return the column title and the section name."""
         heading = BILL_GROUPS.get(record.key) or Text("{name}", name=record.key)
         return Text("{column}, {heading}", column=column.title, heading=heading)
 
     def changed(self, record: BillGroup, column: Column, value: Any) -> Project:
-        """Change what holds for a heading; one way to make a price takes the place of the other."""
+        """Change a section's terms; setting the markup clears the margin and vice versa."""
         changes = {column.key: value}
         if column.key in _OTHER_WAY and value is not None:
             changes[_OTHER_WAY[column.key]] = None
         return change_group(self.session.project, _group(record), **changes)
 
     def editable(self, record: BillGroup, column: Column) -> bool:
-        """What is said by hand can be edited."""
+        """Return whether the cell holds a user-specified term of an editable section."""
         return column.key not in _SHOWN and record.key in _GROUPS
 
     def typed(self, record: BillGroup, column: Column) -> str:
-        """Return what an editor starts from."""
+        """Return the initial text of the cell's editor."""
         if record.key not in _GROUPS or column.key in _SHOWN:
             return ""
         value = getattr(group_terms(self.session.project, _group(record)), column.key)
         return column.entry.write(value, i18n.current())
 
     def write(self, record: BillGroup, column: Column) -> str:
-        """Return what a cell shows."""
+        """Return the text displayed in a cell."""
         if column.key == "heading":
             return self._voice.name(BILL_GROUPS, record.key)
         if column.key == "net":
             sums = [record.once_net] if record.once_net or not record.per_year_net else []
             money = [self._voice.language.money(amount) for amount in sums]
             if record.per_year_net:
-                # The words stand below the figure: figures stand in one line with those above.
+                # Put "per year" on its own line so that the amounts stay aligned with those above.
                 money += [self._voice.language.money(record.per_year_net), self._voice.say(Text("per year"))]
             return "\n".join(money)
         return self.typed(record, column)

@@ -1,4 +1,4 @@
-"""The positions of an offer as an editable table; the sizing stays as it is."""
+"""Editable table model of an offer's items. Edits do not affect the sizing."""
 
 from __future__ import annotations
 
@@ -36,7 +36,7 @@ def _kinds(project: Project) -> list[Option]:
 
 
 def columns() -> tuple[Column, ...]:
-    """Return the columns; some are only shown."""
+    """Return the table's columns, some of which are read-only."""
     return (
         Column("position", Text("Item"), TextEntry(), 72),
         Column("text", Text("Description"), TextEntry(optional=True), 116),
@@ -49,47 +49,47 @@ def columns() -> tuple[Column, ...]:
 
 
 class PositionsModel(EditedModel[OfferLine]):
-    """Lines of an offer."""
+    """One row per offer line."""
 
     def __init__(self, session: Session, parent: QObject | None = None) -> None:
         super().__init__(session, "offer.position", columns(), parent)
         self._voice = Voice(i18n.current(), "EUR")
 
     def show_lines(self, lines: Sequence[OfferLine], voice: Voice) -> None:
-        """Show other lines."""
+        """Replace the displayed lines and the formatter."""
         self._voice = voice
         self.show(lines)
 
     def key(self, record: OfferLine) -> str:
-        """Return the key of a position: its number may change."""
+        """Return the item's key, which unlike its number is stable."""
         return record.key
 
     def name(self, record: OfferLine, column: Column) -> Text:
-        """Return the column and the number of the position."""
+        """Return the column title and the item number."""
         return Text("{column}, item {n}", column=column.title, n=record.position)
 
     def changed(self, record: OfferLine, column: Column, value: Any) -> Project:
-        """Change a position of the offer."""
+        """Apply an edit to an offer item."""
         return change_position(self.session.project, record, **{column.key: value})
 
     def editable(self, record: OfferLine, column: Column) -> bool:
-        """What a vendor may change can be edited, but for a position that is not offered any more."""
+        """Return whether the vendor may edit the cell; items no longer offered are read-only."""
         return not record.dropped and column.key in EDITED
 
     def typed(self, record: OfferLine, column: Column) -> str:
-        """Return what an editor starts from."""
+        """Return the initial text of the cell's editor."""
         return shown(record.text) if column.key == "text" else super().typed(record, column)
 
     def hint(self, record: OfferLine, column: Column) -> str:
-        """Say why a sized position is there."""
+        """Return the tooltip; for the description, this is the reason why the sizing included the item."""
         return shown(record.because) if column.key == "text" else self.write(record, column)
 
     def ink(self, record: OfferLine, column: Column) -> str | None:
-        """Write what the sum does not contain in a quieter colour; the last column says it in words."""
+        """Mute items that are excluded from the total; the last column also states this in text."""
         return None if record.counted else "quiet"
 
     def write(self, record: OfferLine, column: Column) -> str:
-        """Return what a cell shows."""
+        """Return the text displayed in a cell."""
         key, voice = column.key, self._voice
         match key:
             case "position":
@@ -104,7 +104,7 @@ class PositionsModel(EditedModel[OfferLine]):
             case "unit_net" | "net":
                 if record.on_request:
                     return tr("on request")
-                # The currency stands below, with the sums.
+                # The currency is shown below, with the totals.
                 known = record.priced or (record.kind == "subtotal" and key == "net")
                 return voice.language.money(getattr(record, key)) if known else ""
             case "discount_percent":
@@ -115,7 +115,7 @@ class PositionsModel(EditedModel[OfferLine]):
 
 
 def _base(line: OfferLine, voice: Voice) -> str:
-    """Say what an alternative stands for, and what it costs more."""
+    """Describe which item an alternative replaces, and the price difference."""
     if line.kind != "alternative" or line.base is None:
         return ""
     if line.difference_net is None:

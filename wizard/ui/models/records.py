@@ -1,4 +1,4 @@
-"""Records that are only read, as a table."""
+"""Table model of read-only records."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ _Record = TypeVar("_Record")
 
 @dataclass(frozen=True)
 class Field(Generic[_Record]):
-    """One column: its title and how a record is written in it."""
+    """A read-only column: its title and the function that formats a record's cell."""
 
     title: Text
     write: Callable[[_Record], str]
@@ -27,20 +27,20 @@ class Field(Generic[_Record]):
 
 
 class RecordsModel(GridModel[_Record, Field[_Record]]):
-    """Records in rows; a role gives the record behind a row."""
+    """One record per row; ``RECORD_ROLE`` returns the record itself."""
 
     def show(self, records: Sequence[_Record]) -> None:
-        """Show other records."""
+        """Replace the records and reset the model."""
         self.beginResetModel()
         self._records = tuple(records)
         self.endResetModel()
 
     def shown(self) -> tuple[_Record, ...]:
-        """Return the records that are shown."""
+        """Return the displayed records."""
         return self._records
 
     def data(self, index: Index, role: int = Qt.ItemDataRole.DisplayRole) -> Any:
-        """Return what a cell shows."""
+        """Return a cell's text, tooltip or record."""
         if not index.isValid():
             return None
         record = self._records[index.row()]

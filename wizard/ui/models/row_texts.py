@@ -1,4 +1,4 @@
-"""What rows show, as text: for the filter and the clipboard. Nothing of Qt, so that it is read beside the window."""
+"""Cached row text for the filter and the clipboard. It avoids Qt so that worker threads can use it."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ CellText = Callable[[BaseModel, Column], str]
 
 
 class RowTexts:
-    """The lines of rows, remembered. Among ten thousand rows most values stand more than once."""
+    """Caches the text of cells and rows; most values repeat in a table of ten thousand rows."""
 
     def __init__(self, columns: Sequence[Column]) -> None:
         self._columns = tuple(columns)
@@ -24,7 +24,7 @@ class RowTexts:
         self._text: CellText
 
     def reader(self, project: Project, language: Language) -> CellText:
-        """Return what says the text of a cell, with the choices of this moment."""
+        """Return a caching function that formats cells for the given project and language."""
         known: dict[tuple[str, Any], str] = {}
 
         def text(row: BaseModel, column: Column) -> str:
@@ -36,21 +36,21 @@ class RowTexts:
         return text
 
     def cell(self, row: BaseModel, column: Column, project: Project, language: Language) -> str:
-        """Return the text of one cell, read as the cells before it as long as project and language are the same."""
+        """Return a cell's text, reusing the cache while the project and language are unchanged."""
         if self._asked is None or self._asked[0] is not project or self._asked[1] is not language:
             self._asked, self._text = (project, language), self.reader(project, language)
         return self._text(row, column)
 
     def hidden(self, rows: Sequence[BaseModel], words: Sequence[str], text: CellText) -> list[bool]:
-        """Return for each row whether one of some words is in none of its cells."""
+        """Return one flag per row: true if any of ``words`` appears in none of its cells."""
         return [not all(word in self._line(row, text) for word in words) for row in rows]
 
     def forget(self) -> None:
-        """Forget the lines: their rows may be gone."""
+        """Clear the cached row texts, whose rows may have been deleted."""
         self._lines.clear()
 
     def _line(self, row: BaseModel, text: CellText) -> str:
-        # Rows are frozen: what one shows stays so. Keyed by the row itself, so that an edited one is read anew.
+        # Rows are immutable, so their text never changes. An edited row is a new object and misses the cache.
         entry = self._lines.get(id(row))
         if entry is None or entry[0] is not row:
             line = " ".join(text(row, column) for column in self._columns).casefold()

@@ -1,4 +1,4 @@
-"""Rows of the project as an editable table: each cell is typed and read like a field of a form."""
+"""Editable table model of project rows; each cell is parsed like a form field."""
 
 from __future__ import annotations
 
@@ -30,11 +30,11 @@ _EDITABLE = (
 )
 _SHOWN, _EDITED, _VALUE = Qt.ItemDataRole.DisplayRole, Qt.ItemDataRole.EditRole, Qt.ItemDataRole.UserRole
 _ANSWERED = (_SHOWN, _EDITED, _VALUE)
-"""What a cell has an answer to that holds no draft. Qt asks a dozen other things for each that it draws."""
+"""The roles that have data for a cell without a draft. Qt queries a dozen others for every cell it paints."""
 
 
 class RowsModel(GridModel[BaseModel, Column]):
-    """The rows at ``path``. Texts that cannot be read stay in their cells as drafts of the session."""
+    """The project rows at ``path``. Unparsable input stays in its cell as a session draft."""
 
     def __init__(self, session: Session, path: str, columns: Sequence[Column], parent: QObject | None = None) -> None:
         super().__init__(columns, parent)
@@ -44,11 +44,11 @@ class RowsModel(GridModel[BaseModel, Column]):
 
     @property
     def rows(self) -> tuple[BaseModel, ...]:
-        """The rows that are shown."""
+        """The displayed rows."""
         return self._records
 
     def refresh(self) -> None:
-        """Show the rows of the project as it is now; what is done in a row goes on wherever the row stands then."""
+        """Load the project's current rows; the focus and any open editor follow a row that moves."""
         before: tuple[BaseModel, ...] = self._records
         rows: tuple[BaseModel, ...] = answer(self.session.project, self.path)
         drafts = {key: draft for key, draft in self.session.drafts.items() if key.startswith(f"{self.path}.")}
@@ -62,14 +62,14 @@ class RowsModel(GridModel[BaseModel, Column]):
             self._take(rows, map(id, before), map(id, rows))
             renewed = []
         else:
-            # Rows are frozen: one that was edited is another one in the same place.
+            # Rows are immutable: an edited row is a new object at the same index.
             self._records = rows
         if drafts != self._drafts:
             self._drafts, renewed = drafts, list(range(len(rows)))
         if renewed:
             self.dataChanged.emit(self.index(renewed[0], 0), self.index(renewed[-1], len(self.columns) - 1))
 
-    # --- what Qt asks -----------------------------------------------------------------------------------------------
+    # --- Qt model interface -------------------------------------------------------------------------------------------
 
     def headerData(self, section: int, orientation: Qt.Orientation, role: int = Qt.ItemDataRole.DisplayRole) -> Any:
         """Return the title of a column, or the number of a row."""
@@ -81,7 +81,7 @@ class RowsModel(GridModel[BaseModel, Column]):
         return super().headerData(section, orientation, role)
 
     def data(self, index: Index, role: int = Qt.ItemDataRole.DisplayRole) -> Any:
-        """Return what a cell shows, what its editor starts from, and what is wrong with it."""
+        """Return a cell's display text, edit text, value or validation error."""
         drafts = self.session.drafts
         if not (drafts or role in _ANSWERED) or not index.isValid():
             return None
@@ -97,14 +97,14 @@ class RowsModel(GridModel[BaseModel, Column]):
         return self._value(row, column) if role == _VALUE else None
 
     def flags(self, index: Index) -> Qt.ItemFlag:
-        """Every cell can be edited."""
+        """Mark every cell as editable."""
         return _EDITABLE if index.isValid() else super().flags(index)
 
     def setData(self, index: Index, value: Any, role: int = Qt.ItemDataRole.EditRole) -> bool:
-        """Read what was typed or chosen; what cannot be read is kept as it is."""
+        """Parse and apply the input; keep invalid input as a draft."""
         if role != Qt.ItemDataRole.EditRole or not index.isValid():
             return False
-        # The project may be another one by now than the one that is shown: the row is found where it stands there.
+        # The project may have changed since the last refresh, so track the row with a persistent index.
         place = QPersistentModelIndex(index)
         self.refresh()
         if not place.isValid():
@@ -130,23 +130,23 @@ class RowsModel(GridModel[BaseModel, Column]):
         return f"{self.path}.{row}.{self.columns[column].key}"
 
     def replace(self, rows: Sequence[BaseModel], name: Text, key: str | None = None) -> None:
-        """Show and keep other rows; ``key`` joins consecutive changes to one step."""
+        """Replace the project's rows; consecutive changes with the same ``key`` merge into one undo step."""
         self.session.change(answered(self.session.project, self.path, tuple(rows)), name, key)
 
     def arrange(self, numbers: Sequence[int], name: Text) -> None:
-        """Keep the rows with these numbers, in their order; the drafts go with them."""
+        """Keep only the rows at ``row_indices``, in that order, and move their drafts with them."""
         self.move_drafts(numbers)
         self.replace([self._records[number] for number in numbers], name)
 
     def move_drafts(self, numbers: Sequence[int]) -> None:
-        """Let the drafts follow rows that are about to stand in this order; those of other rows go."""
+        """Move the drafts to match the upcoming row order ``row_indices``, dropping those of other rows."""
         if self.session.drafts:
             moved: dict[int, int | None] = dict.fromkeys(range(len(self._records)))
             moved.update({old: new for new, old in enumerate(numbers)})
             self.session.move_drafts(self.path, moved)
 
     def reader(self) -> Callable[[Column, str], Any]:
-        """Return what reads a pasted cell, with the choices of this moment; it raises InputFault where it cannot."""
+        """Return a parser for pasted cells that uses the current options and raises an input error on failure."""
         project, language = self.session.project, i18n.current()
         known: dict[str, dict[str, Any]] = {}
         for column in self.columns:

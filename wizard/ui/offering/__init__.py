@@ -1,1 +1,1 @@
-"""What the page of the offer is made of: one module for each of its tabs, and their cards."""
+"""Components of the offer page: one module per tab, and their cards."""

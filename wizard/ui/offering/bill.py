@@ -1,4 +1,4 @@
-"""The first tab of the offer: its positions and its sums."""
+"""The first tab of the offer: its items and totals."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ _APART: Final = 32
 
 
 def _sums(offer: Offer, voice: Voice) -> Iterator[Sum]:
-    """Yield what stands below the bill."""
+    """Yield the total lines shown below the bill."""
     for number, one in enumerate(offer.discounts):
         less = one.once_net + offer.years * one.per_year_net
         words = tr("Overall discount of {percent:number} %, full term", percent=one.percent)
@@ -64,17 +64,17 @@ def _group(group: BillGroup, voice: Voice) -> Sum:
 
 
 class BillTab(Tab):
-    """Positions, sums, and what the prices are worth."""
+    """The offer's items and totals, with notes on how reliable the prices are."""
 
     title = Text("Bill of materials")
 
     def cards(self) -> Iterator[QWidget]:
-        """Make the positions with their sums."""
+        """Yield the card with the items and totals."""
         card = Card(
             tr("Bill of materials"),
             tr("Edit text, quantity, price and discount directly in the table; the sizing does not change."),
         )
-        # Who changes a price during a call reads the sum where he is, and not below all positions.
+        # Repeat the total at the top, so that it is visible while prices are edited during a call.
         self.chief_name, self.chief = label("", "quiet"), label("", "figure")
         self.chief.setObjectName("offer-chief")
         for part in (self.chief_name, self.chief):
@@ -92,7 +92,7 @@ class BillTab(Tab):
         yield card
 
     def show_offer(self, shown: Shown) -> None:
-        """Show positions and sums."""
+        """Show the items and totals."""
         offer, voice = shown.offer, shown.voice
         self.bill.show_offer(offer, voice)
         self.chief_name.setText(_over(offer.years))

@@ -1,4 +1,4 @@
-"""What is said for a whole heading of the offer, folded away below what is said for all of it."""
+"""Terms for individual sections of the offer, in a collapsible table below the offer-wide terms."""
 
 from __future__ import annotations
 
@@ -13,17 +13,17 @@ from wizard.ui.widgets.tables.edited import EditedView, Refusals
 
 
 class ByHeading(Fold):
-    """The table of headings, and below it the texts in it that are no answers."""
+    """The table of sections, with its rejected input listed below."""
 
     def __init__(self, session: Session, words: str, view: View, *, name: str) -> None:
         super().__init__(words, name=name)
         self._model = HeadingsModel(session, view)
         self.table = EditedView(session, tr("Offer sections"), self._model, stretch=0)
         self.body.addWidget(self.table)
-        # They are seen while the table is folded away, too.
+        # Rejected input stays visible while the table is collapsed.
         self.column.addWidget(Refusals(session, self._model.path))
 
     def show_offer(self, shown: Shown) -> None:
-        """Show the headings of an offer."""
+        """Show the sections of an offer."""
         self._model.speak(shown.voice)
         self.table.show_records(tuple(group for group in shown.offer.groups if group.key != KEPT))

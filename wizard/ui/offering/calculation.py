@@ -1,4 +1,4 @@
-"""The vendor's side of the offer: how prices are made, what it costs, and what it earns. For the internal view only."""
+"""The vendor's side of the offer: pricing method, costs and margin. Shown in the internal view only."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ from wizard.ui.widgets.tables.sums import Sum, Sums
 
 
 def _instead(name: str, other: str) -> Place:
-    """Say one way to make prices, which takes the place of the other."""
+    """Return an accessor for the pricing field ``name`` that clears ``other`` when a value is set."""
 
     def put(project: Project, value: Decimal | None) -> Project:
         if value is not None:
@@ -49,12 +49,12 @@ def _sums(costing: Costing, voice: Voice) -> tuple[Sum, ...]:
 
 
 class CalculationTab(Tab):
-    """Markup or margin with its floor, and the cost of each position."""
+    """Markup or margin, the minimum margin, and the cost of each item."""
 
     title = Text("Costing")
 
     def cards(self) -> Iterator[QWidget]:
-        """Make how prices come about, and what they earn."""
+        """Yield the pricing card and the cost and margin card."""
         yield self._making_card()
         self.earning = self._earning_card()
         yield self.earning
@@ -118,7 +118,7 @@ class CalculationTab(Tab):
         )
 
     def show_offer(self, shown: Shown) -> None:
-        """Show what the offer earns."""
+        """Show the offer's costs and margin."""
         costing, self._voice = shown.offer.costing, shown.voice
         self.headings.show_offer(shown)
         self.earning.setVisible(costing is not None)

@@ -1,4 +1,4 @@
-"""Another currency than the catalogue's: three answers that only hold together."""
+"""Input for a currency other than the catalogue's: three values that are only valid together."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ _PARTS: Final[tuple[tuple[str, Text, Entry, int], ...]] = (
 
 
 class CurrencyField(Field):
-    """Code, rate and its day in one row. What is not complete stays as it was typed, with what is missing."""
+    """Currency code, exchange rate and rate date in one row. Incomplete input is kept, with an error message."""
 
     def __init__(self, session: Session) -> None:
         hint = Text(
@@ -58,7 +58,7 @@ class CurrencyField(Field):
         self._column.insertWidget(1, holder)
 
     def _codes(self, line: Line) -> QWidget:
-        """Return a list of the currencies near by; another one is typed."""
+        """Create a combo box of nearby countries' currencies; any other code can be typed."""
         own = self.session.services.currency()
         codes = {code: code for code in currencies(vat_countries()) if code != own}
         made = SearchCombo(line, (codes,))
@@ -66,7 +66,7 @@ class CurrencyField(Field):
         return made
 
     def refresh(self) -> None:
-        """Show the drafts, else the answer."""
+        """Show the drafts if there are any, otherwise the project's value."""
         drafts, value = self.session.drafts, self.value()
         message = ""
         for name, _, entry, _ in _PARTS:
@@ -100,7 +100,7 @@ class CurrencyField(Field):
         self.refresh()
 
     def _read(self, texts: dict[str, str]) -> tuple[dict[str, Any] | None, dict[str, str]]:
-        """Return the parts that were typed, nothing where one is missing, and what cannot be read."""
+        """Return the parsed values (None if incomplete) and the error messages by subfield."""
         values: dict[str, Any] = {}
         wrong: dict[str, str] = {}
         for name, _, entry, _ in _PARTS:

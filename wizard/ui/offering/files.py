@@ -1,4 +1,4 @@
-"""Which files are written of the offer, and how they look: whatever the command ``quote`` offers."""
+"""The export tab: file formats and document options, matching those of the ``quote`` command."""
 
 from __future__ import annotations
 
@@ -43,7 +43,7 @@ _KINDS: Final[dict[FileKind, Text]] = {
 
 
 class FilesTab(Tab):
-    """The files, sending, and what was sent."""
+    """Export options, freezing of the offer, and the revisions already sent."""
 
     title = Text("Files")
     export_requested = Signal()
@@ -56,7 +56,7 @@ class FilesTab(Tab):
         self._shown: Shown | None = None
 
     def cards(self) -> Iterator[QWidget]:
-        """Make what is written, and what was sent."""
+        """Yield the export card and the revisions card."""
         card = Card(tr("Files"), tr("Uses the figures on this page, in the language of the offer."))
         card.add(self._choices())
         card.add(self._kinds())
@@ -155,7 +155,7 @@ class FilesTab(Tab):
         self.progress_box.hide()
         return self.progress_box
 
-    # --- what is ordered --------------------------------------------------------------------------------------------
+    # --- export options -----------------------------------------------------------------------------------------------
 
     def _order(self, **changes: object) -> None:
         self.session.set_order(**changes)
@@ -171,7 +171,7 @@ class FilesTab(Tab):
 
     def _choose(self, edition: Edition, chapters: frozenset[str] | None) -> None:
         self._order(edition=edition, chapters=chapters)
-        with suppress(Fault):  # where the settings cannot be written, it holds as long as the window
+        with suppress(Fault):  # if saving the settings fails, the choice lasts until the window closes
             remember(*chosen(self.session.order, self.session.project.offer.mode))
 
     def _on_columns(self) -> None:
@@ -228,28 +228,28 @@ class FilesTab(Tab):
             remove.clicked.connect(lambda: self._order(**{what: None}))
             self._picks.addWidget(remove, row, 3)
 
-    # --- showing ----------------------------------------------------------------------------------------------------
+    # --- display ------------------------------------------------------------------------------------------------------
 
     def show_offer(self, shown: Shown) -> None:
-        """Show what is ordered of an offer, and whether it can be sent."""
+        """Show the export options and whether the offer can be sent."""
         self._shown = shown
         self._show_order()
         self.sending.show_offer(shown)
 
     def show_progress(self, percent: int) -> None:
-        """Show how much of the export is done."""
+        """Show the progress of the export."""
         self.progress.setValue(percent)
 
     def show_busy(self, words: str) -> None:
-        """Say what is being read or written; nothing when it is done."""
-        # Asked of the window: it has the keyboard again only in a moment, where a dialog has just been closed.
+        """Show the status of a running file operation; an empty status means that it has finished."""
+        # Ask the window, not the application: just after a dialog closes, the window is not yet active again.
         if self.window().focusWidget() in (
             self.export_button,
             self.sending.send_button,
             self.sending.again_button,
             self.cancel_button,
         ):
-            # One that is disabled or hidden would hand the keyboard to whatever comes next, such as the top bar.
+            # A disabled or hidden button would pass the focus to the next widget, such as the top bar.
             self.progress_box.show()
             self.export_button.setEnabled(True)
             (self.cancel_button if words else self.export_button).setFocus(Qt.FocusReason.OtherFocusReason)
@@ -260,5 +260,5 @@ class FilesTab(Tab):
         self.sending.show_busy(busy=bool(words))
 
     def show_written(self, paths: tuple[Path, ...] | None) -> None:
-        """Show where the files are."""
+        """Show where the exported files were saved."""
         self.written.tell(tr("The files have been created."), *(paths or ()))

@@ -1,4 +1,4 @@
-"""Everything about one position that its row has no room for: folded until somebody wants it."""
+"""A collapsible form for the properties of an offer item that do not fit in its table row."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ _PER: tuple[Option, ...] = (("once", Text("one-off")), ("year", Text("per year")
 
 
 class PositionDetails(QWidget):
-    """The fields of the position that is current in the table."""
+    """The detail fields of the table's current item."""
 
     def __init__(self, session: Session) -> None:
         super().__init__()
@@ -41,7 +41,7 @@ class PositionDetails(QWidget):
         column.addWidget(self.fold)
 
     def show_line(self, line: OfferLine | None, offer: Offer | None = None) -> None:
-        """Be about another position, or the same one as it is now."""
+        """Show or refresh the details of ``line``."""
         self._line, self._offer = line, offer or self._offer
         self.setVisible(line is not None and not line.dropped)
         if line is not None:
@@ -52,7 +52,7 @@ class PositionDetails(QWidget):
         line, offer = self._line, self._offer
         if line is None or line.dropped or offer is None or not self.fold.is_open:
             return
-        # Others matter to an alternative alone, which names one: elsewhere they must not take away what is typed.
+        # Only an alternative refers to other items; otherwise their changes must not rebuild the form and lose input.
         others = tuple((one.key, one.position) for one in offer.lines) if line.kind == "alternative" else ()
         needed = (line.key, line.kind, offer.view, others)
         if needed != self._built:
@@ -66,7 +66,7 @@ class PositionDetails(QWidget):
         for field in self._fields:
             field.refresh()
 
-    # --- the fields -------------------------------------------------------------------------------------------------
+    # --- fields -------------------------------------------------------------------------------------------------------
 
     def _made(self, line: OfferLine, offer: Offer) -> Iterator[Field]:
         language, net = i18n.current(), tr("net of VAT")
@@ -96,7 +96,7 @@ class PositionDetails(QWidget):
         yield self._typed(line, "valid_until", Text("Price valid until"), DateEntry(), "", until)
 
     def _of_cost(self, line: OfferLine, net: str) -> Iterator[Field]:
-        """Yield what only the vendor may know."""
+        """Yield the fields that only the vendor may see."""
         yield self._typed(line, "purchase_net", Text("Purchase price"), MoneyEntry(), net)
         for name, title, other in (
             ("markup_percent", Text("Markup on the purchase price"), "margin_percent"),
@@ -108,13 +108,13 @@ class PositionDetails(QWidget):
 
     def _place(self, line: OfferLine, name: str, other: str = "") -> Place:
         def read(project: Project) -> Any:
-            # Undo may have taken the position away before the table shows it.
+            # Undo may have removed the item before the table has refreshed.
             gone = line.own and line.key not in {own.id for own in project.offer.positions}
             value = None if gone else getattr(position_terms(project, line), name)
             return None if value == "" else value
 
         def put(project: Project, value: Any) -> Project:
-            # One way to make a price takes the place of the other.
+            # Markup and margin are mutually exclusive.
             instead = {other: None} if other and value is not None else {}
             return change_position(project, line, **{name: value, **instead})
 

@@ -1,4 +1,4 @@
-"""The table of an offer's positions, what can be added to it, and everything else about one of them."""
+"""Editor for an offer's items: the table, the buttons to add and remove items, and the item details."""
 
 from __future__ import annotations
 
@@ -30,7 +30,7 @@ _TEXT = 1
 
 
 class Positions(QWidget):
-    """The positions, and what can be done with them beside editing their cells."""
+    """The table of offer items, with actions to add, remove and reset them."""
 
     def __init__(self, session: Session) -> None:
         super().__init__()
@@ -81,7 +81,7 @@ class Positions(QWidget):
         return menu
 
     def show_offer(self, offer: Offer, voice: Voice) -> None:
-        """Show the positions of an offer; a new one is ready to be written."""
+        """Show an offer's items, and focus a newly added one for editing."""
         lines = offer.lines
         self.model.show_lines(lines, voice)
         self.view.show_records(lines)
@@ -92,7 +92,7 @@ class Positions(QWidget):
         self._on_current()
 
     def _added(self, lines: tuple[OfferLine, ...]) -> int | None:
-        """Return the row of a position that was just added here, once the offer has it."""
+        """Return the row of the item just added and clear the pending id, once the offer contains that item."""
         row = next((row for row, line in enumerate(lines) if line.own and line.key == self._wanted), None)
         if row is not None:
             self._wanted = None

@@ -1,4 +1,4 @@
-"""What the vendor has to know before an offer goes out, as a calm list."""
+"""A list of the remarks that the vendor should read before sending an offer."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from wizard.ui.widgets.base import clear, label
 
 
 class RemarkList(QWidget):
-    """Each reason once, with the positions that have it; what stands against sending comes first."""
+    """Lists each reason once with the items it affects, blockers first."""
 
     def __init__(self) -> None:
         super().__init__()
@@ -23,7 +23,7 @@ class RemarkList(QWidget):
         self._shown: object = None
 
     def show_offer(self, offer: Offer, blocking: tuple[Text, ...]) -> None:
-        """Show what is said about an offer, and what the steps before it have to have put right."""
+        """Show the offer's remarks and the ``blocking`` problems of earlier steps."""
         known = (offer.remarks, blocking)
         if known == self._shown:
             return

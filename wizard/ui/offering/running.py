@@ -1,4 +1,4 @@
-"""Costs over the years against staying as it is: what they are worked out with, as table and as picture."""
+"""Yearly costs compared with the status quo: the inputs, a table and a chart."""
 
 from __future__ import annotations
 
@@ -52,7 +52,7 @@ _NAMED: Final = 124
 
 @dataclass(frozen=True)
 class _Line:
-    """One line of the table: a kind of cost, or a sum."""
+    """One row of the table: a cost category or a total."""
 
     name: str
     amounts: tuple[Decimal, ...]
@@ -63,7 +63,7 @@ class _Line:
 
 
 class RunningTab(Tab):
-    """Inputs above, comparison below. An empty field says what is assumed."""
+    """Inputs above, comparison below. Empty fields show the assumed value."""
 
     title = Text("Costs by year")
     works_alone = True
@@ -77,7 +77,7 @@ class RunningTab(Tab):
         session.costs_worker.answered.connect(self._on_completed)
 
     def cards(self) -> Iterator[QWidget]:
-        """Make what is put in, and what comes out."""
+        """Yield the cards for the assumptions, the status quo and the comparison."""
         yield self._input_card()
         yield self._today_card()
         self.result = self._result_card()
@@ -161,7 +161,7 @@ class RunningTab(Tab):
         return card
 
     def showing(self, shown: Shown | None) -> Steps:
-        """Show inputs, and the comparison where there is an offer."""
+        """Refresh the inputs, and the comparison if there is an offer."""
         if shown is None:
             self.result.hide()
         self.kept.setVisible(self.session.project.existing.keep_nodes)
@@ -169,13 +169,13 @@ class RunningTab(Tab):
         yield from super().showing(shown)
 
     def show_offer(self, shown: Shown) -> None:
-        """Show the comparison: the same record as in the documents, once the next expansion is known."""
+        """Compute the comparison in the background: the documents' record, which needs the next expansion."""
         self._voice, offer = shown.voice, shown.offer
         self.fields["kwh_price"].say_unit(_per_kwh(offer.currency))
         if offer == self._about:
             return
         self._about = offer
-        # The figures of before stand back until the new ones are there.
+        # Grey out the old figures until the new ones arrive.
         self.result.setEnabled(False)
         complete, record = self.session.services.complete, self.session.assessed_project or self.session.project
         self.session.costs_worker.ask(lambda: complete(offer, record))
@@ -205,7 +205,7 @@ class RunningTab(Tab):
         self.words.setText(" ".join(running_words(costs, voice)))
 
     def _fit(self, table: RecordsTable[_Line], lines: list[_Line]) -> None:
-        """Make the columns of the years as wide as their amounts: the names get the rest."""
+        """Fit the year and total columns to their amounts; the name column takes the rest."""
         figures = QFontMetrics(theme.font(theme.BASE_PIXELS, tabular=True))
         for column in range(1, self._years + 2):
             amounts = (one.total if column > self._years else one.amounts[column - 1] for one in lines)
@@ -213,7 +213,7 @@ class RunningTab(Tab):
             table.setColumnWidth(column, max(widest + _PADDING, _LEAST))
 
     def _build_table(self, years: int) -> None:
-        """Make the table anew: a column for each year."""
+        """Rebuild the table with one column per year."""
         self._years = years
         if self.table is not None:
             self.table.hide()
@@ -241,7 +241,7 @@ def _per_kwh(currency: str) -> str:
 
 
 def _lines(costs: YearlyCosts) -> list[_Line]:
-    """Return the table: what is offered, staying as it is, and what is saved."""
+    """Return the table rows: the offer's costs, the status quo and the savings."""
     years = range(costs.years)
 
     def total(name: str, rows: tuple[CostRow, ...]) -> _Line:

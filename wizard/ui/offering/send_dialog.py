@@ -1,4 +1,4 @@
-"""One question before an offer is frozen: what it says, what is written where, and what cannot be taken back."""
+"""Confirmation before an offer is frozen: summary, files to be written and irreversible effects."""
 
 from __future__ import annotations
 
@@ -16,19 +16,19 @@ from wizard.ui.widgets.base import button, label
 
 @dataclass(frozen=True)
 class Sending:
-    """What is about to be frozen."""
+    """Description of the offer that is about to be frozen."""
 
     title: str
     lines: Sequence[str]
-    """What the offer says, and what is good to know about it."""
+    """Summary of the offer and remarks about it."""
     folder: Path | None
-    """Where the files go unless another one is chosen."""
+    """Default output folder."""
     happens: Callable[[Path], Sequence[str]]
-    """What will happen with the files in a folder."""
+    """Returns the effects of writing the files to a given folder."""
 
 
 class SendDialog(QDialog):
-    """Says all that will happen; the folder can be changed in it."""
+    """Lists all effects of freezing the offer and lets the user change the output folder."""
 
     def __init__(self, sending: Sending, choose: Callable[[QWidget], Path | None], parent: QWidget | None) -> None:
         super().__init__(parent)
@@ -58,7 +58,7 @@ class SendDialog(QDialog):
         for made in (cancel, self.freeze_button):
             row.addWidget(made)
         column.addLayout(row)
-        # What cannot be taken back is no answer to a key that was still meant for the page.
+        # Cancel is the default, so that a key press meant for the page cannot trigger an irreversible action.
         for made in (self.folder_button, self.freeze_button):
             made.setAutoDefault(False)
         cancel.setDefault(True)
@@ -77,5 +77,5 @@ class SendDialog(QDialog):
         if chosen is not None:
             self.folder = chosen
             self._show()
-            # A window does not grow by itself with words that take more lines.
+            # A window does not grow automatically when its text wraps onto more lines.
             self.resize(self.width(), self._column.totalHeightForWidth(self.width()))

@@ -1,4 +1,4 @@
-"""Freezing the offer, and what was sent: each revision keeps its files, and the next one lists its changes by cause."""
+"""Freezing and revision history. Each revision keeps its files; the next lists its changes by cause."""
 
 from __future__ import annotations
 
@@ -35,11 +35,11 @@ from wizard.ui.widgets.tables.records import RecordsTable
 
 
 class SendingCard(Card):
-    """What stands against sending, the changes since the last time, and every revision that went out."""
+    """Shows the blockers for sending, the changes since the last revision, and all sent revisions."""
 
     send_requested = Signal()
     again_requested = Signal(object)
-    """Somebody wants the files of this revision once more."""
+    """Emitted with the revision whose files the user wants written again."""
 
     def __init__(self, session: Session) -> None:
         super().__init__(
@@ -94,7 +94,7 @@ class SendingCard(Card):
         self.add(self.sent)
 
     def _kept(self) -> QWidget:
-        """Make what leads to the files of a revision."""
+        """Build the row with a revision's file names and the button to write them again."""
         self.kept_box = QWidget()
         row = QHBoxLayout(self.kept_box)
         row.setContentsMargins(0, 0, 0, 0)
@@ -116,13 +116,13 @@ class SendingCard(Card):
         return decided(project, there(self._chosen()).label, outcome)
 
     def show_busy(self, *, busy: bool) -> None:
-        """Leave nothing to be sent while something is read or written."""
+        """Disable sending while a file operation is running."""
         self.send_button.setEnabled(not busy and self._can_send)
         self.again_button.setEnabled(not busy)
         self.outcome.setEnabled(not busy)
 
     def show_offer(self, shown: Shown) -> None:
-        """Show how an offer stands, and what was sent before it."""
+        """Show the offer's status and its earlier revisions."""
         project, offer = self._session.project, shown.offer
         self._offer = offer
         self._show_standing()
@@ -143,7 +143,7 @@ class SendingCard(Card):
         self._ask_changes(project, sent=sent)
 
     def _show_standing(self) -> None:
-        """Say what stands against sending it: a text that cannot be read, on any page, does too."""
+        """Show the blockers for sending, which include invalid input on any page."""
         if self._offer is None:
             return
         blocking = step_status.blocking(self._session)
@@ -151,10 +151,10 @@ class SendingCard(Card):
         self._can_send = self._offer.sendable and not blocking and not was_sent(self._session.project, self._offer)
         self.send_button.setEnabled(self._can_send)
 
-    # --- changes since the last one ---------------------------------------------------------------------------------
+    # --- changes since the last revision ------------------------------------------------------------------------------
 
     def _ask_changes(self, project: Project, *, sent: bool) -> None:
-        """Let the changes be worked out beside the window: each cause takes a sizing."""
+        """Compute the changes on a worker thread, because each cause needs its own sizing run."""
         session = self._session
         wanted = None if sent or not project.revisions else project
         if wanted == self._about:
@@ -198,7 +198,7 @@ class SendingCard(Card):
             self._changes.addWidget(label(words, "small", wrap=True), row, 0)
             self._changes.addWidget(amount, row, 1, Qt.AlignmentFlag.AlignRight | Qt.AlignmentFlag.AlignTop)
 
-    # --- what was sent ----------------------------------------------------------------------------------------------
+    # --- sent revisions -----------------------------------------------------------------------------------------------
 
     def _show_sent(self) -> None:
         revision = self._chosen()

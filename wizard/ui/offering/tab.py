@@ -1,4 +1,4 @@
-"""What every tab of the offer has: a column of cards, and parts that show the project."""
+"""Base class of the offer's tabs: a column of cards whose fields display the project."""
 
 from __future__ import annotations
 
@@ -19,18 +19,18 @@ from wizard.ui.widgets.fields.form import Field, Grid
 
 @dataclass(frozen=True)
 class Shown:
-    """The offer that is on the screen, and how its figures are written."""
+    """The offer on screen and the formatter for its figures."""
 
     offer: Offer
     voice: Voice
 
 
 class Tab(QWidget):
-    """One tab. It is made in turns when it is first seen, and shows only what it is told."""
+    """One tab of the offer page. It is built in steps on first use and refreshed only by the page."""
 
     title: Text
     works_alone = False
-    """Whether it is of use before there is anything to offer."""
+    """Whether the tab is shown before an offer exists."""
 
     def __init__(self, session: Session) -> None:
         super().__init__()
@@ -41,23 +41,23 @@ class Tab(QWidget):
         self.column.setSpacing(GAP)
 
     def cards(self) -> Iterator[QWidget]:
-        """Make what stands on the tab, from top to bottom."""
+        """Yield the tab's cards from top to bottom."""
         raise NotImplementedError
 
     def build(self) -> Steps:
-        """Put the cards on the tab, one in each turn."""
+        """Add the cards to the tab, one per event-loop step."""
         for card in self.cards():
             self.column.addWidget(card)
             dress(card)
             yield
 
     def field(self, grid: Grid, field: Field, span: int = 1) -> None:
-        """Put a field into a grid and let it follow the project."""
+        """Add a field to a grid and refresh it with the tab."""
         grid.add(field, span)
         self._fields.append(field)
 
     def showing(self, shown: Shown | None) -> Steps:
-        """Show the project, and the offer if there is one, in as many turns as it takes."""
+        """Display the project and the offer, if any, in event-loop steps."""
         for field in self._fields:
             field.refresh()
         yield
@@ -65,4 +65,4 @@ class Tab(QWidget):
             self.show_offer(shown)
 
     def show_offer(self, shown: Shown) -> None:
-        """Show the newest offer."""
+        """Display the latest offer."""

@@ -1,4 +1,4 @@
-"""What the offer promises: its kind, how long it holds, discounts, VAT and currency."""
+"""The offer's terms: its kind, validity, discounts, VAT and currency."""
 
 from __future__ import annotations
 
@@ -25,13 +25,13 @@ from wizard.ui.widgets.fields.search import country_field
 
 
 class TermsTab(Tab):
-    """Everything that the customer may read. How prices are made stands in another tab."""
+    """The terms that the customer may see. Internal pricing is on another tab."""
 
     title = Text("Terms")
     works_alone = True
 
     def cards(self) -> Iterator[QWidget]:
-        """Make the cover, how long it holds, discounts and VAT."""
+        """Yield the cards for the cover, conditions, validity, discounts and VAT."""
         yield self._cover_card()
         yield self._particulars_card()
         yield self._validity_card()
@@ -153,7 +153,7 @@ class TermsTab(Tab):
         return card
 
     def showing(self, shown: Shown | None) -> Steps:
-        """Show the terms; some of them only where they are of use."""
+        """Refresh the terms, hiding the fields that do not apply."""
         yield from super().showing(shown)
         terms = self.session.project.offer
         usual = self.session.services.particulars(self.session.project.customer.language)
@@ -166,7 +166,7 @@ class TermsTab(Tab):
         self.until.setVisible(shown is not None)
 
     def show_offer(self, shown: Shown) -> None:
-        """Show until when it holds, and the headings."""
+        """Show the validity date and the sections."""
         offer = shown.offer
         until = i18n.day(offer.valid_until)
         words = tr("Valid until {day}.", day=until)

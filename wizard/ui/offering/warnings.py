@@ -1,4 +1,4 @@
-"""What becomes of each warning: its remedy is named, offered or taken, or it is set aside with a reason."""
+"""Handling of warnings: a remedy can be named, offered as an option or included, or the warning accepted."""
 
 from __future__ import annotations
 
@@ -32,7 +32,7 @@ from wizard.ui.widgets.notice import Notice
 
 
 class RemedyRow(QWidget):
-    """One remedy with its price. It stays in its place while that changes, and so does the focus."""
+    """One remedy with its price. The row is updated in place so that it keeps the focus."""
 
     def __init__(self, session: Session, mending: Mending) -> None:
         super().__init__()
@@ -62,7 +62,7 @@ class RemedyRow(QWidget):
         column.addLayout(foot)
 
     def tell(self, mending: Mending) -> None:
-        """Show the newest price."""
+        """Show the remedy's latest price and effect."""
         self._mending, remedy, offer = mending, mending.remedy, mending.before
         voice = Voice(i18n.current(), offer.currency)
         amounts = ((Text("{amount} one-off"), remedy.once_net), (Text("{amount} per year"), remedy.per_year_net))
@@ -100,7 +100,7 @@ class RemedyRow(QWidget):
 
 
 class WarningRow(Notice):
-    """One warning, and the reason that sets it aside."""
+    """One warning, with a field for the reason why it is accepted."""
 
     def __init__(self, session: Session, finding: Finding) -> None:
         super().__init__()
@@ -123,7 +123,7 @@ class WarningRow(Notice):
         fold.button.setChecked(self._reason.value() is not None)
 
     def refresh(self, mendings: tuple[Mending, ...]) -> None:
-        """Show whether it is set aside, else what mends it."""
+        """Show whether the warning is accepted, or else its remedies."""
         self._reason.refresh()
         level, heading = Level.WARNING, said(LEVELS[Level.WARNING])
         remedies = [said(one.remedy.title) for one in mendings if self.finding in one.remedy.mends]
@@ -135,12 +135,12 @@ class WarningRow(Notice):
 
 
 class WarningsTab(Tab):
-    """Remedies are worked out beside the window: each takes a sizing."""
+    """Lists warnings and their remedies, which are priced on a worker thread because each needs a sizing run."""
 
     title = Text("Warnings")
 
     def cards(self) -> Iterator[QWidget]:
-        """Make the places of the remedies and of the warnings."""
+        """Yield the cards for the remedies and the warnings."""
         self._about: object = None
         self._mendings: tuple[Mending, ...] = ()
         self._remedies: dict[str, RemedyRow] = {}
@@ -159,7 +159,7 @@ class WarningsTab(Tab):
         self.session.remedies_worker.answered.connect(self._on_answered)
 
     def showing(self, shown: Shown | None) -> Steps:
-        """Show the warnings, one in each turn, and ask for their remedies."""
+        """Show the warnings, one per event-loop step, and request their remedies."""
         if shown is None:
             return
         self._ask(shown)

@@ -1,1 +1,1 @@
-"""One module per step. A page shows the project and changes it through the session; it knows no other page."""
+"""One module per step. A page displays the project, edits it via the session and knows no other page."""

@@ -1,4 +1,4 @@
-"""Step 4: what may fail, and what may be lost."""
+"""Step 4: tolerated failures and acceptable data loss."""
 
 from __future__ import annotations
 
@@ -34,7 +34,7 @@ class AvailabilityPage(Page):
         )
 
     def cards(self) -> Iterator[QWidget]:
-        """Make the questions."""
+        """Yield the failure and recovery cards."""
         yield self._failures_card()
         yield self._recovery_card()
 

@@ -1,4 +1,4 @@
-"""Step 6: what is kept, and where."""
+"""Step 6: backup retention and the locations of copies."""
 
 from __future__ import annotations
 
@@ -38,7 +38,7 @@ class BackupPage(Page):
         self._details: list[Field] = []
 
     def cards(self) -> Iterator[QWidget]:
-        """Make the questions."""
+        """Yield the cards for backup, retention, further copies and related systems."""
         yield self._wanted_card()
         yield self._keep_card()
         yield self._copies_card()
@@ -94,7 +94,7 @@ class BackupPage(Page):
         return card
 
     def _line_fields(self) -> Iterator[Field]:
-        """Make what is asked of a copy over a line."""
+        """Yield the fields for copying backups over a link to another site."""
         session = self.session
         yield LineField(
             session,
@@ -116,7 +116,7 @@ class BackupPage(Page):
         yield DefaultField(session, "backup.streams", Text("Concurrent VM backups"), NumberEntry(whole=True))
 
     def _media_fields(self) -> Iterator[Field]:
-        """Make what is asked of other media, and of what they hold."""
+        """Yield the fields for tape, removable disks, object storage and encryption."""
         session, whole = self.session, NumberEntry(whole=True)
         yield CheckField(session, "backup.tape", Text("Tape"), Text("A copy on tape, kept offline."))
         yield DefaultField(session, "backup.tape_sets", Text("Tape sets"), whole)
@@ -150,7 +150,7 @@ class BackupPage(Page):
         return card
 
     def showing(self) -> Steps:
-        """Show the answers; without backups there is nothing to say about them."""
+        """Refresh the fields, disabling the details if no backups are wanted."""
         yield from super().showing()
         backup = self.session.project.backup
         for field in self._details:

@@ -1,4 +1,4 @@
-"""Step 7: what it may cost, and choices that narrow the search."""
+"""Step 7: the budget, and preferences that narrow the search."""
 
 from __future__ import annotations
 
@@ -39,7 +39,7 @@ class BudgetPage(Page):
         )
 
     def cards(self) -> Iterator[QWidget]:
-        """Make the questions, and the rules that differ here."""
+        """Yield the cards for budget, preferences, pinned parts and rule overrides."""
         yield self._budget_card()
         yield self._preferences_card()
         yield self._pins_card()
@@ -64,7 +64,7 @@ class BudgetPage(Page):
         return card
 
     def _currency(self) -> SearchField:
-        """Return the field of the currency; a budget can only be compared with prices in the same one."""
+        """Create the currency field; a budget can only be compared with prices in the same currency."""
         priced = self.session.services.currency()
         hint = Text("The currency of the catalogue prices. You can set a different one in the offer terms.")
         known = ({priced: priced},)

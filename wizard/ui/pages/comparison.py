@@ -1,4 +1,4 @@
-"""The twelve topologies side by side: verdict, price, and the reasons against."""
+"""Comparison of the twelve topologies: verdict, price and reasons for exclusion."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ _LEVELS = {Verdict.FITS: "good", Verdict.OVER_BUDGET: "warning", Verdict.EXCLUDE
 
 
 class Comparison(QWidget):
-    """One row per topology, best first, then those that are excluded."""
+    """One row per topology, ranked best first, followed by the excluded ones."""
 
     chosen = Signal(object)
 
@@ -34,7 +34,7 @@ class Comparison(QWidget):
         self._shown: tuple[object, ...] = ()
 
     def show_assessment(self, assessment: Assessment, shown_now: Topology | None, voice: Voice) -> Steps:
-        """Show the judgements in turns; ``shown_now`` is the one that the page draws."""
+        """Rebuild the rows in event-loop steps; ``displayed`` is the topology that the page currently shows."""
         key = (assessment, shown_now, voice.language.code)
         if key == self._shown:
             return
@@ -48,7 +48,7 @@ class Comparison(QWidget):
                 self._add(2 * number, judged, assessment, voice, shown_now=judged.id is shown_now)
                 if number % _AT_ONCE == 0:
                     yield
-            # What was added last is shown with the next turn.
+            # The last rows added become visible in the next step.
             yield
         self._shown = key
 
@@ -73,7 +73,7 @@ class Comparison(QWidget):
         self._grid.addLayout(name, row, 0)
         why = label(_reasons(judged, voice), "quiet", wrap=True)
         self._grid.addWidget(why, row, 1, top)
-        # A screen reader has the row in one sentence: it leaves out a reason that was read with another topology.
+        # Give screen readers the row as one sentence; they would skip a reason already read for another topology.
         price = "" if judged.design is None else voice.money(judged.design.price.total_net)
         said = ", ".join(part for part in (heading.text(), verdict, price) if part)
         why.setAccessibleName(f"{said}: {why.text()}")

@@ -1,4 +1,4 @@
-"""Step 1: who it is for."""
+"""Step 1: the customer's details."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ from wizard.ui.widgets.survey.open_questions import OpenQuestions
 
 
 class CustomerPage(Page):
-    """Names for the cover of the offer; nothing here changes the sizing."""
+    """Details for the cover of the offer; none of them affects the sizing."""
 
     def __init__(self, session: Session) -> None:
         super().__init__(
@@ -27,7 +27,7 @@ class CustomerPage(Page):
         )
 
     def cards(self) -> Iterator[QWidget]:
-        """Make the names, and what is still to be asked."""
+        """Yield the cards for the project, customer, open questions and order details."""
         yield self._project_card()
         yield self._customer_card()
         self.questions = OpenQuestions(self.session)

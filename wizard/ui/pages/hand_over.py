@@ -1,4 +1,4 @@
-"""The end of a self-assessment: the two ways to an offer, the report for oneself, and what is still open."""
+"""Last page of a self-assessment: two ways to get an offer, the customer's report and the open questions."""
 
 from __future__ import annotations
 
@@ -23,11 +23,11 @@ from wizard.ui.widgets.saved_files import Written
 from wizard.ui.widgets.survey.open_questions import OpenQuestions
 
 _LEAST: Final = 300
-"""Width of a way to the offer, below which the two stand one below the other."""
+"""Width below which the two offer cards are stacked vertically."""
 
 
 class HandOverPage(Page):
-    """Somebody else makes the offer, or oneself does; and what one keeps."""
+    """Lets the user hand the answers to a partner or create the offer, and save a report."""
 
     shows_assessment = True
     save_requested = Signal()
@@ -43,12 +43,12 @@ class HandOverPage(Page):
         )
         self._writing = False
         self._answers: tuple[tuple[Project, Path], ...] = ()
-        """The last file of the answers alone, with the project that it was made of."""
+        """The last answers-only file, with the project it was created from."""
         self.keep_readable()
         session.state_changed.connect(self._on_state)
 
     def cards(self) -> Iterator[QWidget]:
-        """Make the two ways side by side, the report, and what is open."""
+        """Yield the two offer cards side by side, the report card and the open questions."""
         ways = Columns(2, _LEAST, gaps=(GAP, GAP), fill=True)
         ways.add(self._file_card())
         ways.add(self._offer_card())
@@ -106,26 +106,26 @@ class HandOverPage(Page):
         card.add(self.reported)
         return card
 
-    # --- showing ----------------------------------------------------------------------------------------------------
+    # --- display ------------------------------------------------------------------------------------------------------
 
     def showing(self) -> Steps:
-        """Show what can be written, and what has been."""
+        """Refresh the saved-answers notice and the report button."""
         yield from super().showing()
         self._show_saved()
         self._show_report()
 
     def show_written(self, paths: tuple[Path, ...] | None) -> None:
-        """Show where the report is; nothing once another project is open."""
+        """Show where the report was saved; None clears the notice when another project is opened."""
         then = tr("It has not been reviewed yet: your partner will do that before anything is ordered.")
         self.reported.tell(tr("The report is ready."), *(paths or ()), then=then)
 
     def show_answers(self, path: Path) -> None:
-        """Show where the answers are, apart from the project with its offer."""
+        """Show the location of the answers-only file, which is separate from the project with its offer."""
         self._answers = ((self.session.project, path),)
         self._show_saved()
 
     def show_busy(self, words: str) -> None:
-        """Wait with the next report until this one is written."""
+        """Disable the report button while a file is being written."""
         self._writing = bool(words)
         self._show_report()
 

@@ -1,4 +1,4 @@
-"""Step 9: the offer, in tabs: its bill, its terms, what it costs over the years, and the files."""
+"""Step 9: the offer, with tabs for the bill, warnings, terms, margin, yearly costs and files."""
 
 from __future__ import annotations
 
@@ -46,7 +46,7 @@ TABS: Final[tuple[tuple[str, type[Tab]], ...]] = (
 
 
 class OfferPage(Page):
-    """One offer, worked out once for the tab that is shown."""
+    """Displays the offer, which is computed once per refresh and passed to the current tab."""
 
     shows_assessment = True
     export_requested = Signal()
@@ -68,7 +68,7 @@ class OfferPage(Page):
         session.replaced.connect(self._on_replaced)
 
     def cards(self) -> Iterator[QWidget]:
-        """Make what stands above the tabs; each tab is made when it is first seen."""
+        """Yield the tab bar and the placeholder; the tabs themselves are built on first use."""
         self._add_view_choice()
         yield self._bar()
         self._missing = Missing(self.session)
@@ -91,7 +91,7 @@ class OfferPage(Page):
         return bar
 
     def _add_view_choice(self) -> None:
-        """Put it beside the title: the tabs need their whole row."""
+        """Add the view selector beside the title, because the tabs need their whole row."""
         self.view_choice = Combo()
         for _, words in _VIEWS:
             self.view_choice.addItem(shown(words))
@@ -103,12 +103,12 @@ class OfferPage(Page):
     # --- tabs -------------------------------------------------------------------------------------------------------
 
     def show_tab(self, key: str) -> None:
-        """Show a tab; it is made when it is first seen."""
+        """Switch to a tab, building it on first use."""
         self.tab = key
         self.refresh()
 
     def _current(self) -> Generator[None, None, Tab]:
-        """Return the tab that is shown; one that something else took the place of is made anew when it is wanted."""
+        """Return the current tab, building it in steps if needed; an interrupted build restarts next time."""
         made = self.tabs.get(self.tab)
         if made is not None:
             return made
@@ -144,10 +144,10 @@ class OfferPage(Page):
         self.session.view = _VIEWS[index][0]
         self.refresh()
 
-    # --- showing ----------------------------------------------------------------------------------------------------
+    # --- display ------------------------------------------------------------------------------------------------------
 
     def showing(self) -> Steps:
-        """Show the offer of the newest assessment."""
+        """Show the offer for the latest assessment."""
         yield from super().showing()
         session = self.session
         internal = session.view == "internal"
@@ -190,7 +190,7 @@ class OfferPage(Page):
         )
 
     def _offer(self) -> tuple[Offer | None, str]:
-        """Return the offer of the newest assessment, or why there is none."""
+        """Return the offer for the latest assessment, or None and the reason."""
         session = self.session
         assessment = session.assessment
         if assessment is None:
@@ -203,7 +203,7 @@ class OfferPage(Page):
             return None, "\n".join(fault_lines(fault, i18n.current()))
 
     def _show_preview(self, offer: Offer | None) -> None:
-        """Let the pages be drawn, where something about the offer is new."""
+        """Regenerate the PDF preview if the offer, language or export options changed."""
         session = self.session
         language, order = session.services.language(session.project.customer.language), session.order
         key = None if offer is None else (offer, language.code, order)
@@ -228,20 +228,20 @@ class OfferPage(Page):
     # --- files ------------------------------------------------------------------------------------------------------
 
     def show_progress(self, percent: int) -> None:
-        """Show how much of the export is done."""
+        """Show the progress of the export."""
         if (files := self._files()) is not None:
             files.show_progress(percent)
 
     def show_busy(self, words: str) -> None:
-        """Say what is being read or written; nothing when it is done."""
+        """Show the status of a running file operation; an empty status means that it has finished."""
         if words and self.isVisible() and self._shown is not None:
-            # The progress and its cancel stand with the files.
+            # The progress bar and its Cancel button are on the files tab.
             self.show_tab("files")
         if (files := self._files()) is not None:
             files.show_busy(words)
 
     def show_written(self, paths: Written | None) -> None:
-        """Show where the files are."""
+        """Show where the exported files were saved."""
         self._written = paths
         if (files := self._files()) is not None:
             files.show_written(paths)

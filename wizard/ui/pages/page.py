@@ -1,4 +1,4 @@
-"""What every page has: a title, a scrolling column of cards, and parts that show the project."""
+"""Base class of all pages: a title and a scrolling column of cards that display the project."""
 
 from __future__ import annotations
 
@@ -22,27 +22,27 @@ from wizard.ui.widgets.fields.form import Field, Grid
 from wizard.ui.widgets.scroll import ScrollPage
 
 READABLE: Final = 960
-"""Questions in everyday words do not become wider than this: their answers would lie too far apart."""
+"""Maximum width of plain-language pages; any wider and the answers would be too far apart."""
 SIDE: Final = 24
-"""Distance of what stands on a page from its edges; the bar that scrolls stands in it."""
+"""Horizontal margin of a page's content, including the scroll bar."""
 
 _SLICE_SECONDS: Final = 0.01
-"""So much is shown in one turn, and what was begun."""
+"""Time budget of one refresh step; a widget that has started refreshing always finishes."""
 
 
 class Part(Protocol):
-    """Something on a page that shows a part of the project."""
+    """A widget on a page that displays part of the project."""
 
     def refresh(self) -> None:
-        """Show the project as it is now."""
+        """Display the current state of the project."""
 
 
 class Page(ScrollPage):
-    """A step on the screen. It is made and refreshed in turns, and works only while it is visible."""
+    """The page of one wizard step. It builds and refreshes in event-loop steps, and only while visible."""
 
     shows_assessment = False
     step_requested = Signal(object)
-    """Somebody wants to see the step of this name."""
+    """Emitted with the id of the step that the user wants to open."""
 
     def __init__(self, session: Session, title: Text, lead: Text) -> None:
         super().__init__()
@@ -75,11 +75,11 @@ class Page(ScrollPage):
             session.assessed.connect(self._on_changed)
 
     def cards(self) -> Iterator[QWidget]:
-        """Make what stands on the page, from top to bottom."""
+        """Yield the page's cards from top to bottom."""
         raise NotImplementedError
 
     def build(self) -> Steps:
-        """Put the cards on the page, one in each turn."""
+        """Add the cards to the page, one per event-loop step."""
         for card in self.cards():
             self.add(card)
             yield
@@ -87,7 +87,7 @@ class Page(ScrollPage):
         self.made = True
 
     def explain(self, step: str) -> None:
-        """Say once what the page is for; who has read it is not told again."""
+        """Show the step's introductory hint, unless the user has already dismissed it."""
         choices = self.session.services.choices
         if step in HINTS and unseen(choices.get("seen"), step):
             hint = FirstUse(HINTS[step])
@@ -96,31 +96,31 @@ class Page(ScrollPage):
             dress(hint)
 
     def add(self, widget: QWidget, stretch: int = 0) -> None:
-        """Put a card below the others."""
+        """Append a card to the page."""
         self.column.addWidget(widget, stretch)
         dress(widget)
         show_now(widget)
 
     def follow(self, part: Part) -> None:
-        """Let a part be refreshed with the page."""
+        """Refresh ``widget`` whenever the page refreshes."""
         self._parts.append(part)
 
     def field(self, grid: Grid, field: Field, span: int = 1) -> None:
-        """Put a field into a grid and let it follow."""
+        """Add a field to a grid and refresh it with the page."""
         grid.add(field, span)
         self.follow(field)
 
     def say_lead(self, words: str) -> None:
-        """Say something else below the title, or nothing."""
+        """Set the introductory text below the title; empty text hides it."""
         self.lead.setText(words)
         self.lead.setVisible(bool(words))
 
     def keep_readable(self) -> None:
-        """Stay as narrow as words are read well, in the middle of a wide window."""
+        """Limit the content to a readable width and centre it in wide windows."""
         self.keep_narrow(READABLE - SCROLL_BAR)
 
     def showing(self) -> Steps:
-        """Show the project as it is now, in as many turns as it takes."""
+        """Display the current project, yielding to the event loop whenever the time budget is used up."""
         began = perf_counter()
         for part in self._parts:
             part.refresh()
@@ -129,7 +129,7 @@ class Page(ScrollPage):
                 began = perf_counter()
 
     def catch_up(self) -> Steps:
-        """Show the project in turns; what something else took the place of is done when the page is shown again."""
+        """Run the refresh steps; if they are interrupted, mark the page stale so that it refreshes when next shown."""
         self.stale = False
         try:
             yield from self.showing()
@@ -138,17 +138,17 @@ class Page(ScrollPage):
             raise
 
     def refresh(self) -> None:
-        """Show the project as it is now: the first of it at once."""
+        """Start a refresh; its first step runs immediately."""
         self.turns.run(self.catch_up())
 
     @property
     def live(self) -> bool:
-        """Whether it is made and on the screen, or about to be."""
+        """Whether the page is built and visible, or about to become visible."""
         return self.made and self.isVisible()
 
     @guarded
     def showEvent(self, event: QShowEvent) -> None:
-        """Catch up with what changed while another page was shown."""
+        """Refresh if the project changed while the page was hidden."""
         if self.stale and self.made:
             self.refresh()
         super().showEvent(event)

@@ -1,4 +1,4 @@
-"""The steps in plain mode: questions in everyday words over the same project as the expert pages."""
+"""Pages of plain mode: plain-language questions that edit the same project as the expert pages."""
 
 from __future__ import annotations
 
@@ -47,7 +47,7 @@ _HEADS: Final = {
 
 
 class PlainPage(Page):
-    """The questions of one step."""
+    """The plain-language questions of one step."""
 
     import_requested = Signal()
 
@@ -57,7 +57,7 @@ class PlainPage(Page):
         self.keep_readable()
 
     def cards(self) -> Iterator[QWidget]:
-        """Make the questions."""
+        """Yield the step's input cards and one card per question."""
         if self.step is StepId.CUSTOMER:
             yield self._names_card()
         if self.step is StepId.WORKLOAD:
@@ -122,11 +122,11 @@ class PlainPage(Page):
         return card
 
     def showing(self) -> Steps:
-        """Show the answers, and how many guests there are beside the named programs."""
+        """Refresh the answers and, on the workload step, the current number of guests."""
         yield from super().showing()
         if self.step is StepId.WORKLOAD:
             guests = sum(group.count for group in self.session.project.workload.groups)
-            # The line below the page counts the new ones.
+            # This counts existing servers; the line below the page counts the new ones.
             today = tr("That makes {n:server|servers} today.", n=guests)
             self.others.setText(today)
             self.others.setVisible(bool(guests))

@@ -1,4 +1,4 @@
-"""The result of a self-assessment: what is suggested, in consequences, and roughly what it costs."""
+"""Result of a self-assessment: the suggested design, its practical consequences and its approximate price."""
 
 from __future__ import annotations
 
@@ -24,11 +24,11 @@ from wizard.ui.widgets.results.placeholder import Missing, why_none
 from wizard.ui.widgets.survey.concessions import ConcessionList
 
 _PICTURE: Final = 300
-"""Width of the sketch beside the words [px]."""
+"""Width of the sketch beside the text [px]."""
 
 
 class PlainResultPage(ResultPage):
-    """What is suggested."""
+    """Describes the suggested design in plain language."""
 
     def __init__(self, session: Session) -> None:
         super().__init__(
@@ -37,7 +37,7 @@ class PlainResultPage(ResultPage):
         self.keep_readable()
 
     def cards(self) -> Iterator[QWidget]:
-        """Make the suggestion, and what it costs."""
+        """Yield the placeholder, the summary card and the price card."""
         self.card = Card(tr("In brief"))
         drill = button(tr("What happens when something fails?"), name="drill")
         drill.clicked.connect(lambda: self.session.drill_wanted.emit(None))
@@ -78,7 +78,7 @@ class PlainResultPage(ResultPage):
         yield self.price_card
 
     def showing(self) -> Steps:
-        """Show the newest suggestion, or what is missing for one."""
+        """Show the latest suggestion, or the reason why there is none."""
         yield from super().showing()
         clear(self._words)
         assessment = self.session.assessment
@@ -106,7 +106,7 @@ class PlainResultPage(ResultPage):
 
     def _show_picture(self, design: Design) -> None:
         voice = Voice(i18n.current(), design.price.currency)
-        # The sketch of a fleet draws each site as one box, where the legend of machines explains nothing.
+        # A fleet's sketch draws each site as one box, so the machine legend does not apply.
         self.legend.setVisible(not design.per_site)
         self.picture.show_scene(lambda measure, width: sketch_scene(design, voice, measure, width))
 

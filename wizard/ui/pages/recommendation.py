@@ -1,4 +1,4 @@
-"""Step 8: what is recommended, why, and why not the others."""
+"""Step 8: the recommended design, the reasons for it and the comparison with other topologies."""
 
 from __future__ import annotations
 
@@ -47,13 +47,13 @@ from wizard.ui.widgets.results.placeholder import Missing, why_none
 from wizard.ui.widgets.tables.records import RecordsTable
 
 _RACK_POINTS = 110.0
-"""Width of a rack in which the names of its machines can be read."""
+"""Width of a rack in points at which its machine names are legible."""
 _ROOM = 2400.0
-"""Height in points up to which every machine is drawn by itself: one zooms to read it."""
+"""Height in points up to which every machine is drawn individually; the user zooms in to read it."""
 
 
 class RecommendationPage(ResultPage):
-    """The recommended design, or another one of the list that was asked for."""
+    """Shows the recommended design, or another topology selected from the comparison."""
 
     def __init__(self, session: Session) -> None:
         super().__init__(session, Text("Recommendation"), Text("{nothing}", nothing=""))
@@ -65,7 +65,7 @@ class RecommendationPage(ResultPage):
         session.explorer.changed.connect(self._on_progress)
 
     def cards(self) -> Iterator[QWidget]:
-        """Make the recommendation, what is around it, and why."""
+        """Yield the cards for the design, its variants and its calculations."""
         yield self._notice_card()
         self.variants = Variants(self.session.explorer)
         self.variants.taken.connect(self._on_taken)
@@ -81,7 +81,7 @@ class RecommendationPage(ResultPage):
         yield self._calculations_card()
 
     def build(self) -> Steps:
-        """Look around the design as soon as there is a place to show what is found."""
+        """Build the page, then start exploring variants now that the results can be displayed."""
         yield from super().build()
         self.session.explorer.want(self.isVisible() and not self._extends)
 
@@ -142,10 +142,10 @@ class RecommendationPage(ResultPage):
         self._cards.append(card)
         return card
 
-    # --- showing ----------------------------------------------------------------------------------------------------
+    # --- display ------------------------------------------------------------------------------------------------------
 
     def showing(self) -> Steps:
-        """Show the newest assessment."""
+        """Show the latest assessment."""
         yield from super().showing()
         assessment = self.session.assessment
         self.session.explorer.want(self.isVisible() and not self._extends)
@@ -175,7 +175,7 @@ class RecommendationPage(ResultPage):
 
     @property
     def _extends(self) -> bool:
-        """Whether the servers stay: nothing of a new design is shown then, or looked for."""
+        """Whether the existing servers are kept, in which case no new design is shown or explored."""
         return self.session.assessment is not None and self.session.assessment.extension is not None
 
     def _on_drill(self) -> None:
@@ -227,12 +227,12 @@ class RecommendationPage(ResultPage):
 
     def _on_taken(self, variant: Variant) -> None:
         session = self.session
-        # Whatever was changed since is not what the variant was found for.
+        # The variant is only valid for the project as it was assessed.
         if session.project is session.assessed_project:
             session.change(taken(session.project, variant), variant.title)
 
     def _show_exploration(self, assessment: Assessment) -> None:
-        """Show the variants, where something was found around the design or is being looked for."""
+        """Show the variants, if exploration has found some or is still running."""
         found = assessment.exploration
         own = (found.recommended if found else None) or own_figures(self.session.project, assessment)
         self.variants.setVisible(own is not None or (found is not None and bool(found.variants)))
@@ -244,13 +244,13 @@ class RecommendationPage(ResultPage):
 
     @guarded
     def showEvent(self, event: QShowEvent) -> None:
-        """Look around the design while somebody looks at it."""
+        """Explore variants while the page is visible."""
         super().showEvent(event)
         self.session.explorer.want(self.made and not self._extends)
 
     @guarded
     def hideEvent(self, event: QHideEvent) -> None:
-        """Stop looking around."""
+        """Stop exploring variants."""
         super().hideEvent(event)
         self.session.explorer.want(False)
 
@@ -290,7 +290,7 @@ def _title(calculation: Calculation) -> str:
 
 
 def _pictures(design: Design, voice: Voice) -> dict[str, tuple[str, Make, float]]:
-    """Return the drawings of a design: what is cabled to what, and what stands in the racks."""
+    """Return the diagrams of a design: its cabling and, if it has racks, the rack layout."""
     stands = racks(design, voice)
 
     def topology(measure: Measure, width: float) -> Scene:

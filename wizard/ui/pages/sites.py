@@ -1,4 +1,4 @@
-"""Step 3: where it runs, and what lies between the places."""
+"""Step 3: the sites and the links between them."""
 
 from __future__ import annotations
 
@@ -70,7 +70,7 @@ def _link_columns() -> tuple[Column, ...]:
 
 
 class SitesPage(Page):
-    """One place needs no row; several are named, with their links."""
+    """Edits sites and their links; a single site needs no entry."""
 
     def __init__(self, session: Session) -> None:
         super().__init__(
@@ -83,7 +83,7 @@ class SitesPage(Page):
         )
 
     def cards(self) -> Iterator[QWidget]:
-        """Make the tables, and the map between them."""
+        """Yield the sites table, the map and the links table."""
         session = self.session
         self.sites = RowsTable(
             session,
@@ -114,7 +114,7 @@ class SitesPage(Page):
         return self.map_card
 
     def showing(self) -> Steps:
-        """Show the rows, and draw what they say."""
+        """Refresh the tables and redraw the map."""
         yield from super().showing()
         project, language = self.session.project, i18n.current()
         self.map_card.setVisible(bool(project.sites))
@@ -124,7 +124,7 @@ class SitesPage(Page):
 
     def _new_site(self) -> Site:
         taken = {site.name for site in self.session.project.sites}
-        # Without a row there is one site already.
+        # An empty table already implies one site.
         number = 1 if taken else 2
         while (name := tr("Site {n}", n=number)) in taken:
             number += 1

@@ -1,4 +1,4 @@
-"""The start page: something new, something recent with its preview, or what a crash left."""
+"""The start page: new projects, recent projects with a preview, and crash recovery."""
 
 from __future__ import annotations
 
@@ -35,13 +35,13 @@ if TYPE_CHECKING:
 _COLUMNS: Final = 3
 _LEAST_SIDE, _SIDE = 240, 320
 _ROW: Final = 40
-"""Two lines for the name of a file."""
+"""Room for a file name on two lines."""
 _WIDEST: Final = 1400
-"""Beyond it the words of a tile would be one long line, far from the next."""
+"""Any wider and a tile's text would be one long line, far from the next tile."""
 
 
 class StartPage(ScrollPage):
-    """Where a project begins. What is open stays open behind it until something else is chosen."""
+    """Starts or opens a project. The current project stays open until another one is chosen."""
 
     template_chosen = Signal(object)
     assessment_chosen = Signal()
@@ -162,7 +162,7 @@ class StartPage(ScrollPage):
         return card
 
     def attach(self, services: Services) -> None:
-        """Show from now on what the chosen recent project holds."""
+        """Add the preview of the selected recent project."""
         from wizard.ui.pages.start_preview import Preview
 
         self.preview = Preview(services)
@@ -171,10 +171,10 @@ class StartPage(ScrollPage):
         self._side.body.insertWidget(self._side.body.indexOf(self.recent) + 1, self.preview)
         self._on_row(self.recent.currentRow())
 
-    # --- showing -----------------------------------------------------------------------------------------------------
+    # --- display ------------------------------------------------------------------------------------------------------
 
     def refresh(self, left: Sequence[Left], unreadable: Sequence[FileFault] = (), *, can_go_back: bool) -> None:
-        """Show what is recent now, and what a crash left."""
+        """Show the recent projects and any autosaves left by a crash."""
         self.back_button.setVisible(can_go_back)
         clear(self._left)
         for one in left:
@@ -184,7 +184,7 @@ class StartPage(ScrollPage):
         self.refresh_recent()
 
     def refresh_recent(self) -> None:
-        """Show the recent projects; the preview is that of the newest."""
+        """List the recent projects and preview the newest."""
         paths = self._files.paths()
         self.recent.blockSignals(True)
         self.recent.clear()
@@ -227,7 +227,7 @@ class StartPage(ScrollPage):
         ):
             made = button(text, role, name=key)
             made.setAccessibleDescription(name)
-            # The card goes with the click: what it emits comes after the click is over.
+            # The click deletes this card, so emit only after it has been handled.
             made.clicked.connect(lambda _=False, send=signal: QTimer.singleShot(0, self, lambda: send.emit(left)))
             row.addWidget(made)
         return frame
@@ -245,10 +245,10 @@ class StartPage(ScrollPage):
         card.body.addWidget(folder, 0, Qt.AlignmentFlag.AlignLeft)
         return card
 
-    # --- what is chosen ----------------------------------------------------------------------------------------------
+    # --- user actions -------------------------------------------------------------------------------------------------
 
     def finish(self) -> None:
-        """Stop reading, before the window goes."""
+        """Stop the preview's worker before the window closes."""
         if self.preview is not None:
             self.preview.finish()
 
@@ -270,5 +270,5 @@ class StartPage(ScrollPage):
 
     def _on_forget(self, path: Path) -> None:
         self._files.forget(path)
-        # The button that was clicked goes with the preview.
+        # Deferred, because the refresh deletes the button that was clicked.
         QTimer.singleShot(0, self, self.refresh_recent)

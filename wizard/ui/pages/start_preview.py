@@ -1,4 +1,4 @@
-"""What the start page says about a recent project."""
+"""The start page's preview of a recent project."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ from wizard.ui.widgets.base import button, clear, label
 
 
 class Preview(QWidget):
-    """What a project file holds, read beside the GUI thread."""
+    """Summary of a project file, which is loaded on a worker thread."""
 
     open_chosen = Signal(object)
     forget_chosen = Signal(object)
@@ -35,7 +35,7 @@ class Preview(QWidget):
         self.setObjectName("preview")
 
     def show_path(self, path: Path | None) -> None:
-        """Show another file; its answers arrive when it is read."""
+        """Start loading a file; its summary appears when it has been read."""
         self._path = path
         clear(self._column)
         if path is None:
@@ -45,7 +45,7 @@ class Preview(QWidget):
         self._worker.ask(lambda: read(path))
 
     def finish(self) -> None:
-        """Wait for the file that is being read."""
+        """Wait until the current file has been read."""
         self._worker.finish()
 
     def _on_answered(self, answer: Answer) -> None:

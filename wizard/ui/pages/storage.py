@@ -1,4 +1,4 @@
-"""Step 5: what is there already."""
+"""Step 5: existing servers, storage and network equipment."""
 
 from __future__ import annotations
 
@@ -52,7 +52,7 @@ def _template() -> ExternalStorage:
 
 
 class StoragePage(Page):
-    """Servers and storage to keep, a machine for the third vote, and the speed of the switches."""
+    """Servers and storage to keep, a quorum host, and the speed of the switches."""
 
     def __init__(self, session: Session) -> None:
         super().__init__(
@@ -65,7 +65,7 @@ class StoragePage(Page):
         )
 
     def cards(self) -> Iterator[QWidget]:
-        """Make the tables of servers and of arrays, and the network."""
+        """Yield the cards for existing servers, storage and network."""
         servers = ServersCard(self.session)
         self.follow(servers)
         yield servers

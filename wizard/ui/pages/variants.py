@@ -1,4 +1,4 @@
-"""Variants side by side, the smallest relaxation that fits, and what moves the price."""
+"""Design variants side by side, the smallest relaxation that makes a design fit, and price sensitivity."""
 
 from __future__ import annotations
 
@@ -27,20 +27,20 @@ from wizard.ui.widgets.terms import SIDE, TermButton
 
 _MOST_SWINGS = 8
 _ROOM = 326
-"""Height of three designs side by side with what is usually said of them."""
+"""Height of the three variant cards with a typical amount of text."""
 
 
 class VariantCard(Card):
-    """One design in few figures, with what it gives up or gains against the recommended one."""
+    """Key figures of one design, with its gains and losses relative to the recommended design."""
 
     def __init__(self, kind: str, heading: str, *, chosen: bool = False) -> None:
         super().__init__(heading)
         self.setObjectName(f"variant-{kind}")
         set_property(self, "chosen", chosen)
         if chosen:
-            # Its frame is thicker by one: its words stand in line with those beside it all the same.
+            # Its frame is one pixel thicker; compensate so that the text lines up with the adjacent cards.
             self.body.setContentsMargins(self.body.contentsMargins() - QMargins(1, 1, 1, 1))
-        # As high with an explained term as without: prices side by side stand on one line.
+        # Same height with or without a glossary button, so that adjacent prices line up.
         self.head.addStrut(SIDE)
         self.change = label("", "change")
         self.change.setObjectName("change")
@@ -62,7 +62,7 @@ class VariantCard(Card):
         self.take.setVisible(not chosen)
 
     def show_awaited(self) -> None:
-        """Keep the place of a design that is being looked for."""
+        """Show a placeholder while the variant is being computed."""
         for part in (self.price, self.figures, self.change, self.words):
             part.setText("")
         self.title.setText(tr("Calculating …"))
@@ -72,7 +72,7 @@ class VariantCard(Card):
     def show_figures(
         self, found: Figures, words: list[str], voice: Voice, away: Difference | None = None, said: Sequence[Text] = ()
     ) -> None:
-        """Show the design, and how far it is from the recommended one; ``said`` is what its words are made of."""
+        """Show a design and its difference from the recommended one; ``glossary_texts`` are searched for terms."""
         self.about.tell(TOPOLOGIES[found.topology], *said)
         self.take.setVisible(not self._chosen)
         name = shown(TOPOLOGIES[found.topology])
@@ -106,7 +106,7 @@ class VariantCard(Card):
 
 
 class Variants(QWidget):
-    """Economy, recommended and growth beside each other, or how far the search for them is."""
+    """The economy, recommended and growth variants side by side, with the progress of the search."""
 
     taken = Signal(object)
 
@@ -137,7 +137,7 @@ class Variants(QWidget):
         self.progress = Progress(tr("Evaluating alternatives"))
         self.stop_button = button(tr("Cancel"), "link", name="explore-stop")
         self.stop_button.clicked.connect(self._explorer.cancel)
-        # The row is as high without it.
+        # Keep the row's height while the button is hidden.
         kept = self.stop_button.sizePolicy()
         kept.setRetainSizeWhenHidden(True)
         self.stop_button.setSizePolicy(kept)
@@ -150,7 +150,7 @@ class Variants(QWidget):
         return self.progress_box
 
     def show_progress(self) -> None:
-        """Show how far it is, or that it was stopped."""
+        """Show the progress of the search, or that it was cancelled."""
         explorer = self._explorer
         running = explorer.running
         self.progress_box.setVisible(running or explorer.given_up or explorer.tried > 0)
@@ -168,9 +168,9 @@ class Variants(QWidget):
         self.progress.setValue(explorer.tried)
 
     def show_assessment(self, assessment: Assessment, own: Figures | None, voice: Voice) -> None:
-        """Show the recommended design and what was found around it."""
+        """Show the recommended design and its variants."""
         found = assessment.exploration
-        # What is being looked for has its place already: it pushes nothing down when it comes.
+        # Reserve space for pending variants so that the layout does not shift when they arrive.
         awaited = found is None and own is not None and not self._explorer.given_up
         self._cards.setMinimumHeight(_ROOM if own is not None else 0)
         self.own.setVisible(own is not None)
@@ -219,7 +219,7 @@ def _words(variant: Variant) -> list[str]:
 
 
 class Levers(Card):
-    """What moves the price, as bars to both sides; and what each requirement costs."""
+    """A tornado chart of the inputs that affect the price, and the cost of each requirement."""
 
     def __init__(self) -> None:
         super().__init__(tr("Price drivers"))
@@ -236,7 +236,7 @@ class Levers(Card):
         self.body.addLayout(self._grid)
 
     def show_exploration(self, found: Exploration, voice: Voice) -> None:
-        """Show the inputs that move the price most, and the requirements by themselves."""
+        """Show the inputs with the largest price effect, and the effect of relaxing each requirement."""
         swings = [Swing(shown(one.title), one.less_net, one.more_net) for one in found.moving[:_MOST_SWINGS]]
         for part in (self.hint, self.picture, self._line):
             part.setVisible(bool(swings))
@@ -262,7 +262,7 @@ class Levers(Card):
 
 
 def _changed(one: Relaxation, voice: Voice) -> str:
-    """Write what a relaxed requirement does to the price; where there was none, the price that there is now."""
+    """Format a relaxation's price change, or the new price if no design was possible before."""
     if one.figures is None:
         return tr("no design")
     if one.difference_net is None:

@@ -1,4 +1,4 @@
-"""Whether the servers of today are enough: the head of the recommendation, in both ways of asking."""
+"""The verdict on whether the existing servers suffice, shown above the recommendation in both modes."""
 
 from __future__ import annotations
 
@@ -26,17 +26,17 @@ from wizard.ui.widgets.results.runway import Chart, Dates
 from wizard.ui.widgets.tab_order import put_in_order
 
 _LEAST = 340
-"""Width of dates and chart, below which they stand one below the other."""
+"""Width below which the runway table and chart are stacked vertically."""
 
 
 class ResultPage(Page):
-    """A page that begins with the verdict, where there is one. Its own title is that of a new design."""
+    """A page that starts with the verdict on existing servers, if any. Its own title refers to a new design."""
 
     shows_assessment = True
     verdict: VerdictView | None = None
 
     def showing(self) -> Steps:
-        """Show the verdict; it is made when the first one comes."""
+        """Show the verdict, creating its view on first use."""
         yield from super().showing()
         assessment = self.session.assessment
         self.head.setVisible(assessment is None or assessment.extension is None)
@@ -55,7 +55,7 @@ class ResultPage(Page):
 
 
 class VerdictView(QWidget):
-    """Question and answer, until when, the ways on, and why."""
+    """The verdict on existing servers with its reason, the runway, the extension options and the findings."""
 
     def __init__(self, session: Session) -> None:
         super().__init__()
@@ -85,7 +85,7 @@ class VerdictView(QWidget):
             column.addWidget(part)
 
     def showing(self, assessment: Assessment, standing: Standing) -> Steps:
-        """Show a verdict, in turns."""
+        """Show a verdict in event-loop steps."""
         session, voice = self._session, Voice(i18n.current(), assessment.currency)
         project = session.assessed_project or session.project
         self._question.setText(shown(question(project)))
@@ -105,7 +105,7 @@ class VerdictView(QWidget):
         self._found.say(tr("Warnings and advice for these servers: {n}", n=len(found)))
         self._found.setVisible(bool(found))
         if self._keeps != project.existing.keep_nodes:
-            # Who buys everything new need not read them on the way to the design.
+            # Collapse the findings for users who buy everything new; they only need the design.
             self._keeps = project.existing.keep_nodes
             self._found.button.setChecked(self._keeps and not session.plain)
         yield from self._findings.showing(found)

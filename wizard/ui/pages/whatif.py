@@ -1,4 +1,4 @@
-"""What if: choices are pinned and let go again, and an impossible one says why."""
+"""What-if analysis: pin and release design choices, and see why a combination is impossible."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ _MOST_REASONS = 4
 
 
 class WhatIf(Card):
-    """Fields that pin parts of the design, each taken back by undo like any other answer."""
+    """Fields that pin parts of the design; each change can be undone like any other edit."""
 
     def __init__(self, session: Session) -> None:
         super().__init__(
@@ -46,7 +46,7 @@ class WhatIf(Card):
         self.body.addLayout(row)
 
     def refresh(self) -> None:
-        """Show the pins of the project, and what stands against them."""
+        """Show the project's pins and the reasons why they cannot be met."""
         session = self._session
         for field in self.fields:
             field.refresh()

@@ -1,4 +1,4 @@
-"""Step 2: what has to run."""
+"""Step 2: the workload."""
 
 from __future__ import annotations
 
@@ -78,7 +78,7 @@ def _columns() -> tuple[Column, ...]:
 
 
 def _brief(value: int, language: Language) -> str:
-    """Return a size in few figures, for a cell that is only read."""
+    """Format a size with few digits, for a cell that is not being edited."""
     return language.size(value)
 
 
@@ -87,7 +87,7 @@ def _template() -> GuestGroup:
 
 
 class TotalsRow(QWidget):
-    """The sums below the table."""
+    """The workload totals below the table."""
 
     def __init__(self, session: Session) -> None:
         super().__init__()
@@ -110,7 +110,7 @@ class TotalsRow(QWidget):
         grid.setColumnStretch(len(names), 1)
 
     def refresh(self) -> None:
-        """Show the sums of the project."""
+        """Show the project's workload totals."""
         language = i18n.current()
         totals: Mapping[str, Any] = workload_totals(self._session.project)
         self.setVisible(bool(totals["guests"]))
@@ -122,13 +122,13 @@ class TotalsRow(QWidget):
 
 
 class WorkloadPage(Page):
-    """Groups of guests of one size, or an imported inventory; and how it grows."""
+    """Groups of identically sized guests or an imported inventory, and the expected growth."""
 
     import_requested = Signal()
     reading_chosen = Signal(object, object)
     columns_requested = Signal(object)
     list_asked = Signal(object, object, bool)
-    """How a pasted list reads is to be seen: see :attr:`wizard.ui.widgets.tables.sheet.Sheet.asked`."""
+    """The user must review a pasted list's column mapping; forwarded from the table's controller."""
 
     def __init__(self, session: Session) -> None:
         super().__init__(
@@ -141,7 +141,7 @@ class WorkloadPage(Page):
         )
 
     def cards(self) -> Iterator[QWidget]:
-        """Make the table, the sums by themselves, and the growth."""
+        """Yield the cards for guests, totals, measured usage and growth."""
         yield self._guests_card()
         yield self._sums_card()
         yield self._use_card()
@@ -185,7 +185,7 @@ class WorkloadPage(Page):
         return self.use_card
 
     def showing(self) -> Steps:
-        """Show the rows; with some there, sums by themselves are no longer asked for."""
+        """Refresh the rows, and hide the totals card once the project has individual groups."""
         yield from super().showing()
         project = self.session.project
         only_totals = project.workload.groups in ((), (totals_group(project),))
@@ -222,7 +222,7 @@ class WorkloadPage(Page):
         return card
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
-        """Paste rows wherever on the page the focus is, where nothing else takes them."""
+        """Paste rows into the table from anywhere on the page, unless the focused widget handles the paste."""
         if event.matches(QKeySequence.StandardKey.Paste):
             self.table.paste_clipboard()
         else:

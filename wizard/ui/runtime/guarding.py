@@ -1,4 +1,4 @@
-"""Keeps a fault in what Qt calls while it paints or lays out from ending the program."""
+"""Keep exceptions in paint and layout handlers from crashing the process."""
 
 from __future__ import annotations
 
@@ -15,20 +15,20 @@ _reported: set[str] = set()
 
 
 def guarded(handler: Callable[_Given, None]) -> Callable[_Given, None]:
-    """Report what an event handler raises as any other fault is reported, once, after Qt has done what it is doing.
+    """Catch an event handler's exceptions and report each one once, after control returns to the event loop.
 
-    An exception that leaves a paint event ends the process: its traceback holds the painter while the widget's ground
-    is taken away.
+    An exception that escapes a paint event crashes the process: its traceback keeps the painter alive while the paint
+    device is destroyed.
     """
 
     @wraps(handler)
     def safe(*given: _Given.args, **named: _Given.kwargs) -> None:
         try:
             handler(*given, **named)
-        except Exception as error:  # noqa: BLE001 - every fault is reported, none may reach Qt
-            traceback.clear_frames(error.__traceback__)  # lets go of the painter
+        except Exception as error:  # noqa: BLE001 - every exception is reported, none may reach Qt
+            traceback.clear_frames(error.__traceback__)  # releases the painter
             place = f"{handler.__qualname__}: {error!r}"
-            if place not in _reported:  # what cannot be painted is asked for again and again
+            if place not in _reported:  # a failing paint event repeats constantly
                 _reported.add(place)
                 _report_later(error)
 

@@ -1,4 +1,4 @@
-"""What keeps the window awake while others work beside it: whose turn it is, and when garbage is looked for."""
+"""Keep the GUI responsive: give it priority over worker threads and tune garbage collection."""
 
 from __future__ import annotations
 
@@ -13,22 +13,25 @@ from PySide6.QtGui import QGuiApplication
 from PySide6.QtWidgets import QApplication
 
 _SWITCH_SECONDS = 0.000_05
-"""What the window waits for the interpreter at most. Most calls of Qt give it away and have to get it back: with a
-hundred of them in an action, two milliseconds each would be a fifth of a second."""
+"""Longest wait of the GUI thread for the GIL.
+
+Most Qt calls release and reacquire it: at two milliseconds each, the hundred calls of one action would take a fifth of
+a second.
+"""
 _YOUNG, _MIDDLE, _OLD = 2_000, 2, 100_000
 _PATIENCE_SECONDS = 1.0
-"""So long the work beside waits for the window at most, however much that has to do at once."""
+"""Longest time that background work pauses for the GUI, however busy the GUI is."""
 
 
 class _Turn(QObject):
-    """The window's turn: from a click or a key until nothing is left of what it led to."""
+    """Tracks when the GUI is busy: from a click or key press until the event loop is idle again."""
 
     def __init__(self) -> None:
         super().__init__()
         self._over = Event()
         self._over.set()
         self._until = 0.0
-        # It fires when the event loop has nothing else to do.
+        # Fires when the event loop is idle.
         self._rest = QTimer(self, singleShot=True, interval=0)
         self._rest.timeout.connect(self._over.set)
 
@@ -47,12 +50,12 @@ class _Turn(QObject):
             self._over.wait(left)
 
     def eventFilter(self, watched: QObject, event: QEvent) -> bool:
-        """Begin with whatever a window is told: a click, a key, that it has to be drawn."""
+        """Mark the GUI busy on any window event, such as a click, a key press or a repaint."""
         self.begin()
         return False
 
     def watch(self) -> None:
-        """Listen to all windows: to what the window system sees of them, and to what the program does."""
+        """Install this event filter on all native windows and top-level widgets."""
         for window in (*QGuiApplication.allWindows(), *QApplication.topLevelWidgets()):
             window.installEventFilter(self)
 
@@ -61,28 +64,28 @@ _turns: list[_Turn] = []
 
 
 def take_turn() -> None:
-    """Say that the window is at something: two that want the interpreter at once would take twice as long."""
+    """Pause background work while the GUI is busy: two threads competing for the GIL take twice as long."""
     for turn in _turns:
         turn.begin()
 
 
 def give_way() -> None:
-    """Wait while the window is at something; work beside it calls this at its checkpoints."""
+    """Block while the GUI is busy; background work calls this at its checkpoints."""
     for turn in _turns:
         turn.wait()
 
 
 def await_others() -> None:
-    """Say that the window itself waits for work beside it now."""
+    """Let background work resume, because the GUI thread is about to wait for it."""
     for turn in _turns:
         turn.end()
 
 
 def keep_pace() -> Callable[[], None]:
-    """Let the window have its turn first, and look through old objects only when asked; returns the way back.
+    """Give the GUI priority and make full garbage collections rare; return a function that undoes this.
 
-    A full collection looks at every object there is, for about a tenth of a second in which nothing else happens; one
-    of the middle looks at two young ones' worth. What a sizing leaves behind is young and is found without either.
+    A full collection visits every object and blocks everything for about a tenth of a second; a generation 1 collection
+    visits two generation 0 batches. The garbage of a sizing is young and needs neither.
     """
     before = sys.getswitchinterval(), gc.get_threshold()
     turn, app = _Turn(), QGuiApplication.instance()
@@ -103,6 +106,6 @@ def keep_pace() -> Callable[[], None]:
 
 
 def tidy(state: Qt.ApplicationState) -> None:
-    """Look through everything when another program came to the front: nobody waits for this one then."""
+    """Run a full garbage collection when another application is activated, where the pause goes unnoticed."""
     if state is Qt.ApplicationState.ApplicationInactive:
         gc.collect()

@@ -1,7 +1,7 @@
-"""Work of the GUI thread in turns: a little of it, then the event loop, then a little more.
+"""Run long GUI-thread work in small steps, returning to the event loop between them.
 
-Widgets can only be made in the GUI thread. What takes longer than a person notices is therefore written as steps with a
-``yield`` between them, and whoever clicks or types meanwhile is answered between two steps.
+Widgets can only be created in the GUI thread. Noticeably slow work is therefore written as a generator, and user input
+is handled at each ``yield``.
 """
 
 from __future__ import annotations
@@ -20,12 +20,12 @@ Steps: TypeAlias = Generator[None, None, None]
 
 
 class Turns(QObject):
-    """Runs the steps of one piece of work; another piece takes the place of one that is not done."""
+    """Runs one generator step by step; starting another replaces an unfinished one."""
 
     def __init__(self, parent: QObject | None = None) -> None:
         super().__init__(parent)
         self._steps: Steps | None = None
-        # Begun anew for each step: one that repeats would come before the timers that are due since.
+        # Restarted for each step: a repeating timer would fire before other timers that became due meanwhile.
         self._timer = QTimer(self, singleShot=True, interval=0)
         self._timer.timeout.connect(self._turn)
 
@@ -35,18 +35,18 @@ class Turns(QObject):
         return self._steps is not None
 
     def run(self, steps: Steps) -> None:
-        """Do the first step now, and one in each of the next turns of the event loop."""
+        """Run the first step now and one more in each event-loop iteration."""
         self.stop()
         self._steps = steps
         self._turn()
 
     def finish(self) -> None:
-        """Do all that is left at once."""
+        """Run all remaining steps immediately."""
         while self.busy:
             self._turn()
 
     def stop(self) -> None:
-        """Leave undone what is left; the steps clean up behind them."""
+        """Abandon the remaining steps and close the generator, so that it cleans up."""
         self._timer.stop()
         steps, self._steps = self._steps, None
         if steps is not None and getgeneratorstate(steps) != GEN_RUNNING:
@@ -60,7 +60,7 @@ class Turns(QObject):
         try:
             next(steps)
         except BaseException as end:
-            # The last step may have called run() with other steps: those go on.
+            # The step may have called run() with a new generator, which must keep running.
             if self._steps is steps:
                 self.stop()
             if not isinstance(end, StopIteration):
@@ -73,7 +73,7 @@ class Turns(QObject):
 
 
 def set_stage(part: QWidget, place: QRect) -> None:
-    """Let a part be made in its place behind what is shown: Qt styles and lays out what is visible only."""
+    """Show a widget behind the others while it is built: Qt only styles and lays out visible widgets."""
     part.setUpdatesEnabled(False)
     part.setGeometry(place)
     part.lower()
@@ -81,7 +81,7 @@ def set_stage(part: QWidget, place: QRect) -> None:
 
 
 def made_behind(part: QWidget, place: QRect, steps: Steps) -> Steps:
-    """Make a part behind what is shown; one that something else took the place of goes."""
+    """Build a widget behind the visible ones, and delete it if building is abandoned."""
     set_stage(part, place)
     try:
         yield
@@ -93,7 +93,7 @@ def made_behind(part: QWidget, place: QRect, steps: Steps) -> Steps:
 
 
 def discard(made: QWidget) -> None:
-    """Delete what was made for nothing, unless it went with the window."""
+    """Hide and delete a widget, unless it was already destroyed with its window."""
     if isValid(made):
         made.hide()
         made.deleteLater()

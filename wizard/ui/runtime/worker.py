@@ -1,4 +1,4 @@
-"""Work beside the GUI thread: one function at a time, only the newest request is answered."""
+"""A worker thread that runs one function at a time and delivers only the newest request's result."""
 
 from __future__ import annotations
 
@@ -17,16 +17,16 @@ from wizard.traces import trace_of
 from wizard.ui.runtime.responsiveness import await_others, give_way, take_turn
 
 AT_ONCE: Final = 200
-"""So many rows are worked on at once; more of them beside the GUI thread."""
+"""Up to this many rows are processed in the GUI thread; more go to a worker."""
 
 
 class Cancelled(BaseException):
-    """The person at the screen stopped it: no error, and nothing that handles errors may take it for one."""
+    """The user cancelled the work. A BaseException, so that error handlers do not catch it."""
 
 
 @dataclass(frozen=True, slots=True)
 class Answer:
-    """What came back: a value, an expected fault, a bug with its traceback, or that it was stopped."""
+    """Outcome of a task: a value, an expected error, a bug's traceback, or cancellation."""
 
     ticket: int
     value: Any = None
@@ -37,9 +37,9 @@ class Answer:
 
 
 class Worker(QObject):
-    """Runs functions of frozen values on one thread. It lives in the GUI thread and outlives what it runs.
+    """Runs functions of immutable values on one thread. Lives in the GUI thread and outlives its tasks.
 
-    At its checkpoints the work waits while the window is at something, and ends once nobody awaits its answer.
+    At its checkpoints a task pauses while the GUI is busy, and stops once its result is no longer needed.
     """
 
     answered = Signal(object)
@@ -53,42 +53,42 @@ class Worker(QObject):
         self._pool.setMaxThreadCount(1)
         self._ticket = 0
         self._running: Event | None = None
-        """Of the work that is done now: set once it is to end."""
+        """Set to stop the running task; None while idle."""
         self._waiting: Callable[[], Any] | None = None
         self._finished.connect(self._on_finished)
 
     @property
     def busy(self) -> bool:
-        """Whether an answer is still to come."""
+        """Whether a task is running."""
         return self._running is not None
 
     def ask(self, function: Callable[[], Any]) -> None:
-        """Run ``function`` soon. What was asked before is dropped, or ends early; its answer is never shown."""
+        """Schedule ``function``. Any earlier request is dropped or stopped, and its result discarded."""
         self.cancel()
         self._waiting = function
         if self._running is None:
             self._start()
 
     def stop(self) -> None:
-        """End what runs at its next checkpoint; the answer says whether it came to that."""
+        """Stop the running task at its next checkpoint; its result states whether it stopped early."""
         if self._running is not None:
             self._running.set()
 
     def cancel(self) -> None:
-        """End what was asked so far, and show no answer of it."""
+        """Cancel all requests and discard their results."""
         self._ticket += 1
         self._waiting = None
         self.stop()
 
     def wait(self) -> None:
-        """Wait until what runs is done; no answer is shown any more."""
+        """Wait for the running task to finish, and discard its result."""
         self._ticket += 1
         self._waiting = None
         await_others()
         self._pool.waitForDone()
 
     def finish(self) -> None:
-        """End what runs and wait for it, before the window goes."""
+        """Cancel the running task and wait for it, before the window closes."""
         self.cancel()
         self.wait()
 
@@ -102,7 +102,7 @@ class Worker(QObject):
 
         def work() -> None:
             answer = _run(ticket, function, faults, end)
-            with suppress(RuntimeError):  # whoever asked is gone by now, and the signal with it
+            with suppress(RuntimeError):  # the worker and its signal were deleted meanwhile
                 finished.emit(answer)
 
         self._pool.start(work)
@@ -119,7 +119,7 @@ class Worker(QObject):
 
 
 def answer_to(function: Callable[[], Any], faults: tuple[type[Fault | OSError], ...]) -> Answer:
-    """Run a function beside the GUI thread and wait; the window is drawn meanwhile, but takes no click or key."""
+    """Run a function on a worker thread and wait; the window repaints meanwhile but ignores input."""
     worker, loop = Worker(faults), QEventLoop()
     answers: list[Answer] = []
     worker.answered.connect(answers.append)
@@ -143,6 +143,6 @@ def _run(ticket: int, function: Callable[[], Any], faults: tuple[type[Fault | OS
         return Answer(ticket, stopped=True)
     except faults as fault:
         return Answer(ticket, fault=fault)
-    except Exception as bug:  # noqa: BLE001 - whatever went wrong over there is shown as a report over here
+    except Exception as bug:  # noqa: BLE001 - any unexpected error becomes a bug report in the GUI thread
         return Answer(ticket, report=trace_of(bug))
     return Answer(ticket, value=value, milliseconds=round((perf_counter() - began) * 1000))

@@ -1,4 +1,4 @@
-"""Everything that a key or a button of the window does, with its words and its shortcut in one place."""
+"""The main window's actions, with their labels and shortcuts."""
 
 from __future__ import annotations
 
@@ -47,7 +47,7 @@ _KEYS: dict[str, tuple[str, ...]] = {
 
 
 class Actions(QObject):
-    """The actions of the window by name, and one for each step."""
+    """The window's actions by name, plus one for each wizard step."""
 
     def __init__(self, window: QMainWindow, *, plain: bool) -> None:
         super().__init__(window)
@@ -59,26 +59,26 @@ class Actions(QObject):
         self.retranslate()
 
     def attach(self, session: Session) -> None:
-        """Follow a project from now on."""
+        """Connect the actions to a session."""
         self._session = session
         session.state_changed.connect(self.refresh)
         self.retranslate()
 
     @property
     def plain(self) -> bool:
-        """Whether the window asks in everyday words."""
+        """Whether the window is in plain mode, which asks non-technical questions."""
         return self._plain_at_first if self._session is None else self._session.plain
 
     def __getitem__(self, name: str) -> QAction:
         return self._all[name]
 
     def draw(self) -> None:
-        """Draw the icons in the colours of the theme."""
+        """Redraw the icons in the current theme's colours."""
         for name in ("undo", "redo"):
             self._all[name].setIcon(line_icon(name))
 
     def retranslate(self) -> None:
-        """Say every action in the current language."""
+        """Set all action labels in the current language."""
         words = {
             "new": tr("New …"),
             "open": tr("Open …"),
@@ -112,7 +112,7 @@ class Actions(QObject):
         self.refresh()
 
     def shortcuts(self) -> list[tuple[str, str]]:
-        """Return what each action does and its keys, for the list of them."""
+        """Return the label and keys of each action that has a shortcut."""
         return [
             (action.text().replace("&&", "&"), i18n.keys(*action.shortcuts()))
             for action in (*self._all.values(), *self.steps)
@@ -120,7 +120,7 @@ class Actions(QObject):
         ]
 
     def refresh(self) -> None:
-        """Enable what can be done now, and name what undo and redo would do."""
+        """Update the enabled state and tooltips of undo and redo."""
         for name, text, change in (
             ("undo", tr("Undo"), self._session.undo_name if self._session else None),
             ("redo", tr("Redo"), self._session.redo_name if self._session else None),

@@ -1,4 +1,4 @@
-"""What the answers that are being given now have changed: for the panel, and for who listens instead of looking."""
+"""Track how the latest edits changed the result, for the sizing panel and for screen readers."""
 
 from __future__ import annotations
 
@@ -20,17 +20,17 @@ from wizard.ui.text.screen_reader import say
 from wizard.ui.widgets.results.placeholder import why_none
 
 CHANGE_MS: Final = 7_000
-"""How long a change is shown after the last one: long enough to look over from the field that was typed in."""
+"""How long a change stays visible after the last edit: enough to glance over from the edited field."""
 
 State = tuple[Assessment, Decimal]
-"""What was recommended, and what the offer of it came to."""
+"""An assessment and the total of its offer."""
 
 
 class Changing(QObject):
-    """Compares the newest assessment with the one before the answers that are being given now."""
+    """Compares the latest assessment with the one before the current run of edits."""
 
     settled = Signal()
-    """The change was shown for long enough."""
+    """The change has been displayed long enough."""
 
     def __init__(self, session: Session, parent: QObject) -> None:
         super().__init__(parent)
@@ -50,7 +50,7 @@ class Changing(QObject):
         if assessment is None or offered(assessment) is None:
             self._quiet.stop()
             self.before = None
-            # A project that cannot be sized for a moment is compared with what it was before; another one is not.
+            # Keep the snapshot while the project temporarily cannot be sized; drop it for a different project.
             if assessment is None and not self._session.faults:
                 self.now = None
         elif self.now is None or assessment is not self.now[0]:
@@ -70,7 +70,7 @@ class Changing(QObject):
     def _on_assessed(self) -> None:
         self._follow()
         told, self._told = self._told, self._result()
-        # In everyday words the line of them is said.
+        # In plain mode the estimate line makes the announcement.
         if self._told != told and not self._session.plain:
             words = shown(self._result(self.before)) or why_none(self._session, tr("No result yet"))
             say(words, about="sizing")

@@ -1,4 +1,4 @@
-"""All of the window that shows words. For another language or mode a new one takes the place of the old."""
+"""The translatable content of the main window, rebuilt when the language or mode changes."""
 
 from __future__ import annotations
 
@@ -30,7 +30,7 @@ if TYPE_CHECKING:
 
 
 class Content(QWidget):
-    """The bar at the top, the start page or the project, and what is being read or written."""
+    """The top bar, the start page or project view, and the busy bar."""
 
     start_made = Signal(object)
 
@@ -52,7 +52,7 @@ class Content(QWidget):
         self._find: FindBar | None = None
         self.top, self.front, self.busy = TopBar(outset, actions, mode), QStackedWidget(), BusyBar()
         self.front.setFocusPolicy(Qt.FocusPolicy.NoFocus)
-        # A stacked widget shows its first page at once: this empty one, and not a page that is still being made.
+        # A stacked widget shows its first page immediately: add an empty one, so that no half-built page appears.
         self.front.addWidget(QWidget())
         self._column = column = QVBoxLayout(self)
         column.setContentsMargins(0, 0, 0, 0)
@@ -65,14 +65,14 @@ class Content(QWidget):
             column.insertWidget(1, self._lost_notice(lost))
 
     def attach(self, session: Session) -> None:
-        """Show from now on what needs more of the program than the start page does."""
+        """Connect to a session, enabling the features that need more than the start-up services."""
         self._session = session
         self.top.attach(session)
         if self._start is not None:
             self._start.attach(session.services)
 
     def _lost_notice(self, path: Path) -> QWidget:
-        """Say as long as it is so that the prices are not those which were chosen."""
+        """Build the permanent warning that the chosen catalogue is missing."""
         from wizard.ui.widgets.notice import Notice
 
         heading = tr("Your catalogue was not found: {path}", path=str(path))
@@ -89,22 +89,22 @@ class Content(QWidget):
 
     @property
     def view(self) -> ProjectView:
-        """The project; it is made when it is first looked at."""
+        """The project view with its current page, created on first access."""
         view = self.made_view()
         if not view.begun:
             view.show_step(view.index)
         return view
 
     def made_view(self) -> ProjectView:
-        """Return the project, without any of its pages if it was just made."""
+        """Return the project view, creating it without any pages if necessary."""
         if self._view is None:
             self._bare_view().fit(self.width())
         return self._bare_view()
 
     def _bare_view(self) -> ProjectView:
-        """Return the project; if it was just made, without what stands beside its pages."""
+        """Return the project view, creating it without pages or side panel if necessary."""
         if self._view is None:
-            # Its pages are more than half of the program: the start page stands before they are read.
+            # The pages are more than half of the program: import them only after the start page is shown.
             from wizard.ui.shell.project_view import ProjectView
 
             bench = self._bench()
@@ -114,7 +114,7 @@ class Content(QWidget):
 
     @property
     def start(self) -> StartPage:
-        """The start page; it is made when it is first looked at."""
+        """The start page, created on first access."""
         if self._start is None:
             self._start = StartPage(self._outset.recent)
             if self._session is not None:
@@ -131,13 +131,13 @@ class Content(QWidget):
 
     @property
     def index(self) -> int:
-        """The number of the step that is shown or was shown last."""
+        """The index of the current or last shown step."""
         return self._index if self._view is None else self._view.index
 
     def search(self) -> None:
-        """Search in what is shown."""
+        """Start a search in the current page."""
         if self._find is None:
-            # Few search: it is made when it is first wanted.
+            # Rarely used, so created on demand.
             from wizard.ui.shell.find import FindBar
 
             self._find = FindBar()
@@ -147,44 +147,44 @@ class Content(QWidget):
         self._find.search_in(there(page))
 
     def say(self, words: str) -> None:
-        """Say below the pages what was done."""
+        """Show a message in the status line below the pages."""
         if self._view is not None:
             self._view.say(words)
 
     def show_saved(self, words: str) -> None:
-        """Say when what is open was last kept."""
+        """Show when the project was last autosaved."""
         if self._view is not None:
             self._view.rail.show_saved(words)
 
     def finish(self) -> None:
-        """Wait for what the start page reads, before it goes."""
+        """Wait for the start page's background work, before this widget is deleted."""
         if self._start is not None:
             self._start.finish()
 
     @guarded
     def resizeEvent(self, event: QResizeEvent) -> None:
-        """Leave the panel away where there is no room for it."""
+        """Hide the side panel if there is no room for it."""
         super().resizeEvent(event)
         if self._view is not None:
             self._view.fit(self.width())
 
-    # --- one after the other -----------------------------------------------------------------------------------------
+    # --- rebuilding -------------------------------------------------------------------------------------------------
 
     def stands_for(self, other: Content) -> bool:
-        """Whether what another one shows is ready here."""
+        """Return whether the page that ``other`` shows is ready here too."""
         if other.at_start:
             return self._start is not None
         return self._view is not None and self._view.index == other.index and self._view.prepared(other.index)
 
     def let_go(self) -> Steps:
-        """Delete what was made, page by page: everything at once takes as long as it took to make the largest page."""
+        """Delete the pages one per step: deleting all at once takes as long as building the largest."""
         if self._view is not None:
             for page in self._view.pages.values():
                 discard(page)
                 yield
 
     def follow(self, other: Content) -> Steps:
-        """Make what another one shows."""
+        """Build and show the page that ``other`` shows."""
         if other.at_start:
             start = self.start
             yield

@@ -1,4 +1,4 @@
-"""Search in what is seen: the filter of a table where there is one, else the words of the page."""
+"""Find in page: focuses a table's filter if one is visible, otherwise searches the page's text."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ Place = tuple[QWidget, QRect]
 
 
 class FindBar(QWidget):
-    """A line for words; Enter goes to the next place that has them."""
+    """A search field; Enter goes to the next match."""
 
     def __init__(self) -> None:
         super().__init__()
@@ -54,7 +54,7 @@ class FindBar(QWidget):
         self.hide()
 
     def search_in(self, page: QWidget) -> None:
-        """Begin to search in a page."""
+        """Start a search in a page."""
         filters = cast("list[RowFilter]", page.findChildren(RowFilter))
         for rows in filters:
             if rows.isVisible() and not rows.visibleRegion().isEmpty():
@@ -69,7 +69,7 @@ class FindBar(QWidget):
         self.line.selectAll()
 
     def find_next(self) -> None:
-        """Go to the next place that has the words."""
+        """Highlight the next match."""
         self._unmark()
         words = self.line.text().strip().casefold()
         found = list(_places(self._page, words)) if self._page is not None and words else []
@@ -86,7 +86,7 @@ class FindBar(QWidget):
         self._mark.show()
 
     def close_search(self) -> None:
-        """Close the line; the focus is where it was."""
+        """Close the bar and restore the previous focus."""
         self._unmark()
         self.hide()
         if self._from is not None and isValid(self._from):
@@ -111,7 +111,7 @@ class FindBar(QWidget):
 
 
 def _places(page: QWidget, words: str) -> Iterator[Place]:
-    """Yield what is shown and has the words, from top to bottom."""
+    """Yield the visible matches from top to bottom."""
     seen = [widget for widget in cast("list[QWidget]", page.findChildren(QWidget)) if widget.isVisible()]
 
     def height(place: Place) -> tuple[int, int]:

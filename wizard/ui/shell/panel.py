@@ -1,4 +1,4 @@
-"""The panel at the right: what the current answers lead to, while they are typed."""
+"""The live sizing panel on the right, updated as the user types."""
 
 from __future__ import annotations
 
@@ -56,7 +56,7 @@ _FIGURES: Final = {
 
 
 class Panel(ScrollArea):
-    """Live sizing: the recommended topology in figures, what changed, and why."""
+    """Live sizing: key figures of the recommended topology, their recent changes and their explanations."""
 
     findings_requested = Signal()
 
@@ -70,7 +70,7 @@ class Panel(ScrollArea):
         self.setWidgetResizable(True)
         self.setFrameShape(QFrame.Shape.NoFrame)
         self.setHorizontalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
-        # With the panel itself in the tab order the arrow keys can scroll it, also where it shows no figure.
+        # A Tab stop, so that the arrow keys can scroll the panel even when it shows no figure.
         self.setFocusPolicy(Qt.FocusPolicy.TabFocus)
         self.setAccessibleName(tr("Live sizing"))
         inner = QWidget()
@@ -92,7 +92,7 @@ class Panel(ScrollArea):
     # --- building ---------------------------------------------------------------------------------------------------
 
     def _build(self) -> None:
-        # A figure has room around it for the frame of its focus: what has none is set in by the same.
+        # Figures have padding for their focus frame; indent the other widgets by the same amount.
         margins = self.card.body.contentsMargins()
         self.card.body.setContentsMargins(
             margins.left() - INSET, margins.top(), margins.right() - INSET, margins.bottom()
@@ -156,7 +156,7 @@ class Panel(ScrollArea):
     def _build_findings(self, rows: QVBoxLayout) -> None:
         rows.setContentsMargins(INSET, 0, INSET, 0)
         rows.setSpacing(8)
-        # Kept and said anew: making and styling them for every keystroke would cost more than the rest of the panel.
+        # Reuse the notices: creating and styling them on every keystroke would cost more than the rest of the panel.
         self.findings = [Notice() for _ in range(_MOST_FINDINGS)]
         for notice in self.findings:
             rows.addWidget(notice)
@@ -165,7 +165,7 @@ class Panel(ScrollArea):
         rows.addWidget(self.more, 0, Qt.AlignmentFlag.AlignLeft)
 
     def fit(self, window_width: int) -> None:
-        """Take less of a small screen."""
+        """Use the narrow width in a small window."""
         self.setFixedWidth(_WIDTH if window_width >= _ROOMY else _SMALL_WIDTH)
 
     # --- showing ----------------------------------------------------------------------------------------------------
@@ -237,7 +237,7 @@ class Panel(ScrollArea):
 
         self._show_only(_FIGURES)
         self._show_findings(design.findings)
-        # Most letters that are typed change figures, and no machine or cable.
+        # Most edits change figures but no machine or cable, so the picture is cached on those.
         self.picture.show_scene(sketch, (voice, design.nodes, design.links, design.bill, design.per_site))
         nodes = [node for node in design.nodes if node.role == "compute"]
         count = compute_nodes(design)
@@ -257,7 +257,7 @@ class Panel(ScrollArea):
         self.figures["power"].show_figure(f"{voice.number(power.typical_watts)} W", heat)
 
     def _show_compute(self, compute: Compute, voice: Voice) -> None:
-        """Show what is used after the planned failure; where none is planned, what is used every day."""
+        """Show the utilisation after the planned failure, or in normal operation if none is planned."""
         planned = compute.failures_tolerated > 0
         cores, memory = self.figures["cores"], self.figures["memory"]
         cores.name.setText(tr("Cores after failure") if planned else tr("Cores"))
@@ -305,10 +305,10 @@ class Panel(ScrollArea):
         self.more.setText(tr("More findings: {n}", n=rest))
         self.more.setAccessibleName(self.more.text())
 
-    # --- what changed -----------------------------------------------------------------------------------------------
+    # --- changes ----------------------------------------------------------------------------------------------------
 
     def _show_changes(self) -> None:
-        """Show what differs from the state before the answers that are being given now."""
+        """Show the differences from the state before the current run of edits."""
         before, now, found = self._changing.before, self._changing.now, {}
         if before is not None and now is not None:
             found = changes(before[0], now[0], now[1] - before[1])
@@ -317,7 +317,7 @@ class Panel(ScrollArea):
         self.before.setText(shown(found.get("topology")))
         self.before.setVisible("topology" in found)
 
-    # --- why --------------------------------------------------------------------------------------------------------
+    # --- explanations -----------------------------------------------------------------------------------------------
 
     def _on_why(self) -> None:
         figure = self.sender()
@@ -345,7 +345,7 @@ class Panel(ScrollArea):
         card.show_explanation(title, found, Voice(i18n.current(), assessment.currency))
 
     def _explain_again(self) -> None:
-        """Keep an open explanation true while the figures change."""
+        """Keep an open explanation up to date as the figures change."""
         if self._why is not None and self._asked is not None and self._why.isVisible():
             self._explain(self._why, self._asked)
 
@@ -362,12 +362,12 @@ class Panel(ScrollArea):
 
 
 def price_over(years: int) -> str:
-    """Name the price of an offer."""
+    """Return the caption for an offer's net price over ``years``."""
     return tr("Price over {n:year|years}, net", n=years) if years != 1 else tr("Price over 1 year, net")
 
 
 def against_budget(total: Decimal, budget: Decimal | None, voice: Voice) -> str:
-    """Say how far a price is from the budget."""
+    """Describe how a total compares with the budget."""
     if budget is None:
         return tr("no budget set")
     if total > budget:
@@ -377,7 +377,7 @@ def against_budget(total: Decimal, budget: Decimal | None, voice: Voice) -> str:
 
 
 def _ports(design: Design) -> str:
-    """Say which Ethernet ports are counted, of a fleet at the site with the most; then those to a storage system."""
+    """Describe the Ethernet ports, then the storage ports; for a fleet, those of the site with the most."""
     most = max((one.design for one in design.per_site), key=lambda one: one.ports_per_node, default=design)
     other = [one for one in most.networks if one.connector in ("SAS", "FC")]
     speeds = Counter(one.gbps for one in most.networks if one not in other for _ in range(one.links))

@@ -1,4 +1,4 @@
-"""One line that says what the answers lead to, while they are given: roughly, or as the offer has it."""
+"""Live price labels in the footer: a rough estimate, or the offer total."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ from wizard.ui.widgets.results.figure import Cut
 
 
 class SoFar(Cut):
-    """Follows the newest assessment. Whether an answer made it cost more or less is said for a while."""
+    """Shows the latest estimate, and briefly whether the last answer raised or lowered it."""
 
     def __init__(self, session: Session) -> None:
         super().__init__()
@@ -47,18 +47,18 @@ class SoFar(Cut):
         self._tell(before)
         self._quiet.start()
         if self.isVisible() and self.text() not in ("", previous):
-            # The focus stays on the answer: who does not see the line is told of it.
+            # The focus stays on the answer, so announce the new text to screen readers.
             say(self.text(), about="sizing")
 
     def _on_project(self) -> None:
         if self._session.assessment is None:
-            # Another project, which is not compared with the one before.
+            # A different project: do not compare it with the previous one.
             self._last = None
             self._tell()
 
 
 class Total(Cut):
-    """What the offer comes to, in a line that stays in sight where there is no panel."""
+    """The offer total, shown in the footer when the sizing panel is hidden."""
 
     def __init__(self, session: Session) -> None:
         super().__init__()
@@ -86,7 +86,7 @@ class Total(Cut):
         set_property(self, "level", "blocker" if budget is not None and total > budget else "")
 
     def _fit(self) -> None:
-        """Leave the budget to the colour and the tip where there is no room for it: half a sum is a wrong one."""
+        """Move the budget remark to the tooltip if it does not fit: a truncated amount would mislead."""
         whole = self._price + self._remark
         fits = self.fontMetrics().horizontalAdvance(whole) <= self.width()
         self.setText(whole if fits else self._price)
@@ -94,6 +94,6 @@ class Total(Cut):
 
     @guarded
     def resizeEvent(self, event: QResizeEvent) -> None:
-        """Say as much as there is room for."""
+        """Refit the text to the new width."""
         super().resizeEvent(event)
         self._fit()

@@ -1,4 +1,4 @@
-"""The project on the screen: the rail of its steps, the page of one, the panel beside it and the way on below."""
+"""The project view: step rail, current page, sizing panel and navigation footer."""
 
 from __future__ import annotations
 
@@ -56,15 +56,15 @@ _PLAIN: Final[dict[StepId, Callable[[Session], Page]]] = {
     StepId.OFFER: HandOverPage,
 }
 _NARROW: Final = 1080
-"""Below this width the panel gives its place to the page."""
+"""Below this window width the sizing panel is hidden."""
 _ROOMY: Final = 1340
-"""From this width on the pages of the PDF stand beside the offer."""
+"""From this window width on, the PDF preview is shown next to the offer."""
 _BESIDE: Final = {"term", "link"}
-"""Roles of buttons that a page does not begin with."""
+"""Roles of buttons that never get a page's initial focus."""
 
 
 class ProjectView(QWidget):
-    """Nine steps over one project. It is made anew for another language or other questions."""
+    """The nine wizard steps of one project. Rebuilt when the language or mode changes."""
 
     def __init__(self, session: Session, files: Files, exports: Exports, actions: Actions, index: int) -> None:
         super().__init__()
@@ -93,11 +93,11 @@ class ProjectView(QWidget):
 
     @property
     def panel(self) -> Panel:
-        """The sizing beside the pages; it is made when it is first shown."""
+        """The sizing panel, created when first needed."""
         return self._panel or self._place(Panel(self._session, self._changing))
 
     def beside(self, width: int) -> Steps:
-        """Make what stands beside the pages in a window of this width."""
+        """Build the sizing panel if a window of this width has room for it."""
         if self._panel is None and self._has_room(width):
             made = Panel(self._session, self._changing)
             yield
@@ -110,7 +110,7 @@ class ProjectView(QWidget):
         self._panel = made
         made.fit(self._room)
         made.hide()
-        # The pages of an offer may stand further right.
+        # The offer preview may be further to the right.
         self._body.insertWidget(2, made)
         dress(made)
         made.findings_requested.connect(self._on_findings)
@@ -120,7 +120,7 @@ class ProjectView(QWidget):
         footer = QWidget()
         footer.setObjectName("footer")
         footer.setAttribute(Qt.WidgetAttribute.WA_StyledBackground)
-        # In line with the page above, which does not become as wide as the window in everyday words.
+        # Align with the page above, whose width is limited in plain mode.
         line = QWidget()
         if self._session.plain:
             line.setMaximumWidth(READABLE)
@@ -141,7 +141,7 @@ class ProjectView(QWidget):
         return footer
 
     def _words(self) -> QWidget:
-        """Make the lines between the buttons: what the answers lead to, and below it what was just done."""
+        """Build the labels between the buttons: the price, and below it the status message."""
         words = QWidget()
         lines = QVBoxLayout(words)
         lines.setContentsMargins(0, 0, 0, 0)
@@ -151,7 +151,7 @@ class ProjectView(QWidget):
         for line in (self.so_far, self.total):
             if line is not None:
                 lines.addWidget(line)
-        # Alone it may take a second line.
+        # Without the estimate label there is room to wrap onto a second line.
         self.status = label("", "caption", wrap=True) if self.so_far is None else label("", "caption", made=Cut())
         self.status.setAlignment(Qt.AlignmentFlag.AlignCenter)
         lines.addWidget(self.status)
@@ -162,7 +162,7 @@ class ProjectView(QWidget):
     # --- pages -------------------------------------------------------------------------------------------------------
 
     def _make(self, step: StepId) -> Generator[None, None, Page]:
-        """Make the page of a step; one that something else took the place of is made anew when it is wanted."""
+        """Build the page of a step; if building is interrupted, it starts again when the page is next needed."""
         page = (_PLAIN if self._session.plain else _PAGES)[step](self._session)
         yield from self.stack.making(page, page.build())
         if not self._session.plain:
@@ -207,7 +207,7 @@ class ProjectView(QWidget):
         files.busy_changed.connect(page.show_busy)
         exports.exported.connect(page.show_written)
         page.show_written(exports.written)
-        # It comes with its page.
+        # The preview is created with the offer page.
         page.preview.hide()
         self._body.addWidget(page.preview)
         dress(page.preview)
@@ -216,7 +216,7 @@ class ProjectView(QWidget):
 
     @property
     def index(self) -> int:
-        """The number of the step that is shown, from 0."""
+        """The zero-based index of the current step."""
         return self._index
 
     @property
@@ -226,7 +226,7 @@ class ProjectView(QWidget):
 
     @property
     def begun(self) -> bool:
-        """Whether a page is shown, or on its way."""
+        """Whether a page exists or is being built."""
         return bool(self.pages) or self.turns.busy
 
     def go_to(self, index: int) -> None:
@@ -237,7 +237,7 @@ class ProjectView(QWidget):
             self.stack.await_page(shown(STEPS[index].title))
 
     def go_to_step(self, step: StepId) -> None:
-        """Show a step by its name."""
+        """Show a step by its id."""
         self.go_to([known.id for known in STEPS].index(step))
 
     def go_on(self) -> None:
@@ -254,26 +254,26 @@ class ProjectView(QWidget):
         self.turns.run(self._arrive(index, focus=False))
 
     def _begin(self, index: int) -> None:
-        """Say at once which step is on its way."""
+        """Mark a step as current immediately, before its page is ready."""
         if self.stack.typed:
-            # Keys were typed for the page that is still being made: it is completed first, and gets them.
+            # Keys are buffered for the page still being built: finish it first, so that it receives them.
             self.turns.finish()
         self._index = index
         self._session.visited.add(STEPS[index].id)
         self.rail.show_current(index)
         if self.so_far is not None:
-            # The last two pages ask nothing, and the first of them says it at length.
+            # The last two pages ask no questions, and the first of them shows the estimate in full.
             self.so_far.setVisible(STEPS[index].id in PLAIN_PAGES)
         self._actions["back"].setEnabled(index > 0)
         self._actions["next"].setEnabled(index < len(STEPS) - 1)
 
     def prepared(self, index: int) -> bool:
-        """Whether the page of a step is made, and says how the project is now."""
+        """Return whether a step's page is built and up to date."""
         page = self.pages.get(STEPS[index].id)
         return page is not None and not page.stale
 
     def prepare(self, index: int) -> Steps:
-        """Make the page of a step, and let it say how the project is now."""
+        """Build a step's page if necessary and bring it up to date."""
         step = STEPS[index].id
         page = self.pages.get(step)
         if page is None:
@@ -289,7 +289,7 @@ class ProjectView(QWidget):
             raise
 
     def _arrive(self, index: int, *, focus: bool) -> Steps:
-        """Show the page of a step when it is ready; the one before stays until then."""
+        """Show a step's page once it is ready; the previous page stays until then."""
         yield from self.prepare(index)
         page = self.pages[STEPS[index].id]
         page.verticalScrollBar().setValue(0)
@@ -298,30 +298,30 @@ class ProjectView(QWidget):
         self._share()
         if focus:
             if not _focus_first(page):
-                # Its controls were just made: they are on the screen with the next turn of the event loop.
+                # Newly created controls become visible in the next event-loop iteration.
                 yield
                 _focus_first(page)
             self.stack.hand_on()
 
     def _on_project(self) -> None:
-        # What was done before is no news any more.
+        # The last status message is now out of date.
         self.say("")
 
     def _on_findings(self) -> None:
         self.go_to_step(StepId.RECOMMENDATION)
 
-    # --- room --------------------------------------------------------------------------------------------------------
+    # --- layout -----------------------------------------------------------------------------------------------------
 
     def fit(self, width: int) -> None:
-        """Share the width of the window among page, panel and preview."""
+        """Distribute the window width among page, panel and preview."""
         self._room = width
         self._share()
         if self._panel is not None:
             self._panel.fit(width)
 
     def _share(self) -> None:
-        # A self-assessment names a range, not a price to the cent, and speaks of no nodes. Beside an offer stand its
-        # pages.
+        # Plain mode has no panel: a self-assessment gives a price range and no node details. On the offer page the
+        # preview replaces the panel.
         offer = self.pages.get(StepId.OFFER)
         preview = isinstance(offer, OfferPage) and self.step is StepId.OFFER and self._room >= _ROOMY
         if isinstance(offer, OfferPage):
@@ -329,17 +329,17 @@ class ProjectView(QWidget):
             offer.preview.setVisible(preview)
         beside = self._has_room(self._room) and not preview
         if self.total is not None:
-            # One price is always in sight: that of the panel, or this one.
+            # One price is always visible: in the panel, or in this label.
             self.total.setVisible(not beside)
         if beside or self._panel is not None:
             self.panel.setVisible(beside)
 
     def _has_room(self, width: int) -> bool:
-        """Whether the panel stands beside the pages in a window of this width."""
+        """Return whether the sizing panel is shown in a window of this width."""
         return width >= _NARROW and not self._session.plain
 
     def say(self, words: str) -> None:
-        """Say in the status line what was done."""
+        """Show a message in the status line and announce it."""
         self.status.setText(words)
         self.status.setToolTip(tip(words))
         self.status.setVisible(bool(words))
@@ -347,11 +347,11 @@ class ProjectView(QWidget):
 
 
 def _focus_first(page: QWidget) -> bool:
-    """Put the focus on the first control of a page; whether there is one."""
+    """Focus the first control of a page; return whether there is one."""
     first = page.nextInFocusChain()
     while first is not None and page.isAncestorOf(first):
         reached = first.isVisible() and first.isEnabled() and first.focusPolicy() & Qt.FocusPolicy.TabFocus
-        # The work comes before its explanation, and before a link that stands beside it.
+        # Prefer an input over the help and links next to it.
         if reached and first.property("role") not in _BESIDE and not isinstance(first.parentWidget(), FirstUse):
             first.setFocus(Qt.FocusReason.TabFocusReason)
             return True

@@ -1,4 +1,4 @@
-"""The rail of steps at the left: where one is, what is done, and what is missing."""
+"""The step rail on the left: the current step, completed steps and missing answers."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ _TEXT_X: Final = 50
 
 
 class StepButton(QAbstractButton):
-    """One step: a mark, its title, and a line with a figure or what is missing."""
+    """One step: a badge, its title, and a note with a key figure or a problem."""
 
     def __init__(self, number: int, step: Step) -> None:
         super().__init__()
@@ -41,7 +41,7 @@ class StepButton(QAbstractButton):
         self.setObjectName(f"step-{step.id}")
 
     def show_state(self, state: str, note: str, reason: str, *, current: bool, plain: bool = False) -> None:
-        """Show whether the step is done, open, in question or wrong; the reason is also said, not only coloured."""
+        """Show the step's state (done, open, question or wrong), as text as well as colour."""
         shown_now = (state, note, reason, current, plain)
         if shown_now == self._shown:
             return
@@ -62,7 +62,7 @@ class StepButton(QAbstractButton):
         self.update()
 
     def sizeHint(self) -> QSize:
-        """Return the size of a step: a note of two lines takes more."""
+        """Return the button's size, which grows for a two-line note."""
         width = _WIDTH - 16
         lines = self._note_lines(width)
         return QSize(width, max(_HEIGHT, _TITLE_LINE + _NOTE_LINE * len(lines) + _AIR))
@@ -117,7 +117,7 @@ class StepButton(QAbstractButton):
 
 
 def note_lines(note: str, metrics: QFontMetrics, width: int) -> list[str]:
-    """Return a note in at most two lines; the second one may be cut where it is drawn."""
+    """Wrap a note into at most two lines; the second may be elided when drawn."""
     if not note or metrics.horizontalAdvance(note) <= width:
         return [note] if note else []
     words = note.split(" ")
@@ -133,7 +133,7 @@ def _write(painter: QPainter, text: str, area: QRectF, ink: QColor, font: QFont)
 
 
 class Rail(QWidget):
-    """All steps. The arrow keys move between them, Enter or Space goes there."""
+    """All steps. The arrow keys move between them; Enter or Space opens one."""
 
     chosen = Signal(int)
 
@@ -162,7 +162,7 @@ class Rail(QWidget):
         self.refresh()
 
     def show_saved(self, words: str) -> None:
-        """Say when what is open was last kept."""
+        """Show when the project was last autosaved."""
         self.saved.setText(words)
 
     def show_current(self, index: int) -> None:
@@ -185,7 +185,7 @@ class Rail(QWidget):
             step.show_state(state, note, reason, current=index == self._current, plain=session.plain)
 
     def _counts(self, step: Step) -> bool:
-        """Whether it is said what a step lacks: not to who is asked one thing after the other and is not there yet."""
+        """Return whether to show a step's problems; plain mode hides them until the step is reached."""
         session = self._session
         return not session.plain or not step.parts or step_status.touched(session, step) or bool(session.why_not())
 

@@ -1,4 +1,4 @@
-"""The bar at the top: what is open, undo and redo, language and colours, save and export."""
+"""The top bar: menus, project title, undo and redo, save and export, mode and language."""
 
 from __future__ import annotations
 
@@ -22,12 +22,14 @@ if TYPE_CHECKING:
     from wizard.ui.state.session import Session
 
 _ROOMY, _NARROW = 1340, 1150
-"""Below these widths the product is left to the window’s title, and the tools stand in the file menu: the name of the
-project needs its room."""
+"""Window widths below which the product name and the Tools button give way to the project title.
+
+They remain available in the window title and the File menu.
+"""
 
 
 class TopBar(QWidget):
-    """Product, menus and project at the left, what is done again and again at the right."""
+    """Product name, menus and project title on the left; frequent actions on the right."""
 
     recent_chosen = Signal(object)
     language_chosen = Signal(str)
@@ -65,7 +67,7 @@ class TopBar(QWidget):
         to_file = [self._button(actions["save"], ""), self._button(actions["export"], "primary")]
         for made in to_file:
             row.addWidget(made)
-        # What is always there stands last: nothing moves under the mouse when the others come and go.
+        # Permanent buttons come last, so that they do not move when the others appear or disappear.
         self._plain = self._button(actions["plain"], "flat")
         self.language_button = self._menu_button(i18n.current().code.upper(), tr("Language"), self._language_menu())
         for made in (self._plain, self.language_button):
@@ -74,22 +76,22 @@ class TopBar(QWidget):
         self.show_project(shown=True)
 
     def attach(self, session: Session) -> None:
-        """Name the project of a session from now on."""
+        """Connect the project title to a session."""
         self._session = session
         session.state_changed.connect(self.refresh)
         session.project_changed.connect(self.refresh)
         self.refresh()
 
     def show_project(self, *, shown: bool) -> None:
-        """Leave away what is about a project while none is shown."""
+        """Show or hide the controls that need an open project."""
         for made in (*self._of_project, self.title):
             made.setVisible(shown)
-        # What a self-assessment writes must not look like an offer.
+        # Hide Export in plain mode: a self-assessment must not look like an offer.
         self._of_project[-1].setVisible(shown and not self._actions.plain)
         self._share()
 
     def refresh(self) -> None:
-        """Name what is open."""
+        """Update the project title."""
         project, path = self._session.project, self._session.path
         parts = [project.title or tr("New project"), project.customer.name, path.name if path else ""]
         words = " · ".join(" ".join(part.split()) for part in parts if part.strip())
@@ -111,7 +113,7 @@ class TopBar(QWidget):
         made = QToolButton()
         made.setText(text)
         made.setToolTip(name)
-        # Who speaks to the window says the word that is seen.
+        # Voice control users speak the visible label.
         made.setAccessibleName(text if text.isalpha() else name)
         if text.isalpha():
             made.setShortcut(f"Alt+{text[0]}")
@@ -125,7 +127,7 @@ class TopBar(QWidget):
         return made
 
     def eventFilter(self, watched: QObject, event: QEvent) -> bool:
-        """Lead from one menu to the next with the arrow keys, as a bar of menus does."""
+        """Switch between menus with the arrow keys, like a menu bar."""
         if isinstance(watched, QMenu) and isinstance(event, QKeyEvent) and event.type() is QEvent.Type.KeyPress:
             at = cast("QAction | None", watched.activeAction())
             step = {Qt.Key.Key_Left: -1, Qt.Key.Key_Right: 1}.get(Qt.Key(event.key()), 0)
@@ -163,15 +165,15 @@ class TopBar(QWidget):
 
     @guarded
     def resizeEvent(self, event: QResizeEvent) -> None:
-        """Share the width anew."""
+        """Refit the bar to the new width."""
         super().resizeEvent(event)
         self._share()
 
     def _share(self) -> None:
-        """Give the name of the project its room: the rest is said shorter, or elsewhere."""
+        """Hide secondary controls to leave room for the project title."""
         self._product.setVisible(self.width() >= _ROOMY or self.title.isHidden())
         self.tools_button.setVisible(self.width() >= _NARROW)
-        # As wide as either of its words.
+        # Wide enough for either of its labels.
         words, measure = self._plain.text(), self._plain.fontMetrics().horizontalAdvance
         room = self._plain.sizeHint().width() - measure(words)
         self._plain.setMinimumWidth(room + max(measure(tr("Expert mode")), measure(tr("Guided mode"))))
@@ -182,7 +184,7 @@ class TopBar(QWidget):
         return menu
 
     def fill_recent(self) -> None:
-        """List the projects that were open last."""
+        """List the recent projects that still exist."""
         self._recent.clear()
         paths = [path for path in self._outset.recent.paths() if path.is_file()]
         for path in paths:

@@ -1,7 +1,7 @@
-"""The main window: bar, start page and project around one session.
+"""The main window: top bar, start page and project view around one session.
 
-Bar and start page need no model, and stand first. All else is in the workbench, which is read in turns once they are
-drawn, or at once by the first click, key or drop that needs it.
+The top bar and start page need no domain model and are shown first. Everything else is in the workbench, which is
+imported step by step after the first paint, or immediately when a click, key or drop needs it.
 """
 
 from __future__ import annotations
@@ -58,11 +58,11 @@ _AHEAD: Final = (
     "wizard.ui.help.guide",
     "wizard.ui.shell.workbench",
 )
-"""What the workbench stands on, in parts that each take one turn."""
+"""The workbench's dependencies, split so that each import fits in one event-loop step."""
 
 
 class Window(QMainWindow):
-    """The start page, or the project that is open."""
+    """Shows the start page or the open project."""
 
     def __init__(
         self, outset: Outset, theme_: Theme, dialogs: Dialogs | None = None, *, at_start: bool = False
@@ -92,7 +92,7 @@ class Window(QMainWindow):
     # --- building ----------------------------------------------------------------------------------------------------
 
     def _make(self, index: int) -> Content:
-        """Make everything that shows words."""
+        """Create the translatable content of the window."""
         made = Content(self._outset, lambda: self.bench, self.actions_, self._theme.mode, index, self)
         made.busy.cancelled.connect(lambda: self.bench.cancel())
         made.top.language_chosen.connect(self._on_language_chosen)
@@ -102,16 +102,16 @@ class Window(QMainWindow):
         return made
 
     def _renew(self) -> Steps:
-        """Make everything anew while the old still stands there and works; then let it take the place of the old."""
+        """Build new content while the old stays visible and usable, then swap them."""
         old = self.content
         new = self._make(old.index)
         new.attach(self.session)
         set_stage(new, old.geometry())
-        # Its words would change one by one.
+        # Otherwise its labels would visibly change one by one.
         old.setUpdatesEnabled(False)
         try:
             yield
-            # A button that is pressed down has to be let go where it was pressed.
+            # Wait for the mouse release: it must reach the button that was pressed.
             while QApplication.mouseButtons() or not new.stands_for(old):
                 yield from new.follow(old)
                 commit_cell()
@@ -145,27 +145,27 @@ class Window(QMainWindow):
 
     @property
     def top(self) -> TopBar:
-        """The bar at the top."""
+        """The current top bar."""
         return self.content.top
 
     @property
     def busy(self) -> BusyBar:
-        """What is being read or written."""
+        """The bar that shows background reading or writing."""
         return self.content.busy
 
     @property
     def view(self) -> ProjectView:
-        """The project; it is made when it is first looked at."""
+        """The project view, created on first access."""
         return self.content.view
 
     @property
     def start(self) -> StartPage:
-        """The start page; it is made when it is first looked at."""
+        """The start page, created on first access."""
         return self.content.start
 
     @property
     def bench(self) -> Workbench:
-        """All that works on a project; it is made when it is first needed."""
+        """The project's session and controllers, created on first access."""
         if self._bench is None:
             from wizard.ui.shell.workbench import Workbench
 
@@ -177,41 +177,41 @@ class Window(QMainWindow):
 
     @property
     def session(self) -> Session:
-        """The project on the screen."""
+        """The session of the open project."""
         return self.bench.session
 
     @property
     def files(self) -> Files:
-        """What the file menu does."""
+        """The commands of the file menu."""
         return self.bench.files
 
     @property
     def exports(self) -> Exports:
-        """What writes documents."""
+        """The controller that writes documents."""
         return self.bench.exports
 
     @property
     def autosave(self) -> Autosave:
-        """What keeps unsaved work."""
+        """The autosave of unsaved work."""
         return self.bench.autosave
 
     @property
     def tools(self) -> Tools:
-        """The windows over the project."""
+        """The launcher of the tool dialogs."""
         return self.bench.tools
 
     @property
     def dialogs(self) -> Dialogs:
-        """What asks and tells."""
+        """The modal dialogs."""
         return self.bench.dialogs
 
     @property
     def drop(self) -> DropOverlay:
-        """What covers the window while files are dragged over it."""
+        """The overlay shown while files are dragged over the window."""
         return self.bench.drop
 
     def _read_ahead(self) -> Steps:
-        """Read what comes after the start page while that is looked at."""
+        """Import the rest of the program while the start page is shown."""
         yield
         for name in _AHEAD:
             import_module(name)
@@ -226,7 +226,7 @@ class Window(QMainWindow):
         bench.session.language_changed.connect(self._on_language)
         bench.session.mode_changed.connect(self._on_language)
         bench.tools.catalogue_changed.connect(self._on_catalogue)
-        # The pages beside the offer are drawn anew.
+        # Rebuild to redraw the offer preview.
         bench.tools.brand_changed.connect(self._on_language)
 
     def _connect_start(self, page: StartPage) -> None:
@@ -243,7 +243,7 @@ class Window(QMainWindow):
     def _connect_actions(self) -> None:
         actions = self.actions_
         for name in ("new", "open", "save", "save_as", "nameless", "import", "export", "print", "undo", "redo"):
-            # Connected first: a key does not take the focus from a cell, and what is typed there would be left out.
+            # Connected first: a shortcut does not take the focus from a cell editor, so its input would be lost.
             actions[name].triggered.connect(commit_cell)
         actions["new"].triggered.connect(self.show_start)
         actions["open"].triggered.connect(lambda: self.files.open())
@@ -285,14 +285,14 @@ class Window(QMainWindow):
         if self._bench is None and not any(recovery_folder().glob("*.json")):
             self.start.refresh((), can_go_back=False)
         else:
-            # What a crash left is there from the first moment: later it would push the tiles from under the mouse.
+            # Show recoverable autosaves from the start: adding them later would move the tiles under the mouse.
             self.start.refresh(self.autosave.left(), self.autosave.unreadable, can_go_back=self.bench.begun)
         self.content.front.setCurrentWidget(self.start)
         self.top.show_project(shown=False)
         self.start.assessment_tile.setFocus(Qt.FocusReason.OtherFocusReason)
 
     def show_steps(self, step: StepId | None = None) -> None:
-        """Show the project, at the step where it was left or at another."""
+        """Show the project at ``step``, or at the step where it was left."""
         view = self.content.made_view()
         self.content.front.setCurrentWidget(view)
         self.top.show_project(shown=True)
@@ -306,24 +306,24 @@ class Window(QMainWindow):
         self.session.set_plain(plain=True)
         self.files.new()
 
-    # --- files that are dragged over the window ----------------------------------------------------------------------
+    # --- drag and drop ----------------------------------------------------------------------------------------------
 
     def dragEnterEvent(self, event: QDragEnterEvent) -> None:
-        """Say what will happen to the files."""
+        """Show the effect that dropping the files would have."""
         self.bench.announce(event)
 
     def dragLeaveEvent(self, event: QDragLeaveEvent) -> None:
-        """Say it no more, unless the drag only passes to what covers the window."""
+        """Hide the overlay, unless the drag merely moved onto it."""
         self.drop.left()
 
     def dropEvent(self, event: QDropEvent) -> None:
-        """Take the files, wherever in the window they are dropped."""
+        """Accept files dropped anywhere in the window."""
         self.drop.dropEvent(event)
 
-    # --- what happens ------------------------------------------------------------------------------------------------
+    # --- events -----------------------------------------------------------------------------------------------------
 
     def open_path(self, path: Path) -> None:
-        """Open a project that the command line named; what a crash left of it is offered first."""
+        """Open a project given on the command line, unless a crash left an autosave of it to offer first."""
         name = str(path.absolute())
         if any(left.recovery.path == name for left in self.autosave.left()):
             self.show_start()
@@ -331,7 +331,7 @@ class Window(QMainWindow):
             self.files.read(path)
 
     def closeEvent(self, event: QCloseEvent) -> None:
-        """Ask about changes that no file holds."""
+        """Ask about unsaved changes, then stop all work."""
         commit_cell()
         if self._bench is not None and not self.files.may_leave():
             event.ignore()
@@ -345,7 +345,7 @@ class Window(QMainWindow):
         super().closeEvent(event)
 
     def _on_plain(self) -> None:
-        # The button that was pressed is part of what is built anew.
+        # Deferred: the pressed button is deleted by the rebuild.
         QTimer.singleShot(0, self, lambda: self.session.set_plain(plain=not self.session.plain))
 
     def _on_busy(self, words: str) -> None:
@@ -371,11 +371,11 @@ class Window(QMainWindow):
         self._outset.choices.set("theme", mode.value)
 
     def _on_language_chosen(self, code: str) -> None:
-        # The menu that was chosen from is part of what is built anew: it has to be closed before it goes.
+        # Deferred: the menu is deleted by the rebuild and must close first.
         QTimer.singleShot(0, self, lambda: self.session.set_language(code))
 
     def _on_catalogue(self) -> None:
-        # What can be pinned are parts of the catalogue: its fields are built anew.
+        # The pin fields list catalogue parts, so they must be rebuilt.
         self._on_language()
         self.session.size_anew()
 
@@ -389,14 +389,14 @@ class Window(QMainWindow):
 
     @guarded
     def showEvent(self, event: QShowEvent) -> None:
-        """Begin with the focus on the page."""
+        """Give the page the initial focus."""
         super().showEvent(event)
         if self.focusWidget() is None and not self.at_start:
             self.view.go_to(self.view.index)
 
     @guarded
     def paintEvent(self, event: QPaintEvent) -> None:
-        """Begin to read the rest of the program once the start page is seen."""
+        """Start importing the rest of the program once the start page is painted."""
         super().paintEvent(event)
         if self._unread:
             self._unread = False

@@ -1,4 +1,4 @@
-"""What a window does on every desktop: it opens on the screen and where it was, Enter presses, Esc leaves."""
+"""Standard desktop behaviour: restore the window's geometry, click on Enter, clear or leave on Escape."""
 
 from __future__ import annotations
 
@@ -16,11 +16,11 @@ if TYPE_CHECKING:
 
 USUAL: Final = (1440, 900)
 _FRAME: Final = (8, 48)
-"""What the system draws around a window, at most."""
+"""Maximum width and height of the system's window decoration."""
 
 
 class WindowBehaviour(QObject):
-    """Keeps size, place and focus of a window, and answers the keys that no control of it wanted."""
+    """Preserves a window's geometry and focus, and handles keys that no control accepted."""
 
     def __init__(self, window: QMainWindow, actions: Actions, choices: Choices) -> None:
         super().__init__(window)
@@ -30,10 +30,10 @@ class WindowBehaviour(QObject):
         window.installEventFilter(self)
         actions["fullscreen"].triggered.connect(self._on_fullscreen)
 
-    # --- size and place ----------------------------------------------------------------------------------------------
+    # --- geometry ---------------------------------------------------------------------------------------------------
 
     def open_in_place(self) -> None:
-        """Open where the window was closed; the first time in its usual size, or as large as the screen."""
+        """Restore the saved geometry; on first start use the default size, limited to the screen."""
         window, kept = self._window, self._choices.get("window") or ""
         if window.restoreGeometry(QByteArray.fromBase64(kept.encode("ascii", "ignore"))):
             window.setWindowState(window.windowState() & ~Qt.WindowState.WindowFullScreen)
@@ -41,14 +41,14 @@ class WindowBehaviour(QObject):
         screen = QGuiApplication.primaryScreen().availableGeometry()
         room = (screen.width() - _FRAME[0], screen.height() - _FRAME[1])
         window.resize(min(USUAL[0], room[0]), min(USUAL[1], room[1]))
-        # In the middle: where the system places it, its lower edge may lie outside.
+        # Centre the window: the system's placement may put its bottom edge off screen.
         free = (screen.width() - _FRAME[0] - window.width(), screen.height() - _FRAME[1] - window.height())
         window.move(screen.x() + free[0] // 2, screen.y() + free[1] // 2)
         if room[0] < USUAL[0] or room[1] < USUAL[1]:
             window.setWindowState(Qt.WindowState.WindowMaximized)
 
     def keep_place(self) -> None:
-        """Remember it for the next start."""
+        """Save the geometry for the next start."""
         self._choices.set("window", bytes(self._window.saveGeometry().toBase64().data()).decode("ascii"))
 
     def _on_fullscreen(self) -> None:
@@ -57,12 +57,12 @@ class WindowBehaviour(QObject):
     # --- the focus ---------------------------------------------------------------------------------------------------
 
     def hold_focus(self) -> None:
-        """Remember who has the focus: while work is done its button is off, and Qt would hand the focus on."""
+        """Record the focused widget: it is disabled during background work, and Qt then moves the focus on."""
         self._left, self._went_to = self._window.focusWidget(), None
         QTimer.singleShot(0, self, self._on_handed_on)
 
     def give_back_focus(self) -> None:
-        """Give it back once the buttons are on again, unless somebody has gone elsewhere."""
+        """Restore the focus once the buttons are enabled again, unless the user has moved it."""
         QTimer.singleShot(0, self, self._on_done)
 
     def _on_handed_on(self) -> None:
@@ -76,7 +76,7 @@ class WindowBehaviour(QObject):
     # --- keys --------------------------------------------------------------------------------------------------------
 
     def eventFilter(self, watched: QObject, event: QEvent) -> bool:
-        """Answer keys that no control wanted, and draw the icons in the colours of another theme."""
+        """Handle keys that no control accepted, and redraw the icons when the theme changes."""
         if event.type() is QEvent.Type.ApplicationPaletteChange:
             self._actions.draw()
         if isinstance(event, QKeyEvent) and event.type() is QEvent.Type.KeyPress:
@@ -95,7 +95,7 @@ class WindowBehaviour(QObject):
 
     def _leave(self) -> bool:
         at = self._window.focusWidget()
-        # Only what searches or filters can be emptied with one click.
+        # Only search and filter fields have a clear button.
         if isinstance(at, QLineEdit) and at.isClearButtonEnabled() and at.text():
             at.clear()
             return True

@@ -1,4 +1,4 @@
-"""All of a window that works on a project, and that the start page can stand without."""
+"""The window's session and controllers, which the start page does not need."""
 
 from __future__ import annotations
 
@@ -28,7 +28,7 @@ from wizard.ui.tools.toolbox import Tools
 from wizard.ui.widgets.inventory.drop import DropOverlay, files_of
 
 _TOOLS_MS: Final = 2_000
-"""The tools are prepared when the window has come to rest."""
+"""Delay before the tools are preloaded, so that the window has settled."""
 
 
 class StatusDisplay(Protocol):
@@ -53,7 +53,7 @@ class Navigation(Protocol):
 
 
 class Workbench(QObject):
-    """Session, files, documents and tools of one window; what they have done is said there."""
+    """Session, file commands, exports and tools of one window; reports their outcomes in its status line."""
 
     def __init__(
         self, services: Services, dialogs: Dialogs | None, window: QWidget, navigation: Navigation, actions: Actions
@@ -81,12 +81,12 @@ class Workbench(QObject):
 
     @property
     def begun(self) -> bool:
-        """Whether there is a project to go back to."""
+        """Whether there is a project to return to."""
         session, project = self.session, self.session.project
         return project != new_project(project.customer.language) or bool(session.drafts) or session.path is not None
 
     def read_pages(self) -> None:
-        """Read the pages of the steps beside the window, and make the first, before it is wanted."""
+        """Import the step pages in the background and build the first one ahead of time."""
         self._reader.ask(lambda: import_module("wizard.ui.shell.project_view"))
 
     def _make_pages(self) -> None:
@@ -94,49 +94,49 @@ class Workbench(QObject):
         QTimer.singleShot(0, self, lambda: self._navigation.view)
 
     def finish(self) -> None:
-        """Wait for all work, before the window goes."""
+        """Stop or wait for all background work, before the window closes."""
         for worker in (self._reader, self.tools, self.session, self.files, self.autosave):
             worker.finish()
 
     def new_guide(self) -> Guide:
-        """Return a window with the user guide."""
+        """Create the user guide window."""
         return Guide(self._actions, self._window)
 
     def about(self) -> None:
-        """Show what runs here."""
+        """Show the About box."""
         self.dialogs.about(self._window, list(about(self.session.services)))
 
     def recover(self, left: Left) -> None:
-        """Carry on with what a crash left."""
+        """Open an autosave left by a crash."""
         if self.files.may_leave():
             self.autosave.restore(left)
             self._navigation.show_steps()
 
     def discard(self, left: Left) -> None:
-        """Remove what a crash left."""
+        """Delete an autosave left by a crash."""
         self.autosave.discard(left)
         self._navigation.show_start()
 
     def announce(self, event: QDragEnterEvent) -> None:
-        """Say over the whole window what will happen to the files."""
+        """Show an overlay that describes the effect of dropping the files."""
         if paths := files_of(event.mimeData()):
             event.acceptProposedAction()
             guests = sum(group.count for group in self.session.project.workload.groups)
             self.drop.announce(what_happens(paths, at_start=self._navigation.at_start, guests=guests))
 
     def cancel(self) -> None:
-        """End what is being read."""
+        """Cancel the file that is being read."""
         self.files.cancel()
         self._say(tr("Cancelled. Nothing was changed."))
 
     def undo(self) -> None:
-        """Take the last change back, and say which."""
+        """Undo the last change and name it in the status line."""
         name = self.session.undo_name
         self.session.undo()
         self._say(tr("Undone: {name}", name=shown(name)) if name else "")
 
     def redo(self) -> None:
-        """Make it again, and say which."""
+        """Redo the last undone change and name it in the status line."""
         name = self.session.redo_name
         self.session.redo()
         self._say(tr("Redone: {name}", name=shown(name)) if name else "")

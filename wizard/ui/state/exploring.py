@@ -1,4 +1,4 @@
-"""What other answers would change, found out beside the window: begun when it is looked at, given up when one types."""
+"""Background what-if exploration: starts when its results are viewed, and is cancelled by any edit."""
 
 from __future__ import annotations
 
@@ -15,15 +15,15 @@ if TYPE_CHECKING:
 
 _QUIET_MS: Final = 500
 USUAL: Final = 36
-"""Trials of an exploration, about: the progress goes by it."""
+"""Approximate number of trials in an exploration, used to scale the progress bar."""
 
 
 class Explorer(QObject):
-    """Explores the newest assessment on a thread of its own, once it is wanted and nothing is typed."""
+    """Explores the latest assessment on its own thread, once it is wanted and typing has paused."""
 
     changed = Signal()
     found = Signal(object)
-    """The assessment with what other answers would change."""
+    """Carries the assessment with its exploration."""
     bug_found = Signal(str)
     _tried = Signal(object)
 
@@ -33,7 +33,7 @@ class Explorer(QObject):
         self._wanted = self._given_up = False
         self._newest: tuple[Project, Assessment] | None = None
         self._about: Assessment | None = None
-        """What is explored now."""
+        """The assessment being explored."""
         self.tried = 0
         self._worker = Worker(services.faults, self)
         self._worker.answered.connect(self._on_answered)
@@ -43,16 +43,16 @@ class Explorer(QObject):
 
     @property
     def running(self) -> bool:
-        """Whether trials are made or about to be made."""
+        """Whether trials are running or scheduled."""
         return self._timer.isActive() or self._about is not None
 
     @property
     def given_up(self) -> bool:
-        """Whether the person stopped it for this project."""
+        """Whether the user cancelled the exploration for this project."""
         return self._given_up
 
     def want(self, wanted: bool) -> None:
-        """Say whether somebody looks at it; without a look nothing is tried."""
+        """Set whether the results are being viewed; trials run only while they are."""
         self._wanted = wanted
         if wanted:
             self._begin_soon()
@@ -60,17 +60,17 @@ class Explorer(QObject):
             self._halt()
 
     def again(self) -> None:
-        """Begin after it was stopped."""
+        """Restart after a cancellation."""
         self._given_up = False
         self._begin_soon()
 
     def cancel(self) -> None:
-        """Stop, until the project changes or it is asked for again."""
+        """Stop until the project changes or a restart is requested."""
         self._given_up = True
         self._halt()
 
     def finish(self) -> None:
-        """Stop and wait, before the window goes."""
+        """Stop and wait for the worker, before the window closes."""
         self._halt()
         self._worker.finish()
 
@@ -81,13 +81,13 @@ class Explorer(QObject):
         self.changed.emit()
 
     def forget(self) -> None:
-        """Stop, because the project has changed: its assessment is still to come."""
+        """Stop because the project has changed and its new assessment is pending."""
         self._given_up, self._newest = False, None
         if self.running:
             self._halt()
 
     def take(self, project: Project, assessment: Assessment) -> None:
-        """Explore this assessment from now on."""
+        """Set the assessment to explore."""
         self._newest = project, assessment
         self._begin_soon()
 

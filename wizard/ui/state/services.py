@@ -1,4 +1,4 @@
-"""What the window asks of the rest of the program. ``app.py`` fills it; a test fills it with fakes."""
+"""The services that the GUI needs from the rest of the program; provided by ``app.py``, or by test fakes."""
 
 from __future__ import annotations
 
@@ -33,7 +33,7 @@ if TYPE_CHECKING:
 
 
 class MakeOffer(Protocol):
-    """Turns an assessment into what a document is made of."""
+    """Builds the offer for an assessment."""
 
     def __call__(self, project: Project, assessment: Assessment, *, on: date, view: View) -> Offer:
         """Return the offer of the recommended topology."""
@@ -45,11 +45,11 @@ class WriteOrder(Protocol):
     def __call__(
         self, offer: Offer, directory: Path, language: Language, order: Order, progress: Callable[[int], None]
     ) -> tuple[Path, ...]:
-        """Return the files; ``progress`` is told the percentage."""
+        """Return the written files; ``progress`` receives the percentage done."""
 
 
 class SendOrder(Protocol):
-    """Writes an offer that goes out, and the project that records it: both or none."""
+    """Writes a sent offer and the project that records it, atomically."""
 
     def __call__(
         self,
@@ -62,101 +62,103 @@ class SendOrder(Protocol):
         progress: Callable[[int], None],
         instead_of: str | None,
     ) -> tuple[Project, tuple[Path, ...]]:
-        """Return the project as it was written to ``path``, and the files; only that version of it is replaced."""
+        """Return the project as written to ``path``, and the files; only version ``instead_of`` is overwritten."""
 
 
 class RecentFiles(Protocol):
-    """The project files that were opened last, newest first."""
+    """The most recently opened project files, newest first."""
 
     def paths(self) -> list[Path]:
-        """Return them; some may be gone by now."""
+        """Return the paths; some may no longer exist."""
 
     def remember(self, path: Path) -> None:
-        """Put a file first."""
+        """Move a file to the top of the list."""
 
     def forget(self, path: Path) -> None:
-        """Leave a file away that is gone."""
+        """Remove a file from the list."""
 
 
 class Choices(Protocol):
-    """What the window remembers between two starts."""
+    """Preferences that persist between runs."""
 
     def get(self, name: str) -> str | None:
-        """Return what was chosen."""
+        """Return a preference, or None if it is not set."""
 
     def set(self, name: str, value: str) -> None:
-        """Remember a choice."""
+        """Store a preference."""
 
 
 class Explore(Protocol):
-    """Looks around an assessment: what other answers would change."""
+    """Computes how different answers would change an assessment."""
 
     def __call__(self, project: Project, assessment: Assessment, tell: Callable[[], None] = ...) -> Assessment:
-        """Return the assessment with what was found; ``tell`` is called before every trial."""
+        """Return the assessment with its exploration; ``tell`` is called before every trial."""
 
 
 class Outset(Protocol):
-    """The little that the start page needs, and the way to the rest."""
+    """The minimal services that the start page needs, and access to the rest."""
 
     @property
     def recent(self) -> RecentFiles:
-        """The projects that were open last."""
+        """The most recently opened projects."""
 
     @property
     def choices(self) -> Choices:
-        """What is remembered."""
+        """The stored preferences."""
 
     @property
     def languages(self) -> dict[str, str]:
-        """The languages by their own names."""
+        """The native name of each language, by code."""
 
     def whole(self) -> Services:
-        """Return every way out of the window; that may read much of the program."""
+        """Return all services; this may import much of the program."""
 
 
 @dataclass(frozen=True)
 class Services:
-    """Every way out of the window. ``faults`` are the exceptions that say what is wrong with an input."""
+    """All external dependencies of the GUI. ``faults`` are the exception types that report invalid input."""
 
     size: Callable[[Project, date], Assessment]
     explore: Explore
     particulars: Callable[[str], Particulars]
-    """Who makes the offers and on which conditions, by language: those of the branding."""
+    """Returns the branding's vendor details and conditions for a language."""
     make_offer: MakeOffer
     complete: Callable[[Offer, Project], Offer]
-    """Adds what takes further assessments: what changed since the last revision, worked out from the vendor's own
-    project, and the next expansion."""
+    """Adds the parts of an offer that need further assessments.
+
+    These are the changes since the last revision, computed from the vendor's own project, and the next expansion.
+    """
     begin: Callable[[], None]
-    """Begins what writes documents, which takes a while, before the first is wanted."""
+    """Starts the document process ahead of the first export, because that is slow."""
     write_order: WriteOrder
     send_order: SendOrder
     write_again: Callable[[Path, Revision, Path], tuple[Path, ...]]
-    """Writes the files of a sent revision once more, as they went out: from the file of the project into a folder."""
+    """Writes the files of a sent revision again, exactly as sent, from the project file into a folder."""
     write_pdf: Callable[[Offer, Language, Order], bytes]
     changes: Callable[[Project, date], tuple[OfferChange, ...]]
-    """What changed since the last revision that was sent, by cause."""
+    """Returns the changes since the last sent revision, by cause."""
     read_project: Callable[[Path], Project]
     write_project: Callable[[Project, Path, str | None], str]
-    """Writes a project instead of a known version of its file, and returns the new version."""
+    """Overwrites a known version of the project file and returns the new version."""
     read_inventory: ReadInventory
     draft: Callable[[Inventory, Language, Reading], Draft]
     rulebook: Callable[[], Rulebook]
     parts: Callable[[], Mapping[str, Mapping[str, str]]]
-    """What the catalogue offers, by kind (platform, cpu, drive) and id."""
+    """Returns the names of the catalogue's parts, by kind (platform, cpu, drive) and id."""
     offered: Callable[[Project, PartKind], Sequence[Part]]
-    """The parts of a kind that a project may ask for, at the prices of its offer."""
+    """Returns the parts of a kind that a project may select, at the prices of its offer."""
     unfit: Callable[[Project, date, PartKind], Iterator[tuple[str, Text | None]]]
-    """Tries each of them: why no design can have it, or None."""
+    """Tries each of those parts and yields why no design can use it, or None."""
     currency: Callable[[], str]
-    """The one of the prices in the catalogue."""
+    """Returns the catalogue's currency."""
     prices: PriceDesk
     brands: Callable[[], BrandDesk]
-    """Asked for when it is needed: what draws documents is slow to load."""
+    """Called on demand, because the document renderer is slow to import."""
     tender: TenderDesk
     sizer: Callable[[], Sizer]
-    """Catalogue and rulebook together: what was sold is sized again with them."""
+    """Returns the catalogue and rulebook, used to size a sold offer again."""
     run: Run
-    """Does work where the documents are made."""
+    """Runs a function in the document process."""
     language: Callable[[str], Language]
     languages: dict[str, str]
     recent: RecentFiles
@@ -165,13 +167,13 @@ class Services:
     faults: tuple[type[Fault | OSError], ...]
 
     def whole(self) -> Services:
-        """Return these: they are their own outset."""
+        """Return ``self``, so that the full services can also be used as start-up services."""
         return self
 
 
 def fault_lines(
     error: Fault | OSError, language: Language, heading: str = "", *, exact: bool = False
 ) -> tuple[str, ...]:
-    """Return what one of ``Services.faults`` says, one line for each reason; ``exact`` keeps the paths of fields."""
+    """Return the message of an expected error, one line per reason; ``exact`` keeps raw field paths."""
     fault = system_fault(error) if isinstance(error, OSError) else error
     return fault.lines_in(language, heading, str if exact else partial(spoken, language=language))

@@ -1,4 +1,4 @@
-"""The project on the screen: its history, its file, its language, and the newest assessment of it."""
+"""The open project with its undo history, file, language and latest assessment."""
 
 from __future__ import annotations
 
@@ -34,28 +34,28 @@ if TYPE_CHECKING:
 
 @dataclass(frozen=True)
 class Imported:
-    """An inventory, how it was counted, what is to be said about it, and the rows that it became."""
+    """An imported inventory with its import options, audit entries and resulting rows."""
 
     found: MachineList
-    """The files as they were read, to be looked at again."""
+    """The files as read, kept for a later review."""
     inventory: Inventory
     reading: Reading
     audit: tuple[AuditEntry, ...]
     groups: tuple[GuestGroup, ...]
     joined: tuple[GuestGroup, ...] = ()
-    """The rows among them that were there before."""
+    """The rows of ``groups`` that existed before the import."""
 
     def others(self, groups: tuple[GuestGroup, ...]) -> tuple[GuestGroup, ...]:
-        """Return the rows that did not come from the import, where it joined some."""
+        """Return the rows that did not come from this import, if it added to existing rows."""
         names = {row.name for row in self.groups} - {row.name for row in self.joined}
         return tuple(row for row in groups if row.name not in names) if self.joined else ()
 
 
 class Session(Undoable[Project, str], QObject):
-    """Everything that the pages show and the one place where they change it."""
+    """The state that all pages display, and the only place where they change it."""
 
     replaced = Signal()
-    """Another project takes the place of the one that was open: nothing of that one stays in sight."""
+    """Another project replaced the open one; views must clear everything from the old one."""
     project_changed = Signal()
     order_changed = Signal()
     assessed = Signal()
@@ -73,19 +73,19 @@ class Session(Undoable[Project, str], QObject):
         self.services = services
         self.path: Path | None = None
         self.version: str | None = None
-        """The version of that file which is known here: an empty text where there is no file, None where any counts."""
+        """The known version of the file: empty if there is no file, None if any version may be overwritten."""
         self.assessment: Assessment | None = None
         self.assessed_project: Project | None = None
         self.milliseconds: int | None = None
         self.faults: tuple[str, ...] = ()
         self.drafts = {}
         self._undone: dict[str, Draft] = {}
-        """Texts that came with a change that was taken back."""
+        """Drafts that belong to an undone change, kept for redo."""
         self.imports: list[Imported] = []
         self.view: View = "customer"
         self.order = USUAL
         self.requirements: Path | None = None
-        """The buyer's list of a tender that was open last."""
+        """The tender requirement list that was opened last."""
         self.visited: set[StepId] = set()
         self.plain = services.choices.get("mode") == "plain"
         self._reported = ""
@@ -93,7 +93,7 @@ class Session(Undoable[Project, str], QObject):
         self._worker = Worker(services.faults, self)
         self._worker.answered.connect(self._on_answered)
         self._worker.busy_changed.connect(self.busy_changed)
-        # Once all of a change is made and drawn: from then on both threads want the interpreter.
+        # Start sizing only after a change is fully applied and painted: both threads then compete for the GIL.
         self._timer = QTimer(self, singleShot=True, interval=0)
         self._timer.timeout.connect(self._on_pause)
         self.explorer = Explorer(services, self)
@@ -110,25 +110,25 @@ class Session(Undoable[Project, str], QObject):
 
     @property
     def project(self) -> Project:
-        """The project as it is now."""
+        """The current project."""
         return self._history.value
 
     @property
     def busy(self) -> bool:
-        """Whether the shown assessment is not the one of the project yet."""
+        """Whether the assessment of the current project is still pending."""
         return self._timer.isActive() or self._worker.busy
 
     def change(self, project: Project, name: Text, key: str | None = None) -> None:
-        """Make ``project`` the current one; ``key`` joins consecutive edits of one field."""
+        """Make ``project`` the current one; consecutive edits with the same ``key`` form one undo step."""
         if self._history.change(project, name, key):
             self._after_change()
 
     def seal(self) -> None:
-        """Say that the field was left: the next edit is a step of its own."""
+        """End the current edit, so that the next one is a separate undo step."""
         self._history.seal()
 
     def set_order(self, **changes: Any) -> None:
-        """Order other files of the offer; it is no part of the project."""
+        """Change the export options, which are not part of the project."""
         self.order = replace(self.order, **changes)
         self.order_changed.emit()
 
@@ -141,13 +141,13 @@ class Session(Undoable[Project, str], QObject):
             self._after_change()
 
     def freeze(self, project: Project) -> None:
-        """Go on from a project with a sent revision: no undo takes back what has gone out."""
+        """Continue from a project with a sent revision, and clear the history so that sending cannot be undone."""
         self._history = History(project)
         self._history.mark_unsaved()
         self._after_change()
 
     def undo(self) -> None:
-        """Take back the last change, or first the last text that could not be read."""
+        """Discard the last invalid input if there is one, otherwise undo the last change."""
         last = next(reversed(self.drafts.values()), None)
         if last is not None and last.came_with is None:
             self.drafts.popitem()
@@ -161,7 +161,7 @@ class Session(Undoable[Project, str], QObject):
             self._after_change()
 
     def redo(self) -> None:
-        """Bring back the last change that was undone."""
+        """Redo the last undone change."""
         if self._history.redo():
             self.drafts |= self._came_with(self._undone, self.project)
             self._after_change()
@@ -171,7 +171,7 @@ class Session(Undoable[Project, str], QObject):
         return {key: one for key, one in drafts.items() if one.came_with is project}
 
     def open(self, project: Project, path: Path | None, *, version: str | None = None, saved: bool = True) -> None:
-        """Show another project, with a history of its own."""
+        """Open another project, with a new undo history."""
         self._history = History(project)
         if not saved:
             self._history.mark_unsaved()
@@ -185,43 +185,43 @@ class Session(Undoable[Project, str], QObject):
         self._after_change()
 
     def mark_saved(self, path: Path, version: str) -> None:
-        """Remember that ``path`` holds the project."""
+        """Record that the project is saved at ``path``."""
         self.path, self.version = path, version
         self._history.mark_saved()
         self.state_changed.emit()
 
     def mark_unsaved(self) -> None:
-        """Say that the file is gone: nothing holds the project any more."""
+        """Mark the project as unsaved, because its file no longer exists."""
         self._history.mark_unsaved()
         self.state_changed.emit()
 
-    # --- texts that cannot be read yet ------------------------------------------------------------------------------
+    # --- drafts: input that cannot be parsed yet --------------------------------------------------------------------
 
     def keep_draft(self, path: str, draft: Draft) -> None:
-        """Keep a text that is not an answer, so that nothing typed is lost."""
+        """Store invalid input, so that it is not lost."""
         self.drafts.pop(path, None)
         self.drafts[path] = draft
         self.state_changed.emit()
 
     def keep_drafts(self, drafts: Mapping[str, Draft]) -> None:
-        """Keep texts that came with the last change and are no answers; they go and come with it."""
+        """Store invalid inputs that came with the last change; they are undone and redone with it."""
         self.drafts |= {path: replace(draft, came_with=self.project) for path, draft in drafts.items()}
         self.state_changed.emit()
 
     def drop_draft(self, path: str) -> None:
-        """Forget the text: the field holds an answer again."""
+        """Remove a draft, because its field is valid again."""
         if self.drafts.pop(path, None) is not None:
             self.state_changed.emit()
 
     def drop_drafts(self, path: str) -> None:
-        """Give up all texts below ``path``: their places show the answers again."""
+        """Remove all drafts below ``path``, so that their fields show the stored values again."""
         for key in [key for key in self.drafts if key.startswith(f"{path}.")]:
             del self.drafts[key]
         self.project_changed.emit()
         self.state_changed.emit()
 
     def move_drafts(self, path: str, rows: dict[int, int | None]) -> None:
-        """Follow rows of a table that moved (old to new) or went (None)."""
+        """Re-key a table's drafts; ``rows`` maps old to new row numbers, or to None for deleted rows."""
         moved: dict[str, Draft] = {}
         for key, draft in self.drafts.items():
             head, _, tail = key.removeprefix(f"{path}.").partition(".")
@@ -234,7 +234,7 @@ class Session(Undoable[Project, str], QObject):
         self.drafts = moved
 
     def imported(self) -> Imported | None:
-        """Return the import that the rows of the project came from; undo and redo lead from one to another."""
+        """Return the import that the project's rows came from, which undo and redo can change."""
         groups = self.project.workload.groups
         exact = next((one for one in reversed(self.imports) if one.groups is groups), None)
         if exact is not None or not self.imports:
@@ -245,7 +245,7 @@ class Session(Undoable[Project, str], QObject):
     # --- language and mode ------------------------------------------------------------------------------------------
 
     def set_language(self, code: str) -> None:
-        """Speak another language; every answer stays."""
+        """Switch the interface language; the project is unchanged."""
         if code == i18n.current().code:
             return
         i18n.use(self.services.language(code))
@@ -253,7 +253,7 @@ class Session(Undoable[Project, str], QObject):
         self.language_changed.emit()
 
     def set_plain(self, *, plain: bool) -> None:
-        """Ask in everyday words, or for every parameter; every answer stays."""
+        """Switch between plain and expert mode; the project is unchanged."""
         if plain != self.plain:
             self.plain = plain
             self.services.choices.set("mode", "plain" if plain else "expert")
@@ -262,7 +262,7 @@ class Session(Undoable[Project, str], QObject):
     # --- sizing -----------------------------------------------------------------------------------------------------
 
     def finish(self) -> None:
-        """Stop the sizing, before the window goes."""
+        """Stop all workers, before the window closes."""
         self._timer.stop()
         self.explorer.finish()
         self.pages_worker.finish()
@@ -274,27 +274,27 @@ class Session(Undoable[Project, str], QObject):
         self._worker.finish()
 
     def why_not(self) -> str:
-        """Return why there is no assessment, where it is not simply that nothing was entered."""
+        """Return why the project cannot be sized; empty if it simply has no guests yet."""
         return "\n".join(spoken(line, i18n.current()) for line in self.faults) if self.project.workload.groups else ""
 
     def size_anew(self) -> None:
-        """Size the same project again: parts or prices are others."""
+        """Size the project again, after parts or prices have changed."""
         self._after_change()
 
     def _on_explored(self, assessment: Assessment) -> None:
-        """Keep what was found around the shown assessment; the figures are the same."""
+        """Store the explored assessment, whose figures are unchanged."""
         self.assessment = assessment
         self.explored.emit()
 
     def make_offer(self) -> Offer | None:
-        """Return the offer of the shown assessment, or None where there is no design.
+        """Return the offer for the current assessment, or None if there is no design.
 
-        Whoever shows a total asks for it here: the bill, the panel, the steps and the budget have the same.
+        Every displayed total comes from here, so that the bill, panel, steps and budget agree.
 
         Raises
         ------
         Exception
-            One of ``services.faults``, if the offer cannot be made as it stands.
+            One of ``services.faults``, if the offer cannot be built yet.
         """
         assessment = self.assessment
         if assessment is None or offered(assessment) is None:
@@ -308,7 +308,7 @@ class Session(Undoable[Project, str], QObject):
         return services.make_offer(project, assessment, on=services.today(), view=self.view)
 
     def total(self) -> Decimal | None:
-        """Return what the offer comes to over its years; of a design that cannot be offered yet, what its parts do."""
+        """Return the offer's net total over its term, or the design's price if no offer can be built yet."""
         try:
             offer = self.make_offer()
         except self.services.faults:
@@ -317,7 +317,7 @@ class Session(Undoable[Project, str], QObject):
         return None if offer is None else offer.total_net
 
     def parts_alone(self) -> Text | None:
-        """Say what the parts cost, which designs are compared by, where the offer comes to something else."""
+        """Explain why the offer total differs from the price that designs are compared by, if it does."""
         bought, total = offered(self.assessment), self.total()
         if bought is None or total in (None, bought.price.total_net):
             return None
@@ -342,7 +342,7 @@ class Session(Undoable[Project, str], QObject):
         def work() -> tuple[Project, Assessment]:
             assessment = size(project, today)
             if offered(assessment) is not None:
-                # Every total is that of the offer: it is ready when the window asks for it.
+                # All totals come from the offer: build it now, so that it is cached when the GUI needs it.
                 with suppress(*self.services.faults):
                     self._offer(project, assessment)
             return project, assessment
@@ -359,7 +359,7 @@ class Session(Undoable[Project, str], QObject):
             self.explorer.take(*answer.value)
         self.assessed.emit()
         self.state_changed.emit()
-        # The same bug comes back with every letter that is typed: it is reported once.
+        # The same bug recurs on every keystroke: report it once.
         if answer.report is not None and answer.report != self._reported:
             self._reported = answer.report
             self.bug_found.emit(answer.report)

@@ -1,4 +1,4 @@
-"""What the steps say of the project on the screen: what each lacks, and what stands against the sizing."""
+"""Status of each wizard step: its problems, and whether they block the sizing."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from wizard.ui.text import i18n
 
 
 def problems(session: Session, step: Step) -> list[Problem]:
-    """Return what a step lacks: texts that cannot be read, faults of the sizing, open questions."""
+    """Return a step's problems: invalid input, sizing errors and open questions."""
     found = [
         Problem(path, Text("{name}: {message}", name=draft.name, message=draft.message), blocking=True)
         for path, draft in session.drafts.items()
@@ -25,10 +25,10 @@ def problems(session: Session, step: Step) -> list[Problem]:
     if session.plain:
         own = [replace(problem, text=problem.plain or problem.text) for problem in own]
     if session.plain and step.id is StepId.OFFER:
-        # Handing the answers on needs no seller.
+        # Handing over the answers needs no vendor.
         own = []
     if session.plain and step.id is StepId.RECOMMENDATION and own:
-        # A range is named there, and no amount to the cent.
+        # Plain mode shows a price range, not exact amounts.
         own = [Problem(own[0].field, Text("Some requirements not met"))]
     found += own if session.plain else own + open_problems(session.project, step.id)
     if not any(problem.blocking for problem in own):
@@ -41,12 +41,12 @@ def problems(session: Session, step: Step) -> list[Problem]:
 
 
 def first_blocked(session: Session) -> Step | None:
-    """Return the first step that stands against the sizing."""
+    """Return the first step with a blocking problem."""
     return next((step for step in STEPS if any(problem.blocking for problem in problems(session, step))), None)
 
 
 def blocking(session: Session) -> tuple[Text, ...]:
-    """Return what has to be put right before anything goes out, each with the step where it stands."""
+    """Return the problems that must be fixed before sending, each prefixed with its step."""
     return tuple(
         Text("{step}: {problem}", step=step.plain if session.plain else step.title, problem=problem.text)
         for step in STEPS
@@ -56,7 +56,7 @@ def blocking(session: Session) -> tuple[Text, ...]:
 
 
 def touched(session: Session, step: Step) -> bool:
-    """Whether a step was answered or at least seen; a result counts as soon as there is one."""
+    """Return whether a step was answered or visited; a result step counts once there is a result."""
     if session.plain:
         return step.id in session.visited or is_begun(session.project, step.id)
     if not step.parts:
@@ -65,5 +65,5 @@ def touched(session: Session, step: Step) -> bool:
 
 
 def _explained(session: Session) -> bool:
-    """Whether a step already says in its own words why the project cannot be sized."""
+    """Return whether a step's own checks already explain why the project cannot be sized."""
     return any(problem.blocking for step in STEPS for problem in step.problems(session.project, None))

@@ -1,4 +1,4 @@
-"""What can be taken back: changes with names, and before them the texts that are no answers yet."""
+"""Undo state: named changes, plus invalid inputs, which are undone first."""
 
 from __future__ import annotations
 
@@ -14,33 +14,33 @@ _Key = TypeVar("_Key")
 
 @dataclass(frozen=True, slots=True)
 class Draft:
-    """A text that cannot be read as an answer yet: it stays as it was typed, with what is wrong about it."""
+    """User input that cannot be parsed yet, kept verbatim with its error message."""
 
     text: str
     message: str
     name: Text
     came_with: object = None
-    """The value that it came with, as refused cells come with a paste: undo takes both back at once."""
+    """The value whose change created it, as a paste creates rejected cells; undo reverts both together."""
 
 
 class Undoable(Generic[_Value, _Key]):
-    """Whoever holds a history, and beside it texts at places that hold no value yet."""
+    """Mixin for an object with an undo history and drafts of invalid input."""
 
     drafts: dict[_Key, Draft]
     _history: History[_Value]
 
     @property
     def dirty(self) -> bool:
-        """Whether something would be lost if the program ended now."""
+        """Whether there are unsaved changes or drafts."""
         return self._history.dirty or bool(self.drafts)
 
     @property
     def undo_name(self) -> Text | None:
-        """What the next undo takes back."""
+        """The name of the change that undo would revert."""
         last = next(reversed(self.drafts.values()), None)
         return last.name if last is not None and last.came_with is None else self._history.undo_name
 
     @property
     def redo_name(self) -> Text | None:
-        """What the next redo brings back."""
+        """The name of the change that redo would restore."""
         return self._history.redo_name

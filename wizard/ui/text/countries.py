@@ -1,4 +1,4 @@
-"""Countries by name and their currencies. Qt knows them as Unicode does; the German names are Unicode's, too."""
+"""Country names and currencies, from Qt's Unicode data. The German names are also Unicode's."""
 
 from __future__ import annotations
 
@@ -11,9 +11,9 @@ from PySide6.QtCore import QCollator, QLocale
 from wizard.ui.text import i18n
 
 _LETTERS: Final = 2
-"""Letters of a country's code; groups of countries have three digits."""
+"""Length of a country code; groups of countries have three digits."""
 _NO_COUNTRIES: Final = frozenset({"AC", "CP", "DG", "EA", "EU", "IC", "QO", "TA"})
-"""Territories of Unicode that ISO 3166 has no country for."""
+"""Unicode territories that are not countries in ISO 3166."""
 
 
 @cache
@@ -23,7 +23,7 @@ def english_names() -> Mapping[str, str]:
 
 
 def countries(first: Sequence[str] = ()) -> tuple[dict[str, str], dict[str, str]]:
-    """Return the names of countries by their codes in the order of the alphabet: those of ``first``, and the others."""
+    """Return country names by code in alphabetical order: the ``preferred`` ones, and the rest."""
     return _sorted(i18n.current().code, tuple(first))
 
 
@@ -40,7 +40,7 @@ def _sorted(code: str, first: tuple[str, ...]) -> tuple[dict[str, str], dict[str
 
 @cache
 def currencies(of: tuple[str, ...]) -> tuple[str, ...]:
-    """Return the codes of the currencies that some countries have, each once, in their order."""
+    """Return the distinct currency codes of the given countries, in order."""
     every, code = QLocale.Language.AnyLanguage, QLocale.CurrencySymbolFormat.CurrencyIsoCode
     found = (
         one.currencySymbol(code)

@@ -1,4 +1,4 @@
-"""Drives and ports of a server, typed as a data sheet lists them: ``8 × 3.84 TB SSD + 2 × 12 TB HDD``."""
+"""Parse and format a server's drives and ports in data sheet notation: ``8 × 3.84 TB SSD + 2 × 12 TB HDD``."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ _SPEED: Final = re.compile(r"g(bit/s|bit|b/s|bps|be|b)?$", re.IGNORECASE)
 
 
 def _sets(text: str) -> Iterator[tuple[int, str]]:
-    """Yield how many there are of what; without a number it is one."""
+    """Yield the count and description of each item; the count defaults to one."""
     for part in _BETWEEN.split(" ".join(text.split())):
         if words := part.strip():
             found = _COUNTED.fullmatch(words)
@@ -28,10 +28,10 @@ def _sets(text: str) -> Iterator[tuple[int, str]]:
 
 
 class DrivesEntry:
-    """Sets of equal drives."""
+    """Text format for sets of identical drives."""
 
     def parse(self, text: str, language: Language) -> tuple[ServerDrives, ...]:
-        """Return the drives; none where they are unknown."""
+        """Parse the drives; return an empty tuple if they are unknown."""
         return () if is_unknown(text) else tuple(self._one(*each, language) for each in _sets(text))
 
     def _one(self, count: int, words: str, language: Language) -> ServerDrives:
@@ -42,15 +42,15 @@ class DrivesEntry:
         return ServerDrives.model_validate({"count": count, "size": size, "kind": next(iter(kinds), None)})
 
     def write(self, value: tuple[ServerDrives, ...], language: Language) -> str:
-        """Return the drives as they are typed."""
+        """Format the drives in input notation."""
         return " + ".join(f"{one.count} × {SizeEntry().write(one.size, language)}{_WRITTEN[one.kind]}" for one in value)
 
 
 class PortsEntry:
-    """Sets of equal network ports."""
+    """Text format for sets of identical network ports."""
 
     def parse(self, text: str, language: Language) -> tuple[ServerPorts, ...]:
-        """Return the ports; none where they are unknown."""
+        """Parse the ports; return an empty tuple if they are unknown."""
         return () if is_unknown(text) else tuple(self._one(*each, language) for each in _sets(text))
 
     def _one(self, count: int, words: str, language: Language) -> ServerPorts:
@@ -60,5 +60,5 @@ class PortsEntry:
         return ServerPorts.model_validate({"count": count, "gbps": gbps})
 
     def write(self, value: tuple[ServerPorts, ...], language: Language) -> str:
-        """Return the ports as they are typed."""
+        """Format the ports in input notation."""
         return " + ".join(f"{one.count} × {write_number(one.gbps, language)}" for one in value)

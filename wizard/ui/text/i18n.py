@@ -1,6 +1,6 @@
-"""The language of the window: ``tr("…")`` says an English sentence in it.
+"""The interface language: ``tr("…")`` translates an English string into it.
 
-The English sentence is the key of its translation in ``resources/locale``, so it is a literal.
+The English string is the key of its translation in ``resources/locale``, so it must be a literal.
 """
 
 from __future__ import annotations
@@ -18,13 +18,13 @@ _of_qt: dict[str, QTranslator] = {}
 
 
 def use(language: Language) -> None:
-    """Make ``language`` the one in which the window speaks."""
+    """Set the interface language."""
     _current[0] = language
     _teach_qt(language.code)
 
 
 def _teach_qt(code: str) -> None:
-    """Let Qt say in the same language what it says by itself: the names of keys, and its own dialogs."""
+    """Translate Qt's own strings too: key names and standard dialogs."""
     app = QCoreApplication.instance()
     if app is None or code in _of_qt:
         return
@@ -39,31 +39,31 @@ def _teach_qt(code: str) -> None:
 
 
 def current() -> Language:
-    """Return the language in which the window speaks."""
+    """Return the interface language."""
     return _current[0]
 
 
 def tr(template: str, /, **values: object) -> str:
-    """Return a sentence in the current language."""
+    """Translate and format a template in the interface language."""
     return Text.of(template, **values).render(_current[0])
 
 
 def shown(text: Text | None) -> str:
-    """Return a sentence that was made elsewhere in the current language."""
+    """Render a ``Text`` in the interface language; None gives an empty string."""
     return "" if text is None else text.render(_current[0])
 
 
 def tip(text: str) -> str:
-    """Return a text for a tool tip: Qt would read the markup in a foreign name."""
+    """Escape text for a tooltip, where Qt would interpret markup in user-supplied names."""
     return f"<qt>{escape(text)}</qt>".replace("\n", "<br>") if "<" in text else text
 
 
 def keys(*names: str | QKeySequence) -> str:
-    """Return keys by the names that stand on a keyboard of the current language: “Strg+S”."""
+    """Format key sequences with the key names of the interface language, such as “Strg+S”."""
     native = QKeySequence.SequenceFormat.NativeText
     return ", ".join(QKeySequence(name).toString(native) for name in names)
 
 
 def day(value: date) -> str:
-    """Return a date as the current language writes it."""
+    """Format a date in the interface language."""
     return _current[0].day(value)

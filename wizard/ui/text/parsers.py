@@ -1,6 +1,6 @@
-"""How an answer is typed and written: plain text in the reader's language to exact values, and back.
+"""Convert between user input in the interface language and exact values.
 
-An empty text, ``unknown`` and ``?`` all mean that the answer is not known; none of them is ever zero.
+Empty text, ``unknown`` and ``?`` all mean that the value is unknown; none of them ever means zero.
 """
 
 from __future__ import annotations
@@ -27,27 +27,27 @@ _DECIMAL = ((TB, "TB"), (GB, "GB"), (MB, "MB"), (KB, "kB"))
 _PLACES = 9
 _MOST_NAMES = 3
 _LARGEST = 10**15
-"""An amount beyond this is a slip of the finger, and more than exact arithmetic of money holds."""
+"""A larger amount is a typing error and exceeds the precision of money arithmetic."""
 _Value = TypeVar("_Value")
 
 
 class Entry(Protocol):
-    """How one kind of answer is typed."""
+    """Parses and formats one kind of field value."""
 
     def parse(self, text: str, language: Language) -> Any:
-        """Return the value of a text, None where it is unknown."""
+        """Parse a text; return None if the value is unknown."""
 
     def write(self, value: Any, language: Language) -> str:
-        """Return the text of a value, exactly."""
+        """Format a value without loss of precision."""
 
 
 def is_unknown(text: str) -> bool:
-    """Whether a text says that the answer is not known."""
+    """Return whether a text means that the value is unknown."""
     return text.strip().casefold() in {"", "?", "-", "–", "unknown", tr("unknown").casefold()}
 
 
 def only(found: Sequence[_Value], text: str, write: Callable[[_Value], str]) -> _Value:
-    """Return the one value that a text can mean; with two of them the reader has to say which."""
+    """Return the only interpretation of a text; raise an input error if there are none or two."""
     if not found:
         raise InputFault(Text("“{text}” is not a number", text=text.strip()[:40]))
     if len(found) > 1:
@@ -64,33 +64,33 @@ def only(found: Sequence[_Value], text: str, write: Callable[[_Value], str]) -> 
 
 
 def write_number(value: Fraction | Decimal | int, language: Language) -> str:
-    """Return a number without grouping and with every place it has, so that it is read as the same one again."""
+    """Format a number without grouping and with all its decimals, so that it parses back unchanged."""
     plain = language.number(value, _PLACES).replace(language.usage.thousands, "").replace(MINUS, "-")
-    # Three places could be thousands.
+    # Three decimals could be mistaken for a thousands group.
     return plain if len(readings(plain)) == 1 else f"{plain}0"
 
 
 @dataclass(frozen=True)
 class TextEntry:
-    """Words. ``optional`` makes an empty text unknown instead of empty."""
+    """Free text. With ``optional``, empty text means unknown."""
 
     optional: bool = False
 
     def parse(self, text: str, language: Language) -> str | None:
-        """Return the words as they were typed."""
+        """Return the text unchanged, or None if it is optional and blank."""
         return None if self.optional and not text.strip() else text
 
     def write(self, value: str | None, language: Language) -> str:
-        """Return the words."""
+        """Return the text, or an empty string for None."""
         return value or ""
 
 
 @dataclass(frozen=True)
 class CodeEntry:
-    """A short code in capitals, such as a country or a currency."""
+    """A short upper-case code, such as a country or currency code."""
 
     def parse(self, text: str, language: Language) -> str | None:
-        """Return the code in capitals."""
+        """Return the code in upper case."""
         return None if is_unknown(text) else text.strip().upper()
 
     def write(self, value: str | None, language: Language) -> str:
@@ -100,19 +100,19 @@ class CodeEntry:
 
 @dataclass(frozen=True)
 class NamedEntry:
-    """A code that is typed as its name, as the beginning of it, or as it is; ``names`` are by code."""
+    """A code entered directly, by name or by a prefix of its name; ``names`` maps codes to names."""
 
     names: Mapping[str, str]
     letters: int
 
     def parse(self, text: str, language: Language) -> str | None:
-        """Return the code that a text can only mean; one without a name here is a code like any other."""
+        """Return the code that a text identifies unambiguously; codes without a name are accepted too."""
         if is_unknown(text):
             return None
         typed, code = text.strip(), self.code(text)
         begun = [known for known, name in self.names.items() if name.casefold().startswith(typed.casefold())]
         exact = [known for known in begun if self.names[known].casefold() == typed.casefold()]
-        # As long as a code it could be one that somebody has in mind, such as “UK”: no guess is made of that.
+        # Input as short as a code may be meant as one, such as “UK”: do not complete it as a prefix.
         if exact or (len(begun) == 1 and len(typed) > self.letters):
             return (exact or begun)[0]
         if code is not None and set(begun) <= {code}:
@@ -125,18 +125,18 @@ class NamedEntry:
         raise InputFault(Text("“{text}” is not in the list", text=typed[:40]))
 
     def code(self, text: str) -> str | None:
-        """Return the code that a text is by its form."""
+        """Return the text as a code if it has the form of one, otherwise None."""
         code = text.strip().upper()
         return code if len(code) == self.letters and code.isascii() and code.isalpha() else None
 
     def write(self, value: str | None, language: Language) -> str:
-        """Return the name, or the code where there is none."""
+        """Return the code's name, or the code itself if it has none."""
         return "" if value is None else self.names.get(value, value)
 
 
 @dataclass(frozen=True)
 class NumberEntry:
-    """A number with an optional unit behind it; ``whole`` refuses a fraction."""
+    """A number with an optional unit suffix; ``whole`` rejects fractions."""
 
     unit: str = ""
     whole: bool = False
@@ -147,9 +147,9 @@ class NumberEntry:
             return None
         found = measures(text, self.unit)
         if self.whole:
-            found = found[:1]  # what looks like thousands or a fraction is no fraction
+            found = found[:1]  # for a whole number, an ambiguous separator groups thousands
         elif self.unit == "%":
-            found = found[-1:]  # there are no thousands of percent
+            found = found[-1:]  # for a percentage, an ambiguous separator is the decimal point
         number = only(found, text, lambda value: write_number(value, language))
         if not self.whole:
             return number
@@ -158,13 +158,13 @@ class NumberEntry:
         return int(number)
 
     def write(self, value: Fraction | int | None, language: Language) -> str:
-        """Return the number; its unit stands beside the field."""
+        """Format the number without its unit, which is shown next to the field."""
         return "" if value is None else write_number(value, language)
 
 
 @dataclass(frozen=True)
 class MoneyEntry:
-    """An amount of money, two places at most; three digits behind a single mark are thousands."""
+    """An amount with at most two decimals; three digits after a single separator are thousands."""
 
     def parse(self, text: str, language: Language) -> Decimal | None:
         """Return the amount."""
@@ -181,15 +181,15 @@ class MoneyEntry:
         return (Decimal(number.numerator) / Decimal(number.denominator)).quantize(Decimal("0.01"))
 
     def write(self, value: Decimal | None, language: Language) -> str:
-        """Return the amount."""
+        """Format the amount."""
         return "" if value is None else language.money(value)
 
 
 @dataclass(frozen=True)
 class DecimalEntry:
-    """A small number such as a share or a price per kWh, with as many places as were typed.
+    """A small decimal, such as a percentage or a price per kWh, with as many places as were entered.
 
-    ``large`` ones, such as rates of currencies, may have thousands too: then the reader is asked which it is.
+    A ``large`` one, such as an exchange rate, may have a thousands separator; ambiguous input is then rejected.
     """
 
     large: bool = False
@@ -203,16 +203,16 @@ class DecimalEntry:
         return Decimal(number.numerator) / Decimal(number.denominator)
 
     def write(self, value: Decimal | None, language: Language) -> str:
-        """Return the number."""
+        """Format the number."""
         return "" if value is None else write_number(value, language)
 
 
 @dataclass(frozen=True)
 class DateEntry:
-    """A day, as any language or ISO 8601 writes it."""
+    """A date in any language's notation or in ISO 8601."""
 
     def parse(self, text: str, language: Language) -> date | None:
-        """Return the day."""
+        """Parse the date."""
         if is_unknown(text):
             return None
         found = days(text)
@@ -227,22 +227,22 @@ class DateEntry:
         return only(found, text, language.day_in_figures)
 
     def write(self, value: date | None, language: Language) -> str:
-        """Return the day."""
+        """Format the date in digits."""
         return "" if value is None else language.day_in_figures(value)
 
 
 @dataclass(frozen=True)
 class SizeEntry:
-    """A size with its unit; ``bare`` is that of a number without one.
+    """A size with a unit; ``default_unit`` applies to a bare number.
 
-    Memory and virtual disks are ``binary``: whoever types 16 GB there means 16 GiB, and reads it so afterwards.
+    Memory and virtual disks are ``binary``: 16 GB is interpreted, and then displayed, as 16 GiB.
     """
 
     binary: bool = False
     bare: str = ""
 
     def parse(self, text: str, language: Language) -> int | None:
-        """Return the bytes."""
+        """Return the size in bytes."""
         if is_unknown(text):
             return None
         found = sizes(text, binary=self.binary, bare=self.bare)
@@ -253,7 +253,7 @@ class SizeEntry:
         return only(found, text, lambda value: self.write(value, language))
 
     def write(self, value: int | None, language: Language) -> str:
-        """Return the shortest text that is read as exactly this size; binary units where it is all the same."""
+        """Return the shortest text that parses to exactly this size, preferring binary units on a tie."""
         if value is None:
             return ""
         units = _BINARY if self.binary else (*_BINARY, *_DECIMAL)
@@ -265,11 +265,11 @@ class SizeEntry:
 
 
 GUEST_SIZE = SizeEntry(binary=True, bare="GB")
-"""Memory or disk of guests."""
+"""Codec for a guest's memory or disk size."""
 
 
 def explain(error: ValidationError) -> str:
-    """Return why the model refuses a value, in the current language."""
+    """Describe a model validation error in the interface language."""
     first = error.errors(include_url=False)[0]
     limits = first.get("ctx", {})
     match first["type"]:
@@ -308,11 +308,11 @@ def _limit(value: Any) -> Fraction:
 
 
 REFUSALS = (InputFault, ValidationError)
-"""What is raised where a text is no answer, or the model does not take the answer."""
+"""Exceptions raised when input cannot be parsed or fails model validation."""
 
 
 def refusal(error: InputFault | ValidationError) -> str:
-    """Return why an answer was not taken, in the current language."""
+    """Describe why input was rejected, in the interface language."""
     if isinstance(error, ValidationError):
         return explain(error)
     cause = error.__cause__

@@ -1,4 +1,4 @@
-"""What the particulars of a partner are called, in the branding and in the terms of one offer."""
+"""Labels for the vendor's details, shared by the branding and the terms of an offer."""
 
 from __future__ import annotations
 
@@ -16,4 +16,4 @@ CONDITIONS: Final[Mapping[Condition, tuple[Text, Text]]] = {
     "payment": (Text("Payment terms"), Text("For example: 14 days net from invoice date")),
     "warranty": (Text("Warranty"), Text("For example: 5 years, next business day on site")),
 }
-"""Name and hint."""
+"""Label and hint of each condition."""

@@ -1,7 +1,7 @@
-"""What is shown is also said: the one way to tell a screen reader of what appears where the keyboard is not.
+"""Announce changes outside the focused control to screen readers.
 
-Qt has an event for this. Orca speaks it since version 45; an older one speaks a changed description of the control that
-has the keyboard. Whoever listens for the event gets no description: everything would be said twice.
+Qt has an announcement event, which Orca supports since version 45; older versions read a changed description of the
+focused control instead. Only one of the two is used, or everything would be read twice.
 """
 
 from __future__ import annotations
@@ -16,28 +16,28 @@ from PySide6.QtWidgets import QAccessibleWidget, QApplication, QWidget
 from shiboken6 import isValid
 
 _PAUSE_MS: Final = 300
-"""A key that was pressed is said first. What comes within this time is said in one breath: each would end the last."""
+"""Delay that lets the key echo come first. Messages within it are merged, as each would interrupt the last."""
 _ANSWER_MS: Final = 200
 _roles: Final[list[QAccessibleWidget]] = []
-"""Qt deletes each with its widget; Python must not do so before."""
+"""Keeps the interfaces alive in Python until Qt deletes each with its widget."""
 
 
 def say(words: str, about: str = "") -> None:
-    """Say a sentence, wherever the keyboard is; of two that are ``about`` the same only the later one."""
+    """Announce a message regardless of the focus; it replaces a pending one with the same ``topic``."""
     if words and QAccessible.isActive():
         _speech().add(words, about or words)
 
 
 def describe(control: QWidget, words: str) -> None:
-    """Say what a control is for. What was said there meanwhile stays its description until the keyboard leaves it."""
-    # Qt tells of the same words again, and they would be read out with every letter that is typed.
+    """Set a control's description; an announcement placed there stays until the control loses the focus."""
+    # Qt also notifies about an unchanged description, which would be read out on every keystroke.
     same = words == control.accessibleDescription()
     if not same and (not QAccessible.isActive() or _speech().lets_describe(control, words)):
         control.setAccessibleDescription(words)
 
 
 def read_as(part: QWidget, role: QAccessible.Role) -> None:
-    """Give a new widget another role. It is lost if a signal is connected to a Python method of the widget later."""
+    """Set a new widget's accessible role. It is lost if a signal is later connected to a Python method of it."""
     told = QAccessibleWidget(part, role)
     QAccessible.registerAccessibleInterface(told)
     _roles[:] = [*filter(isValid, _roles), told]
@@ -51,26 +51,26 @@ def _speech() -> _Speech:
 
 
 class _Speech(QObject):
-    """Keeps what is to be said for a moment, and says it."""
+    """Collects messages briefly, then announces them together."""
 
     def __init__(self, application: QApplication) -> None:
         super().__init__(application)
         self._sentences: dict[str, str] = {}
         self._at: QWidget | None = None
         self._own = ""
-        """The description of the control that has another one now."""
+        """The description of the control that currently carries an announcement instead."""
         self._pause = QTimer(self, singleShot=True, interval=_PAUSE_MS)
         self._pause.timeout.connect(self._speak)
         application.focusChanged.connect(self._on_focus)
 
     def add(self, words: str, about: str) -> None:
-        """Say a sentence after a pause."""
+        """Queue a message for announcement after a short delay."""
         self._sentences.pop(about, None)
         self._sentences[about] = words
         self._pause.start()
 
     def lets_describe(self, control: QWidget, words: str) -> bool:
-        """Whether a control may be described anew: an old description would be read out as if it were news."""
+        """Return whether a control's description may be set; restoring the old one would be read out as new."""
         if control is not self._at:
             return True
         if words == self._own:
@@ -89,11 +89,11 @@ class _Speech(QObject):
             return
         if listener is not self._at:
             self._at, self._own = listener, listener.accessibleDescription()
-        # The same words again would be no change.
+        # Identical text would not trigger a change notification.
         listener.setAccessibleDescription(words if listener.accessibleDescription() != words else f"{words} ")
 
     def _on_focus(self) -> None:
-        # The reader hears of the focus after this: before, the old description would be read out as news.
+        # Defer until the screen reader has seen the focus change, or it would read out the restored description.
         QTimer.singleShot(0, self, self._give_back)
 
     def _give_back(self) -> None:
@@ -104,13 +104,13 @@ class _Speech(QObject):
 
 
 def _hears_events() -> bool:
-    """Whether a screen reader listens for Qt's event; on Windows and macOS the system passes it on."""
+    """Return whether a screen reader listens for announcement events; Windows and macOS always forward them."""
     if sys.platform != "linux":
         return True
     from PySide6.QtDBus import QDBus, QDBusConnection, QDBusMessage
 
     place = "org.a11y.atspi.Registry"
     question = QDBusMessage.createMethodCall(place, "/org/a11y/atspi/registry", place, "GetRegisteredEvents")
-    # The connection is the one that Qt has for screen readers. Its answer is a list that PySide can only print.
+    # This is Qt's own accessibility connection. PySide can only print the list in the reply.
     answer = QDBusConnection("a11y").call(question, QDBus.CallMode.Block, _ANSWER_MS)
     return "Object:Announcement" in repr(answer)

@@ -1,1 +1,1 @@
-"""Windows beside the project, opened from the menu "Tools": one module for each, and what they share."""
+"""The dialogs of the "Tools" menu and their shared base classes."""

@@ -1,4 +1,4 @@
-"""The files of a finished cluster against what was sold, and the protocol of it."""
+"""Compare the finished cluster with the sold design and show the acceptance protocol."""
 
 from __future__ import annotations
 
@@ -32,7 +32,7 @@ _COMMANDS: Final = {RESOURCES: "resources", STATUS: "NAME", OSDS: "osds", POOLS:
 
 
 class AsBuilt(QWidget):
-    """Files add to those that came before; each site of a fleet has its own."""
+    """The as-built comparison. New files add to earlier ones; each site of a fleet has its own files."""
 
     changed = Signal()
 
@@ -90,18 +90,18 @@ class AsBuilt(QWidget):
 
     @property
     def protocol(self) -> Protocol | None:
-        """What is shown."""
+        """The protocol of the selected site, if there is one."""
         return self._compared.get(self.site.currentText(), ([], None))[1]
 
     def begin(self, sites: Sequence[str]) -> None:
-        """Begin without files, with the sites of what was sold."""
+        """Clear all files and list the sites of the sold design."""
         self._compared.clear()
         self.site.clear()
         self.site.addItems(sites)
         self._on_site()
 
     def take(self, paths: list[Path]) -> None:
-        """Compare with these files as well; where one cannot be read, what is shown stays."""
+        """Add files to the comparison; if one cannot be read, the current result stays."""
         if not paths:
             return
         session, site = self._tool.session, self.site.currentText()
@@ -116,7 +116,7 @@ class AsBuilt(QWidget):
         )
 
     def forget(self) -> None:
-        """Begin this site again without files."""
+        """Remove the files of the selected site."""
         self._compared.pop(self.site.currentText(), None)
         self._on_site()
 
@@ -138,7 +138,7 @@ class AsBuilt(QWidget):
         if protocol is not None:
             set_property(self.summary, "level", "blocker" if protocol.differences else "")
             self.table.show_records(protocol.points)
-            self.table.clearSelection()  # its green would say that the first difference is in order
+            self.table.clearSelection()  # a green selection would make the first difference look fine
             self.notes.setText("\n".join(map(shown, protocol.notes)))
             self.notes.setVisible(bool(protocol.notes))
             names = ", ".join(name for name, _ in protocol.files)

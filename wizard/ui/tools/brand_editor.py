@@ -1,4 +1,4 @@
-"""The branding while it is changed: one history, whatever field the change was made in."""
+"""The branding being edited, with one undo history for all fields."""
 
 from __future__ import annotations
 
@@ -14,51 +14,51 @@ from wizard.model.text import Text
 
 
 class BrandEditor(QObject):
-    """One branding being changed. Nothing of it is in a file or in use before it is kept."""
+    """Holds the edited branding. Changes are neither written nor used until it is saved."""
 
     changed = Signal()
 
     def __init__(self, parent: QObject) -> None:
         super().__init__(parent)
         self.path: Path | None = None
-        """Folder that holds it; None where no branding is in use."""
+        """The branding's folder; None if no branding is active."""
         self.refused: dict[str, tuple[str, str]] = {}
-        """Texts of fields that are no values: what was typed, and why not."""
+        """Invalid input by field: the text entered and the error message."""
         self._history: History[Brand] = History(Brand())
 
     @property
     def brand(self) -> Brand:
-        """The branding as it is now."""
+        """The current branding."""
         return self._history.value
 
     @property
     def dirty(self) -> bool:
-        """Whether something would be lost."""
+        """Whether there are unsaved changes or invalid inputs."""
         return self._history.dirty or bool(self.refused)
 
     @property
     def undo_name(self) -> Text | None:
-        """What the next undo takes back."""
+        """The name of the change that undo would revert."""
         return self._history.undo_name
 
     @property
     def redo_name(self) -> Text | None:
-        """What the next redo brings back."""
+        """The name of the change that redo would restore."""
         return self._history.redo_name
 
     def open(self, brand: Brand, path: Path | None) -> None:
-        """Work on another branding."""
+        """Start editing another branding."""
         self._history, self.path = History(brand), path
         self.refused.clear()
         self.changed.emit()
 
     def take(self, brand: Brand, name: Text, key: str | None = None) -> None:
-        """Make a changed branding the current one; ``key`` joins what is typed in one field."""
+        """Make ``brand`` the current one; consecutive edits with the same ``key`` form one undo step."""
         if self._history.change(brand, name, key):
             self.changed.emit()
 
     def put(self, field: str, value: Any, name: Text, *, typed: bool = True) -> None:
-        """Change one thing, typed letter by letter or chosen."""
+        """Set one field; with ``merge_undo``, consecutive keystrokes form one undo step."""
         self.refused.pop(field, None)
         if getattr(self.brand, field) == value:
             self.changed.emit()
@@ -66,12 +66,12 @@ class BrandEditor(QObject):
         self.take(replace(self.brand, **{field: value}), name, field if typed else None)
 
     def refuse(self, field: str, typed: str, why: str) -> None:
-        """Keep a text that is no value in its field."""
+        """Store a field's invalid input with its error message."""
         self.refused[field] = (typed, why)
         self.changed.emit()
 
     def write(self, code: str, place: Words, text: str, name: Text) -> None:
-        """Change the template of one place in one language; an empty one is none."""
+        """Set the template for one slot and language; blank text removes it."""
         texts = dict(self.brand.texts)
         if text.strip():
             texts[code, place] = BrandFile(f"{place}.{code}.txt", text.encode("utf-8", "replace"))
@@ -80,19 +80,19 @@ class BrandEditor(QObject):
         self.take(replace(self.brand, texts=texts), name, f"{code}.{place}")
 
     def mark_kept(self, path: Path) -> None:
-        """Remember that a folder holds it."""
+        """Record that the branding is saved in ``path``."""
         self.path = path
         self._history.mark_saved()
         self.changed.emit()
 
     def undo(self) -> None:
-        """Take back the last change, and the texts that are no values."""
+        """Discard invalid inputs and undo the last change."""
         refused = bool(self.refused)
         self.refused.clear()
         if self._history.undo() or refused:
             self.changed.emit()
 
     def redo(self) -> None:
-        """Bring back the last change that was undone."""
+        """Redo the last undone change."""
         if self._history.redo():
             self.changed.emit()

@@ -1,4 +1,4 @@
-"""How the documents look: company, letterhead, colours with their contrast, logo and fonts."""
+"""Branding fields for appearance: company, letterhead, colours with contrast check, logo and fonts."""
 
 from __future__ import annotations
 
@@ -36,7 +36,7 @@ _THUMB: Final = (150, 44)
 
 
 class ColourField(QWidget):
-    """A colour as a number and as a patch, with its contrast in words."""
+    """A hex colour input with a swatch and its contrast rating."""
 
     pick_requested = Signal(str)
 
@@ -65,7 +65,7 @@ class ColourField(QWidget):
         return str(getattr(self._editor.brand, self.role) or PALETTE[self.role])
 
     def type(self, text: str) -> None:
-        """Take what was typed; a text that is no colour stays in its line."""
+        """Apply the entered colour; invalid text stays in the field."""
         plain = text.strip()
         if plain and not _COLOUR.fullmatch(plain):
             self._editor.refuse(self.role, text, tr("enter a colour such as {example}", example="#0B6B63"))
@@ -73,7 +73,7 @@ class ColourField(QWidget):
             self._editor.put(self.role, plain.upper() or None, self._name)
 
     def refresh(self) -> None:
-        """Show the colour, and whether it can be read."""
+        """Show the colour and its contrast rating."""
         refused = self._editor.refused.get(self.role)
         if refused is not None:
             self.field.say(refused[1])
@@ -94,7 +94,7 @@ class ColourField(QWidget):
 
 
 class FileField(QWidget):
-    """A logo or a font: its name, and buttons to choose another one or none."""
+    """A logo or font file: its name, and buttons to choose or remove it."""
 
     choose_requested = Signal()
 
@@ -122,7 +122,7 @@ class FileField(QWidget):
         column.addLayout(row)
 
     def show_file(self, file: BrandFile | None, *, drawn: bool = False) -> None:
-        """Show which file it is, and a logo itself."""
+        """Show the file name and, optionally, a thumbnail."""
         self.file.setText(tr("not selected") if file is None else Path(file.name).name[:30])
         self.remove.setVisible(file is not None)
         picture = QPixmap()
@@ -137,18 +137,18 @@ class FileField(QWidget):
 
 
 _DRAWN_BYTES: Final = 2_000_000
-"""A larger picture is not drawn beside its name: that would hold the window."""
+"""Larger images get no thumbnail, because decoding would block the GUI."""
 
 
 class LookCard(Card):
-    """Everything of a branding but its texts."""
+    """The branding's company details, colours, logo and fonts."""
 
     def __init__(self, editor: BrandEditor) -> None:
         super().__init__(tr("Company and design"))
         self._editor = editor
 
     def build(self) -> Steps:
-        """Put the fields in their places, a few in each turn."""
+        """Build the fields, a few per step."""
         self._words()
         yield
         self.colours = [ColourField(self._editor, role) for role in COLOURS]
@@ -188,7 +188,7 @@ class LookCard(Card):
         return box
 
     def refresh(self) -> None:
-        """Show the branding as it is now."""
+        """Show the current branding."""
         brand, refused = self._editor.brand, self._editor.refused
         if "name" not in refused and self.company.text() != brand.name:
             self.company.setText(brand.name)
@@ -204,7 +204,7 @@ class LookCard(Card):
         self.semibold.show_file(brand.semibold)
 
     def show_problems(self, found: Mapping[str, str]) -> None:
-        """Say what is wrong with logo and fonts; colours say it themselves."""
+        """Show logo and font errors; the colour fields show their own."""
         for key, part in (("logo", self.logo_fault), ("fonts", self.fonts_fault)):
             part.setText(found.get(key, ""))
             part.setVisible(bool(part.text()))
@@ -226,5 +226,5 @@ class LookCard(Card):
 
 
 def _figure(value: float) -> str:
-    # Rounded down: what is just too light must not look as if it were enough.
+    # Round down, so that a contrast just below the limit does not appear to meet it.
     return i18n.current().number(Decimal(int(value * 10)) / 10, 1, fixed=True)

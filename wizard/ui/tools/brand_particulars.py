@@ -1,4 +1,4 @@
-"""What a partner is asked once and every offer says: address, contact, delivery, payment and warranty."""
+"""Vendor details entered once for all offers: address, contact, delivery, payment and warranty."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ from wizard.ui.widgets.fields.labelled import Labelled
 
 
 class ParticularsCard(Card):
-    """The conditions are worded for each language."""
+    """Fields for the vendor's details; the conditions are entered per language."""
 
     def __init__(self, editor: BrandEditor, languages: Mapping[str, str]) -> None:
         super().__init__(tr("Address and terms"), tr("Applies to every offer, unless its own terms specify otherwise."))
@@ -33,7 +33,7 @@ class ParticularsCard(Card):
         self.language.setCurrentIndex(max(self.language.findData(i18n.current().code), 0))
 
     def build(self) -> Steps:
-        """Put the fields in their places, a few in each turn."""
+        """Build the fields, a few per step."""
         self.address.textChanged.connect(self._on_address)
         self.add(Labelled(shown(ADDRESS), self.address))
         self._line("tax_number", TAX_NUMBER, lambda text: replace(self._editor.brand, tax_number=text))
@@ -64,7 +64,7 @@ class ParticularsCard(Card):
         return replace(brand, conditions={key: words for key, words in said.items() if words})
 
     def refresh(self) -> None:
-        """Show the branding as it is now."""
+        """Show the current branding."""
         brand, code = self._editor.brand, self.language.currentData()
         own = {key: words for key, words in brand.conditions.items() if key[0] == code}
         said, printed = replace(brand, conditions=own).particulars(code), brand.particulars(code)

@@ -1,4 +1,4 @@
-"""Texts and terms of a branding as templates: one place in one language at a time, with the line at fault marked."""
+"""Edit the branding's text templates, one slot and language at a time, with the faulty line highlighted."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ PLACES: Final[Mapping[Words, Text]] = {
 
 
 class TextsCard(Card):
-    """An editor for templates. ``language_changed`` says in which language the pages should be shown."""
+    """Template editor. ``language_changed`` carries the language for the preview."""
 
     language_changed = Signal(str)
 
@@ -87,7 +87,7 @@ class TextsCard(Card):
 
     @property
     def code(self) -> str:
-        """The language of the text that is shown."""
+        """The language of the displayed template."""
         return str(self.language.currentData())
 
     @property
@@ -95,19 +95,19 @@ class TextsCard(Card):
         return self.code, self.place.currentData()
 
     def refresh(self) -> None:
-        """Show the template of the chosen place and language."""
+        """Show the template of the selected slot and language."""
         file = self._brand_editor.brand.texts.get(self._key)
         text = "" if file is None else file.content.decode("utf-8", "replace").replace("\r\n", "\n")
         usual = FREE_SOFTWARE.render(self._speech(self.code)) if self.place.currentData() == "software" else ""
         self.editor.setPlaceholderText(usual)
-        if not self.editor.hasFocus():  # who has just emptied it wants to write something else
+        if not self.editor.hasFocus():  # do not refill an editor that the user has just emptied
             text = text or usual
         if self.editor.toPlainText() != text and (text.strip() or self.editor.toPlainText().strip()):
             self.editor.replace(text)
         self._show_problems()
 
     def show_problems(self, found: tuple[BrandProblem, ...]) -> None:
-        """Show what is wrong with the templates."""
+        """Show the template errors."""
         self._problems = found
         self._show_problems()
 
@@ -125,7 +125,7 @@ class TextsCard(Card):
         marks = []
         block = self.editor.document().findBlockByNumber((line or 0) - 1)
         if line is not None and block.isValid():
-            mark: Any = QTextEdit.ExtraSelection()  # the published types lack what it holds
+            mark: Any = QTextEdit.ExtraSelection()  # the type stubs lack its attributes
             mark.cursor = QTextCursor(block)
             mark.format.setBackground(theme.colour("red-soft"))
             mark.format.setProperty(QTextFormat.Property.FullWidthSelection, True)

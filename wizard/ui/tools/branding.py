@@ -1,4 +1,4 @@
-"""Branding: how the documents look and what they say beside the figures, with the real pages beside it."""
+"""The branding tool: edit the documents' design and standard texts, with a live preview."""
 
 from __future__ import annotations
 
@@ -30,13 +30,13 @@ from wizard.ui.widgets.scroll import ScrollArea
 
 _PAUSE_MS: Final = 300
 _WIDE, _NARROW, _ROOMY = 400, 300, 1100
-"""Pixels of a page, and of a window that has room for a wide one."""
+"""Preview page widths, and the window width needed for the wide one [px]."""
 _HEADING: Final = 8
-"""What is above the preview for its heading to stand beside that of the first card [px]."""
+"""Margin that aligns the preview's heading with that of the first card [px]."""
 
 
 class BrandingTool(EditingTool):
-    """Fields at the left, the pages of the current offer, or of the bundled example, at the right."""
+    """Fields on the left; a preview of the current offer, or of the bundled example, on the right."""
 
     guide_page = "branding"
 
@@ -54,7 +54,7 @@ class BrandingTool(EditingTool):
     # --- building ----------------------------------------------------------------------------------------------------
 
     def build(self) -> Steps:
-        """Make the fields, one card in each turn, and the place of the pages beside them."""
+        """Build the fields, one card per step, and the preview."""
         self.add(self._head())
         column, row = QVBoxLayout(), QHBoxLayout()
         row.addWidget(self._area(column), 1)
@@ -70,7 +70,7 @@ class BrandingTool(EditingTool):
         column.addWidget(self.texts)
         column.addStretch(1)
         yield
-        # Its work lives as long as the session, whatever is still drawn when the tool is closed.
+        # The session owns the worker, because rendering may still be running when the tool closes.
         worker = Worker(self.session.services.faults, self.session)
         self.preview = Preview(self.session, worker, self._page_width, _HEADING)
         row.addWidget(self.preview)
@@ -81,7 +81,7 @@ class BrandingTool(EditingTool):
 
     @property
     def first(self) -> QWidget:
-        """The name of the company comes first."""
+        """The company name field."""
         return self.look.company
 
     def _head(self) -> QHBoxLayout:
@@ -138,18 +138,18 @@ class BrandingTool(EditingTool):
 
     @property
     def workpiece(self) -> BrandEditor:
-        """The branding that is edited."""
+        """The editor that holds the branding."""
         return self.editor
 
     @property
     def waiting(self) -> bool:
-        """Whether problems or pages are to come."""
+        """Whether validation or the preview is pending."""
         return self._timer.isActive() or self.preview.busy
 
     # --- showing -----------------------------------------------------------------------------------------------------
 
     def show_state(self) -> None:
-        """Show what is in use, and whether it can be used as it stands."""
+        """Show the active branding, and enable saving if it is valid."""
         super().show_state()
         path = self.editor.path
         self.place.setText(
@@ -169,7 +169,7 @@ class BrandingTool(EditingTool):
         self._timer.start()
 
     def _try(self) -> None:
-        """Find what is wrong, and then draw the pages."""
+        """Validate the branding, then render the preview."""
         desk, brand, services = self._desk, self.editor.brand, self.session.services
         languages = [services.language(code) for code in services.languages]
         make_offer = self._offer_maker()
@@ -181,7 +181,7 @@ class BrandingTool(EditingTool):
         self._trying.run("", tr("The pages cannot be rendered."), work, partial(self._on_tried, brand))
 
     def _offer_maker(self) -> Callable[[], Offer]:
-        """Return what makes the offer of the project, or of the bundled example: that takes a sizing."""
+        """Return a function that builds the project's offer, or the bundled example's, which needs a sizing."""
         session, services, known = self.session, self.session.services, self._offer
         assessment, project, on = session.assessment, session.assessed_project or session.project, services.today()
         if known is not None:
@@ -264,11 +264,11 @@ class BrandingTool(EditingTool):
         self._reading.run(tr("Reading …"), tr("The file cannot be read."), lambda: desk.read_file(path), take)
 
     def read(self, path: Path) -> None:
-        """Read a logo that was dropped."""
+        """Load a dropped file as the logo."""
         self._choose_file("logo", Text("Logo"), lambda: path)
 
     def keep(self, *_: object) -> None:
-        """Write the branding, and write offers in it from now on."""
+        """Save the branding and use it for future offers."""
         self._write(None, use=True)
 
     def _on_save_as(self) -> None:
@@ -299,6 +299,6 @@ class BrandingTool(EditingTool):
         )
 
     def unreadable(self) -> Sequence[str]:
-        """Return what stands against using it."""
+        """Return the errors that prevent saving."""
         refused = [f"{field}: {why}" for field, (_, why) in self.editor.refused.items()]
         return refused + [shown(problem.text) for problem in self.problems]

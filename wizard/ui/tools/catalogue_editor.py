@@ -1,4 +1,4 @@
-"""The catalogue while it is changed: its history, and the texts in its cells that are no values yet."""
+"""The catalogue being edited, with its undo history and invalid cell inputs."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ from wizard.ui.text.parsers import REFUSALS, refusal
 
 
 class CatalogueEditor(Undoable[Catalogue, tuple[str, str]], QObject):
-    """One catalogue being changed. Nothing of it is in a file or in use before it is kept."""
+    """Holds the edited catalogue. Changes are neither written nor used until it is saved."""
 
     changed = Signal()
 
@@ -27,41 +27,41 @@ class CatalogueEditor(Undoable[Catalogue, tuple[str, str]], QObject):
         super().__init__(parent)
         self._session = session
         self.path = path
-        """The user's own file that holds it; None: the bundled one."""
+        """The user's catalogue file; None for the bundled catalogue."""
         self.drafts = {}
         self._history = History(catalogue)
 
     @property
     def catalogue(self) -> Catalogue:
-        """The catalogue as it is now."""
+        """The current catalogue."""
         return self._history.value
 
     def open(self, catalogue: Catalogue, path: Path | None) -> None:
-        """Work on another catalogue."""
+        """Start editing another catalogue."""
         self._history = History(catalogue)
         self.path = path
         self.drafts.clear()
         self.changed.emit()
 
     def mark_kept(self, path: Path) -> None:
-        """Remember that a file holds the catalogue, and that it is in use."""
+        """Record that the catalogue is saved at ``path`` and active."""
         self.path = path
         self._history.mark_saved()
         self.changed.emit()
 
     def own(self, id: str) -> bool:
-        """Whether a part was added by the user."""
+        """Return whether a part was added by the user."""
         return id not in self._session.services.prices.bundled().parts
 
     # --- changes -----------------------------------------------------------------------------------------------------
 
     def take(self, catalogue: Catalogue, name: Text) -> None:
-        """Make a changed catalogue the current one."""
+        """Make ``catalogue`` the current one, as an undoable change."""
         if self._history.change(catalogue, name):
             self.changed.emit()
 
     def edit(self, part: Part, field: str, title: Text, written: str, read: Callable[[], Any]) -> None:
-        """Give a field of a part what ``read`` makes of a text; one that is no value stays, with the reason."""
+        """Set a part's field to the result of ``parse``; invalid text is kept as a draft with its error."""
         name = Text("{column} of {part}", column=title, part=part.name[:60])
         key = (part.id, field)
         self.drafts.pop(key, None)
@@ -87,7 +87,7 @@ class CatalogueEditor(Undoable[Catalogue, tuple[str, str]], QObject):
         self.take(removed(self.catalogue, id), Text("{part} removed", part=part.name[:60]))
 
     def undo(self) -> None:
-        """Take back the last change, or first the last text that could not be read."""
+        """Discard the last invalid input if there is one, otherwise undo the last change."""
         if self.drafts:
             self.drafts.popitem()
             self.changed.emit()
@@ -95,6 +95,6 @@ class CatalogueEditor(Undoable[Catalogue, tuple[str, str]], QObject):
             self.changed.emit()
 
     def redo(self) -> None:
-        """Bring back the last change that was undone."""
+        """Redo the last undone change."""
         if self._history.redo():
             self.changed.emit()

@@ -1,4 +1,4 @@
-"""What the columns of a price list or of a buyer's list mean: shown as for a list of VMs, each meaning given once."""
+"""Map the columns of a price list or requirement list to fields, each field to one column at most."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ from wizard.ui.widgets.inventory.read_columns import Meanings, ReadTables
 
 
 class ColumnsForm(QWidget):
-    """``changed`` carries by field its heading; that is empty where a field was said to have no column."""
+    """Column mapping editor. ``changed`` carries the heading for each field, empty if it has no column."""
 
     changed = Signal(dict)
 
@@ -25,8 +25,11 @@ class ColumnsForm(QWidget):
         super().__init__()
         self._proposed: dict[str, str] = {}
         self._said: dict[str, str] = {}
-        """By heading its field, the latest last. Apart from what was proposed: a meaning that somebody only passes
-        with the arrow keys goes back to the column that had it."""
+        """The user's field for each heading, the latest last.
+
+        Kept apart from the proposal, so that a field that is only passed with the arrow keys returns to its original
+        column.
+        """
         self._tables = ReadTables(meanings)
         self._tables.setSizePolicy(QSizePolicy.Policy.Ignored, QSizePolicy.Policy.Fixed)
         self._tables.meant.connect(self.mean)
@@ -37,11 +40,11 @@ class ColumnsForm(QWidget):
         column.addWidget(self._tables)
 
     def forget(self) -> None:
-        """Begin with another list."""
+        """Clear the mapping for a new list."""
         self._proposed, self._said = {}, {}
 
     def show_table(self, table: Understood, columns: Mapping[Any, str]) -> None:
-        """Show how the list is read with these headings of its fields."""
+        """Show the list with the given heading for each field."""
         read = Counter(one.field for one in table.columns)
         every_once = {one.field: one.heading for one in table.columns if one.field and read[one.field] == 1}
         found = {field: heading for field, heading in {**every_once, **columns}.items() if heading not in self._said}
@@ -53,7 +56,7 @@ class ColumnsForm(QWidget):
         self._tables.show_tables([replace(table, columns=tuple(every))])
 
     def mean(self, heading: str, field: str) -> None:
-        """Say what a column means: without a field it is left out, without a heading the list lacks that field."""
+        """Map a column to a field. An empty field ignores the column; an empty heading marks the field as absent."""
         self._said.pop(heading, None)
         self._said[heading] = field
         kept = {name: "" if words in self._said else words for name, words in self._proposed.items()}

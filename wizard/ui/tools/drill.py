@@ -1,4 +1,4 @@
-"""The failure drill. It covers steps and panel, for it is played in front of the customer."""
+"""The failure drill dialog. It covers the steps and the panel, because it is shown to the customer."""
 
 from __future__ import annotations
 
@@ -35,11 +35,11 @@ from wizard.ui.widgets.base import button, label
 from wizard.ui.widgets.results.why import WhyCard
 
 _NAMES = 3_000
-"""Letters of a list of VMs that are shown."""
+"""Maximum number of characters shown of a list of VM names."""
 
 
 class DrillTool(Tool):
-    """Plays failures on one topology; without one, on that which is offered."""
+    """Simulates failures of one topology, by default the offered one."""
 
     guide_page = "drill"
 
@@ -56,7 +56,7 @@ class DrillTool(Tool):
         self.minutes: MinutesPage | None = None
 
     def build(self) -> Steps:
-        """Make head and stage."""
+        """Build the header and the failure view."""
         self.add(self._head())
         yield
         self.stage, self._pages, self._why = Stage(self._voice), QStackedWidget(), WhyCard(self)
@@ -101,11 +101,11 @@ class DrillTool(Tool):
 
     @property
     def first(self) -> QWidget:
-        """The drawing, where there is one."""
+        """The device board, or the Close button if there is no drill."""
         return self._back if self._drill is None else self.stage.board
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
-        """Repair with Escape; close only when all is well."""
+        """Make Escape repair all devices; it closes the dialog only when none has failed."""
         if event.key() == Qt.Key.Key_Escape and (self._failed or event.isAutoRepeat()):
             self._fail(())
         else:
@@ -137,7 +137,7 @@ class DrillTool(Tool):
             )
 
     def _refuse(self, why: str) -> None:
-        """Say why nothing is played. The parameters stay: one of them may be the reason."""
+        """Show why there is no drill. The parameters stay visible, because one of them may be the cause."""
         self._end_jobs()
         self._drill, self._failed = None, ()
         self._lead.setText(why)
@@ -167,7 +167,7 @@ class DrillTool(Tool):
         def priced() -> dict[Text, Remedy]:
             try:
                 return remedies_for(drill.rows, mendings(project, topology, size, day))
-            except InputFault:  # what cannot be offered yet can still be played
+            except InputFault:  # a design that cannot be offered yet can still be drilled
                 return {}
 
         self._pricing.run("", self.windowTitle(), priced, self._show_remedies)

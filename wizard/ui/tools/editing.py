@@ -1,4 +1,4 @@
-"""A tool that edits something and keeps it: undo and redo, save and use, and a question before changes are lost."""
+"""Base class for tools that edit and save: undo and redo, saving, and a prompt about unsaved changes."""
 
 from __future__ import annotations
 
@@ -18,31 +18,31 @@ from wizard.ui.widgets.commit import commit_cell
 
 
 class Workpiece(Protocol):
-    """What is edited, with its history."""
+    """An edited value with its undo history."""
 
     changed: SignalInstance
 
     @property
     def dirty(self) -> bool:
-        """Whether something would be lost."""
+        """Whether there are unsaved changes."""
 
     @property
     def undo_name(self) -> Text | None:
-        """What the next undo takes back."""
+        """The name of the change that undo would revert."""
 
     @property
     def redo_name(self) -> Text | None:
-        """What the next redo brings back."""
+        """The name of the change that redo would restore."""
 
     def undo(self) -> None:
-        """Take back the last change."""
+        """Undo the last change."""
 
     def redo(self) -> None:
-        """Bring it back."""
+        """Redo the last undone change."""
 
 
 class EditingTool(Tool):
-    """Footer, keys and the question at the end. ``kept`` says that the program now uses what was edited."""
+    """Adds the footer, shortcuts and unsaved-changes prompt. ``saved`` signals that the edits are now in use."""
 
     kept = Signal()
 
@@ -53,24 +53,24 @@ class EditingTool(Tool):
 
     @property
     def workpiece(self) -> Workpiece:
-        """What is edited."""
+        """The editor that holds the edited value."""
         raise NotImplementedError
 
     def keep(self) -> None:
-        """Write what is edited and use it from now on; :meth:`done_keeping` and :meth:`not_kept` follow."""
+        """Save the edits and start using them; :meth:`on_save_succeeded` or :meth:`on_save_failed` follows."""
         raise NotImplementedError
 
     def unreadable(self) -> Sequence[str]:
-        """Return the texts that no file can hold."""
+        """Return the invalid inputs, which cannot be saved."""
         return ()
 
     def forget_unreadable(self) -> None:
-        """Give up the texts that no file can hold."""
+        """Discard the invalid inputs."""
 
     # --- building ----------------------------------------------------------------------------------------------------
 
     def footer(self, save: QPushButton, *more: QPushButton) -> QHBoxLayout:
-        """Return undo, redo and what was done at the left; the buttons that keep, and the closing one, at the right."""
+        """Build the footer: undo, redo and status on the left; save buttons and Close on the right."""
         piece = self.workpiece
         self.undo_button, self.redo_button = button(tr("Undo"), name="tool-undo"), button(tr("Redo"), name="tool-redo")
         self.undo_button.clicked.connect(piece.undo)
@@ -99,7 +99,7 @@ class EditingTool(Tool):
         return row
 
     def show_state(self) -> None:
-        """Show what can be undone, and whether something is not in use yet."""
+        """Update the undo, redo and save buttons and the unsaved-changes status."""
         piece = self.workpiece
         for made, words, name in (
             (self.undo_button, tr("Undo"), piece.undo_name),
@@ -110,10 +110,10 @@ class EditingTool(Tool):
         self.save_button.setEnabled(piece.dirty)
         self.status.setText(tr("Changed, not in use yet.") if piece.dirty else "")
 
-    # --- keeping and leaving -----------------------------------------------------------------------------------------
+    # --- saving and closing -----------------------------------------------------------------------------------------
 
     def done_keeping(self, words: str) -> None:
-        """Say that it is in use, and go on with what waited for it."""
+        """Report the save and run the action that was waiting for it."""
         self.status.setText(words)
         self.kept.emit()
         then, self._then = self._then, None
@@ -121,11 +121,11 @@ class EditingTool(Tool):
             then()
 
     def not_kept(self) -> None:
-        """Forget what waited for it."""
+        """Drop the action that was waiting for the save."""
         self._then = None
 
     def leave(self, then: Callable[[], None]) -> None:
-        """Ask about changes that are not in use; what is being written is waited for."""
+        """Ask about unsaved changes before running ``action``; do nothing while a save is running."""
         if self._keeping.busy:
             return
         if not self.workpiece.dirty:
@@ -140,7 +140,7 @@ class EditingTool(Tool):
                 then()
 
     def _on_save_key(self) -> None:
-        # A key does not take the focus from a cell, and what is typed there would be left out.
+        # A shortcut does not take the focus from a cell editor, so its input would be lost.
         commit_cell()
         if self.workpiece.dirty:
             self.keep()

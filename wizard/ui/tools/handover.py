@@ -1,4 +1,4 @@
-"""The hand-over: names and addresses, the folder for those who build, and the finished cluster against the offer."""
+"""The hand-over tool: names and addresses, the installers' folder, and the as-built comparison."""
 
 from __future__ import annotations
 
@@ -34,7 +34,7 @@ _MOST_FAULTS = 3
 
 
 class HandoverTool(Tool):
-    """Two pages over what was sold. Changed names and addresses are kept in the project."""
+    """Two pages about the sold design. Edited names and addresses are stored in the project."""
 
     guide_page = "handover"
 
@@ -45,7 +45,7 @@ class HandoverTool(Tool):
         self._sold_of: Project | None = None
 
     def build(self) -> Steps:
-        """Make both pages, and ask what was sold."""
+        """Build both pages and start planning the hand-over."""
         session = self.session
         self.basis = label("", "heading", wrap=True)
         self.add(self.basis)
@@ -68,7 +68,7 @@ class HandoverTool(Tool):
 
     @property
     def first(self) -> QWidget:
-        """The range of addresses, of which all others are proposed."""
+        """The table, starting with the address range from which all other addresses are proposed."""
         return self.close_button if self.model.plan is None else self.view
 
     def _tabs(self) -> QHBoxLayout:
@@ -120,7 +120,7 @@ class HandoverTool(Tool):
         self._refresh()
 
     def take(self, paths: list[Path]) -> None:
-        """Compare all files that were dropped."""
+        """Add all dropped files to the as-built comparison."""
         if self.made and paths:
             self.show_page(1)
             self.built.take(paths)
@@ -131,7 +131,7 @@ class HandoverTool(Tool):
 
     def _plan(self) -> None:
         project, services = self.session.project, self.session.services
-        # Undo reaches the other answers too.
+        # Undo can also change answers outside the hand-over, which invalidates the cached sold design.
         rest = project.model_copy(update={"handover": {}})
         known = self._sold if rest == self._sold_of else None
 
@@ -199,7 +199,7 @@ class HandoverTool(Tool):
         folder /= handover_folder_name(offer, language)
 
         def work() -> tuple[Path, ...]:
-            # The plan on the screen may lack what was typed last.
+            # Plan again: the displayed plan may not include the latest edit.
             plan = plan_of(offer, project.handover, services.sizer())
             return services.run(partial(write_handover, plan, folder, language))
 

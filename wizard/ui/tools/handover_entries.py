@@ -1,4 +1,4 @@
-"""The names and addresses of a hand-over as a table: what is typed takes the place of what is proposed."""
+"""Table model for the hand-over's names and addresses; user input overrides the proposals."""
 
 from __future__ import annotations
 
@@ -32,15 +32,15 @@ class EntriesModel(EditedModel[Entry]):
         self.plan: Plan | None = None
 
     def key(self, record: Entry) -> str:
-        """Return under what the project keeps a change."""
+        """Return the key under which the project stores an override."""
         return record.key
 
     def name(self, record: Entry, column: Column) -> Text:
-        """Return the machine or network, and what of it."""
+        """Return the machine or network and its setting."""
         return joined((record.group, record.label))
 
     def changed(self, record: Entry, column: Column, value: Any) -> Project:
-        """Set a value; nothing gives the proposal back."""
+        """Return the project with the value overridden; an empty value restores the proposal."""
         assert self.plan is not None
         return with_value(self.session.project, self.plan, record.key, value or "")
 
@@ -49,17 +49,17 @@ class EntriesModel(EditedModel[Entry]):
         return column.key == "value"
 
     def typed(self, record: Entry, column: Column) -> str:
-        """Return what an editor starts from."""
+        """Return the editor's initial text."""
         return self.write(record, column)
 
     def ink(self, record: Entry, column: Column) -> str | None:
-        """Mark what does not fit, and what was changed; the note says both too."""
+        """Return the colour role that marks an invalid or overridden value; the note states both as text."""
         if record.fault is not None:
             return "red"
         return "quiet" if column.key != "value" else "accent" if record.own else None
 
     def write(self, record: Entry, column: Column) -> str:
-        """Return what a cell shows."""
+        """Return a cell's display text."""
         if column.key == "value":
             return record.value
         if column.key != "remark":

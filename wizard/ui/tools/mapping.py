@@ -1,4 +1,4 @@
-"""How a price list is read: what its columns mean, and the terms that it does not state."""
+"""Price list import settings: the column mapping, and terms that the list does not state."""
 
 from __future__ import annotations
 
@@ -40,7 +40,7 @@ _FIGURES: Final = frozenset({"list", "discount", "purchase", "selling", "price_u
 
 
 class MappingForm(QWidget):
-    """Asks what the columns mean. ``changed`` comes with every answer that could be read."""
+    """Edits a price list's mapping. ``changed`` is emitted for every valid edit."""
 
     changed = Signal()
 
@@ -59,7 +59,7 @@ class MappingForm(QWidget):
         column.addWidget(self._grid)
 
     def build(self) -> Steps:
-        """Put the fields in their places."""
+        """Build the fields for the terms."""
         for key, name, hint, entry in _TERMS:
             line = Line()
             line.setObjectName(f"map-{key}")
@@ -70,11 +70,11 @@ class MappingForm(QWidget):
 
     @property
     def mapping(self) -> PriceMapping:
-        """What was chosen."""
+        """The current mapping."""
         return self._mapping
 
     def open(self, opened: PriceTable) -> None:
-        """Propose what the columns of a list mean."""
+        """Show a price list with its proposed mapping."""
         self._opened, self._mapping = opened, opened.proposed
         for key, _, _, entry in _TERMS:
             control = self.lines[key].control
@@ -85,12 +85,12 @@ class MappingForm(QWidget):
         self._show_columns()
 
     def alias(self, theirs: str, ours: str) -> None:
-        """Remember that a number of the supplier means a part of ours."""
+        """Map a supplier's part number to a catalogue part."""
         self._mapping = self._mapping.model_copy(update={"aliases": {**self._mapping.aliases, theirs: ours}})
         self.changed.emit()
 
     def forget_aliases(self) -> None:
-        """Forget which numbers of the supplier mean parts of ours."""
+        """Remove all mappings from supplier numbers to catalogue parts."""
         self._mapping = self._mapping.model_copy(update={"aliases": {}})
         self.changed.emit()
 

@@ -1,4 +1,4 @@
-"""What a machine comes with: a tick for each thing that it needs."""
+"""Checkboxes for the accessories that a machine includes."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ _TITLE = Text("Comes with")
 
 
 class Includes(QWidget):
-    """Of the selected part; it keeps its place, so that the table does not move."""
+    """Checkboxes for the selected part's accessories. Always visible, so that the table does not move."""
 
     def __init__(self, editor: CatalogueEditor) -> None:
         super().__init__()
@@ -33,7 +33,7 @@ class Includes(QWidget):
         row.addStretch(1)
 
     def show_part(self, part: Part | None) -> None:
-        """Be about another part, or the same one as it is now."""
+        """Show or refresh the checkboxes for ``part``."""
         self._part = part
         for one, box in self.boxes.items():
             box.setEnabled(part is not None and one in part.needs)

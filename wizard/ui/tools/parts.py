@@ -1,4 +1,4 @@
-"""The page of the parts: by kind, searched, edited in their cells, copied and removed."""
+"""The parts page: filter, search, edit, copy and remove catalogue parts."""
 
 from __future__ import annotations
 
@@ -41,14 +41,14 @@ _STATES: Final = (
     Text("custom part"),
     Text("In this offer"),
 )
-"""What the table can be narrowed to: everything, the parts with one of the remarks, or those of the offer."""
+"""The table's filters: all parts, those with a given remark, or those in the offer."""
 _OFFERED: Final = len(_STATES) - 1
 _ORDERED_BY: Final = ("name", "sold_as", "number", "ean", "warranty", "missing")
 _NAME_OF_OFFERED: Final = 270
 
 
 class PartsView(TableView):
-    """A table whose cells are edited by typing; Tab leaves it."""
+    """The parts table. Typing edits a cell; Tab leaves the table."""
 
     def __init__(self) -> None:
         super().__init__()
@@ -58,7 +58,7 @@ class PartsView(TableView):
 
 
 class PartsPage(QWidget):
-    """Kinds at the left, the parts of one at the right."""
+    """Part kinds on the left, the parts of the selected kind on the right."""
 
     def __init__(self, session: Session, editor: CatalogueEditor) -> None:
         super().__init__()
@@ -70,7 +70,7 @@ class PartsPage(QWidget):
         self._column.setSpacing(10)
 
     def build(self) -> Steps:
-        """Put the parts of the page in their places, one in each turn."""
+        """Build the page, one section per step."""
         self._row.addWidget(self._kinds())
         self._row.addLayout(self._column, 1)
         yield
@@ -87,7 +87,7 @@ class PartsPage(QWidget):
         yield
         self.view.selectionModel().currentChanged.connect(self._on_current)
         self._editor.changed.connect(self.refresh)
-        self._session.assessed.connect(self._show)  # other prices may make another design
+        self._session.assessed.connect(self._show)  # changed prices may change the design
         self.refresh()
         yield
 
@@ -104,7 +104,7 @@ class PartsPage(QWidget):
         self.kinds.setObjectName("kinds")
         self.kinds.setAccessibleName(tr("Part types"))
         self.kinds.setFixedWidth(212)
-        # Before its first polish a list lays its rows out too low.
+        # An unpolished list makes its rows too short.
         self.kinds.ensurePolished()
         for kind in (_ALL, *KINDS):
             entry = QListWidgetItem(self.kinds)
@@ -151,7 +151,7 @@ class PartsPage(QWidget):
     # --- showing -----------------------------------------------------------------------------------------------------
 
     def refresh(self) -> None:
-        """Show the edited catalogue as it is now."""
+        """Show the current state of the edited catalogue."""
         groups = self._editor.catalogue.groups
         for row in range(self.kinds.count()):
             entry = self.kinds.item(row)
@@ -162,7 +162,7 @@ class PartsPage(QWidget):
         self._show()
 
     def show_offered(self) -> None:
-        """Show what the parts of the offer are ordered by."""
+        """Show only the offer's parts, with the columns needed to order them."""
         self.states.setCurrentIndex(_OFFERED)
 
     @property
@@ -185,7 +185,7 @@ class PartsPage(QWidget):
         return tuple(parts[id] for id in ids if id in parts)
 
     def _fit_names(self) -> None:
-        """Show the names whole, as far as there is a place for them."""
+        """Widen the name column to the longest name, up to a limit."""
         column = next(number for number, one in enumerate(self.model.columns) if one.key == "name")
         longest = max((part.name for part in self._editor.catalogue.parts.values()), key=len, default="")
         width = self.view.fontMetrics().horizontalAdvance(longest) + _BESIDE_NAME
@@ -239,7 +239,7 @@ class PartsPage(QWidget):
         self.view.setFocus(Qt.FocusReason.OtherFocusReason)
         self.view.setCurrentIndex(self.model.index(row, 1))
 
-    # --- acting ------------------------------------------------------------------------------------------------------
+    # --- actions ----------------------------------------------------------------------------------------------------
 
     def _part(self) -> Part | None:
         part: Any = self.view.currentIndex().data(RECORD_ROLE)

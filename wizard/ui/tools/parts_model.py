@@ -1,4 +1,4 @@
-"""The parts of a catalogue as an editable table: list, discount, purchase and selling price in columns of their own."""
+"""Editable table model of a catalogue's parts, with list price, discount, purchase and selling price."""
 
 from __future__ import annotations
 
@@ -40,7 +40,7 @@ def _availabilities(project: Project) -> list[Option]:
 
 
 def columns() -> tuple[Column, ...]:
-    """Return the columns; what is wrong with a price is only shown."""
+    """Return the table's columns; the remark and missing-data columns are read-only."""
     return (
         Column("vendor", Text("Manufacturer"), TextEntry(), 88),
         Column("name", Text("Part"), TextEntry(), 218),
@@ -64,7 +64,7 @@ def columns() -> tuple[Column, ...]:
 
 
 def remarks(part: Part, on: date, *, indicative: bool, own: bool) -> list[str]:
-    """Return what is to be said of a part and its price, in the words of the window."""
+    """Return the remarks on a part and its price, in the interface language."""
     price = part.price
     said = {
         tr("custom part"): own,
@@ -77,15 +77,15 @@ def remarks(part: Part, on: date, *, indicative: bool, own: bool) -> list[str]:
 
 
 class PartsModel(GridModel[Part, Column]):
-    """Some parts of the catalogue that is edited. Texts that are no values stay in their cells."""
+    """A subset of the edited catalogue's parts. Invalid input stays in its cell."""
 
     def __init__(self, editor: CatalogueEditor, on: date, parent: QObject | None = None) -> None:
         super().__init__(columns(), parent)
         self._editor, self._on = editor, on
         self._words: dict[tuple[int, int], str] = {}
-        """What cells show: asked for with every painting."""
+        """Display text by cell, cached because every repaint requests it."""
         self._indicative, self._drafts = editor.catalogue.indicative, dict(editor.drafts)
-        """What cells say beside the values of their part."""
+        """Snapshot of the state that affects cells, apart from their part's values."""
 
     def show(self, parts: Sequence[Part]) -> None:
         """Show other parts, or the same ones with other values."""
@@ -101,7 +101,7 @@ class PartsModel(GridModel[Part, Column]):
         before, self._records = self._records, tuple(parts)
         keys = drafts.keys() | self._drafts.keys()
         drafted = {key[0] for key in keys if drafts.get(key) is not self._drafts.get(key)}
-        # Only what shows something else is announced: drawing all of it takes longer than everything else.
+        # Signal only the rows that changed: repainting the whole table costs more than everything else.
         renewed = [
             row
             for row, (old, new) in enumerate(zip(before, self._records, strict=True))
@@ -118,17 +118,17 @@ class PartsModel(GridModel[Part, Column]):
         )
 
     def row_of(self, id: str) -> int | None:
-        """Return the row of a part, where it is shown."""
+        """Return the row of a part, or None if it is not listed."""
         return next((row for row, part in enumerate(self._records) if part.id == id), None)
 
     def remarks(self, part: Part) -> list[str]:
-        """Return what is to be said of a part."""
+        """Return the remarks on a part."""
         return remarks(part, self._on, indicative=self._editor.catalogue.indicative, own=self._editor.own(part.id))
 
-    # --- what Qt asks -----------------------------------------------------------------------------------------------
+    # --- Qt model interface -----------------------------------------------------------------------------------------
 
     def data(self, index: Index, role: int = Qt.ItemDataRole.DisplayRole) -> Any:
-        """Return what a cell shows, what its editor starts from, and what is wrong with it."""
+        """Return a cell's display text, edit text, colour or error, depending on ``role``."""
         if not index.isValid():
             return None
         drafts = self._editor.drafts
@@ -153,13 +153,13 @@ class PartsModel(GridModel[Part, Column]):
         return part if role == RECORD_ROLE else None
 
     def flags(self, index: Index) -> Qt.ItemFlag:
-        """Everything but the remark can be edited."""
+        """Make all columns editable except the remark and the missing data."""
         if not index.isValid():
             return super().flags(index)
         return _SHOWN if self.columns[index.column()].key in (_STATE, _MISSING) else _EDITABLE
 
     def setData(self, index: Index, value: Any, role: int = Qt.ItemDataRole.EditRole) -> bool:
-        """Read what was typed or chosen; what cannot be read is kept as it is."""
+        """Parse and apply an edit; invalid input is kept as a draft."""
         if role != Qt.ItemDataRole.EditRole or not index.isValid():
             return False
         part, column = self._records[index.row()], self.columns[index.column()]
@@ -184,7 +184,7 @@ class PartsModel(GridModel[Part, Column]):
 
 
 def _missing(part: Part) -> str:
-    """Return what a binding offer would ask for."""
+    """List the data that a part still lacks for a binding offer."""
     article = part.article
     said = {
         tr("product"): article.of_class,

@@ -1,4 +1,4 @@
-"""The page of a price list: the file, what its columns mean, what would become of each row, and then the taking."""
+"""The price list page: choose a file, map its columns, preview each row's outcome, then apply it."""
 
 from __future__ import annotations
 
@@ -30,10 +30,10 @@ _BESIDE_BAR: Final = 8
 
 
 class PriceListPage(ScrollArea):
-    """Takes a list step by step; the edited catalogue changes with the last one only."""
+    """Imports a price list in stages; only the last one changes the edited catalogue."""
 
     take_requested = Signal(object, object, str)
-    """Catalogue with the prices in it, the mapping to remember, and the name of the list."""
+    """Carries the updated catalogue, the mapping to save and the name of the list."""
 
     def __init__(self, session: Session, editor: CatalogueEditor, job: Job, choose: Callable[[], Path | None]) -> None:
         super().__init__()
@@ -51,7 +51,7 @@ class PriceListPage(ScrollArea):
         self._timer.timeout.connect(self._try)
 
     def build(self) -> Steps:
-        """Put the parts in their places, one in each turn; those of a list are hidden until there is one."""
+        """Build the page, one section per step; the list's widgets stay hidden until a list is open."""
         self.report, self.fault = ReportTable(), Notice()
         for made in (self._file_row(), self.report.summary):
             self._column.addWidget(made)
@@ -92,7 +92,7 @@ class PriceListPage(ScrollArea):
 
     @property
     def waiting(self) -> bool:
-        """Whether a report is to come."""
+        """Whether a report is pending."""
         return self._timer.isActive() or self._job.busy
 
     # --- the file ----------------------------------------------------------------------------------------------------
@@ -103,7 +103,7 @@ class PriceListPage(ScrollArea):
             self.open(path)
 
     def open(self, path: Path) -> None:
-        """Read a list; what is shown stays until it could be read."""
+        """Load a price list; the current one stays until loading succeeds."""
         desk = self._session.services.prices
         self._job.run(
             tr("Reading {name} …", name=path.name[:80]),
@@ -118,7 +118,7 @@ class PriceListPage(ScrollArea):
         self._show()
         self._try()
 
-    # --- what would become of it -------------------------------------------------------------------------------------
+    # --- preview ----------------------------------------------------------------------------------------------------
 
     def _on_changed(self) -> None:
         self._made = None
@@ -126,7 +126,7 @@ class PriceListPage(ScrollArea):
         self._timer.start()
 
     def again(self) -> None:
-        """Judge the list anew: the catalogue is another one."""
+        """Check the list again after the catalogue has changed."""
         if self._opened is not None:
             self._on_changed()
 
@@ -166,7 +166,7 @@ class PriceListPage(ScrollArea):
             tr("{name}: {n:row|rows}", name=opened.file[:200], n=len(opened.cells)) if opened is not None else ""
         )
         self.invitation.setVisible(opened is None)
-        # Only a list is long enough for a bar that scrolls.
+        # The scroll bar appears only when a list is open.
         self._column.setContentsMargins(0, 0, 0 if opened is None else _BESIDE_BAR, 0)
         self.form.setVisible(opened is not None)
         self.fault.setVisible(refused)
@@ -182,7 +182,7 @@ class PriceListPage(ScrollArea):
 
 
 def _missing(mapping: PriceMapping) -> str:
-    """Return which column has to be named first."""
+    """Return a prompt for the first required column that is not mapped, or an empty string."""
     if NAMING.isdisjoint(mapping.columns):
         return tr("Select the part number column.")
     prices: tuple[Any, ...] = ("list", "purchase", "selling")

@@ -1,4 +1,4 @@
-"""What became of each row of a price list, before anything is kept."""
+"""Report of each price list row's outcome, shown before anything is saved."""
 
 from __future__ import annotations
 
@@ -36,11 +36,11 @@ _MOST_NOTES: Final = 4
 
 
 Searched = Sequence[tuple[ReportRow, str]]
-"""The rows of a report, each with the words that it is found by."""
+"""Report rows, each with its search text."""
 
 
 def searched(report: PriceReport, catalogue: Catalogue) -> Searched:
-    """Return the rows of a report with their words; of a long list that takes a moment."""
+    """Pair each report row with its search text; slow for a long list."""
     names = _names(catalogue)
     return [
         (row, f"{row.row} {row.part} {names.get(row.id, '')} {shown(row.text)}".casefold())
@@ -49,13 +49,13 @@ def searched(report: PriceReport, catalogue: Catalogue) -> Searched:
 
 
 def _names(catalogue: Catalogue) -> dict[str, str]:
-    # Generic parts have a name in German too; that of a product is the same in both.
+    # Generic parts have translated names; product names are the same in every language.
     translate = i18n.current().translate
     return {id: translate(part.full_name) for id, part in catalogue.parts.items()}
 
 
 class ReportTable(QWidget):
-    """The rows with a filter, and our part for one that is not known by the supplier's number."""
+    """The filterable report rows, with controls to map an unknown supplier number to a catalogue part."""
 
     assigned = Signal(str, str)
     forgotten = Signal()
@@ -64,14 +64,14 @@ class ReportTable(QWidget):
         super().__init__()
         self._rows: Searched = ()
         self._names: dict[str, str] = {}
-        # It stands with the name of the list, above everything that is asked.
+        # The page places this label under the list's name, above the mapping form.
         self.summary = label("", "label", wrap=True)
         self.summary.setObjectName("report-summary")
         self.notes = label("", "caption", wrap=True)
         self.table: RecordsTable[ReportRow] = RecordsTable(tr("List rows"), self._fields(), stretch=6)
         self.table.setObjectName("report-rows")
         self.table.selectionModel().currentRowChanged.connect(self._on_row)
-        # What the narrow cells of the current row hold, in full.
+        # The full text of the current row's narrow cells.
         self.words = label("", "quiet", wrap=True)
         self.words.setObjectName("report-words")
         column = QVBoxLayout(self)
@@ -130,7 +130,7 @@ class ReportTable(QWidget):
         return self.assignment
 
     def show_report(self, report: PriceReport, rows: Searched, catalogue: Catalogue, aliases: int) -> None:
-        """Show what became of a list."""
+        """Show the report of a price list."""
         self._rows, self._names = rows, _names(catalogue)
         words = tr(
             "{taken:number} of {rows:row|rows} imported, {changed:price changes|prices change}, {untouched:part "

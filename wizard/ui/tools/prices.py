@@ -1,4 +1,4 @@
-"""Prices and parts: the catalogue that is sized and priced with, edited, or filled from a supplier's list."""
+"""The prices tool: edit the catalogue used for sizing and pricing, or update it from a supplier's list."""
 
 from __future__ import annotations
 
@@ -28,7 +28,7 @@ _SUFFIX: Final = ".json"
 
 
 class PricesTool(EditingTool):
-    """Two pages over one catalogue."""
+    """The parts page and the price list page for one catalogue."""
 
     guide_page = "prices"
 
@@ -36,7 +36,7 @@ class PricesTool(EditingTool):
         super().__init__(session, dialogs, parent, tr("Prices and parts"))
         self._of_offer = of_offer
         desk = session.services.prices
-        # Unless the catalogue in use can be read, the bundled one is edited.
+        # Start with the bundled catalogue, which remains if the active one cannot be loaded.
         self.editor = CatalogueEditor(session, desk.bundled(), None, self)
         self._price_list: PriceListPage | None = None
         self._reading, self._listing = self.job(), self.job()
@@ -44,7 +44,7 @@ class PricesTool(EditingTool):
     # --- building ----------------------------------------------------------------------------------------------------
 
     def build(self) -> Steps:
-        """Make the page of the parts; that of a list is made when it is first looked at."""
+        """Build the parts page; the price list page is built when first shown."""
         self.add(self._head())
         self.add(self._tabs())
         yield
@@ -62,7 +62,7 @@ class PricesTool(EditingTool):
 
     @property
     def first(self) -> QWidget:
-        """A part is searched first."""
+        """The search field for parts."""
         return self.parts.search
 
     def _head(self) -> QHBoxLayout:
@@ -108,22 +108,22 @@ class PricesTool(EditingTool):
 
     @property
     def workpiece(self) -> CatalogueEditor:
-        """The catalogue that is edited."""
+        """The editor that holds the catalogue."""
         return self.editor
 
     @property
     def price_list(self) -> PriceListPage:
-        """The page of a price list, once it was looked at."""
+        """The price list page; available only after it has been shown."""
         assert self._price_list is not None
         return self._price_list
 
     @property
     def waiting(self) -> bool:
-        """Whether a report about a list is to come."""
+        """Whether a price list report is pending."""
         return self._price_list is not None and self._price_list.waiting
 
     def _judge_again(self) -> None:
-        """Judge a list that is open by the catalogue as it is edited now."""
+        """Check an open price list against the current state of the catalogue."""
         if self._price_list is not None:
             self._price_list.again()
 
@@ -138,12 +138,12 @@ class PricesTool(EditingTool):
         self.turns.run(self._showing(number))
 
     def _showing(self, number: int) -> Steps:
-        """Show a page; that of the price list is made when it is first looked at."""
+        """Show a page, building the price list page on first use."""
         check(self.tabs[number], True)
         if number and self._price_list is None:
             yield from self._make_list()
         self.pages.show_page(self.price_list if number else self.parts)
-        # A list is kept by its own button.
+        # The price list page has its own save button.
         for made in (self.save_button, self.save_as_button):
             made.setVisible(number == 0)
 
@@ -154,7 +154,7 @@ class PricesTool(EditingTool):
         self._price_list = page
 
     def read(self, path: Path) -> None:
-        """Read a list that was dropped."""
+        """Load a dropped price list."""
         self.turns.run(self._read_list(path))
 
     def _read_list(self, path: Path) -> Steps:
@@ -228,7 +228,7 @@ class PricesTool(EditingTool):
         self.keep(mapping=mapping)
 
     def keep(self, *_: object, path: Path | None = None, mapping: PriceMapping | None = None) -> None:
-        """Write the catalogue and size with it from now on."""
+        """Save the catalogue and use it for all further sizing."""
         desk, catalogue = self.session.services.prices, self.editor.catalogue
 
         def write() -> Path:
@@ -254,9 +254,9 @@ class PricesTool(EditingTool):
         self.parts.search.setFocus()
 
     def unreadable(self) -> Sequence[str]:
-        """Return the texts in cells that are no values."""
+        """Return the invalid cell inputs."""
         return [f"{shown(draft.name)}: {draft.text[:80]}" for draft in self.editor.drafts.values()]
 
     def forget_unreadable(self) -> None:
-        """Give up the texts in cells that are no values."""
+        """Discard the invalid cell inputs."""
         self.editor.drafts.clear()

@@ -1,4 +1,4 @@
-"""A tender: the buyer's list opened, its requirements answered, and the bid written into a folder."""
+"""The tender tool: open the buyer's list, answer its requirements and write the bid to a folder."""
 
 from __future__ import annotations
 
@@ -35,7 +35,7 @@ if TYPE_CHECKING:
 
 _REQUIREMENT: Final = 2
 _ANSWERS: Final = (5, 6)
-"""Explanation and evidence, which are as long as what is asked."""
+"""The explanation and evidence columns, whose texts are as long as the requirement's."""
 _FIELDS: Final[dict[RequirementField, Text]] = {
     "text": Text("Requirement"),
     "id": Text("Requirement number"),
@@ -51,7 +51,7 @@ _LISTS: Final = "*.xlsx *.csv *.txt"
 
 
 class TenderTool(Tool):
-    """Requirements and checklist as two pages over one list. The answers are kept in the project."""
+    """Requirements page and checklist page for one list. The answers are stored in the project."""
 
     guide_page = "tender"
     progress_changed = Signal(int)
@@ -69,13 +69,13 @@ class TenderTool(Tool):
 
     @property
     def waiting(self) -> bool:
-        """Whether the documents are about to be made."""
+        """Whether a rebuild of the documents is scheduled."""
         return self._quiet.isActive()
 
     # --- building ---------------------------------------------------------------------------------------------------
 
     def build(self) -> Steps:
-        """Make the places of a list; where one was open before, it is opened again."""
+        """Build the widgets; a list that was open before is reopened."""
         session = self.session
         self.add(self._head())
         self.add(self._columns())
@@ -102,7 +102,7 @@ class TenderTool(Tool):
 
     @property
     def first(self) -> QWidget:
-        """A list has to be opened first."""
+        """The button that opens a list."""
         return self.open_button
 
     def _head(self) -> QHBoxLayout:
@@ -125,7 +125,7 @@ class TenderTool(Tool):
         self.form = ColumnsForm(Meanings(_FIELDS, figures=("weight",)))
         self.form.changed.connect(self._on_columns)
         self.columns_fold.body.addWidget(self.form)
-        # Whether a list has no classes is for the bidder to say: each requirement counts as excluding then.
+        # Only the bidder can confirm that a list has no classes; every requirement is then an exclusion criterion.
         self.classless = QWidget()
         none = button(tr("None: all are exclusion criteria"), name="no-classes")
         none.clicked.connect(lambda: self.form.mean("", "class"))
@@ -200,7 +200,7 @@ class TenderTool(Tool):
         self._refresh()
 
     def read(self, path: Path) -> None:
-        """Open a list that was chosen or dropped."""
+        """Open a chosen or dropped requirement list."""
         desk = self.session.services.tender
         self._read(path.name, lambda: desk.open(path))
 
@@ -215,7 +215,7 @@ class TenderTool(Tool):
             self._read(path.name, lambda: desk.open(path, columns), corrected=True)
 
     def _read(self, name: str, read: Any, *, corrected: bool = False) -> None:
-        """Read a list and answer it; one that cannot be read leaves the open one as it is."""
+        """Load a list and propose answers; if loading fails, the open list stays."""
         services, project = self.session.services, self.session.project
         on = services.today()
 
@@ -247,7 +247,7 @@ class TenderTool(Tool):
     # --- answers ----------------------------------------------------------------------------------------------------
 
     def _answers(self) -> tuple[Answer, ...]:
-        """Return the answers as they are now, with the pages that the last documents prove them on."""
+        """Return the current answers, with the page references from the last built documents as evidence."""
         if self.opened is None or self.opened.listed is None or self.draft is None:
             return ()
         found = self.session.services.tender.again(self.session.project, self.draft)
@@ -264,7 +264,7 @@ class TenderTool(Tool):
             self._quiet.start()
 
     def _make(self) -> None:
-        """Make the documents once nothing is typed: they name the evidence and what is missing."""
+        """Build the documents once typing pauses; they supply the evidence and the list of missing items."""
         opened, session = self.opened, self.session
         if opened is None or self.draft is None or self._writing.busy:
             return
@@ -286,7 +286,7 @@ class TenderTool(Tool):
         self.turns.run(self._showing())
 
     def _showing(self) -> Steps:
-        """Show the list, its answers and the checklist as they are now, one after the other."""
+        """Update the list summary, the answers and the checklist, one per step."""
         answers = self._answers()
         blockers = tuple(blocking(answers))
         bundle = self.bundle if self.bundle and tuple(blocking(self.bundle.answers)) == blockers else None
@@ -371,7 +371,7 @@ class TenderTool(Tool):
         self._refresh()
 
     def cancel(self) -> None:
-        """End what runs; no file is begun any more."""
+        """Cancel running jobs; no further file is started."""
         super().cancel()
         if self.made:
             self.progress.hide()

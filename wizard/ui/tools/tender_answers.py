@@ -1,4 +1,4 @@
-"""The buyer's requirements with the answers to them, as a table: the buyer's words stand unchanged."""
+"""Table model of the buyer's requirements and their answers; the buyer's text is read-only."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ from wizard.ui.text.i18n import shown, tr
 from wizard.ui.text.parsers import TextEntry
 
 _BREAK: Final = "\u200b"
-"""A place without width where the name of a file may go on in the next line."""
+"""Lets a file name wrap onto the next line."""
 EDITED: Final = ("status", "value", "comment", "evidence")
 
 
@@ -42,7 +42,7 @@ def columns() -> tuple[Column, ...]:
 
 
 class AnswersModel(EditedModel[Answer]):
-    """One row for each requirement. What is said by hand takes the place of what is proposed."""
+    """One row per requirement. Manual answers override the proposed ones."""
 
     def __init__(self, session: Session, parent: QObject | None = None) -> None:
         super().__init__(session, "tender.answer", columns(), parent)
@@ -57,31 +57,31 @@ class AnswersModel(EditedModel[Answer]):
         return Text("{column}, requirement {n}", column=column.title, n=name[:40])
 
     def changed(self, record: Answer, column: Column, value: Any) -> Project:
-        """Say something by hand; nothing gives the proposal back."""
+        """Return the project with a manual answer; an empty value restores the proposal."""
         return change_answer(self.session.project, record.requirement, **{column.key: value})
 
     def editable(self, record: Answer, column: Column) -> bool:
-        """The answers can be edited, the buyer's words cannot."""
+        """Return whether a column belongs to the answer rather than the buyer's text."""
         return column.key in EDITED
 
     def raw(self, record: Answer, column: Column) -> Any:
-        """Return the status that was chosen by hand."""
+        """Return the manually chosen status, if any."""
         own = record.requirement.own_answer(self.session.project.tender)
         return own.status if own is not None else None
 
     def typed(self, record: Answer, column: Column) -> str:
-        """Return what an editor starts from."""
+        """Return the editor's initial text."""
         value = getattr(record, column.key, "")
         return shown(value) if isinstance(value, Text) else str(value or "")
 
     def hint(self, record: Answer, column: Column) -> str:
-        """Return the whole words of a cell; of an open answer, what the design has."""
+        """Return a cell's full text or, for an open answer, a hint about the design."""
         if column.key == "status" and record.status is None and record.hint is not None:
             return shown(record.hint)
         return record.requirement.full_text if column.key == "text" else self.write(record, column)
 
     def ink(self, record: Answer, column: Column) -> str | None:
-        """Mark what keeps the bid from going out; words and a sign say it too."""
+        """Return the colour role; red marks blockers, which text and a symbol also indicate."""
         if record.blocks and column.key in ("klass", "status"):
             return "red"
         if record.requirement.klass == "unknown" and column.key == "klass":
@@ -89,7 +89,7 @@ class AnswersModel(EditedModel[Answer]):
         return "quiet" if column.key in EDITED and not record.own else None
 
     def write(self, record: Answer, column: Column) -> str:
-        """Return what a cell shows."""
+        """Return a cell's display text."""
         requirement = record.requirement
         match column.key:
             case "id":

@@ -1,4 +1,4 @@
-"""What keeps a bid from going out, and what the bidder still has to do."""
+"""The bid checklist: blockers and the bidder's remaining tasks."""
 
 from __future__ import annotations
 
@@ -20,11 +20,11 @@ if TYPE_CHECKING:
 
 _APART, _AT_ONCE = 12, 8
 _Line = tuple[str, str, str]
-"""Words, their role, and how grave they are."""
+"""Text, style role and severity level."""
 
 
 class Checklist(ScrollArea):
-    """Lines with a sign, below a heading each."""
+    """Checklist lines with a symbol each, grouped under headings."""
 
     def __init__(self) -> None:
         super().__init__()
@@ -42,7 +42,7 @@ class Checklist(ScrollArea):
         self._lines: list[_Line] = []
 
     def showing(self, bundle: Bundle | None, blockers: Sequence[Text]) -> Steps:
-        """Show what is known, some lines in a turn: the blockers at once, the rest when the documents were made."""
+        """Show the checklist, a few lines per step: blockers at once, the rest once the documents are built."""
         if (lines := _lines(bundle, blockers)) == self._lines:
             return
         self._lines = []
@@ -53,7 +53,7 @@ class Checklist(ScrollArea):
                 if number % _AT_ONCE == 0:
                     yield
             self._rows.addStretch(1)
-            # What was added last is shown with the next turn.
+            # The last labels become visible in the next event-loop iteration.
             yield
         self._lines = lines
 

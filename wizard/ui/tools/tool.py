@@ -1,4 +1,4 @@
-"""What every tool has: a window of its own over the project, work beside the GUI thread, one place for faults."""
+"""Base class of the tools: a dialog over the project, background jobs and common error display."""
 
 from __future__ import annotations
 
@@ -24,12 +24,12 @@ from wizard.ui.widgets.stack import PageStack
 
 
 class Job(QObject):
-    """One kind of work of a tool, such as reading a file: shown while it runs, its faults said, nothing else lost."""
+    """One kind of background work of a tool, such as reading a file, with busy state and error display."""
 
     busy_changed = Signal(str)
 
     def __init__(self, session: Session, tool: QWidget, dialogs: Dialogs) -> None:
-        # It lives as long as the session: what still runs when the tool is closed ends by itself.
+        # Owned by the session, so that work still running when the tool closes can end by itself.
         super().__init__(session)
         self._tool, self._dialogs = tool, dialogs
         self._then: Callable[[Any], None] | None = None
@@ -40,7 +40,7 @@ class Job(QObject):
 
     @property
     def busy(self) -> bool:
-        """Whether an answer is awaited."""
+        """Whether a result is pending."""
         return self._then is not None
 
     def run(
@@ -51,13 +51,13 @@ class Job(QObject):
         then: Callable[[Any], None],
         failed: Callable[[], None] | None = None,
     ) -> None:
-        """Run ``function`` and hand its value on; ``title`` heads what is said if it cannot be done."""
+        """Run ``function`` on the worker and pass its result on, or show its error under ``error_title``."""
         self._title, self._then, self._failed = title, then, failed
         self.busy_changed.emit(words)
         self._worker.ask(function)
 
     def cancel(self) -> None:
-        """End what runs, and await no answer any more."""
+        """Cancel the running work and discard its result."""
         self._worker.cancel()
         self._then = None
         self.busy_changed.emit("")
@@ -79,10 +79,10 @@ class Job(QObject):
 
 
 class Tool(QDialog):
-    """A window over the project. It is made anew each time it is opened: first its frame, then its parts in turns."""
+    """A dialog over the project, created each time it is opened: first its frame, then its content in steps."""
 
     guide_page = ""
-    """Page of the user guide about it."""
+    """The tool's page in the user guide."""
     guide_requested = Signal(str)
 
     def __init__(self, session: Session, dialogs: Dialogs, parent: QWidget, title: str) -> None:
@@ -111,19 +111,19 @@ class Tool(QDialog):
         frame.addWidget(self.busy_bar)
         self._jobs: list[Job] = []
 
-    # --- making ------------------------------------------------------------------------------------------------------
+    # --- building ---------------------------------------------------------------------------------------------------
 
     def build(self) -> Steps:
-        """Put the parts in their places, a few in each turn; :meth:`ready` follows, at once or when all is read."""
+        """Build the content, a little per step; call :meth:`mark_ready` afterwards, or once all data is loaded."""
         raise NotImplementedError
 
     @property
     def first(self) -> QWidget:
-        """The control that the work begins with."""
+        """The control that gets the initial focus."""
         raise NotImplementedError
 
     def add(self, part: QWidget | QLayout, stretch: int = 0) -> None:
-        """Put a part below the others."""
+        """Append a widget or layout below the others."""
         if isinstance(part, QLayout):
             part.setContentsMargins(0, 0, 0, 0)
             inner, part = part, QWidget()
@@ -132,11 +132,11 @@ class Tool(QDialog):
         show_now(part)
 
     def on_keys(self, keys: str | QKeySequence.StandardKey, act: Callable[[], None]) -> None:
-        """Let keys do something, wherever the focus is; until it is ready they are kept with what is typed."""
+        """Add a dialog-wide shortcut; until the tool is ready, its keys are buffered like other input."""
         QShortcut(QKeySequence(keys), self, act).setEnabled(self.made)
 
     def open(self) -> None:
-        """Show the window; what is typed before its parts are made is typed into the first of them."""
+        """Show the dialog; keys pressed before it is built are replayed to its first control."""
         self._stack.await_page(self.windowTitle())
         super().open()
         self.turns.run(self._fill())
@@ -147,7 +147,7 @@ class Tool(QDialog):
         yield from self.build()
 
     def ready(self) -> None:
-        """Show what was made with the next turn, and hand on what was typed and dropped meanwhile."""
+        """Show the content in the next event-loop iteration, and replay buffered keys and dropped files."""
         self.turns.run(self._appear())
 
     def _appear(self) -> Steps:
@@ -163,7 +163,7 @@ class Tool(QDialog):
     # --- work --------------------------------------------------------------------------------------------------------
 
     def job(self) -> Job:
-        """Return a way to work beside the GUI thread."""
+        """Create a background job that reports to this tool's busy bar."""
         made = Job(self.session, self, self.dialogs)
         made.busy_changed.connect(self._on_busy)
         self._jobs.append(made)
@@ -171,35 +171,35 @@ class Tool(QDialog):
 
     @property
     def busy(self) -> bool:
-        """Whether it is being made, or something runs beside the GUI thread."""
+        """Whether the tool is being built or a job is running."""
         return self.turns.busy or any(job.busy for job in self._jobs)
 
     def cancel(self) -> None:
-        """End what runs; nothing of it is shown, and nothing at all of a tool that was not ready yet."""
+        """Cancel all jobs and discard their results; close the tool if it is not ready yet."""
         if self.made:
             self._end_jobs()
         else:
             self.reject()
 
     def take(self, paths: list[Path]) -> None:
-        """Take files that were dropped, as soon as it is made."""
+        """Load dropped files as soon as the tool is ready."""
         if not self.made:
             self._dropped = paths
         elif paths:
             self.read(paths[0])
 
     def read(self, path: Path) -> None:
-        """Read a file that was dropped."""
+        """Load a dropped file."""
         raise NotImplementedError
 
-    # --- leaving -----------------------------------------------------------------------------------------------------
+    # --- closing ----------------------------------------------------------------------------------------------------
 
     def leave(self, then: Callable[[], None]) -> None:
-        """Ask about what would be lost, and go on with ``then`` unless it is to be kept open."""
+        """Run ``action``; subclasses first ask about unsaved changes."""
         then()
 
     def reject(self) -> None:
-        """Close, by Escape as by the button."""
+        """Close the tool, on Escape or the Close button."""
         self.leave(self._close)
 
     def _close(self) -> None:
@@ -207,7 +207,7 @@ class Tool(QDialog):
         super().reject()
 
     def finish(self) -> None:
-        """End what is made and what runs."""
+        """Stop building and cancel all jobs."""
         self.turns.stop()
         self._end_jobs()
 
@@ -216,18 +216,18 @@ class Tool(QDialog):
             job.cancel()
 
     def closeEvent(self, event: Any) -> None:
-        """Close by the frame of the window: as by the button."""
+        """Treat the title bar's close button like the Close button."""
         if self.isVisible():
             event.ignore()
             self.reject()
 
     def dragEnterEvent(self, event: QDragEnterEvent) -> None:
-        """Take files."""
+        """Accept dragged files."""
         if files_of(event.mimeData()):
             event.acceptProposedAction()
 
     def dropEvent(self, event: QDropEvent) -> None:
-        """Take files wherever they are dropped."""
+        """Accept files dropped anywhere in the dialog."""
         event.acceptProposedAction()
         self.take(files_of(event.mimeData()))
 

@@ -1,4 +1,4 @@
-"""The tools of a window: each is read and made when it is opened."""
+"""Open a window's tools; each is imported and built on demand."""
 
 from __future__ import annotations
 
@@ -28,16 +28,16 @@ _MODULES: Final = (
     "wizard.ui.tools.drill",
     "wizard.ui.tools.handover",
 )
-"""What imports and tools are made of."""
+"""Modules of the importers and tools, preloaded in the background."""
 
 
 class Tools(QObject):
     """Opens the tools of a window, one at a time."""
 
     catalogue_changed = Signal()
-    """Another catalogue, or other prices, are in use."""
+    """The active catalogue or its prices changed."""
     brand_changed = Signal()
-    """Offers are written in another look."""
+    """The active branding changed."""
 
     def __init__(self, session: Session, dialogs: Dialogs, actions: Actions, window: QWidget) -> None:
         super().__init__(window)
@@ -48,7 +48,7 @@ class Tools(QObject):
         session.products_wanted.connect(lambda: self.open_prices(of_offer=True))
 
     def read_ahead(self) -> None:
-        """Read what imports and tools are made of beside the window, before one of them is wanted."""
+        """Import the importer and tool modules in the background, before they are needed."""
         begin = self._session.services.begin
 
         def read() -> None:
@@ -57,12 +57,12 @@ class Tools(QObject):
             begin()
             for name in _MODULES:
                 import_module(name)
-            inventory_endings()  # reads the modules of all formats
+            inventory_endings()  # imports the modules of all formats
 
         self._reader.ask(read)
 
     def open_prices(self, *, of_offer: bool = False) -> None:
-        """Open the parts and their prices, or what the parts of the offer are ordered by."""
+        """Open the prices tool; ``offer_only`` shows the ordering data of the offer's parts."""
         from wizard.ui.tools.prices import PricesTool
 
         tool = PricesTool(self._session, self._dialogs, self._window, of_offer=of_offer)
@@ -70,7 +70,7 @@ class Tools(QObject):
         self._open(tool)
 
     def read_prices(self, path: Path) -> None:
-        """Open the parts and their prices with a supplier's list."""
+        """Open the prices tool and load a supplier's list."""
         self.open_prices()
         if self.current is not None:
             self.current.take([path])
@@ -84,7 +84,7 @@ class Tools(QObject):
         tool.setGeometry(self._window.geometry())
 
     def open_branding(self) -> None:
-        """Open the look of the documents."""
+        """Open the branding tool."""
         from wizard.ui.tools.branding import BrandingTool
 
         tool = BrandingTool(self._session, self._dialogs, self._window)
@@ -92,25 +92,25 @@ class Tools(QObject):
         self._open(tool)
 
     def open_tender(self) -> None:
-        """Open the buyer's requirements and the answers to them."""
+        """Open the tender tool."""
         from wizard.ui.tools.tender import TenderTool
 
         self._open(TenderTool(self._session, self._dialogs, self._window))
 
     def read_requirements(self, path: Path) -> None:
-        """Open the answers to a buyer's list."""
+        """Open the tender tool and load a buyer's list."""
         self.open_tender()
         if self.current is not None:
             self.current.take([path])
 
     def open_handover(self) -> None:
-        """Open names and addresses, and the comparison of the finished cluster."""
+        """Open the hand-over tool."""
         from wizard.ui.tools.handover import HandoverTool
 
         self._open(HandoverTool(self._session, self._dialogs, self._window))
 
     def finish(self) -> None:
-        """End what is open, and wait for what the tools do, before the window goes."""
+        """Stop the open tool and wait for all tool jobs, before the window closes."""
         if self.current is not None:
             self.current.finish()
         for worker in cast("list[Worker]", self._session.findChildren(Worker)):
@@ -124,7 +124,7 @@ class Tools(QObject):
         tool.open()
 
     def _on_guide(self, page: str) -> None:
-        # A child of the tool: the window is shut while the tool is open.
+        # Parent the guide to the tool: the main window is blocked while the tool is open.
         if self.current is not None:
             Guide(self._actions, self.current).open_at(page)
 

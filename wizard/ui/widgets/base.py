@@ -1,4 +1,4 @@
-"""Labels by role, cards, and lists of rows: what every page is made of."""
+"""Basic widgets and layout helpers shared by all pages: labels, buttons, cards and combo boxes."""
 
 from __future__ import annotations
 
@@ -35,48 +35,48 @@ GAP = 16
 """Distance between cards."""
 _WIDEST_CHOICE = 560
 INSET = 16
-"""Distance from the edge of a card to what is in it."""
+"""Distance from the edge of a card to its content."""
 
 
 class Wrapped(QLabel):
-    """Words in several lines. Their height is kept: every layout around them asks for it, again and again."""
+    """A word-wrapped label that caches its height per width, because enclosing layouts query it repeatedly."""
 
     def __init__(self) -> None:
         super().__init__()
         self._heights: dict[int, int] = {}
 
     def setText(self, text: str) -> None:
-        """Show other words."""
+        """Set the text and clear the height cache."""
         self._heights.clear()
         super().setText(text)
 
     def changeEvent(self, event: QEvent) -> None:
-        """Forget the heights in another look."""
+        """Clear the height cache when the font, style or state changes."""
         self._heights.clear()
         super().changeEvent(event)
 
     def heightForWidth(self, width: int) -> int:
-        """Return how high the words are in a width."""
+        """Return the cached height of the text at ``width``."""
         if width not in self._heights:
             self._heights[width] = super().heightForWidth(width)
         return self._heights[width]
 
 
 class Heading(Wrapped):
-    """The title of a page or a card; a screen reader finds it as one."""
+    """The title of a page or card, exposed to screen readers as a heading."""
 
     def __init__(self) -> None:
         super().__init__()
         read_as(self, QAccessible.Role.Heading)
 
     def setText(self, text: str) -> None:
-        """Show other words, and say them."""
+        """Set the text and the accessible name."""
         super().setText(text)
         self.setAccessibleName(text)
 
 
 def label(text: str = "", role: str = "", *, wrap: bool = False, made: QLabel | None = None) -> QLabel:
-    """Return a text in one of the roles of the style sheet. Text from outside is never read as markup."""
+    """Create a plain-text label with a style sheet role, so that external text is never parsed as markup."""
     made = made or (Heading() if role in _HEADINGS else Wrapped() if wrap else QLabel())
     made.setText(text)
     made.setTextFormat(Qt.TextFormat.PlainText)
@@ -89,7 +89,7 @@ def label(text: str = "", role: str = "", *, wrap: bool = False, made: QLabel | 
 
 
 def button(text: str, role: str = "", *, name: str = "", hint: str = "") -> QPushButton:
-    """Return a push button that the keyboard reaches."""
+    """Create a push button that accepts keyboard focus."""
     made = QPushButton(text)
     made.setAutoDefault(False)
     made.setFocusPolicy(Qt.FocusPolicy.StrongFocus)
@@ -104,14 +104,17 @@ def button(text: str, role: str = "", *, name: str = "", hint: str = "") -> QPus
 
 
 def check(made: QAbstractButton, on: bool) -> None:
-    """Show what is chosen; ``toggled`` is left for what a person chooses: a screen reader does that without a click."""
+    """Set the checked state without emitting signals.
+
+    ``toggled`` is reserved for user actions, because a screen reader toggles a button without clicking it.
+    """
     made.blockSignals(True)
     made.setChecked(on)
     made.blockSignals(False)
 
 
 def set_property(widget: QWidget, name: str, value: object) -> None:
-    """Set a property that the style sheet selects by, and draw the widget anew where that changes it."""
+    """Set a property used in style sheet selectors, and restyle the widget if the value changed."""
     if widget.property(name) != value:
         widget.setProperty(name, value)
         widget.style().unpolish(widget)
@@ -119,13 +122,13 @@ def set_property(widget: QWidget, name: str, value: object) -> None:
 
 
 def show_now(part: QWidget) -> None:
-    """Show what just got its place, unless it is hidden on purpose: its layout would do so a turn later."""
+    """Show a newly added widget now, not in the next event-loop step, unless it was explicitly hidden."""
     if not part.testAttribute(Qt.WidgetAttribute.WA_WState_ExplicitShowHide):
         part.show()
 
 
 def draw_ground(painter: QPainter, widget: QWidget, fill: str | None) -> None:
-    """Draw the ground of a control that draws itself: filled with a role's colour, framed while it has the focus."""
+    """Draw a custom control's background in the theme colour ``fill``, with a frame if it has focus."""
     painter.setRenderHint(QPainter.RenderHint.Antialiasing)
     painter.setBrush(theme.colour(fill) if fill else Qt.BrushStyle.NoBrush)
     painter.setPen(QPen(theme.colour("focus"), 2) if widget.hasFocus() else QPen(Qt.PenStyle.NoPen))
@@ -133,7 +136,7 @@ def draw_ground(painter: QPainter, widget: QWidget, fill: str | None) -> None:
 
 
 def rule() -> QFrame:
-    """Return a hairline."""
+    """Create a thin separator line."""
     made = QFrame()
     made.setProperty("role", "rule")
     return made
@@ -141,9 +144,9 @@ def rule() -> QFrame:
 
 @contextmanager
 def laid_out_once(*parts: QWidget) -> Iterator[None]:
-    """Fill parts of a page and lay them out when that is done; the outermost comes first.
+    """Suspend the layouts of ``widgets`` (outermost first) and activate them once on exit.
 
-    Whatever is shown in a page that is seen has all layouts around it work at once: with forty rows, forty times.
+    Otherwise every widget shown on a visible page triggers all enclosing layouts: forty times for forty rows.
     """
     layouts = [layout for part in parts if (layout := part.layout()) is not None]
     for layout in layouts:
@@ -159,7 +162,7 @@ def laid_out_once(*parts: QWidget) -> Iterator[None]:
 
 @contextmanager
 def seen_once(part: QWidget) -> Iterator[None]:
-    """Fill a part in several turns, and lay it out and draw it when that is done."""
+    """Defer layout and painting of a widget while it is filled over several event-loop steps."""
     part.setUpdatesEnabled(False)
     try:
         with laid_out_once(part):
@@ -170,22 +173,22 @@ def seen_once(part: QWidget) -> Iterator[None]:
 
 
 def there(found: T | None) -> T:
-    """Return what Qt may not have, where it is known to be there."""
+    """Assert that an optional value from Qt is not None and return it."""
     assert found is not None
     return found
 
 
 def held(item: QLayoutItem) -> tuple[QWidget | None, QLayout | None]:
-    """Return what an item of a layout holds: a widget, a layout, or neither, which is space."""
+    """Return the widget and the layout of a layout item; both are None for a spacer."""
     return item.widget(), item.layout()
 
 
 def clear(layout: QLayout) -> None:
-    """Remove everything from a layout."""
+    """Remove all items from a layout and delete their widgets."""
     while layout.count():
         widget, inner = held(there(layout.takeAt(0)))
         if widget is not None:
-            # Hidden at once: deletion waits for the event loop, and until then it would be drawn over its successor.
+            # Hide it now: deletion waits for the event loop, and until then it would be drawn over its replacement.
             widget.hide()
             widget.deleteLater()
         elif inner is not None:
@@ -193,7 +196,7 @@ def clear(layout: QLayout) -> None:
 
 
 class Card(QFrame):
-    """A white area with a heading."""
+    """A white panel with an optional heading and hint."""
 
     def __init__(self, heading: str = "", hint: str = "") -> None:
         super().__init__()
@@ -210,12 +213,12 @@ class Card(QFrame):
             self.body.addWidget(label(hint, "caption", wrap=True))
 
     def add(self, widget: QWidget, stretch: int = 0) -> None:
-        """Put a widget below the others."""
+        """Append a widget to the card."""
         self.body.addWidget(widget, stretch)
 
 
 class FirstUse(QFrame):
-    """A sentence that is said until somebody has read it."""
+    """An introductory hint that stays visible until the user dismisses it."""
 
     read = Signal()
 
@@ -238,27 +241,27 @@ class FirstUse(QFrame):
 
 
 class Combo(QComboBox):
-    """A choice that the mouse wheel never changes: pages scroll past it."""
+    """A combo box that ignores the mouse wheel, so that pages scroll past it."""
 
     def __init__(self, parent: QWidget | None = None) -> None:
         super().__init__(parent)
         self.setFocusPolicy(Qt.FocusPolicy.StrongFocus)
-        # As wide as its place: the longest choice must not make the page wider than the window.
+        # Take the width from the layout: the longest item must not make the page wider than the window.
         self.setSizeAdjustPolicy(QComboBox.SizeAdjustPolicy.AdjustToMinimumContentsLengthWithIcon)
         self.setMinimumContentsLength(6)
 
     def setAccessibleName(self, name: str) -> None:
-        """Name it. On Linux a screen reader takes what is chosen for its name, and hears this one as a description."""
+        """Set the accessible name; on Linux also the description, as the current item serves as the name there."""
         super().setAccessibleName(name)
         if sys.platform == "linux" and not self.accessibleDescription():
             self.setAccessibleDescription(name)
 
     def showPopup(self) -> None:
-        """Show the choices in full, even where they are longer than the field."""
+        """Open the popup wide enough for its items, even if they are longer than the field."""
         view = self.view()
         view.setMinimumWidth(max(self.width(), min(view.sizeHintForColumn(0) + 32, _WIDEST_CHOICE)))
         super().showPopup()
 
     def wheelEvent(self, event: QWheelEvent) -> None:
-        """Let the page scroll: nobody turns the wheel to choose something else."""
+        """Ignore the event so that the page scrolls and the selection does not change."""
         event.ignore()

@@ -1,4 +1,4 @@
-"""What shows how far work is, and the bar at the bottom of the window while a file is read or written."""
+"""Progress widgets, including the bar at the bottom of the window shown while a file is read or written."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ T = TypeVar("T")
 
 
 class Progress(QProgressBar):
-    """How far something is. It is drawn with the window: Qt's own has all that is new drawn at once with every step."""
+    """A progress bar that repaints with the window; Qt's own flushes all pending painting at every step."""
 
     def __init__(self, name: str) -> None:
         super().__init__()
@@ -25,18 +25,18 @@ class Progress(QProgressBar):
         self.setAccessibleName(name)
 
     def setValue(self, value: int) -> None:
-        """Show another value."""
+        """Set the value without forcing an immediate repaint."""
         self.setUpdatesEnabled(False)
         super().setValue(value)
         self.setUpdatesEnabled(True)
 
 
 class BusyBar(QWidget):
-    """Says what is done, shows how far it is, and can end it."""
+    """Status text, progress bar and Cancel button of the running background task."""
 
     cancelled = Signal()
     reached = Signal(int)
-    """How many percent are done; any thread may say it."""
+    """Progress in percent; may be emitted from any thread."""
 
     def __init__(self) -> None:
         super().__init__()
@@ -57,9 +57,9 @@ class BusyBar(QWidget):
         self.hide()
 
     def show_work(self, words: str, *, can_cancel: bool) -> None:
-        """Show what is done; no words: nothing."""
+        """Show the status of a task; an empty status hides the bar."""
         self.words.setText(words)
-        self.progress.setRange(0, 0)  # until the work says how far it is
+        self.progress.setRange(0, 0)  # indeterminate until the task reports progress
         self.cancel_button.setVisible(can_cancel)
         self.setVisible(bool(words))
 
@@ -69,13 +69,13 @@ class BusyBar(QWidget):
 
 
 def with_progress(place: QWidget, work: Callable[[], T]) -> Callable[[], T]:
-    """Return work for another thread that shows how far it is, in the bar of the window that ``place`` belongs to."""
+    """Wrap a background task so that it reports progress to the busy bar of the window containing ``widget``."""
     window = place.window()
     bars = [bar.reached for bar in cast("list[BusyBar]", window.findChildren(BusyBar)) if bar.window() is window]
 
     def tell(percent: int) -> None:
         for reached in bars:
-            with suppress(RuntimeError):  # the window is gone by now
+            with suppress(RuntimeError):  # the window has been destroyed
                 reached.emit(percent)
 
     def shown() -> T:

@@ -1,4 +1,4 @@
-"""Columns of equal width that become fewer where their words would be cut."""
+"""Equal-width columns whose number decreases when their content would be clipped."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ _ANYWHERE: Final = Qt.AlignmentFlag(0)
 
 
 class Columns(QWidget):
-    """Widgets beside each other in as many columns as fit, the others below them."""
+    """Lays widgets out in as many columns as fit and wraps the rest onto further rows."""
 
     def __init__(
         self,
@@ -25,9 +25,9 @@ class Columns(QWidget):
         fill: bool = False,
         align: Qt.AlignmentFlag = _ANYWHERE,
     ) -> None:
-        """Take ``most`` columns at once, none narrower than ``least`` or than what stands in it needs.
+        """Use up to ``max_columns`` columns, each at least ``min_width`` wide and wide enough for its content.
 
-        With ``fill`` fewer widgets take the whole width, and hidden ones no place.
+        With ``fill``, fewer widgets stretch across the full width and hidden widgets take no space.
         """
         super().__init__()
         self._most, self._least, self._align, self._fill = most, least, align, fill
@@ -38,16 +38,16 @@ class Columns(QWidget):
         self._grid.setContentsMargins(0, 0, 0, 0)
         self._grid.setHorizontalSpacing(gaps[0])
         self._grid.setVerticalSpacing(gaps[1])
-        # Else the columns of now would keep the window from becoming narrower.
+        # Otherwise the current columns would prevent the window from shrinking.
         self._grid.setSizeConstraint(QLayout.SizeConstraint.SetNoConstraint)
 
     def add(self, widget: QWidget, span: int = 1) -> None:
-        """Put a widget into the next free place."""
+        """Add a widget in the next free cell."""
         self._items.append((widget, span))
         self.arrange()
 
     def arrange(self) -> None:
-        """Give every widget its place, after one was hidden, shown, or says something else."""
+        """Recompute the grid; call this after a widget is hidden, shown or changes its content."""
         shown = [(widget, span) for widget, span in self._items if not (self._fill and _is_put_away(widget))]
         most = min(self._most, len(shown)) if self._fill else self._most
         columns = next((n for n in range(most, 1, -1) if self._needs(shown, n) <= self.width()), 1)
@@ -66,7 +66,7 @@ class Columns(QWidget):
         self.updateGeometry()
 
     def _hold_free(self, taken: int, columns: int) -> None:
-        """Keep the place of columns that nothing stands in: a grid without them has no gap there, and wider ones."""
+        """Put a filler in the unused columns; otherwise the grid drops their gaps and widens the other columns."""
         if self._rest is not None:
             self._grid.removeWidget(self._rest)
         if taken < columns:
@@ -80,24 +80,24 @@ class Columns(QWidget):
         return sum(widths) + self._grid.horizontalSpacing() * (columns - 1)
 
     def minimumSizeHint(self) -> QSize:
-        """Ask for the width of one column only."""
+        """Request the width of a single column."""
         narrow = max((widget.minimumSizeHint().width() for widget, _ in self._items), default=0)
         return QSize(narrow, self._grid.minimumSize().height())
 
     @guarded
     def resizeEvent(self, event: QResizeEvent) -> None:
-        """Arrange them anew for another width."""
+        """Rearrange the widgets for the new width."""
         super().resizeEvent(event)
         self.arrange()
 
 
 def _is_put_away(widget: QWidget) -> bool:
-    """Whether somebody hid it: what was never shown yet is hidden too."""
+    """Return whether the widget was hidden on purpose; ``isHidden`` is also true before it is first shown."""
     return widget.isHidden() and widget.testAttribute(Qt.WidgetAttribute.WA_WState_ExplicitShowHide)
 
 
 def _places(shown: list[tuple[QWidget, int]], columns: int) -> list[tuple[QWidget, int, int, int]]:
-    """Return row, column and span of each widget."""
+    """Return each widget with its row, column and span."""
     places, taken = [], 0
     for widget, wanted in shown:
         span = min(wanted, columns)

@@ -1,4 +1,4 @@
-"""The end of editing a cell, for whoever does not take the focus from it. The start page needs no editor of cells."""
+"""Commits a cell editor for actions that keep the focus. Separate, so the start page needs no editors."""
 
 from __future__ import annotations
 
@@ -6,7 +6,7 @@ from PySide6.QtWidgets import QApplication, QTableView
 
 
 def commit_cell() -> None:
-    """End the editing of a cell as if the focus had left it."""
+    """Commit the open cell editor as if it had lost focus."""
     editor = QApplication.focusWidget()
     if editor is None or not editor.property("cell"):
         return

@@ -1,4 +1,4 @@
-"""Something that is made and shown when it is asked for."""
+"""A collapsible section whose content is shown on demand."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from wizard.ui.widgets.base import button
 
 
 class Fold(QWidget):
-    """A line of words that opens what stands below it, and closes it again."""
+    """A link-style title that expands or collapses the content below it."""
 
     toggled = Signal(bool)
 
@@ -36,11 +36,10 @@ class Fold(QWidget):
 
     @property
     def is_open(self) -> bool:
-        """Whether its content is shown."""
+        """Whether the section is expanded."""
         return self.button.isChecked()
 
     def say(self, words: str) -> None:
-        """Say something else about what is in it."""
         self._words = words
         self.button.setText(f"{'▾' if self.is_open else '▸'} {words}")
         self.button.setAccessibleName(words)

@@ -1,4 +1,4 @@
-"""A sentence on a tinted ground: a finding, or something to answer."""
+"""A message on a tinted background, such as a finding or a request for input."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from wizard.ui.widgets.terms import TermButton
 
 
 class Notice(QFrame):
-    """The level is also said in words. Where ``terms`` use a word of the glossary, a button explains it."""
+    """A message box that also states its level in text, with a button explaining glossary words in ``terms``."""
 
     def __init__(
         self, level: str = "", heading: str = "", text: str = "", source: str = "", terms: Sequence[Text] = ()
@@ -36,7 +36,7 @@ class Notice(QFrame):
         self.tell(level, heading, text, source, terms)
 
     def tell(self, level: str, heading: str, text: str, source: str = "", terms: Sequence[Text] = ()) -> None:
-        """Say something else on the same ground."""
+        """Replace the level, heading, text, source and glossary terms."""
         self.setAccessibleName(f"{heading} {text}")
         set_property(self, "level", level)
         set_property(self._head, "level", level if level != "advice" else "good")

@@ -1,4 +1,4 @@
-"""Where a figure or a finding comes from, with the way to its page on the web."""
+"""A label that cites the sources of a figure or finding and links to their web pages."""
 
 from __future__ import annotations
 
@@ -17,12 +17,12 @@ _LINKS = Qt.TextInteractionFlag.LinksAccessibleByMouse | Qt.TextInteractionFlag.
 
 
 def open_page(address: str) -> None:
-    """Open a page of the web in the browser of the system: the only way out of the window."""
+    """Open a URL in the system browser. This is the window's only route to the web."""
     QDesktopServices.openUrl(QUrl(address))
 
 
 class Origin(Wrapped):
-    """Names sources in the current language. One that has an address is a link, for the mouse and the keyboard."""
+    """Lists sources in the current language. Those with a URL are links, usable by mouse and keyboard."""
 
     def __init__(self) -> None:
         super().__init__()
@@ -30,9 +30,9 @@ class Origin(Wrapped):
         self.linkActivated.connect(_on_link)
 
     def tell(self, *sources: tuple[str, str]) -> None:
-        """Name each source, after the id of its rule if it has one; without any the label is left away."""
+        """List (rule id, source) pairs, where the id may be empty; hide the label if there is no source."""
         addresses = [address for _, source in sources if (address := address_of(source))]
-        # Without a link the keyboard has nothing to do here.
+        # Without links the label does not need keyboard focus.
         self.setTextInteractionFlags(_LINKS if addresses else Qt.TextInteractionFlag.NoTextInteraction)
         self.setTextFormat(Qt.TextFormat.RichText)
         self.setText("<br>".join(_line(rule, source) for rule, source in sources))
@@ -41,7 +41,7 @@ class Origin(Wrapped):
 
 
 def named(source: str) -> str:
-    """Return a source in the current language: titles as they are."""
+    """Return a source in the current language; titles are not translated."""
     return Voice(i18n.current(), "").origin(source)
 
 

@@ -1,4 +1,4 @@
-"""What was written and where it is, with the way to its folder."""
+"""A notice that lists saved files, with a button to open their folder."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from wizard.ui.widgets.notice import Notice
 
 
 class Written(QWidget):
-    """A notice about files; without any it is left away."""
+    """Lists saved files; hidden when there are none."""
 
     folder_requested = Signal(object)
 
@@ -31,7 +31,7 @@ class Written(QWidget):
         self.hide()
 
     def tell(self, heading: str, *paths: Path, then: str = "", level: str = "advice") -> None:
-        """Say what became of files, and what to do ``then``."""
+        """List ``paths`` under a heading, followed by the ``next_step`` for the user."""
         self.setVisible(bool(paths))
         if paths:
             self._folder = paths[0].parent

@@ -1,4 +1,4 @@
-"""What scrolls up and down, as wide as its place or as words are read well."""
+"""Vertically scrolling containers, either full width or limited to a readable width."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from wizard.ui.text.screen_reader import read_as
 from wizard.ui.widgets.base import there
 
 _PAUSE: Final = 0.4
-"""Seconds without a turn of the wheel after which it is about something else."""
+"""Time without wheel events after which a scroll gesture counts as finished."""
 
 if TYPE_CHECKING:
     _ReadAsWidget = QScrollArea
@@ -22,19 +22,20 @@ else:
 
 
 class ScrollArea(_ReadAsWidget):
-    """Stands wherever Qt's own would: that one ends the program when a screen reader asks for a bar that has gone.
+    """Replaces ``QScrollArea``, which crashes when a screen reader requests a hidden scroll bar.
 
-    A reader counts the parts, then asks for each. ``QAccessibleAbstractScrollArea::child`` knows only the bars that are
-    seen and does not check the number; the interface of a plain widget does. Qt chooses by the names of the classes,
-    hence the name of the base. An interface that is registered is lost when PySide adds a slot to the object, and a
-    factory in Python is handed every widget, even half made.
+    A screen reader counts the children, then requests each one. ``QAccessibleAbstractScrollArea::child`` only knows
+    visible scroll bars and does not check the index, whereas the plain widget interface does. Qt selects the interface
+    by class name, so the base class is named ``QWidget``. The alternatives fail: a registered interface is lost when
+    PySide adds a slot to the object, and a Python factory receives every widget, even partly constructed ones.
     """
 
 
 class ScrollPage(ScrollArea):
-    """A page that scrolls. Its bar keeps its place: nothing moves aside when there is more than fits.
+    """A scrolling page that always reserves space for its scroll bar, so that content does not shift.
 
-    Nothing on a page fills its own ground: Qt draws an opaque part by itself, and then all in it again.
+    No widget on a page fills its own background: Qt paints an opaque widget separately, which repaints all its
+    children.
     """
 
     def __init__(self) -> None:
@@ -51,17 +52,18 @@ class ScrollPage(ScrollArea):
 
     @property
     def turning(self) -> bool:
-        """Whether the wheel is scrolling the page now."""
+        """Whether a wheel gesture is currently scrolling the page."""
         return monotonic() - self._turned < _PAUSE
 
     def wheelEvent(self, event: QWheelEvent) -> None:
-        """Scroll, and go on with it whatever comes under the pointer."""
+        """Scroll and record the time, so that the gesture continues over any widget that passes under the pointer."""
         super().wheelEvent(event)
         self._turned = monotonic()
 
     def setWidget(self, widget: QWidget) -> None:
-        """Show what scrolls, on the ground of the page: Qt draws a part that fills its own twice with all in it."""
-        # Orca passes over a part without a role, and reads all labels of a panel. Of this one it says the name.
+        """Set the content, with a transparent background: Qt paints an opaque widget and its children twice."""
+        # Orca skips a widget without a role and reads every label of a panel. For a layered pane it reads only the
+        # name.
         read_as(widget, QAccessible.Role.LayeredPane)
         widget.setAccessibleName(self.accessibleName())
         super().setWidget(widget)
@@ -69,16 +71,16 @@ class ScrollPage(ScrollArea):
             part.setAutoFillBackground(False)
 
     def setAccessibleName(self, name: str) -> None:
-        """Name the page: a screen reader says it first when the keyboard comes into it."""
+        """Name the page and its content; screen readers announce the name first when the focus enters the page."""
         super().setAccessibleName(name)
         if (inner := self.widget()) is not None:
             inner.setAccessibleName(name)
 
     def keep_narrow(self, widest: int) -> None:
-        """Stay in the middle of a window that is wider than this."""
+        """Limit the content to ``max_width`` and centre it in wider windows."""
         there(self.widget()).setMaximumWidth(widest)
         self.setAlignment(Qt.AlignmentFlag.AlignHCenter | Qt.AlignmentFlag.AlignTop)
 
     def _on_range(self, least: int, most: int) -> None:
-        # What has nothing to scroll is not drawn.
+        # A disabled scroll bar is not drawn.
         self.verticalScrollBar().setEnabled(most > least)

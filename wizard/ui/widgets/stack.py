@@ -1,4 +1,4 @@
-"""Pages, one of which is shown: those of a project, or the one of a tool."""
+"""A stack that shows one page at a time: the pages of a project, or the single page of a tool."""
 
 from __future__ import annotations
 
@@ -10,58 +10,58 @@ from wizard.ui.runtime.scheduler import Steps, made_behind, set_stage
 
 
 class PageStack(QStackedWidget):
-    """The page before stays until the next one is made; what is typed meanwhile is typed into the next one."""
+    """Keeps the previous page visible until the next is built, and buffers key events for the new page."""
 
     def __init__(self) -> None:
         super().__init__()
         self.typed: list[QKeyEvent] = []
         self.setFocusPolicy(Qt.FocusPolicy.NoFocus)
-        # A stacked widget shows its first page at once: this empty one, and not a page that is still being made.
+        # A stacked widget shows its first page immediately, so start with an empty one and not a half-built page.
         self.addWidget(QWidget())
 
     def set_stage(self, page: QWidget) -> None:
-        """Let a page be made behind the one that is shown."""
+        """Add a page so that it can be built behind the current one."""
         self.addWidget(page)
         set_stage(page, self.contentsRect())
 
     def making(self, page: QWidget, steps: Steps) -> Steps:
-        """Make a page behind the one that is shown."""
+        """Add a page and run its build steps behind the current one."""
         self.addWidget(page)
         yield from made_behind(page, self.contentsRect(), steps)
 
     def show_page(self, page: QWidget) -> None:
-        """Show a page that is made."""
+        """Switch to a page that has been built."""
         self.setCurrentWidget(page)
         page.setUpdatesEnabled(True)
-        # From now on the page says its name.
+        # From here on the page provides the accessible name.
         self.setAccessibleName("")
 
     def await_page(self, name: str) -> None:
-        """Keep what is typed from now on."""
+        """Buffer key events until the page is ready."""
         self.typed.clear()
         self.setAccessibleName(name)
         self.setFocus(Qt.FocusReason.OtherFocusReason)
 
     def hand_on(self) -> None:
-        """Type what was kept where the focus is now."""
+        """Send the buffered keys to the focused widget."""
         keys, self.typed = self.typed, []
         for key in keys:
             if (target := self.window().focusWidget()) is not None:
                 QApplication.sendEvent(target, key)
 
     def take_over(self, other: PageStack) -> None:
-        """Type what another one kept, which is not needed any more."""
+        """Adopt the buffered keys of a replaced stack, and replay them unless this stack is still buffering."""
         self.typed = other.typed + self.typed
         if not self.hasFocus():
             self.hand_on()
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
-        """Keep a key while a page is awaited, but for the one that leaves what it is in."""
+        """Buffer all keys except Escape while a page is pending."""
         if self.hasFocus() and event.key() != Qt.Key.Key_Escape:
             self.typed.append(event.clone())
         else:
             super().keyPressEvent(event)
 
     def focusNextPrevChild(self, _next: bool) -> bool:
-        """Keep Tab too: it leads on from the first control of the page that is awaited."""
+        """Buffer Tab too, so that it later moves on from the first control of the pending page."""
         return not self.hasFocus() and super().focusNextPrevChild(_next)

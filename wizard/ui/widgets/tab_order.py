@@ -1,4 +1,4 @@
-"""The keyboard goes through a page as the eyes do: from control to control as they stand, not as they were made."""
+"""Sets a page's tab order to follow its visual layout instead of the order of widget creation."""
 
 from __future__ import annotations
 
@@ -12,13 +12,13 @@ from wizard.ui.widgets.base import held, there
 
 
 def put_in_order(page: QWidget) -> None:
-    """Let Tab go through a page as it is laid out, and to what explains a field after the field."""
+    """Make Tab follow the page's layout, visiting each field before its glossary button."""
     for before, after in pairwise((page, *_stops(page))):
         QWidget.setTabOrder(before, after)
 
 
 def _stops(part: QWidget) -> Iterator[QWidget]:
-    """Yield what Tab stops at in a part."""
+    """Yield the tab stops within a widget."""
     if part.focusPolicy() & Qt.FocusPolicy.TabFocus:
         yield part
     layout = part.layout()
@@ -26,7 +26,7 @@ def _stops(part: QWidget) -> Iterator[QWidget]:
         yield from _stops(there(part.widget()))
     elif layout is not None:
         found = list(_in_layout(layout))
-        # What has the keyboard of a field is its answer.
+        # A widget with a focus proxy is a form field: its control comes before its glossary button.
         answers = part.focusProxy() is not None
         yield from sorted(found, key=lambda stop: answers and stop.property("role") == "term")
 

@@ -1,4 +1,4 @@
-"""A small button beside a label or a text that opens what its terms mean."""
+"""A small button beside a label or text that explains the glossary terms in it."""
 
 from __future__ import annotations
 
@@ -15,11 +15,11 @@ from wizard.ui.widgets.base import label
 _WIDTH = 340
 SIDE = 18
 _MOST = 5
-"""Terms that one card explains: more would not be read."""
+"""Maximum number of terms per popup; users would not read more."""
 
 
 class TermCard(QFrame):
-    """What some terms mean. Escape or a click elsewhere closes it."""
+    """A popup with the definitions of glossary terms. Escape or a click elsewhere closes it."""
 
     def __init__(self, terms: tuple[Term, ...], parent: QWidget) -> None:
         super().__init__(parent, Qt.WindowType.Popup)
@@ -40,12 +40,12 @@ class TermCard(QFrame):
         self.setAccessibleName(" ".join(words))
 
     def open_below(self, widget: QWidget) -> None:
-        """Show it below a widget, within the screen."""
+        """Show the popup below ``widget``, keeping it on the screen."""
         self.ensurePolished()
         layout = self.layout()
         assert layout is not None
         layout.activate()
-        # The height of words that wrap follows from the width: without it the last line would be cut.
+        # The height of wrapped text depends on the width; without this the last line would be clipped.
         self.resize(_WIDTH, layout.totalHeightForWidth(_WIDTH))
         place = widget.mapToGlobal(QPoint(0, widget.height() + 4))
         area = widget.screen().availableGeometry()
@@ -53,12 +53,12 @@ class TermCard(QFrame):
         y = place.y() if place.y() + self.height() <= area.bottom() else place.y() - self.height() - widget.height() - 8
         self.move(max(x, area.left()), max(y, area.top()))
         self.show()
-        # The keyboard stays with the button.
+        # The focus stays on the button, so announce the text explicitly.
         say(self.accessibleName())
 
 
 class TermButton(QToolButton):
-    """Opens the terms that a text uses; it is gone while the text uses none."""
+    """Opens the definitions of the glossary terms in some texts; hidden if they contain none."""
 
     def __init__(self, *texts: Text | None) -> None:
         super().__init__()
@@ -72,12 +72,12 @@ class TermButton(QToolButton):
         self.tell(*texts)
 
     def tell(self, *texts: Text | None) -> None:
-        """Explain the terms of other texts."""
+        """Set the texts whose glossary terms the button explains."""
         self.terms = terms_of(*texts)[:_MOST]
         names = ", ".join(term.name(i18n.current()) for term in self.terms)
         self.setAccessibleName(tr("Definitions: {names}", names=names))
         self.setToolTip(tr("Definitions: {names}", names=names))
-        if self.parentWidget() is not None or not self.terms:  # without a parent it would be a window of its own
+        if self.parentWidget() is not None or not self.terms:  # without a parent it would open as a window
             self.setVisible(bool(self.terms))
 
     def _on_clicked(self) -> None:
@@ -85,5 +85,5 @@ class TermButton(QToolButton):
 
 
 def term_button(*texts: Text | None) -> TermButton | None:
-    """Return a button for the terms that some sentences use, or None where they use none."""
+    """Create a button for the glossary terms in ``texts``, or return None if they contain none."""
     return TermButton(*texts) if terms_of(*texts) else None

@@ -1,7 +1,7 @@
 """RVTools: a workbook with up to 27 sheets, or a CSV file for each of them.
 
-Only vInfo is needed. Columns are found by their headings and never by position, and nothing is kept of names,
-addresses, serial numbers, licence keys and annotations beyond what sizing needs.
+Only vInfo is required. Columns are found by heading, never by position. Names, addresses, serial numbers, licence keys
+and annotations are discarded unless sizing needs them.
 """
 
 from __future__ import annotations
@@ -47,10 +47,10 @@ _FIELDS: Mapping[str, Mapping[str, tuple[str, ...]]] = {
 }
 
 _NOT_OURS = "moid"
-"""Heads a column of other tools that call a sheet vInfo."""
+"""A heading that identifies the vInfo sheet of another tool."""
 _TAB = re.compile(r"tab(d?v[a-z]+)")
-"""In the name of a file, which may have the customer's or a date around it."""
-# What a CSV file without a telling name must have among its headings to be one of the sheets.
+"""The sheet name within a file name, which may also contain a customer name or a date."""
+# Headings that identify the sheet of a CSV file whose name does not.
 _SIGNATURES = (
     ("vinfo", {"vm", "powerstate", "cpus", "memory"}),
     ("vdisk", {"vm", "disk", "capacity"}),
@@ -59,7 +59,7 @@ _SIGNATURES = (
 
 
 def csv_sheet(path_name: str, headings: tuple[str, ...]) -> str | None:
-    """Return the sheet that a CSV file holds, by the name that RVTools gives it or by its headings."""
+    """Identify the sheet in a CSV file by its RVTools file name or its headings."""
     if named := _TAB.search(path_name.casefold()):
         return named[1]
     squashed = {form for heading in headings for form, _ in forms(heading)}
@@ -72,29 +72,29 @@ _KNOWN = {sheet: {name for names in fields.values() for name in names} for sheet
 
 
 def reads(sheet: str, heading: str) -> bool:
-    """Whether a column says something that is read, or whose table it is."""
+    """Whether a column is imported or identifies the tool that wrote the sheet."""
     return any(form.removeprefix(sheet) in _KNOWN[sheet] or form == _NOT_OURS for form, _ in forms(heading))
 
 
 def match(source: Source) -> Match:
-    """Know an RVTools export by the sheet vInfo; Nutanix Collector has one as well, with other headings."""
+    """Recognise RVTools by its vInfo sheet; Nutanix Collector has one too, with other headings."""
     table = source.tables.get("vinfo")
     if table is None:
         return Match.NO
     headings = {squash(heading) for heading in table.header}
     if not headings:
-        return Match.YES  # Named like RVTools' own sheet; reading it says that it is empty.
+        return Match.YES  # Named like the RVTools sheet; the import then reports that it is empty.
     known = headings & {"vm", "vinfovmname"} or ({"vmname", "powerstate"} <= headings and _NOT_OURS not in headings)
     return Match.YES if known else Match.NO
 
 
 def read(source: Source) -> Part:
-    """Return what an RVTools export says.
+    """Read an RVTools export.
 
     Raises
     ------
     FileFault
-        If vInfo has no heading for the name of the guests.
+        If vInfo has no column for the guest name.
     """
     audit = Audit(source.name)
     sheets = {name: _sheet(_as_said(source, name), name) for name in _FIELDS if name in source.tables}
@@ -132,7 +132,7 @@ def read(source: Source) -> Part:
 
 
 def _as_said(source: Source, name: str) -> Table:
-    """Return a sheet with the units in its headings that a person added to them."""
+    """Return a sheet with the user's units added to its headings."""
     table = source.tables[name]
     said = {bare(heading)[0]: heading for heading in source.given.values()} if name == "vinfo" else {}
     return replace(table, header=tuple(said.get(squash(text), text) for text in table.header)) if said else table
@@ -143,7 +143,7 @@ def _sheet(table: Table, name: str) -> Sheet:
 
 
 def _in_mebibytes(table: Table) -> Table:
-    """Return a table in RVTools' own unit where somebody converted a column to GB and wrote that into its heading."""
+    """Convert columns whose heading names GB or TB back to MiB, the unit of RVTools."""
     converted = {
         at: (rest, Sizes((cells[at] for _, cells in table.rows if at < len(cells)), unit))
         for at, heading in enumerate(table.header)
@@ -236,7 +236,7 @@ def _guest(record: Record, digest: str) -> FoundGuest:
 
 
 def _use(record: Record) -> dict[str, Any]:
-    """Return what a running guest used when the export was made."""
+    """Return the utilisation of a running guest at the time of the export."""
     if record.power != "on" or (record.cpu_percent is None and record.memory_used is None):
         return {}
     held = record.memory_used and min(record.memory_used, record.memory or record.memory_used)

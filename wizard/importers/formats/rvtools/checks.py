@@ -1,4 +1,4 @@
-"""Doubts about an RVTools export that a reader has to hear of before anything is sized on it."""
+"""Plausibility checks on an RVTools export, reported to the user before sizing."""
 
 from __future__ import annotations
 
@@ -54,7 +54,7 @@ _CHECKS: tuple[_Check, ...] = (
 
 
 def note_doubts(sized: list[Record], audit: Audit) -> None:
-    """Say what is strange about the rows that are sized."""
+    """Report anomalies in the rows included in sizing."""
     for level, text, applies in _CHECKS:
         if rows := [record.row for record in sized if applies(record)]:
             audit.add(level, "vInfo", text.filled(count=len(rows)), rows)
@@ -69,6 +69,6 @@ def _is_small(sized: list[Record]) -> bool:
 
 
 def questions(sized: list[Record], sheet: Sheet) -> tuple[Question, ...]:
-    """Return what somebody has to say about the units of vInfo."""
+    """Return the questions that the user must answer about the units in vInfo."""
     examples = [record.memory // MIB for record in sized if record.memory]
     return (unit_question("memory", sheet.heading("memory"), examples),) if _is_small(sized) else ()

@@ -1,4 +1,4 @@
-"""The hosts of vHost, and whether the guests fit to them."""
+"""Read the hosts in vHost and check the guests against them."""
 
 from __future__ import annotations
 
@@ -30,7 +30,7 @@ _BYTES_NOT_MIB = 1 << 27
 
 
 def read_hosts(sheet: Sheet, adapters: Sheet | None, audit: Audit) -> tuple[FoundHost, ...]:
-    """Return every listed host, those without guests or in maintenance too."""
+    """Return every listed host, including those without guests or in maintenance mode."""
     hosts: list[FoundHost] = []
     ports = {key("host", *host): found for host, found in ports_of(adapters).items()} if adapters else {}
     notes: dict[str, list[int]] = {name: [] for name in _NOTES}
@@ -83,17 +83,17 @@ def _host(sheet: Sheet, row: Row, name: str, notes: dict[str, list[int]]) -> Fou
 
 
 def _threads(cores: int, threaded: bool | None) -> int | None:
-    """Return the threads of a host whose cores have two each where that is switched on."""
+    """Return a host's thread count: two per core if hyper-threading is active."""
     return None if threaded is None else cores * 2 if threaded else cores
 
 
 def _whole(value: Number | None) -> int | None:
-    """Return a number of things; a host that is not connected states zero of everything, which is unknown."""
+    """Return a positive count or None: a disconnected host reports zeros, which mean unknown."""
     return int(value) if value is not None and value.denominator == 1 and 0 < value < _BYTES_NOT_MIB else None
 
 
 def note_missing_hosts(sheet: Sheet, sized: Iterable[Record], audit: Audit) -> None:
-    """Note guests whose host is not listed: the sheet may be partial. They stay guests all the same."""
+    """Report guests whose host is not listed, as the sheet may be partial. They are still counted."""
     names = {(sheet.text(row, "name") or "").casefold() for row in sheet}
     short = {short_name(name).casefold() for name in names}
     strangers = [

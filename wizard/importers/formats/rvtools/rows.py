@@ -1,4 +1,4 @@
-"""The rows of vInfo, what is left out of them, and how rows of the other sheets find theirs."""
+"""Read the vInfo rows, decide which are excluded, and match rows of the other sheets to them."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ from wizard.model.project import ObstacleKind
 from wizard.model.text import Text
 from wizard.model.units import MIB
 
-# Headings as columns.squash() writes them, the preferred one first. RVTools wrote MB and meant MiB until 4.1.2.
+# Normalised headings, preferred first. Until 4.1.2, RVTools wrote MB but meant MiB.
 PLACE = {
     "name": ("vm", "vmname"),
     "uuid": ("vmuuid", "uuid", "instanceuuid", "smbiosuuid", "biosuuid"),
@@ -68,13 +68,13 @@ VMEMORY = PLACE | {
 }
 
 _ADDED = ("vcpus", "memory", "provisioned", "used")
-"""What a row of sums below the list may state."""
+"""The fields that a total row may contain."""
 _FT_SECONDARY = frozenset({"2", "secondary"})
 
 
 @dataclass(slots=True)
 class Record:
-    """One named row of vInfo while the other sheets add to it."""
+    """A named vInfo row, which is completed from the other sheets."""
 
     row: int
     name: str
@@ -95,9 +95,9 @@ class Record:
     disks: int | None
     os: str | None
     disk_rows: int | None = None
-    """Sum of its rows in vDisk, a shared disk counted with its first guest only."""
+    """Total capacity of its vDisk rows; a shared disk counts only for its first guest."""
     disk_repeated: int = 0
-    """Shared disks that are counted with another guest."""
+    """Capacity of shared disks that are counted for another guest."""
     partitions: int | None = None
     consumed: int | None = None
     cpu_percent: Fraction | None = None
@@ -106,7 +106,7 @@ class Record:
 
 
 def mib(value: Number | None) -> int | None:
-    """Return a number of MiB in bytes; None where it cannot be a size."""
+    """Convert MiB to bytes; None if the value is not a plausible size."""
     if value is None or value < 0:
         return None
     amount = round(value * MIB)
@@ -142,7 +142,7 @@ def _figure(sheet: Sheet, row: Row, field: str) -> int | None:
 
 
 def _records(sheet: Sheet) -> Iterator[Record]:
-    """Yield a record for each row. They are read column by column, which takes a third of the time."""
+    """Yield a record for each row. Parsing column by column takes a third of the time."""
     texts, numbers = sheet.texts, sheet.numbers
     pools = each_once(_cluster_of_pool, texts("pool"))
     marks = (each_once(truth, texts(name)) for name in ("template", "placeholder"))
@@ -169,7 +169,7 @@ def _vcpus(value: Number | None) -> int | None:
 
 
 def _cluster_of_pool(pool: str) -> str:
-    """Return the cluster out of ``/Datacenter/Cluster/Resources``, which names it even where its column is empty."""
+    """Extract the cluster from ``/Datacenter/Cluster/Resources``; it is there even if its column is empty."""
     steps = pool.strip("/").split("/")
     return steps[1] if len(steps) > 2 and steps[2].casefold() == "resources" else ""
 
@@ -187,7 +187,7 @@ def _excluded(name: str, folder: str, ft_role: str, template: bool | None, place
 
 
 def _note_cells(sheet: Sheet, audit: Audit) -> None:
-    """Note cells that hold something else than their column promises."""
+    """Report cells whose value is invalid for their column."""
     for name in ("vcpus", "memory", "provisioned", "used", "total_disk"):
         heading = sheet.heading(name)
         if rows := sheet.unreadable(name):
@@ -212,7 +212,7 @@ def _implausible(name: str, value: Number | None) -> bool:
 
 
 def _without_repeats(records: list[Record], audit: Audit) -> list[Record]:
-    """Drop a row that stands twice, and forget identifiers that several guests share: they identify nothing."""
+    """Drop duplicate rows, and clear UUIDs that several guests share, since they identify none of them."""
     kept: dict[tuple[str, ...], Record] = {}
     repeats: list[int] = []
     for record in records:
@@ -233,7 +233,7 @@ def _without_repeats(records: list[Record], audit: Audit) -> list[Record]:
 
 
 def note_devices(sheet: Sheet, records: list[Record]) -> None:
-    """Remember who has a USB device of its host."""
+    """Mark the guests that use a USB device of their host."""
     index = Index(records)
     for row in sheet:
         record = index.find(sheet, row) if truth(sheet.cell(row, "connected")) else None
@@ -242,7 +242,7 @@ def note_devices(sheet: Sheet, records: list[Record]) -> None:
 
 
 class Index:
-    """Finds the guest that a row of another sheet belongs to: by UUID, then by VM ID, then by name and place."""
+    """Finds the guest for a row of another sheet: by UUID, then by VM ID, then by name and location."""
 
     def __init__(self, records: Iterable[Record]) -> None:
         self._by_uuid: dict[tuple[str, str], Record] = {}
@@ -256,7 +256,7 @@ class Index:
             self._by_name[record.name].append(record)
 
     def find(self, sheet: Sheet, row: Row) -> Record | None:
-        """Return the guest of a row, or None where there is none or it is not certain which one."""
+        """Return the guest of a row, or None if there is no unique match."""
         vcenter = (sheet.text(row, "vcenter") or "").casefold()
         found = self._by_uuid.get((vcenter, (sheet.text(row, "uuid") or "").casefold()))
         found = found or self._by_id.get((vcenter, (sheet.text(row, "vm_id") or "").casefold()))
@@ -270,7 +270,7 @@ class Index:
 
 
 def fill_compute(records: list[Record], vcpu: Sheet | None, vmemory: Sheet | None, audit: Audit) -> None:
-    """Fill vCPUs and memory that vInfo lacks from vCPU and vMemory; where both speak, vInfo is right."""
+    """Fill vCPUs and memory missing in vInfo from vCPU and vMemory; vInfo takes precedence."""
     if vcpu is None and vmemory is None:
         return
     index = Index(records)
@@ -292,13 +292,13 @@ def fill_compute(records: list[Record], vcpu: Sheet | None, vmemory: Sheet | Non
 
 
 def _busy(sheet: Sheet, row: Row) -> Fraction | None:
-    """Return how busy the vCPUs of a guest were when the export was made; all zeros are what simulators write."""
+    """Return a guest's CPU utilisation at export time; None for the zeros that simulators write."""
     most, used = sheet.number(row, "most_mhz"), sheet.number(row, "mhz")
     return min(Fraction(100 * used) / most, Fraction(100)) if most and used and most > 0 and used > 0 else None
 
 
 def _held(sheet: Sheet, row: Row) -> int | None:
-    """Return the memory that a guest had at that moment, and what its host had taken from it."""
+    """Return a guest's consumed memory at export time, plus its swapped and ballooned memory."""
     return sum(mib(sheet.number(row, name)) or 0 for name in ("consumed", "swapped", "ballooned")) or None
 
 

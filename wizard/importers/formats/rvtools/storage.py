@@ -1,4 +1,4 @@
-"""What the sheets vDisk, vPartition, vSnapshot and vDatastore say about the storage of the guests."""
+"""Read guest storage from the sheets vDisk, vPartition, vSnapshot and vDatastore."""
 
 from __future__ import annotations
 
@@ -34,12 +34,12 @@ VDATASTORE: Mapping[str, tuple[str, ...]] = {
 }
 
 _SNAPSHOTS_WORTH_A_WORD = 20
-"""Snapshots above one part in this many of what is in use."""
+"""Warn when snapshots exceed the used space divided by this number."""
 
 
 @dataclass
 class _Disks:
-    """What is found while the rows of vDisk are added up: bytes and rows by what is worth a note."""
+    """Bytes and row numbers by kind of audit note, collected while summing the vDisk rows."""
 
     bytes: dict[str, int] = field(default_factory=lambda: defaultdict(int))
     rows: dict[str, list[int]] = field(default_factory=lambda: defaultdict(list))
@@ -99,8 +99,8 @@ def _add_disk(sheet: Sheet, row: Row, record: Record, capacity: int, found: _Dis
         shared = _is_shared(sheet, row)
         place = (record.vcenter, record.datacenter, path)
         owner, owner_shares = found.owners.setdefault(place, (record, shared))
-        # Local datastores of two hosts may bear one name, so an equal path alone proves one disk only where
-        # nothing says that it is not shared.
+        # Local datastores on two hosts may have the same name, so equal paths mean one disk only if the disk is not
+        # known to be unshared.
         mine = (*place, str(record.row))
         if mine in found.owners or (owner is not record and (shared or owner_shares)):
             found.note("repeated", row, capacity)
@@ -129,7 +129,7 @@ def _is_shared(sheet: Sheet, row: Row) -> bool:
 
 
 def add_partitions(sheet: Sheet, records: list[Record], audit: Audit) -> None:
-    """Add the file systems to their guests; bind mounts show one file system under several paths."""
+    """Add the file systems to their guests, once each: bind mounts list one under several paths."""
     index = Index(records)
     seen: set[tuple[int, str, int | None, int | None]] = set()
     repeated: list[int] = []
@@ -155,9 +155,9 @@ def add_partitions(sheet: Sheet, records: list[Record], audit: Audit) -> None:
 
 
 def disk_bytes(record: Record) -> int | None:
-    """Return the virtual disks of a guest, or None where nothing is known of them.
+    """Return the total size of a guest's virtual disks, or None if it is unknown.
 
-    Zero counts only for a guest without disks that has some other file: simulators write zero for everything.
+    Zero is accepted only for a diskless guest that has other files, because simulators write zero everywhere.
     """
     if record.total_disk:
         rest = record.total_disk - record.disk_repeated
@@ -170,7 +170,7 @@ def disk_bytes(record: Record) -> int | None:
 
 
 def used_bytes(record: Record) -> int | None:
-    """Return what a guest has written: what vInfo says, else what its file systems hold."""
+    """Return a guest's used space from vInfo, falling back to the usage of its file systems."""
     return record.used or record.consumed or record.used
 
 
@@ -189,7 +189,7 @@ _STAND_INS: dict[Text, Callable[[Record], bool]] = {
 
 
 def note_storage(sized: list[Record], audit: Audit) -> None:
-    """Note which figures were missing and what stands in for them."""
+    """Report which storage figures were missing and which values replace them."""
     for text, applies in _STAND_INS.items():
         if those := [one for one in sized if applies(one)]:
             amount = sum(one.consumed or 0 for one in those)
@@ -205,7 +205,7 @@ def note_storage(sized: list[Record], audit: Audit) -> None:
 
 
 def note_snapshots(sheet: Sheet, records: list[Record], audit: Audit) -> None:
-    """Warn of snapshots that weigh: they are no permanent capacity, and have to go before a migration."""
+    """Warn about large snapshots: they are not permanent capacity and must be removed before migration."""
     index = Index(records)
     size = 0
     for row in sheet:
@@ -223,11 +223,11 @@ def note_snapshots(sheet: Sheet, records: list[Record], audit: Audit) -> None:
 
 
 def note_datastores(sheet: Sheet, sized: list[Record], audit: Audit) -> None:
-    """Warn where the guests' figures contain copies or share blocks."""
+    """Warn if the guests' figures include replicas or shared blocks."""
     if any((sheet.text(row, "type") or "").casefold() == "vsan" for row in sheet):
         text = Text("vSAN datastores found: Provisioned and In Use include vSAN’s replicas")
         audit.add("warning", "vDatastore", text)
-    # Not taken as existing storage: every new design would then stand on an array that may be due to go.
+    # Not imported as existing storage: every new design would then rely on an array that may be due for retirement.
     arrays = (row for row in sheet if (sheet.text(row, "type") or "").casefold().startswith(("vmfs", "nfs")))
     if shared := sum(mib(sheet.number(row, "size")) or 0 for row in arrays if (sheet.number(row, "hosts") or 0) > 1):
         text = Text(

@@ -1,4 +1,4 @@
-"""An address: a few lines, as on an envelope."""
+"""Multi-line input for postal addresses."""
 
 from __future__ import annotations
 
@@ -13,14 +13,14 @@ _HEIGHT = 76
 
 
 def address_editor() -> Editor:
-    """Return what an address is typed into."""
+    """Create a text editor sized for a postal address."""
     made = Editor()
     made.setFixedHeight(_HEIGHT)
     return made
 
 
 class AddressField(Field):
-    """An answer of several lines. What is refused stays in it, with a message."""
+    """A multi-line form field. Rejected input stays in the editor, with an error message."""
 
     def __init__(self, session: Session, path: str, name: Text, empty: str = "") -> None:
         super().__init__(session, path, name)
@@ -30,7 +30,7 @@ class AddressField(Field):
         self.build(self.edit)
 
     def refresh(self) -> None:
-        """Show the draft, else the answer."""
+        """Show the draft if there is one, otherwise the project's value."""
         draft = self.session.drafts.get(self.path)
         text = self.value() if draft is None else draft.text
         if self.edit.toPlainText() != text:

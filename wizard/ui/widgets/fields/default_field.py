@@ -1,4 +1,4 @@
-"""A field that says what is assumed while it is empty."""
+"""A form field that shows its default value as placeholder text."""
 
 from __future__ import annotations
 
@@ -11,10 +11,10 @@ from wizard.ui.widgets.fields.form import LineField
 
 
 class DefaultField(LineField):
-    """An answer that may be left open: its empty line shows the value that the sizing then takes."""
+    """An optional field whose placeholder shows the value the sizing uses while it is empty."""
 
     def refresh(self) -> None:
-        """Show the answer, or what is usual in this project."""
+        """Show the project's value, with this project's default as the placeholder."""
         value = defaults(self.session.project, self.session.services.rulebook()).get(self.path, "0")
         written = tr("a restore from backup") if value == "restore" else i18n.current().number(Fraction(value))
         self.edit.setPlaceholderText(tr("default: {answer}", answer=written))

@@ -1,4 +1,4 @@
-"""Fields of a form: each shows one answer of the project and changes it through the session."""
+"""Form fields, each of which displays one project value and edits it through the session."""
 
 from __future__ import annotations
 
@@ -35,14 +35,14 @@ from wizard.ui.widgets.terms import SIDE, term_button
 
 Option = tuple[Any, Text]
 _LEAST, _WIDEST, _MOST = 190, 440, 10_000
-"""Widths of a column of fields, and how much more of the room it takes than what stands beside it."""
+"""Width limits of a field column, and the stretch factor of the columns relative to the adjacent spacer."""
 YES_NO_UNKNOWN: tuple[Option, ...] = ((None, Text("unknown")), (True, Text("yes")), (False, Text("no")))
 
 
 class Line(QLineEdit):
-    """A line of text whose undo is the one of the whole project.
+    """A line edit that leaves undo and redo to the project-wide history.
 
-    What a screen reader or dictation writes into it was typed by a person, too.
+    Text entered by a screen reader or by dictation also counts as user input and emits ``textEdited``.
     """
 
     def __init__(self, parent: QWidget | None = None) -> None:
@@ -50,11 +50,11 @@ class Line(QLineEdit):
         self._known = ""
         self.textEdited.connect(self._know)
         self.textChanged.connect(self._on_changed)
-        # Qt would say later that the cursor moved here: a screen reader takes the field as read then.
+        # Otherwise Qt reports a cursor move later, and a screen reader then treats the field as already read.
         self.home(False)
 
     def setText(self, text: str | None) -> None:
-        """Show a text that nobody typed."""
+        """Set the text without treating it as user input."""
         self._know(text or "")
         super().setText(text or "")
 
@@ -62,7 +62,7 @@ class Line(QLineEdit):
         self._known = text
 
     def _on_changed(self, text: str) -> None:
-        # The line in a list changes with what is chosen there.
+        # The line edit of a combo box also changes with the selected item.
         if text != self._known and not isinstance(self.parent(), QComboBox):
             self.textEdited.emit(text)
 
@@ -74,7 +74,7 @@ class Line(QLineEdit):
         return super().event(event)
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
-        """Pass undo and redo on where no shortcut took them."""
+        """Pass undo and redo keys to the parent if no shortcut handled them."""
         if _is_history(event):
             event.ignore()
             return
@@ -82,7 +82,7 @@ class Line(QLineEdit):
 
 
 class Editor(QPlainTextEdit):
-    """Several lines of plain text whose undo is the one of what they belong to; Tab leaves it."""
+    """A plain-text editor that leaves undo and redo to its owner; Tab moves the focus."""
 
     def __init__(self) -> None:
         super().__init__()
@@ -97,11 +97,11 @@ class Editor(QPlainTextEdit):
         return super().event(event)
 
     def written(self) -> tuple[str, ...]:
-        """Return the lines, without empty ones at the end."""
+        """Return the lines of text, without trailing empty lines."""
         return tuple(self.toPlainText().rstrip("\n").split("\n")) if self.toPlainText().strip() else ()
 
     def replace(self, text: str) -> None:
-        """Show another text, without saying that it was typed."""
+        """Set the text without emitting change signals."""
         self.blockSignals(True)
         self.setPlainText(text)
         self.blockSignals(False)
@@ -113,14 +113,14 @@ def _is_history(event: QKeyEvent) -> bool:
 
 @dataclass(frozen=True)
 class Place:
-    """Where an answer stands that no path alone leads to, such as a change of one position."""
+    """Getter and setter for a project value that no path can address, such as an edit to one offer item."""
 
     read: Callable[[Project], Any]
     put: Callable[[Project, Any], Project]
 
 
 class Field(QWidget):
-    """A label above a control, and below it a hint or what is wrong."""
+    """Base class of form fields: a label above a control, with a hint or error message below."""
 
     def __init__(
         self, session: Session, path: str, name: Text, hint: Text | None = None, *, place: Place | None = None
@@ -137,14 +137,14 @@ class Field(QWidget):
         self.setObjectName(path)
 
     def build(self, control: QWidget, unit: str = "") -> None:
-        """Put the control between label and message."""
+        """Lay out the label, the control with its unit, and the message."""
         head = label(shown(self.name), "label")
         head.setBuddy(control)
         control.setAccessibleName(shown(self.name))
         self.setFocusProxy(control)
         heading = QHBoxLayout()
         heading.setSpacing(4)
-        # As high with an explained term as without: fields side by side stand on one line.
+        # Same height with or without a glossary button, so that adjacent fields line up.
         heading.addStrut(SIDE)
         heading.addWidget(head)
         about = term_button(self.name, self._hint_text)
@@ -166,22 +166,22 @@ class Field(QWidget):
         self._message.setVisible(bool(self._hint))
         self._column.addStretch(1)
         if about is not None:
-            # First the answer, then what its terms mean.
+            # Tab reaches the control before the glossary button.
             QWidget.setTabOrder(control, about)
 
     def say_unit(self, unit: str) -> None:
-        """Show another unit behind the control of an answer that has one."""
+        """Change the unit shown after the control; the field must have been built with a unit."""
         self._unit.setText(unit)
         self._around["unit"] = unit
         self._describe()
 
     def _describe(self, message: str = "") -> None:
-        """Say with the control what stands around it."""
+        """Describe the control with the error message, or else with its unit, placeholder and hint."""
         if (control := self.focusProxy()) is not None:
             describe(control, message or ". ".join(part for part in (*self._around.values(), self._hint) if part))
 
     def say(self, message: str) -> None:
-        """Show what is wrong, or the hint again."""
+        """Show an error message, or restore the hint if the message is empty."""
         hint = self._hint
         if self.path in self.session.project.unknown:
             hint = " ".join(part for part in (tr("Assumed: the customer does not know."), hint) if part)
@@ -191,17 +191,17 @@ class Field(QWidget):
         self._describe(message)
 
     def value(self) -> Any:
-        """Return the answer of the project."""
+        """Return the field's value in the current project."""
         project = self.session.project
         return answer(project, self.path) if self._place is None else self._place.read(project)
 
     def changed(self, value: Any) -> Project:
-        """Return the project with another answer; raises one of REFUSALS where the model does not take it."""
+        """Return a copy of the project with ``value`` set; raise an input error if the model rejects it."""
         project = self.session.project
         return answered(project, self.path, value) if self._place is None else self._place.put(project, value)
 
     def choose(self, value: Any) -> None:
-        """Answer with ``value``, or say why it cannot be and show the old answer again."""
+        """Apply ``value`` to the project; if it is rejected, restore the old value and show the error."""
         try:
             project = self.changed(value)
         except REFUSALS as error:
@@ -211,12 +211,12 @@ class Field(QWidget):
         self.session.change(project, self.name)
 
     def refresh(self) -> None:
-        """Show the answer of the project."""
+        """Show the project's current value."""
         raise NotImplementedError
 
 
 class LineField(Field):
-    """An answer that is typed. What cannot be read stays in the field, with a message."""
+    """A single-line text field. Invalid input stays in the field, with an error message."""
 
     def __init__(
         self,
@@ -240,11 +240,11 @@ class LineField(Field):
         self.build(self.control(), unit)
 
     def control(self) -> QWidget:
-        """Return what stands below the label: the line, or what it is a part of."""
+        """Return the widget to place below the label: the line edit or a widget that contains it."""
         return self.edit
 
     def refresh(self) -> None:
-        """Show the draft, else the answer; a text that already means the answer stays as it was typed."""
+        """Show the draft or else the value; input that already parses to the value is left as typed."""
         draft = self.session.drafts.get(self.path)
         if draft is not None:
             self._set_text(draft.text)
@@ -286,13 +286,13 @@ class LineField(Field):
     def _on_left(self) -> None:
         self.session.seal()
         if self.path not in self.session.drafts:
-            # The field of a row is also left because the row is gone.
+            # A row's field also loses focus when that row is deleted.
             with suppress(IndexError):
                 self._set_text(self.entry.write(self.value(), i18n.current()))
 
 
 class ChoiceField(Field):
-    """An answer out of a few."""
+    """A field that offers a fixed set of options in a combo box."""
 
     def __init__(
         self,
@@ -313,7 +313,7 @@ class ChoiceField(Field):
         self.build(self.combo)
 
     def refresh(self) -> None:
-        """Show the answer."""
+        """Select the project's current value."""
         self.say("")
         value = self.value()
         if None in self._values and self._place is None and not is_answered(self.session.project, self.path):
@@ -325,14 +325,14 @@ class ChoiceField(Field):
 
 
 def language_field(session: Session, hint: Text | None = None) -> ChoiceField:
-    """Return the question for the language of the offer; one without a name here is called as it calls itself."""
+    """Create the offer language field; languages other than English and German use their native names."""
     names = {"en": Text("English"), "de": Text("German")}
     options = [(code, names.get(code, Text.of(name))) for code, name in session.services.languages.items()]
     return ChoiceField(session, "customer.language", Text("Offer language"), options, hint)
 
 
 class CheckField(Field):
-    """An answer of yes or no, where no is the default."""
+    """A checkbox field that defaults to unchecked."""
 
     def __init__(
         self, session: Session, path: str, name: Text, hint: Text | None = None, *, place: Place | None = None
@@ -355,12 +355,12 @@ class CheckField(Field):
         self._column.addStretch(1)
 
     def refresh(self) -> None:
-        """Show the answer; one that was not given shows the default of the model."""
+        """Show the project's value, or the model's default if it is unspecified."""
         check(self.box, bool(self.value()))
 
 
 class Grid(QWidget):
-    """Fields in columns of equal width, which do not become wider than an answer is long."""
+    """Lays form fields out in equal columns of limited width."""
 
     def __init__(self, columns: int = 2) -> None:
         super().__init__()
@@ -372,10 +372,10 @@ class Grid(QWidget):
         row.addStretch(1)
 
     def add(self, widget: QWidget, span: int = 1) -> None:
-        """Put a field into the next free place."""
+        """Add a field in the next free cell."""
         self._columns.add(widget, span)
 
 
 def unknown_hint() -> str:
-    """Return what an empty field shows whose answer may be unknown."""
+    """Return the placeholder text of a field whose value may be unknown."""
     return tr("unknown")

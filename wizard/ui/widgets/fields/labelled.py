@@ -1,4 +1,4 @@
-"""A control with its name above it, and below it a hint or what is wrong."""
+"""A control with a label above it and a hint or error message below."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from wizard.ui.widgets.base import label, set_property
 
 
 class Labelled(QWidget):
-    """A labelled control; project answers use :mod:`wizard.ui.widgets.fields.form` instead."""
+    """A labelled control; for project values use :mod:`wizard.ui.widgets.fields.form` instead."""
 
     def __init__(self, name: str, control: QWidget, hint: str = "", beside: Sequence[QWidget] = ()) -> None:
         super().__init__()
@@ -36,7 +36,7 @@ class Labelled(QWidget):
         self.say("")
 
     def say(self, message: str) -> None:
-        """Show what is wrong, or the hint again."""
+        """Show an error message, or restore the hint if the message is empty."""
         self._message.setText(message or self._hint)
         self._message.setVisible(bool(message or self._hint))
         set_property(self._message, "role", "error" if message else "caption")
@@ -44,11 +44,11 @@ class Labelled(QWidget):
         describe(self.control, message or self._hint)
 
     def hint(self, words: str) -> None:
-        """Show another hint."""
+        """Replace the hint and clear any error."""
         self._hint = words
         self.say("")
 
     @property
     def message(self) -> str:
-        """What is shown below the control."""
+        """The hint or error shown below the control."""
         return self._message.text()

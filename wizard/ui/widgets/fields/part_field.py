@@ -1,4 +1,4 @@
-"""A part that the design has to have, or whatever is cheapest."""
+"""A form field that pins a catalogue part or leaves the choice to the sizing, which takes the cheapest."""
 
 from __future__ import annotations
 
@@ -26,16 +26,16 @@ _OPEN: Final = (Qt.Key.Key_Down, Qt.Key.Key_Up, Qt.Key.Key_Space, Qt.Key.Key_F4)
 
 
 class PartCombo(Combo):
-    """Shows one part. What is typed on it is searched for in the list, and changes nothing by itself."""
+    """Displays the selected part. Typing starts a search in the part picker and does not change the selection."""
 
     opened = Signal(str)
 
     def showPopup(self) -> None:
-        """Open the list."""
+        """Request the part picker instead of the standard popup."""
         self.opened.emit("")
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
-        """Open the list, with what is typed."""
+        """Request the part picker, passing on a typed character as the search text."""
         typed = event.text().strip()
         shortcut = event.modifiers() & (Qt.KeyboardModifier.ControlModifier | Qt.KeyboardModifier.MetaModifier)
         if event.key() in _OPEN:
@@ -47,7 +47,7 @@ class PartCombo(Combo):
 
 
 class PartField(Field):
-    """The part that is asked for; beside it the way back to the program's own choice."""
+    """Shows the pinned part, with a button that returns to automatic selection."""
 
     def __init__(self, session: Session, kind: PartKind, name: Text) -> None:
         super().__init__(session, f"preferences.{kind}", name)
@@ -56,7 +56,7 @@ class PartField(Field):
         self._list: PartList | None = None
         self._about: Project | None = None
         self._against: dict[str, Text | None] = {}
-        """Filled by the thread that tries the parts, while the list shows what is in it by now."""
+        """Filled by the worker thread that checks the parts; the picker shows the results so far."""
         self.combo = PartCombo()
         self.combo.addItem("")
         self.combo.opened.connect(self.open_list)
@@ -70,14 +70,14 @@ class PartField(Field):
         session.parts_worker.answered.connect(self._on_answered)
 
     def refresh(self) -> None:
-        """Show the part that is asked for."""
+        """Show the pinned part."""
         self.say("")
         pinned = self.value()
         self.combo.setItemText(0, tr("cheapest option") if pinned is None else self._names.get(pinned, pinned))
         self.automatic.setVisible(pinned is not None)
 
     def open_list(self, typed: str = "") -> None:
-        """Show what there is, and find out which of it fits."""
+        """Open the part picker and start checking which parts fit the project."""
         session = self.session
         if self._list is None:
             self._list = PartList(self, shown(self.name))
@@ -116,7 +116,7 @@ class PartField(Field):
 
     def _on_closed(self) -> None:
         if self._look.isActive():
-            # What was not tried yet is tried when the list is opened again.
+            # The check is incomplete, so it runs again when the picker is reopened.
             self._look.stop()
             self._about = None
             self.session.parts_worker.cancel()

@@ -1,4 +1,4 @@
-"""The list that a part is chosen from: what each is, what it costs, and why one cannot be had."""
+"""A popup for choosing a part, with specifications, prices and the reasons why parts do not fit."""
 
 from __future__ import annotations
 
@@ -27,23 +27,23 @@ from wizard.ui.widgets.tables.table_view import ROW_HEIGHT, CellPainter, TableVi
 _WIDTH: Final = 860
 _EDGE: Final = 8
 _NAME: Final = 380
-"""Most width of the names; longer ones are cut, and whole in their hints."""
+"""Maximum width of the name column; longer names are elided and shown in full in the tooltip."""
 _AIR: Final = 24
 _BESIDE: Final = 44
-"""Width of what stands beside the columns: the edges of the list and its scroll bar."""
+"""Width not available to the columns: the popup's margins and the scroll bar."""
 _MOVES: Final = (Qt.Key.Key_Down, Qt.Key.Key_PageDown)
 _CHOOSE: Final = (Qt.Key.Key_Return, Qt.Key.Key_Enter)
 
 
 class PartsModel(RecordsModel[Part]):
-    """Parts, with the reasons against some of them; those are written in a quieter colour."""
+    """Table model of parts and their exclusion reasons; excluded parts are shown in a muted colour."""
 
     def __init__(self, fields: Sequence[Field[Part]], parent: QObject) -> None:
         super().__init__(fields, parent)
         self.against: dict[str, Text | None] = {}
 
     def data(self, index: Index, role: int = Qt.ItemDataRole.DisplayRole) -> Any:
-        """Return what a cell shows; a screen reader is told the whole row with its first cell."""
+        """Return cell data; the accessible text of the first cell describes the whole row."""
         part = self.record(index.row())
         if part is not None and role == Qt.ItemDataRole.ForegroundRole and self.against.get(part.id) is not None:
             return theme.colour("quiet")
@@ -54,7 +54,7 @@ class PartsModel(RecordsModel[Part]):
 
 
 class PartList(QFrame):
-    """A line to search in, and below it the parts. It is as high as the screen allows."""
+    """A popup with a search field above a table of parts, as tall as the screen allows."""
 
     chosen = Signal(str)
     closed = Signal()
@@ -88,10 +88,10 @@ class PartList(QFrame):
             column.addWidget(part)
         theme.dress(self)
 
-    # --- showing ----------------------------------------------------------------------------------------------------
+    # --- display ------------------------------------------------------------------------------------------------------
 
     def open_at(self, field: QWidget, parts: Sequence[Part], pinned: str | None, voice: Voice, typed: str) -> None:
-        """Show parts below a field, or above it where there is more room."""
+        """Open the picker below ``field``, or above it if there is more room there."""
         self._parts, self._voice = parts, voice
         self.model = PartsModel(self._fields(parts), self)
         self.view.setModel(self.model)
@@ -122,7 +122,7 @@ class PartList(QFrame):
         return shown(self.model.against.get(part.id))
 
     def _place(self, field: QWidget) -> None:
-        """Take the room that the screen leaves below the field or above it, and no more than the rows need."""
+        """Fit the popup into the screen space below or above the field, no taller than its rows need."""
         screen = field.screen().availableGeometry().adjusted(_EDGE, _EDGE, -_EDGE, -_EDGE)
         at = QRect(field.mapToGlobal(QPoint(0, 0)), field.size())
         width = min(_WIDTH, screen.width())
@@ -135,12 +135,12 @@ class PartList(QFrame):
         names = self.view.fontMetrics()
         longest = max((names.horizontalAdvance(_name(part)) for part in self._parts), default=0) + _AIR
         widths = [min(longest, _NAME), *(column.width for column in self.model.columns[1:-1])]
-        # The reasons have what is left; the whole of one stands below the list.
+        # The reason column takes the remaining width; the current row's full reason is shown below the table.
         for number, each in enumerate([*widths, width - sum(widths) - _BESIDE]):
             self.view.setColumnWidth(number, each)
 
     def tell(self, against: dict[str, Text | None], *, done: bool) -> None:
-        """Show the reasons that are known by now."""
+        """Show the exclusion reasons found so far."""
         self.model.against = against
         self._done = done
         last = self.model.index(self.model.rowCount() - 1, self.model.columnCount() - 1)
@@ -164,7 +164,7 @@ class PartList(QFrame):
         looking = "" if self._done else tr("Checking compatibility …")
         self.said.setText(why or looking or ("" if part else tr("not found")))
 
-    # --- choosing ---------------------------------------------------------------------------------------------------
+    # --- selection ----------------------------------------------------------------------------------------------------
 
     def _choose(self, index: QModelIndex) -> None:
         part = cast("Part | None", index.data(RECORD_ROLE))
@@ -173,7 +173,7 @@ class PartList(QFrame):
             self.chosen.emit(part.id)
 
     def eventFilter(self, watched: QObject, event: QEvent) -> bool:
-        """Enter chooses, the arrows move in the list, and what is typed goes into the line."""
+        """Choose with Enter, move between search field and table with the arrows, and send typing to the search."""
         if event.type() is not QEvent.Type.KeyPress or not isinstance(event, QKeyEvent):
             return super().eventFilter(watched, event)
         row, key = self.view.currentIndex().row(), event.key()
@@ -192,7 +192,7 @@ class PartList(QFrame):
 
     @guarded
     def hideEvent(self, event: QHideEvent) -> None:
-        """Say that nobody looks at it any more."""
+        """Emit ``closed``."""
         super().hideEvent(event)
         self.closed.emit()
 
@@ -220,4 +220,4 @@ _FACTS: Final[dict[type[Part], tuple[_Fact, ...]]] = {
         (Text("DWPD"), 96, lambda part, voice: "" if part.dwpd is None else voice.number(part.dwpd)),
     ),
 }
-"""What a part is known by beside its name: title, width, and how it is written."""
+"""Specification columns per part type: title, width and formatting function."""

@@ -1,4 +1,4 @@
-"""Choices that are pinned: the same fields wherever the program lets one try them."""
+"""Fields that pin design choices, shared by all pages that offer them."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ _PARTS: Final[dict[PartKind, Text]] = {"platform": Text("Server"), "cpu": Text("
 
 
 def part_fields(session: Session) -> list[Field]:
-    """Return the fields that pin server, processor, drive, nodes and copies."""
+    """Create the fields that pin the server, processor, drive, node count and number of copies."""
     whole = NumberEntry(whole=True)
     fields: list[Field] = [PartField(session, kind, name) for kind, name in _PARTS.items()]
     for path, name in (

@@ -1,4 +1,4 @@
-"""Rules of practice that one project changes: each with its value, its usual value, and a way back."""
+"""Editor for a project's overrides of planning rules, each with its value, default and reset button."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ from wizard.ui.widgets.origin import named
 
 
 class RulesCard(Card):
-    """The changed rules, and a list of those that may be changed; or ``only`` some, changed or not."""
+    """Lists the overridden rules and lets the user add more; with ``only``, always lists exactly those rules."""
 
     path = "rules"
 
@@ -57,7 +57,7 @@ class RulesCard(Card):
         self.body.addLayout(row)
 
     def refresh(self) -> None:
-        """Show the rules that the project changes."""
+        """Show the project's rule overrides."""
         usual = self._only or [id for id in self._rules if f"rules.{id}" in self._session.drafts]
         changes = {**{id: _plain(self._rules[id].value) for id in usual}, **self._session.project.rules}
         known = self._only or tuple(id for id in changes if id in self._rules)
@@ -108,7 +108,7 @@ class RulesCard(Card):
         return entry.write(int(exact) if isinstance(entry, SizeEntry) else exact, i18n.current())
 
     def _means(self, id: str, text: str, value: float | str) -> bool:
-        """Whether a text says the value already: then it stays as it was typed."""
+        """Return whether ``text`` already parses to ``value``, in which case it is left as typed."""
         try:
             return bool(self._entry(id).parse(text, i18n.current()) == rule_value(value))
         except InputFault:
@@ -123,7 +123,7 @@ class RulesCard(Card):
         id = self.combo.currentData()
         if id not in self._session.project.rules:
             self._put(id, self._rules[id].value)
-            # The page shows its parts in turns: this one may not have come yet.
+            # The page refreshes its parts in steps and may not have reached this card yet.
             self.refresh()
         self.lines[id].setFocus(Qt.FocusReason.OtherFocusReason)
         self.lines[id].selectAll()
@@ -156,5 +156,5 @@ class RulesCard(Card):
 
 
 def _plain(value: Fraction | int) -> int | float:
-    """Return a rule's value as the file holds it."""
+    """Convert a rule value to the number stored in the project file."""
     return int(value) if Fraction(value).denominator == 1 else float(value)

@@ -1,4 +1,4 @@
-"""An answer out of many: found by typing some of its name, or in the list."""
+"""A form field for long option lists, with search as you type."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ from wizard.ui.widgets.fields.form import Line, LineField
 
 
 class SearchCombo(Combo):
-    """A list of names in which one types; the names that hold what was typed are shown below."""
+    """An editable combo box with a popup of the names that contain the typed text."""
 
     def __init__(self, edit: Line, groups: Sequence[Mapping[str, str]]) -> None:
         super().__init__()
@@ -32,7 +32,7 @@ class SearchCombo(Combo):
                 self.insertSeparator(self.count())
             for code, name in group.items():
                 self.addItem(name, code)
-        # The completer of Qt would open with every key. Ours is opened by search().
+        # Qt's completer would open on every key press. This one is opened explicitly when a search runs.
         self.setCompleter(None)  # type: ignore[arg-type]  # the published types leave no way to have none
         self.found = QCompleter(self.model(), self)
         self.found.setWidget(self)
@@ -40,13 +40,13 @@ class SearchCombo(Combo):
         self.found.setFilterMode(Qt.MatchFlag.MatchContains)
         popup = there(self.found.popup())
         popup.setObjectName("found")
-        # A popup is a window of its own: the style sheet of the field's parents does not reach it.
+        # A popup is a top-level window, so the style sheet of the field's parents does not apply to it.
         dress(popup)
         self.found.activated.connect(self._on_found)
         self.setCurrentIndex(-1)
 
     def search(self, text: str) -> bool:
-        """Show the names that hold a text; whether there are any."""
+        """Show the names that contain ``text`` and return whether there are any."""
         self.found.setCompletionPrefix(text)
         self.found.complete()
         return self.found.completionCount() > 0
@@ -57,14 +57,14 @@ class SearchCombo(Combo):
         self.activated.emit(index)
 
     def show_text(self, text: str) -> None:
-        """Show an answer; the list opens at it."""
+        """Display ``text`` and select the matching item, so that the list opens at it."""
         self.setCurrentIndex(self.findText(text, Qt.MatchFlag.MatchExactly) if text else -1)
         if self.currentText() != text:
             self.setEditText(text)
 
 
 class SearchField(LineField):
-    """An answer with a name and a code: the project keeps the code."""
+    """A searchable field that displays a name and stores the corresponding code in the project."""
 
     entry: NamedEntry
 
@@ -84,7 +84,7 @@ class SearchField(LineField):
         super().__init__(session, path, name, NamedEntry(names, letters), hint=hint, empty=empty)
 
     def control(self) -> QWidget:
-        """Return the list with the line in it."""
+        """Create the combo box that contains the line edit."""
         self.combo = SearchCombo(self.edit, self._groups)
         self.edit.setAccessibleName(shown(self.name))
         self.combo.activated.connect(self._on_activated)
@@ -104,12 +104,12 @@ class SearchField(LineField):
                 self._complete(text)
 
     def _keep(self, text: str, message: str) -> None:
-        # Who is still typing has not chosen wrongly yet.
+        # Input that still matches some names is incomplete, not wrong.
         self._searching = self.combo.search(text)
         super()._keep(text, message)
 
     def _complete(self, text: str) -> None:
-        """Show the rest of the name that is meant, selected: the next letter takes its place."""
+        """Append the rest of the matched name as a selection, so that the next keystroke replaces it."""
         name = self.entry.write(self.value(), i18n.current())
         if name.casefold().startswith(text.casefold()):
             self.edit.setText(name)
@@ -137,7 +137,7 @@ class SearchField(LineField):
 
 
 def country_field(session: Session, hint: Text) -> SearchField:
-    """Return the field of the customer's country: those come first whose rate of VAT is known."""
+    """Create the customer's country field; countries with a known VAT rate are listed first."""
     known, others = countries(vat_countries())
     usual = tr("default: {answer}", answer=known[usual_country()])
     return SearchField(session, "customer.country", Text("Country"), (known, others), letters=2, hint=hint, empty=usual)

@@ -1,4 +1,4 @@
-"""Draws a neutral scene with QPainter: the same shapes that the PDF shows, in the colours of the theme."""
+"""Renders a backend-neutral scene with QPainter: the same shapes as in the PDF, in the theme's colours."""
 
 from __future__ import annotations
 
@@ -17,19 +17,19 @@ from wizard.ui.runtime.guarding import guarded
 _WEIGHTS: Final = {"regular": QFont.Weight.Normal, "semibold": QFont.Weight.DemiBold}
 _MEASURED_AT: Final = 100
 _EDGE: Final = 1
-"""Pixels left free at both sides: a line on the edge of a scene has half its width outside."""
+"""Margin on both sides in pixels, because half of a line on the scene's edge lies outside the scene."""
 SCALE: Final = 1.55
-"""Pixels per point of a scene: 7 points are read as 11 pixels."""
+"""Scale of a scene on screen: 7 points are displayed as 11 pixels."""
 
 
 @lru_cache(maxsize=4096)
 def measure(text: str, size: float, weight: Weight) -> float:
-    """Return the width of a text in points; measured large, because a font knows whole pixels only."""
+    """Return the text width in points, measured at a large size because font sizes are whole pixels."""
     return QFontMetricsF(theme.font(_MEASURED_AT, _WEIGHTS[weight])).horizontalAdvance(text) * size / _MEASURED_AT
 
 
 class Drawing(QWidget):
-    """A scene that is made anew for the width that there is."""
+    """Displays a scene and rebuilds it whenever the widget's width changes."""
 
     def __init__(self, description: str, least_height: int = 40) -> None:
         super().__init__()
@@ -41,14 +41,14 @@ class Drawing(QWidget):
         self._shown: object = None
 
     def show_scene(self, make: Callable[[Measure, float], Scene] | None, shown: object = None) -> None:
-        """Draw what ``make`` returns for a width in points; where it would show the same again, nothing is done."""
+        """Display the scene that ``build_scene`` returns for a width in points, unless ``cache_key`` is unchanged."""
         if shown is None or shown != self._shown:
             self._make, self._shown = make, shown
             self._compose()
 
     @property
     def scene(self) -> Scene | None:
-        """What is drawn."""
+        """The displayed scene."""
         return self._scene
 
     def sizeHint(self) -> QSize:
@@ -58,14 +58,14 @@ class Drawing(QWidget):
 
     @guarded
     def resizeEvent(self, event: QResizeEvent) -> None:
-        """Compose the scene for the new width."""
+        """Rebuild the scene for the new width."""
         if event.oldSize().width() != event.size().width():
             self._compose()
         super().resizeEvent(event)
 
     @guarded
     def paintEvent(self, event: QPaintEvent) -> None:
-        """Draw the shapes in their order."""
+        """Draw the shapes in order."""
         if self._scene is None:
             return
         painter = QPainter(self)
@@ -87,7 +87,7 @@ class Drawing(QWidget):
 
 
 class Picture(QWidget):
-    """A small scene as it is, at the left of its place. It says nothing that the words beside it do not say."""
+    """A small, fixed, left-aligned scene. It is decorative: the adjacent text carries the same information."""
 
     def __init__(self, scene: Scene) -> None:
         super().__init__()
@@ -97,7 +97,7 @@ class Picture(QWidget):
 
     @guarded
     def paintEvent(self, event: QPaintEvent) -> None:
-        """Draw the scene, smaller where there is no room for all of it."""
+        """Draw the scene, scaled down if it does not fit."""
         painter = QPainter(self)
         painter.setRenderHint(QPainter.RenderHint.Antialiasing)
         factor = min(SCALE, self.width() / self._scene.width)
@@ -108,7 +108,7 @@ class Picture(QWidget):
 
 
 def draw(painter: QPainter, scene: Scene, shown: QRectF | None = None) -> None:
-    """Draw the shapes of a scene, in points; those that are surely outside of ``shown`` are left away."""
+    """Draw a scene's shapes in point coordinates, skipping those that are certainly outside ``visible``."""
     for shape in scene.shapes:
         if shown is not None and not isinstance(shape, Line) and not _meets(shape, shown):
             continue
@@ -131,7 +131,7 @@ def _meets(shape: Rect | Label, shown: QRectF) -> bool:
 def _pen(colour: QColor, width: float, dash: tuple[float, ...]) -> QPen:
     pen = QPen(colour, width)
     if dash:
-        # Flat caps: square ones would fill the gaps. Qt counts a dash in widths of the pen.
+        # Square caps would fill the gaps. Qt measures dash lengths in pen widths.
         pen.setCapStyle(Qt.PenCapStyle.FlatCap)
         pattern = [length / width for length in dash]
         pen.setDashPattern(pattern if len(pattern) % 2 == 0 else pattern * 2)

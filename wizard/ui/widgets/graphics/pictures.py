@@ -1,4 +1,4 @@
-"""Several drawings of one thing in one view that zooms."""
+"""Several diagrams of one subject in a shared zoomable view."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from wizard.ui.widgets.graphics.zoom import STEP, Make, ZoomView, hint
 
 
 class Pictures(QWidget):
-    """Several drawings of one thing behind a row of buttons, in one view that zooms."""
+    """A zoomable view with tab buttons for switching between diagrams, and zoom buttons."""
 
     def __init__(self, names: dict[str, str]) -> None:
         super().__init__()
@@ -24,7 +24,7 @@ class Pictures(QWidget):
         self._percent = label("", "caption")
         self._makes: dict[str, tuple[str, Make, float]] = {}
         self._current = ""
-        # Made before the other buttons: Tab reaches them first.
+        # Created before the zoom buttons so that they come first in the tab order.
         self._buttons = {key: self._tab(key, name) for key, name in names.items()}
         self._row.addStretch(1)
         self._row.addWidget(self._percent)
@@ -45,7 +45,7 @@ class Pictures(QWidget):
         self._say("")
 
     def show_pictures(self, pictures: dict[str, tuple[str, Make, float]]) -> None:
-        """Show drawings by key: what they show, how they are made, and the least width in points."""
+        """Set the diagrams by key, each as description, scene builder and minimum width in points."""
         self._makes = pictures
         for key, made in self._buttons.items():
             made.setVisible(key in pictures)
@@ -66,7 +66,7 @@ class Pictures(QWidget):
             self.show_picture(str(sender.property("key")))
 
     def show_picture(self, key: str) -> None:
-        """Show one of the drawings."""
+        """Display the diagram with the given key."""
         self._current = key
         words, make, width = self._makes[key]
         for other, made in self._buttons.items():

@@ -1,4 +1,4 @@
-"""The pages of the PDF as they will be: written and drawn beside the GUI thread, once nothing is typed any more."""
+"""Preview of the PDF pages, generated and rendered on a worker thread once the user stops typing."""
 
 from __future__ import annotations
 
@@ -22,18 +22,18 @@ from wizard.ui.widgets.scroll import ScrollArea
 Write = Callable[[], bytes]
 _WIDTH: Final = 340
 _TOP: Final = 20
-"""What is above its heading, which stands beside the title of a page [px]."""
+"""Margin above the heading, which lines up with the title of the adjacent page [px]."""
 _SHARE, _ROUNDED, _LEAST, _MOST = 5, 20, 260, 400
-"""Which part of a window its pages take, in steps and limits [px]: they are not drawn anew for every pixel."""
+"""Page width: fraction of the window, step and limits [px]. Steps avoid re-rendering for every pixel."""
 _QUIET_MS: Final = 700
 _STEP: Final = 1.25
 _SMALLEST, _LARGEST = 0.5, 3.0
 _AT_ONCE: Final = 10
-"""Pages that one turn of the event loop puts there."""
+"""Number of pages added per event-loop step."""
 
 
 class Preview(QWidget):
-    """The pages below each other, beside the page of the offer."""
+    """A scrolling column of rendered PDF pages, shown beside the offer page."""
 
     def __init__(self, session: Session, worker: Worker | None = None, width: int = _WIDTH, top: int = _TOP) -> None:
         super().__init__()
@@ -43,8 +43,8 @@ class Preview(QWidget):
         self._content: bytes | None = None
         self.zoom = 1.0
         self._at = 0
-        """How far down somebody had read before the pages were taken away."""
-        # It lives as long as the session: the pages may still be drawn when the window is built anew.
+        """Scroll position at the time the pages were cleared."""
+        # The worker lives as long as the session, because rendering may still be running when the window is rebuilt.
         self._worker = worker or session.pages_worker
         self._worker.answered.connect(self._on_answered)
         self._session = session
@@ -72,7 +72,7 @@ class Preview(QWidget):
         self.setFixedWidth(width + 36)
 
     def fit(self, window_width: int) -> None:
-        """Take a share of the window: what the pages are made of needs its room too."""
+        """Size the preview as a fraction of the window width, leaving room for the editing page."""
         width = min(max(window_width // _SHARE // _ROUNDED * _ROUNDED, _LEAST), _MOST)
         if width != self._width:
             self._take(width)
@@ -98,13 +98,13 @@ class Preview(QWidget):
 
     @property
     def busy(self) -> bool:
-        """Whether other pages are to come."""
+        """Whether an update of the pages is pending."""
         return self._timer.isActive() or self._worker.busy or self._turns.busy
 
     def show_document(self, write: Write | None) -> None:
-        """Show what ``write`` returns, once nothing was asked for a moment; nothing for None.
+        """Preview the PDF returned by ``generate_pdf`` after a debounce delay; None clears the preview.
 
-        Until then nothing stands there: the pages before it say something else, perhaps to somebody else.
+        The old pages are removed immediately, because they are out of date and may belong to another customer.
         """
         self._write, self._content = write, None
         self._timer.stop()
@@ -143,7 +143,7 @@ class Preview(QWidget):
             self._turns.run(self._showing(images))
 
     def _showing(self, images: list[QImage]) -> Steps:
-        """Put the pages below each other, some in a turn."""
+        """Replace the displayed pages, a few per event-loop step."""
         at = self.area.verticalScrollBar().value() if self._pages.count() else self._at
         with seen_once(there(self.area.widget())):
             clear(self._pages)
@@ -154,7 +154,7 @@ class Preview(QWidget):
                 if number % _AT_ONCE == 0:
                     yield
             self._pages.addStretch(1)
-            # What was added last is shown with the next turn.
+            # The last pages added become visible in the next step.
             yield
         self.status.setText(tr("{n:page|pages}", n=len(images)))
         self.area.verticalScrollBar().setValue(at)

@@ -1,4 +1,4 @@
-"""A large button with a heading and a sentence, as high as its words."""
+"""A large button with a title and a description, as tall as its text needs."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from wizard.ui.widgets.graphics.drawing import Picture
 
 
 class Tile(QPushButton):
-    """A choice that is explained on itself."""
+    """A button that displays a description and an optional pictogram with its title."""
 
     def __init__(
         self, title: str, text: str, *, name: str = "", role: str = "tile", picture: Scene | None = None
@@ -40,16 +40,16 @@ class Tile(QPushButton):
         column.addStretch(1)
 
     def sizeHint(self) -> QSize:
-        """Return the size of the words."""
+        """Return the preferred width and the height that the text needs."""
         return QSize(160, self._height_for(max(self.width(), 160)))
 
     def minimumSizeHint(self) -> QSize:
-        """Return the least size: all words can be read."""
+        """Return the minimum size at which all text is readable."""
         return QSize(120, self._height_for(max(self.width(), 120)))
 
     @guarded
     def resizeEvent(self, event: QResizeEvent) -> None:
-        """Become as high as the words need in the new width."""
+        """Adjust the minimum height to the text at the new width."""
         super().resizeEvent(event)
         if event.oldSize().width() != event.size().width():
             self.setMinimumHeight(self._height_for(event.size().width()))

@@ -1,4 +1,4 @@
-"""A drawing that is looked at closely: the wheel, the keys and the buttons make it larger; it is moved by dragging."""
+"""A diagram view that zooms with the wheel, keys or buttons and pans by dragging."""
 
 from __future__ import annotations
 
@@ -40,12 +40,12 @@ _MOVES: Final = {Qt.Key.Key_Left: (1, 0), Qt.Key.Key_Right: (-1, 0), Qt.Key.Key_
 
 
 def hint() -> str:
-    """Return how a drawing is used."""
+    """Return the help text for the view's keyboard controls."""
     return tr("Arrow keys: move between devices. Plus, minus: zoom. Shift and arrows: pan. 0: fit to view.")
 
 
 class ZoomView(QWidget):
-    """A scene, whole at first. Zooming keeps the point under the pointer where it is."""
+    """A zoomable scene, initially fitted to the view. Zooming keeps the point under the pointer fixed."""
 
     def __init__(self, description: str) -> None:
         super().__init__()
@@ -58,7 +58,7 @@ class ZoomView(QWidget):
         self._least_width = 0.0
         self._scene: Scene | None = None
         self._drawn: tuple[object, QPixmap] | None = None
-        """The scene as it was painted last, and what that depended on."""
+        """Cache key and pixmap of the last rendering."""
         self._drawing = Turns(self)
         self._dragged: QPointF | None = None
         self._chosen: Area | None = None
@@ -67,16 +67,16 @@ class ZoomView(QWidget):
         self._turns = Turns(self)
         self.changed: Callable[[], None] = lambda: None
         self.pointed: Callable[[str], None] = lambda _: None
-        """Is told what the chosen part of the drawing is."""
+        """Called with the description of the selected area."""
 
     def show_scene(self, make: Make | None, least_width: float = 0.0) -> None:
-        """Draw what ``make`` returns for a width in points; a scene that needs more width is shown smaller at first."""
+        """Display the scene that ``build_scene`` returns for a width in points; a wider scene is scaled to fit."""
         self._make, self._least_width = make, least_width
         self._compose()
 
     @property
     def scene(self) -> Scene | None:
-        """What is drawn."""
+        """The displayed scene."""
         return self._scene
 
     def sizeHint(self) -> QSize:
@@ -84,12 +84,12 @@ class ZoomView(QWidget):
         return QSize(400, self.height())
 
     def fit(self) -> None:
-        """Show everything."""
+        """Reset zoom and offset so that the whole scene is visible."""
         self.zoom, self._at = 1.0, QPointF(0, 0)
         self._update()
 
     def scale_by(self, factor: float, around: QPointF | None = None) -> None:
-        """Zoom around a point of the widget, its middle if none is named."""
+        """Zoom around ``anchor`` in widget coordinates, by default the centre."""
         centre = around or QPointF(self.width() / 2, self.height() / 2)
         zoom = min(max(self.zoom * factor, 1.0), _MOST)
         self._at = centre - (centre - self._at) * (zoom / self.zoom)
@@ -97,7 +97,7 @@ class ZoomView(QWidget):
         self._update()
 
     def move_by(self, x: float, y: float) -> None:
-        """Move the drawing by pixels; its edge stays at the edge of the view."""
+        """Pan by a distance in pixels, without moving past the edges of the scene."""
         self._at += QPointF(x, y)
         self._update()
 
@@ -111,7 +111,7 @@ class ZoomView(QWidget):
         self._turns.run(self._composing())
 
     def _composing(self) -> Steps:
-        """Compose the scene in a turn of its own: that of a fleet is large."""
+        """Build the scene in a separate event-loop step, because a fleet's scene is large."""
         yield
         width = max((max(self.width(), 200) - 4) / SCALE, self._least_width)
         self._scene = self._make(measure, width) if self._make else None
@@ -122,13 +122,13 @@ class ZoomView(QWidget):
         self._update()
 
     def _factor(self) -> float:
-        """Return the pixels of a point when everything is shown."""
+        """Return the pixels per point at which the scene fits the view's width."""
         if self._scene is None:
             return SCALE
         return min(SCALE, (self.width() - 4) / self._scene.width)
 
     def _placed(self) -> tuple[QPointF, float]:
-        """Return where the scene begins in the widget, and the pixels of a point."""
+        """Return the scene's origin in widget coordinates and the current pixels per point."""
         if self._scene is None:
             return self._at, SCALE
         factor = min(self._factor(), (self.height() - 8) / self._scene.height)
@@ -137,7 +137,7 @@ class ZoomView(QWidget):
 
     @guarded
     def paintEvent(self, event: QPaintEvent) -> None:
-        """Draw the scene where it was zoomed and moved to."""
+        """Draw the scene at the current zoom and offset."""
         painter = QPainter(self)
         painter.setRenderHint(QPainter.RenderHint.Antialiasing)
         if self._scene is not None:
@@ -154,13 +154,13 @@ class ZoomView(QWidget):
         painter.end()
 
     def _depends_on(self) -> object:
-        """Return what the painted scene depends on."""
+        """Return the values that determine the rendered pixmap."""
         start, factor = self._placed()
         size, ratio = self.size().toTuple(), self.devicePixelRatioF()
         return self._scene, start.toTuple(), factor, size, ratio, self.palette().cacheKey()
 
     def _draw_scene(self) -> Steps:
-        """Paint the scene in a turn of its own: it takes longer than all else on a page."""
+        """Render the scene in a separate event-loop step, because it is the slowest part of a page."""
         yield
         if self._scene is None:
             return
@@ -179,7 +179,7 @@ class ZoomView(QWidget):
         self._drawn = self._depends_on(), picture
         self.update()
 
-    # --- what is pointed at -----------------------------------------------------------------------------------------
+    # --- selection ----------------------------------------------------------------------------------------------------
 
     def _rect_of(self, area: Area) -> QRectF:
         start, factor = self._placed()
@@ -188,12 +188,12 @@ class ZoomView(QWidget):
         )
 
     def area_at(self, place: QPointF) -> Area | None:
-        """Return the part of the drawing at a point of the widget that can be named."""
+        """Return the selectable area at a point in widget coordinates, if any."""
         areas = self._scene.areas if self._scene else ()
         return next((area for area in areas if self._rect_of(area).contains(place)), None)
 
     def choose(self, area: Area | None) -> None:
-        """Frame a part of the drawing and say what it is; it is moved into view."""
+        """Highlight an area, announce its description and pan it into view."""
         self._chosen = area
         words = area.words if area else ""
         self.pointed(words)
@@ -208,7 +208,7 @@ class ZoomView(QWidget):
         self.update()
 
     def _choose_towards(self, x: int, y: int) -> None:
-        """Choose the nearest part in a direction; the first one where none is chosen yet."""
+        """Select the nearest area in a direction, or the first area if none is selected."""
         areas = self._scene.areas if self._scene else ()
         if self._chosen is None:
             self.choose(min(areas, key=lambda area: (area.y, area.x), default=None))
@@ -226,7 +226,7 @@ class ZoomView(QWidget):
             self.choose(best)
 
     def event(self, event: QEvent) -> bool:
-        """Say what is under the pointer."""
+        """Show a tooltip for the area under the pointer."""
         if event.type() == QEvent.Type.ToolTip and isinstance(event, QHelpEvent):
             self._show_words(event)
             return True
@@ -240,10 +240,10 @@ class ZoomView(QWidget):
         else:
             QToolTip.showText(event.globalPos(), escape(area.words).replace("\n", "<br>"), self)
 
-    # --- by mouse and keyboard --------------------------------------------------------------------------------------
+    # --- mouse and keyboard -------------------------------------------------------------------------------------------
 
     def wheelEvent(self, event: QWheelEvent) -> None:
-        """Zoom with Ctrl, or with the focus; otherwise the page scrolls."""
+        """Zoom if Ctrl is held or the view has focus; otherwise let the page scroll."""
         if not (event.modifiers() & Qt.KeyboardModifier.ControlModifier or self.hasFocus()):
             event.ignore()
             return
@@ -252,33 +252,33 @@ class ZoomView(QWidget):
         event.accept()
 
     def mousePressEvent(self, event: QMouseEvent) -> None:
-        """Take hold of the drawing."""
+        """Start dragging and select the area under the pointer."""
         self.setFocus(Qt.FocusReason.MouseFocusReason)
         self._dragged = event.position()
         self.choose(self.area_at(event.position()))
         self.setCursor(Qt.CursorShape.ClosedHandCursor)
 
     def mouseMoveEvent(self, event: QMouseEvent) -> None:
-        """Move it."""
+        """Pan while dragging."""
         if self._dragged is not None:
             moved = event.position() - self._dragged
             self._dragged = event.position()
             self.move_by(moved.x(), moved.y())
 
     def mouseReleaseEvent(self, event: QMouseEvent) -> None:
-        """Let go of it."""
+        """Stop dragging."""
         self._dragged = None
         self.setCursor(Qt.CursorShape.OpenHandCursor)
 
     def mouseDoubleClickEvent(self, event: QMouseEvent) -> None:
-        """Zoom in where it was clicked, or show everything again."""
+        """Zoom in on the clicked point, or zoom to fit if already zoomed in."""
         if self.zoom > 1:
             self.fit()
         else:
             self.scale_by(STEP**4, event.position())
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
-        """Zoom with plus and minus, choose a part with the arrow keys, and move with Shift and those."""
+        """Zoom with plus and minus, select with the arrow keys, and pan with Shift and the arrow keys."""
         move = _MOVES.get(Qt.Key(event.key()))
         if event.text() in ("+", "="):
             self.scale_by(STEP)
@@ -294,13 +294,13 @@ class ZoomView(QWidget):
             super().keyPressEvent(event)
 
     def focusInEvent(self, event: QFocusEvent) -> None:
-        """Show the frame of the focus."""
+        """Repaint to show the focus frame."""
         super().focusInEvent(event)
         self.update()
 
     @guarded
     def resizeEvent(self, event: QResizeEvent) -> None:
-        """Compose the scene for the new width."""
+        """Rebuild the scene for the new width."""
         if event.oldSize().width() != event.size().width():
             self._compose()
         super().resizeEvent(event)

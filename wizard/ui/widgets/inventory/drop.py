@@ -1,4 +1,4 @@
-"""What stands over the whole window while files are dragged over it: what will happen when they are let go."""
+"""An overlay that covers the window during a file drag and describes the effect of the drop."""
 
 from __future__ import annotations
 
@@ -19,10 +19,10 @@ _ARRIVES_MS = 250
 
 
 class DropOverlay(QWidget):
-    """Covers the window, so that no field below takes the files as text."""
+    """Covers the window so that no field underneath receives the dropped files as text."""
 
     dropped = Signal(object)
-    """The files that were let go."""
+    """Emitted with the paths of the dropped files."""
 
     def __init__(self, window: QWidget) -> None:
         super().__init__(window)
@@ -43,13 +43,13 @@ class DropOverlay(QWidget):
         column = QVBoxLayout(self)
         column.addWidget(card, 0, Qt.AlignmentFlag.AlignCenter)
         self._fits = True
-        # The drag passes from the window to what covers it; where it never arrives, it has left.
+        # The drag moves from the window to the overlay; if it never arrives, it has left the window.
         self._lost = QTimer(self, singleShot=True, interval=_ARRIVES_MS)
         self._lost.timeout.connect(self.hide)
         self.hide()
 
     def announce(self, what: Dropped) -> None:
-        """Cover the window and say what will happen."""
+        """Cover the window and describe the effect of the drop."""
         self.title.setText(shown(what.title))
         self.text.setText(shown(what.text))
         self.setAccessibleName(f"{self.title.text()}. {self.text.text()}")
@@ -61,28 +61,28 @@ class DropOverlay(QWidget):
         self.raise_()
 
     def left(self) -> None:
-        """Go, unless the drag arrives here in a moment."""
+        """Hide the overlay shortly, unless the drag enters it first."""
         if self.isVisible():
             self._lost.start()
 
     def dragEnterEvent(self, event: QDragEnterEvent) -> None:
-        """Take over what the window was shown."""
+        """Take over the drag from the window."""
         self._lost.stop()
         event.acceptProposedAction()
 
     def dragLeaveEvent(self, event: QDragLeaveEvent) -> None:
-        """Go with the files."""
+        """Hide the overlay when the drag leaves."""
         self.hide()
 
     def dropEvent(self, event: QDropEvent) -> None:
-        """Hand the files on."""
+        """Hide the overlay and emit the dropped files."""
         self.hide()
         event.acceptProposedAction()
         self.dropped.emit(files_of(event.mimeData()))
 
     @guarded
     def paintEvent(self, event: QPaintEvent) -> None:
-        """Draw a veil over the window, and a frame: solid where the files can be read, dashed where not."""
+        """Draw a translucent background and a frame: solid for supported files, dashed otherwise."""
         painter = QPainter(self)
         painter.setRenderHint(QPainter.RenderHint.Antialiasing)
         veil = theme.colour("surface")
@@ -95,5 +95,5 @@ class DropOverlay(QWidget):
 
 
 def files_of(data: QMimeData) -> list[Path]:
-    """Return the local files of what is dragged."""
+    """Return the local file paths in drag-and-drop data."""
     return [Path(url.toLocalFile()) for url in data.urls() if url.isLocalFile()]

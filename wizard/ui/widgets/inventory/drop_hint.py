@@ -1,4 +1,4 @@
-"""What stands in an empty place: what can be dropped there, and what becomes of it."""
+"""An empty-state placeholder that explains which files can be dropped and how they are used."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from wizard.ui.widgets.base import label
 
 
 class Invitation(QFrame):
-    """A dashed frame that fills its place. It takes nothing itself: the window around it does."""
+    """A dashed frame that fills the available space. The enclosing window handles the drops."""
 
     def __init__(self, heading: str, words: str) -> None:
         super().__init__()
@@ -26,5 +26,5 @@ class Invitation(QFrame):
         column.addStretch(1)
 
     def add(self, part: QWidget) -> None:
-        """Put something below the words."""
+        """Add a widget below the text."""
         self._column.insertWidget(self._column.count() - 1, part, 0, Qt.AlignmentFlag.AlignHCenter)

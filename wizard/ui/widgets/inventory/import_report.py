@@ -1,4 +1,4 @@
-"""After an import: what was read, what was left out and why, and how it is counted."""
+"""Report of an inventory import: rows read, rows excluded and why, and the counting options."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ _LEVELS: Final = {"error": "blocker", "warning": "warning"}
 
 
 class ImportReport(QWidget):
-    """Shown while the guests of an import are those of the project."""
+    """Shown as long as the project's guests are those of the import."""
 
     reading_chosen = Signal(object, object)
     columns_requested = Signal(object)
@@ -42,7 +42,7 @@ class ImportReport(QWidget):
         self._column.setSpacing(8)
 
     def refresh(self) -> None:
-        """Show the report of the import that the guests came from, if there was one."""
+        """Show the report of the import that produced the project's guests, if any."""
         imported = self._session.imported()
         if imported is self._shown:
             return
@@ -122,7 +122,7 @@ class ImportReport(QWidget):
 
 
 def _read(inventory: Inventory) -> list[str]:
-    """Return what was read, and what was left out, each with its reason."""
+    """Return the import totals, followed by the excluded rows with their reasons."""
     totals, out = inventory.totals, inventory.excluded
     lines = [tr("{rows:row|rows} read, {guests:VM|VMs} included.", rows=totals.rows, guests=totals.guests)]
     sizes = [

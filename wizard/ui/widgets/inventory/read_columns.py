@@ -1,4 +1,4 @@
-"""The columns of a list from elsewhere: above each its meaning and the reason, below it the first rows as they are."""
+"""Column mapping of an imported table: each column's field and the reason for it, above the first raw rows."""
 
 from __future__ import annotations
 
@@ -23,13 +23,13 @@ from wizard.ui.widgets.scroll import ScrollArea
 
 @dataclass(frozen=True)
 class Meanings:
-    """What the columns of one kind of list can mean."""
+    """The fields that the columns of one kind of table can be mapped to."""
 
     names: Mapping[Any, Text]
     figures: Collection[str]
-    """The fields whose cells are set to the right."""
+    """Fields whose cells are right-aligned."""
     offered: Sequence[str] = ()
-    """The fields that can be chosen, where not all can."""
+    """Fields the user can select; empty means all of them."""
 
 
 _MACHINES: Final = {
@@ -65,15 +65,15 @@ MACHINES: Final = Meanings(
 _LONGEST: Final = 28
 _WIDTH: Final = 112
 _ARROW: Final = 56
-"""Beside the words of a choice."""
+"""Width that a combo box needs in addition to its text."""
 _MOST: Final = 120
-"""Beyond so many columns only those are shown that are read: each takes its time."""
+"""Beyond this many columns only mapped ones are shown, because each takes time to build."""
 Asked = Callable[[ColumnMeaning], bool]
-"""Whether an open question is about a column."""
+"""Predicate for whether an open question concerns a column."""
 
 
 class ReadTables(ScrollArea):
-    """The tables of a list, below each other. ``meant`` says that a heading was given a field and a unit."""
+    """Stacks the tables of an imported file. ``column_mapped`` emits a heading with its new field and unit."""
 
     meant = Signal(str, str, str)
 
@@ -91,11 +91,11 @@ class ReadTables(ScrollArea):
         self.setWidget(self._card)
 
     def sizeHint(self) -> QSize:
-        """Return the room of all columns and rows, and of a bar that scrolls them."""
+        """Return the size of all columns and rows plus the horizontal scroll bar."""
         return self._card.sizeHint() + QSize(2, 2 + self.horizontalScrollBar().sizeHint().height())
 
     def show_tables(self, found: Sequence[Understood], asked: Asked = lambda column: False) -> None:
-        """Show them; where only the meanings are others, the keyboard stays where it is."""
+        """Show the tables; if only the mappings changed, the widgets and the focus are kept."""
         tables = [table for table in found if table.columns]
         if [one.content for one in self._shown] != list(map(_content, tables)):
             self._make(tables)
@@ -114,7 +114,7 @@ class ReadTables(ScrollArea):
             self._column.addWidget(made)
             made.show()
         combos = [combo for one in self._shown for combo in one.combos]
-        # What is made later would come last for the Tab key; Qt orders only what can have the keyboard.
+        # Widgets created later would come last in the tab order, and Qt only orders focusable widgets.
         self.setFocusPolicy(Qt.FocusPolicy.TabFocus)
         for before, combo in zip([self, *combos], combos, strict=False):
             QWidget.setTabOrder(before, combo)
@@ -124,7 +124,7 @@ class ReadTables(ScrollArea):
 
 
 class ReadColumns(QWidget):
-    """One table. ``meant`` says that a heading was given a field and a unit."""
+    """One table's mapping and sample rows. ``column_mapped`` emits a heading with its new field and unit."""
 
     meant = Signal(str, str, str)
 
@@ -154,7 +154,7 @@ class ReadColumns(QWidget):
             self._add_row(line + 2, table.sum_row, "quiet")
 
     def show_meanings(self, table: Understood, asked: Asked) -> None:
-        """Show what the columns are taken for, and why."""
+        """Show the field that each column is mapped to, and the reason."""
         self._table = table
         for at, combo, why in zip(self._places, self.combos, self._reasons, strict=True):
             column = table.columns[at]
@@ -191,7 +191,7 @@ class ReadColumns(QWidget):
             for unit in _UNITS.get(name, ("",)):
                 combo.addItem(self._words(name, unit), (name, unit))
         combo.setPlaceholderText(tr("Not assigned yet"))
-        # A column without a heading cannot be spoken of.
+        # Mappings are keyed by heading, so a column without one cannot be mapped.
         combo.setEnabled(bool(heading))
         combo.activated.connect(partial(self._on_chosen, combo, heading))
         combo.setAccessibleName(tr("Meaning of the column “{heading}”", heading=heading))
@@ -218,7 +218,7 @@ class ReadColumns(QWidget):
 
 
 def _places(table: Understood) -> list[int]:
-    """Return the columns that are shown; one that has only a heading may be the one for the answers."""
+    """Return the indices of the columns to show; one with only a heading may be the column for the answers."""
     return [
         at
         for at, one in enumerate(table.columns)
@@ -231,7 +231,7 @@ def _says_something(table: Understood, at: int) -> bool:
 
 
 def _content(table: Understood) -> object:
-    """Return all that is shown of a table but its meanings."""
+    """Return all displayed data of a table except its mappings, for detecting changes."""
     headings = [(at, table.columns[at].heading) for at in _places(table)]
     return table.name, headings, table.first_rows, table.sum_row, table.machines
 

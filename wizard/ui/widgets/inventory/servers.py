@@ -1,4 +1,4 @@
-"""The servers that run today: a row for equal ones, and below the table what else is known of the current row."""
+"""Editor for existing servers: one row per group of identical servers, with details below."""
 
 from __future__ import annotations
 
@@ -51,7 +51,7 @@ _SUBSCRIPTIONS: Final = (
 )
 _BACKUP: Final = Place(
     lambda project: answer(project, "backup.wanted"),
-    # Not “no”: a new design, which stands beside the extensions, would lose its backup.
+    # Store None, not False: otherwise the new design shown beside the extensions would lose its backup.
     lambda project, wanted: answered(project, "backup.wanted", wanted or None),
 )
 
@@ -74,7 +74,7 @@ def _template() -> Server:
 
 
 class ServersCard(Card):
-    """Servers, and whether they stay. In everyday words only what stands on an invoice is asked."""
+    """Existing servers and whether to keep them. Plain mode asks only for details found on an invoice."""
 
     def __init__(self, session: Session) -> None:
         hint = tr(
@@ -133,14 +133,14 @@ class ServersCard(Card):
         yield ChoiceField(session, "existing.subscription", Text("Current subscription"), _SUBSCRIPTIONS)
 
     def refresh(self) -> None:
-        """Show the servers of the project."""
+        """Show the project's existing servers."""
         session = self._session
         self.table.refresh()
         self._show_row()
         for field in self._fields:
             field.refresh()
         self._backup.setVisible(session.project.existing.keep_nodes and bool(session.project.existing.servers))
-        # What could not be read stays in reach, also when the last row is gone.
+        # Invalid input stays accessible even after the last row is deleted.
         unread = any(field.path in session.drafts for field in self._fields)
         self._of_all.setVisible(not session.plain and (unread or bool(session.project.existing.servers)))
 

@@ -1,4 +1,4 @@
-"""What guests use beside what they were given, and which of the two counts."""
+"""Measured versus allocated guest resources, and which of the two the sizing uses."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ _WAYS: Final[tuple[Option, ...]] = (
 
 
 class UseCard(Card):
-    """Shown where somebody has measured what the guests use."""
+    """Shown only if the project has usage measurements for its guests."""
 
     def __init__(self, session: Session) -> None:
         super().__init__(tr("Measured usage"))
@@ -43,7 +43,7 @@ class UseCard(Card):
         self.add(grid)
 
     def refresh(self) -> None:
-        """Show the sums of the project, and ask for a reserve only where it counts."""
+        """Show the project's usage totals; the reserve field appears only when sizing by measured usage."""
         workload = self._session.project.workload
         use = measured_use(workload.groups)
         self.setVisible(use is not None)

@@ -1,4 +1,4 @@
-"""The ways on from the servers of today, side by side and of equal build; one of them is chosen."""
+"""Side-by-side cards for the options to extend or replace the existing servers, one of which is selected."""
 
 from __future__ import annotations
 
@@ -21,13 +21,13 @@ _LEAST: Final = 240
 
 
 def roughly(price: DesignPrice) -> str:
-    """Write a price as the range that a self-assessment names."""
+    """Format a price as the range quoted in a self-assessment."""
     band, number = price_band(price.total_net), i18n.current().number
     return tr("{low} to {high} {currency}", low=number(band.low), high=number(band.high), currency=price.currency)
 
 
 class WayCard(Card):
-    """What one way costs, how long it lasts, and what it takes."""
+    """The price, runway and requirements of one extension option."""
 
     def __init__(self, session: Session) -> None:
         super().__init__()
@@ -42,13 +42,13 @@ class WayCard(Card):
         self.body.addLayout(self._lines)
         self.body.addSpacing(6)
         self.body.addStretch(1)
-        # It stays when it is chosen, and so does the keyboard.
+        # The button stays visible once the option is selected, so that it keeps the focus.
         self.take = button(tr("Select"))
         self.take.clicked.connect(self._on_take)
         self.body.addWidget(self.take, 0, Qt.AlignmentFlag.AlignLeft)
 
     def show_choice(self, choice: Choice, voice: Voice) -> None:
-        """Show a way."""
+        """Show an extension option."""
         self._choice, price, title = choice, choice.price, shown(choice.title)
         set_property(self, "chosen", choice.chosen)
         self.title.setText(title)
@@ -79,7 +79,7 @@ class WayCard(Card):
 
 
 class Ways(Columns):
-    """A card for each way."""
+    """One card per extension option."""
 
     def __init__(self, session: Session) -> None:
         super().__init__(4, _LEAST, gaps=(12, 12), fill=True)
@@ -87,7 +87,7 @@ class Ways(Columns):
         self._cards: list[WayCard] = []
 
     def show_assessment(self, assessment: Assessment, voice: Voice) -> None:
-        """Show the extensions, and buying everything new."""
+        """Show the extensions and the option to buy everything new."""
         found = choices(assessment)
         while len(self._cards) < len(found):
             self._cards.append(WayCard(self._session))

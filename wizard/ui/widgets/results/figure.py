@@ -1,4 +1,4 @@
-"""A figure of the panel: its name, its value, what changed, and the way to its calculation."""
+"""Widgets of the results panel: a figure with its name, value and change, which opens its calculation."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ _MOVES: Final = {Qt.Key.Key_Down: 1, Qt.Key.Key_Up: -1}
 
 
 class Bar(QWidget):
-    """A share of one as a bar; what goes beyond is drawn in another colour and said beside it."""
+    """A bar showing the share of the budget used; it turns red above 100 %, and adjacent text says so too."""
 
     def __init__(self) -> None:
         super().__init__()
@@ -27,7 +27,7 @@ class Bar(QWidget):
         self.setFixedHeight(8)
 
     def show_share(self, share: Fraction | None) -> None:
-        """Show a share, or nothing."""
+        """Show a share of the budget; None hides the bar."""
         self._share = share
         self.setVisible(share is not None)
         self.setAccessibleName("" if share is None else tr("{share:percent} of the budget", share=share))
@@ -50,15 +50,15 @@ class Bar(QWidget):
 
 
 class Cut(QLabel):
-    """A line that gives way to its neighbours: where there is no room it ends in an ellipsis."""
+    """A single-line label that yields space to its neighbours and elides its text."""
 
     def minimumSizeHint(self) -> QSize:
-        """Ask for no width of its own."""
+        """Request no minimum width."""
         return QSize(0, super().minimumSizeHint().height())
 
     @guarded
     def paintEvent(self, event: QPaintEvent) -> None:
-        """Draw as much as there is room for."""
+        """Draw the text, elided if it does not fit."""
         if self.fontMetrics().horizontalAdvance(self.text()) <= self.width():
             super().paintEvent(event)
             return
@@ -70,7 +70,7 @@ class Cut(QLabel):
 
 
 class Figure(QAbstractButton):
-    """A name and its figure. A click, Enter or Space asks why; the arrow keys go to the next figure."""
+    """A named figure. Click, Enter or Space opens its calculation; the arrow keys move between figures."""
 
     def __init__(self, key: str, name: str, role: str = "figure") -> None:
         super().__init__()
@@ -78,7 +78,7 @@ class Figure(QAbstractButton):
         self.setObjectName(f"figure-{key}")
         self.setFocusPolicy(Qt.FocusPolicy.StrongFocus)
         self.setCursor(Qt.CursorShape.PointingHandCursor)
-        # A button does not shrink by itself: its lines give way here, and are cut.
+        # Buttons do not shrink by default; this one does, and elides its text.
         self.setSizePolicy(QSizePolicy.Policy.Preferred, QSizePolicy.Policy.Fixed)
         self.name = label(name, "caption", made=Cut())
         self.value = label("–", role)
@@ -90,7 +90,7 @@ class Figure(QAbstractButton):
         rows = QVBoxLayout(self)
         rows.setContentsMargins(INSET, 6, INSET, 6)
         rows.setSpacing(1)
-        # Each line shares its own width: a long name takes nothing from the remark below it.
+        # Each row has its own layout, so that a long name does not narrow the remark below it.
         for left, beside in ((self.name, self.change), (self.value, self.remark)):
             row = QHBoxLayout()
             row.setSpacing(6)
@@ -99,18 +99,18 @@ class Figure(QAbstractButton):
             rows.addLayout(row)
         for part in (self.name, self.value, self.remark, self.change):
             part.setAttribute(Qt.WidgetAttribute.WA_TransparentForMouseEvents)
-            # A screen reader has all of them in the name of the button, and reads no label that belongs to something.
-            # One that belongs to the button would be said before that name.
+            # The button's accessible name includes all labels, and screen readers skip labels that have a buddy. With
+            # the button as buddy, a label would be read out before that name.
             part.setBuddy(self.value)
 
     def show_figure(self, value: str, remark: str = "") -> None:
-        """Show a figure."""
+        """Set the value and the remark."""
         self.value.setText(value)
         self.remark.setText(remark)
         self._say()
 
     def show_change(self, words: str) -> None:
-        """Show how the figure changed, or nothing."""
+        """Show how the figure changed; empty text clears the indicator."""
         if words != self.change.text():
             self.change.setText(words)
             self._say()
@@ -121,11 +121,11 @@ class Figure(QAbstractButton):
         words = " ".join(part for part in parts if part)
         self.setAccessibleName(words)
         self.setAccessibleDescription(tr("Opens the calculation"))
-        # Its lines may be cut.
+        # The labels may be elided, so the tooltip has the full text.
         self.setToolTip(tip(f"{words}\n{tr('Opens the calculation')}"))
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
-        """Ask with Enter as with Space, and move with the arrow keys."""
+        """Treat Enter like Space, and move the focus with the arrow keys."""
         move = _MOVES.get(Qt.Key(event.key()))
         if event.key() in (Qt.Key.Key_Return, Qt.Key.Key_Enter):
             self.click()
@@ -145,7 +145,7 @@ class Figure(QAbstractButton):
 
     @guarded
     def paintEvent(self, event: QPaintEvent) -> None:
-        """Draw the ground: tinted while a change is shown, lighter under the mouse, framed with the focus."""
+        """Draw the background: tinted while a change is shown, lighter on hover, framed when focused."""
         painter = QPainter(self)
         draw_ground(painter, self, "accent-soft" if self.change.text() else "hover" if self.underMouse() else None)
         painter.end()

@@ -1,4 +1,4 @@
-"""Findings below each other, the gravest first."""
+"""A list of findings, most severe first."""
 
 from __future__ import annotations
 
@@ -14,11 +14,11 @@ from wizard.ui.widgets.base import seen_once
 from wizard.ui.widgets.notice import Notice
 
 _AT_ONCE = 4
-"""Notices that one turn of the event loop makes."""
+"""Number of notices built per event-loop step."""
 
 
 class Findings(QWidget):
-    """Its notices are kept and said anew."""
+    """Shows one notice per finding and reuses the notice widgets between updates."""
 
     def __init__(self) -> None:
         super().__init__()
@@ -28,7 +28,7 @@ class Findings(QWidget):
         self._notices: list[Notice] = []
 
     def showing(self, findings: Iterable[Finding]) -> Steps:
-        """Say what was found, some in each turn."""
+        """Show the findings, a few per event-loop step."""
         order = list(Level)
         found = sorted(findings, key=lambda finding: order.index(finding.level))
         with seen_once(self):

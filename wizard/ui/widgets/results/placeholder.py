@@ -1,4 +1,4 @@
-"""What stands in the place of a result that is not there yet: why, and the way to the step that lacks something."""
+"""Placeholder for a result that is not available yet, with the reason and a link to the incomplete step."""
 
 from __future__ import annotations
 
@@ -12,17 +12,17 @@ from wizard.ui.widgets.base import Card, button, label
 
 
 def first_is_awaited(session: Session) -> bool:
-    """Whether there is something to size, and no result yet because it is being worked out."""
+    """Return whether the project has a workload and its first assessment is still being computed."""
     return session.assessment is None and session.busy and not session.faults and bool(session.project.workload.groups)
 
 
 def why_none(session: Session, otherwise: str) -> str:
-    """Return why there is no result: a fault, that it is on its way, or else what has to be done for one."""
+    """Return why there is no result: an error, a running computation, or else ``fallback``."""
     return session.why_not() or (tr("Calculating …") if first_is_awaited(session) else otherwise)
 
 
 class Missing(Card):
-    """A sentence, and a button that leads to the first step that blocks the sizing."""
+    """A message and a button that leads to the first step blocking the sizing."""
 
     step_chosen = Signal(object)
 
@@ -39,7 +39,7 @@ class Missing(Card):
         self.body.addLayout(row)
 
     def tell(self, words: str) -> None:
-        """Say why there is nothing to be seen."""
+        """Show why there is no result."""
         self._words.setText(words)
         blocked = step_status.first_blocked(self._session)
         self.button.setVisible(blocked is not None)

@@ -1,4 +1,4 @@
-"""Until when each resource suffices in each case of failure: as dates, and as a chart of the earliest."""
+"""The runway of each resource in each failure case, as a table of dates and a chart of the shortest."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ _RIGHT = Qt.AlignmentFlag.AlignRight
 
 
 class Dates(Card):
-    """A row for each resource, a column for each case. Every date opens its calculation."""
+    """One row per resource and one column per failure case. Each date opens its calculation."""
 
     def __init__(self) -> None:
         super().__init__(tr("Sufficient until"))
@@ -37,7 +37,7 @@ class Dates(Card):
         self._dates: dict[QPushButton, tuple[Assessment, Standing, Lasting, Voice]] = {}
 
     def show_standing(self, assessment: Assessment, standing: Standing, voice: Voice) -> None:
-        """Show the dates; the earliest is marked where it falls into the planning period."""
+        """Show the dates, highlighting the earliest if it falls within the planning period."""
         self._close()
         clear(self._grid)
         self._dates.clear()
@@ -82,13 +82,13 @@ class Dates(Card):
 
     @guarded
     def hideEvent(self, event: QHideEvent) -> None:
-        """Take an open calculation along: it lies over the window."""
+        """Close the explanation popup too, because it is a child of the window."""
         self._close()
         super().hideEvent(event)
 
 
 class Chart(Card):
-    """What runs out first, with what the chosen extension, else the cheapest, makes of it."""
+    """Chart of the resource that runs out first, with the effect of the selected or else cheapest extension."""
 
     def __init__(self) -> None:
         super().__init__()
@@ -99,7 +99,7 @@ class Chart(Card):
         self.body.addStretch(1)
 
     def show_standing(self, assessment: Assessment, standing: Standing, voice: Voice) -> None:
-        """Draw it."""
+        """Draw the chart of the shortest runway."""
         now, way = first(standing.lasting), assessment.extension or standing.extension
         if now is None:
             return

@@ -1,4 +1,4 @@
-"""Why a figure is what it is: formula, inputs, rules and sources, in a card over the page or as part of one."""
+"""Explanation of a figure (formula, inputs, rules and sources), as a popup or embedded in a page."""
 
 from __future__ import annotations
 
@@ -36,7 +36,7 @@ _SIGN: Final = re.compile(r"\s*(\*\*|//|[*/+])\s*")
 
 
 class Derivation(QWidget):
-    """One calculation: title and result, the formula, and every name of the formula with where it comes from."""
+    """One calculation: its title, result and formula, and each input with its source."""
 
     def __init__(self, step: Step, voice: Voice) -> None:
         super().__init__()
@@ -75,18 +75,18 @@ class Derivation(QWidget):
 
 
 def _say_as_one(name: QLabel, figure: QLabel, part: QWidget) -> None:
-    """Let a screen reader say a figure with its name: what is as short as a number is left out."""
+    """Make screen readers announce a value with its name, because they skip labels as short as a number."""
     name.setAccessibleName(f"{name.text()} = {figure.text()}")
     figure.setBuddy(part)
 
 
 def _spaced(formula: str) -> str:
-    """Return a formula with room around its signs, so that a long one breaks into lines."""
+    """Add spaces around a formula's operators so that a long formula can wrap."""
     return _SIGN.sub(lambda found: " × " if found[1] == "*" else f" {found[1]} ", formula)
 
 
 class WhyCard(QFrame):
-    """A card over the window, beside the figure that was asked about. Escape, Close or a click elsewhere closes it."""
+    """A popup beside the figure it explains. Escape, the Close button or a click elsewhere closes it."""
 
     closed = Signal()
 
@@ -125,7 +125,7 @@ class WhyCard(QFrame):
         self.hide()
 
     def show_explanation(self, title: str, found: Explanation, voice: Voice) -> None:
-        """Say where a figure comes from, in turns."""
+        """Show how a figure was calculated, building the content in event-loop steps."""
         self._title.setText(title)
         self.about.tell(found.sentence, *(step.calculation.title for step in found.steps))
         self.setAccessibleName(tr("Why? {figure}", figure=title))
@@ -133,7 +133,7 @@ class WhyCard(QFrame):
         self._turns.run(self._filling(found, voice))
 
     def _filling(self, found: Explanation, voice: Voice) -> Steps:
-        """Put the calculations below each other, one in each turn; they are drawn when all have their place."""
+        """Add one calculation per event-loop step, deferring painting until all are laid out."""
         self.setUpdatesEnabled(False)
         try:
             clear(self._body)
@@ -154,7 +154,7 @@ class WhyCard(QFrame):
                 self.setUpdatesEnabled(True)
 
     def open_beside(self, widget: QWidget) -> None:
-        """Open at the left of a widget and take the keyboard."""
+        """Open to the left of ``widget`` and take the focus."""
         self._from = widget
         self._place()
         self.show()
@@ -165,7 +165,7 @@ class WhyCard(QFrame):
             application.installEventFilter(self)
 
     def dismiss(self) -> None:
-        """Close and give the keyboard back to the figure."""
+        """Close the popup and return the focus to the figure."""
         if not self.isVisible():
             return
         inside = self.isAncestorOf(QApplication.focusWidget() or self)
@@ -181,7 +181,7 @@ class WhyCard(QFrame):
             super().keyPressEvent(event)
 
     def eventFilter(self, watched: QObject, event: QEvent) -> bool:
-        """Close when something else is clicked or gets the keyboard."""
+        """Close when another widget is clicked or receives the focus."""
         if (
             event.type() in (QEvent.Type.MouseButtonPress, QEvent.Type.FocusIn)
             and isinstance(watched, QWidget)
@@ -191,7 +191,7 @@ class WhyCard(QFrame):
         return False
 
     def _holds(self, widget: QWidget) -> bool:
-        """Whether a widget belongs to the card; the figure that was asked does: its click closes the card itself."""
+        """Return whether a widget is part of the popup or is its anchor, whose own click closes the popup."""
         return widget is self or widget is self._from or self.isAncestorOf(widget)
 
     def _hide(self) -> None:
@@ -203,7 +203,7 @@ class WhyCard(QFrame):
         self.closed.emit()
 
     def _place(self) -> None:
-        """Stand left of the figure, as high as its words, inside the window."""
+        """Place the popup left of its anchor, as tall as its content but within the window."""
         parent = self._over
         if self._from is None:
             return

@@ -1,4 +1,4 @@
-"""What a customer could do without where his limit is not enough: the questions that he knows, answered otherwise."""
+"""Suggests different survey answers that would bring the price within the customer's budget."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ from wizard.ui.widgets.survey.question_rows import QuestionRows
 
 
 class ConcessionList(QWidget):
-    """Found out beside the window, once for each assessment that somebody looks at."""
+    """Lists concessions, computed on a worker thread once per displayed assessment."""
 
     step_chosen = Signal(object)
 
@@ -37,7 +37,7 @@ class ConcessionList(QWidget):
         session.concessions_worker.answered.connect(self._on_answered)
 
     def refresh(self) -> None:
-        """Say that the limit is not enough, and look for what would change it; with enough it is left away."""
+        """Report an exceeded budget and start the search for concessions; hide the list if the budget suffices."""
         session, assessment = self._session, self._session.assessment
         project = session.assessed_project
         self.setVisible(is_short(assessment))
@@ -87,7 +87,7 @@ class ConcessionList(QWidget):
 
 
 def _said(found: Concessions) -> str:
-    """Say what would help, above the answers that would."""
+    """Return the introductory sentence shown above the concessions."""
     if not found.concessions:
         return tr("Based on your answers, this is the minimum cost. You need a higher limit or fewer applications.")
     if not found.together:

@@ -1,4 +1,4 @@
-"""What the customer does not know, with what is assumed, and what was said beside the sizing."""
+"""The customer's open questions with their assumptions, and answers that do not affect the sizing."""
 
 from __future__ import annotations
 
@@ -12,9 +12,9 @@ from wizard.ui.widgets.survey.question_rows import QuestionRows
 
 
 class OpenQuestions(Card):
-    """A list; each question leads to the step where it is answered.
+    """Lists open questions, each linked to the step where it is answered.
 
-    The customer sees what he has left open himself; his partner also sees what the sizing does not ask for.
+    The customer sees the questions they left open; the partner also sees answers that the sizing does not use.
     """
 
     step_chosen = Signal(object)
@@ -29,7 +29,7 @@ class OpenQuestions(Card):
         self.add(self._rows)
 
     def refresh(self) -> None:
-        """Show what is open now; without anything the card is left away."""
+        """Show the currently open questions; hide the card if there is nothing to list."""
         self._rows.clear()
         project, plain = self._session.project, self._session.plain
         found, passed = open_questions(project), passed_over(project) if plain else []
@@ -52,5 +52,5 @@ class OpenQuestions(Card):
     def _add(self, question: Question, words: str) -> None:
         name = tr("Answer: {question}", question=question.text)
         said = self._rows.add_link(question, words, tr("Answer now"), name)
-        # It is the partner who has to ask.
+        # Highlighted in expert mode only, because the partner has to follow up.
         said.setProperty("level", "" if self._session.plain else "warning")

@@ -1,4 +1,4 @@
-"""A question in everyday words with its answers to click; one of them is always “I don’t know”."""
+"""A plain-language question with selectable answers, which always include “I don’t know”."""
 
 from __future__ import annotations
 
@@ -35,13 +35,13 @@ from wizard.ui.text.i18n import shown, tr
 from wizard.ui.widgets.base import Card, Combo, check, label
 
 _NARROW = 250
-"""What half of a card holds in the smallest window: with a longer answer they stand below each other."""
+"""Half a card's width in the smallest window; wider answers are laid out in a single column."""
 
 
 class QuestionCard(Card):
-    """One question. What the expert pages say and no answer fits stays until another one is chosen.
+    """One survey question. A value from expert mode that matches no answer is kept until an answer is chosen.
 
-    Where several answers can be true at once they are boxes to tick; otherwise one excludes the others.
+    Multiple-choice questions use checkboxes; the others use radio buttons.
     """
 
     def __init__(self, session: Session, question: Question) -> None:
@@ -58,9 +58,9 @@ class QuestionCard(Card):
             made.setAccessibleName(text)
             made.setAccessibleDescription(shown(question.text))
             made.toggled.connect(self._on_chosen)
-            if not question.several:  # Tab leaves a group: boxes to tick are reached one by one
+            if not question.several:  # Tab leaves a group, so checkboxes stay ungrouped
                 self._group.addButton(made)
-                # What is assumed is marked already: a click confirms it.
+                # The assumed answer is already checked; clicking confirms it.
                 made.clicked.connect(self._on_chosen)
             self.buttons.append(made)
         self.body.addLayout(_arranged(self.buttons))
@@ -70,7 +70,7 @@ class QuestionCard(Card):
         self.add(self._own)
 
     def refresh(self) -> None:
-        """Show the answer of the project."""
+        """Check the answers that match the project."""
         project, question = self._session.project, self.question
         self.setVisible(is_asked(question, project))
         assumed = question.assumed
@@ -80,7 +80,7 @@ class QuestionCard(Card):
         else:
             options = chosen_all(question, project) if question.several else (chosen(question, project),)
             numbers = {question.answers.index(option) for option in options if option in question.answers}
-        # An exclusive group cannot be left without a choice.
+        # An exclusive group does not allow all its buttons to be unchecked.
         self._group.setExclusive(False)
         for at, made in enumerate(self.buttons):
             check(made, at in numbers)
@@ -110,7 +110,7 @@ class QuestionCard(Card):
 
 
 def _arranged(buttons: Sequence[QAbstractButton]) -> QGridLayout:
-    """Return answers in two columns that are read downwards, or in one; that of not knowing stands alone below."""
+    """Lay the answers out in one or two columns, filled downwards, with “I don’t know” alone at the bottom."""
     grid = QGridLayout()
     grid.setHorizontalSpacing(16)
     grid.setVerticalSpacing(6)
@@ -128,7 +128,7 @@ def _arranged(buttons: Sequence[QAbstractButton]) -> QGridLayout:
 
 
 class ProgramRow(QWidget):
-    """A program and its size."""
+    """Selector for the size of one application that the customer may use."""
 
     def __init__(self, session: Session, program: Program) -> None:
         super().__init__()
@@ -150,7 +150,7 @@ class ProgramRow(QWidget):
             column.addWidget(widget)
 
     def refresh(self) -> None:
-        """Show the size of the project; figures from the expert page are named as such."""
+        """Show the project's size for the program; custom figures from expert mode appear as an extra item."""
         size = program_size(self._session.project, self.program)
         has_own = self.combo.count() > len(self._sizes)
         if (size == "own") != has_own:

@@ -1,4 +1,4 @@
-"""Questions below each other, each with what is said about it and a way to the step where it is answered."""
+"""A list of questions, each with a note and a link to the step where it is answered."""
 
 from __future__ import annotations
 
@@ -13,11 +13,11 @@ from wizard.ui.widgets.base import button, clear, label
 
 _TOP: Final = Qt.AlignmentFlag.AlignTop
 _LINK_EDGE: Final = 4
-"""Free space above the words of a link: the words beside it begin as far down."""
+"""Top padding of a link's text, also applied to the adjacent labels so that they line up."""
 
 
 class QuestionRows(QWidget):
-    """Rows with the same columns, whether they have a link or not."""
+    """A grid of questions whose columns line up whether or not a row has a link."""
 
     step_chosen = Signal(object)
 
@@ -31,15 +31,15 @@ class QuestionRows(QWidget):
         self._grid.setColumnStretch(1, 2)
 
     def clear(self) -> None:
-        """Take all rows away."""
+        """Remove all rows."""
         clear(self._grid)
 
     def add_head(self, words: str, role: str = "heading") -> None:
-        """Put a line over all columns."""
+        """Add a line that spans all columns."""
         self._grid.addWidget(label(words, role, wrap=True), self._grid.rowCount(), 0, 1, 3)
 
     def add(self, question: str, words: str) -> QLabel:
-        """Add a question and what is said about it, which is returned."""
+        """Add a question with a note and return the note's label."""
         row, said = self._grid.rowCount(), label(words, "quiet", wrap=True)
         for column, part in enumerate((label(question, wrap=True), said)):
             part.setContentsMargins(0, _LINK_EDGE, 0, 0)
@@ -47,11 +47,11 @@ class QuestionRows(QWidget):
         return said
 
     def add_link(self, question: Question, words: str, link: str, name: str) -> QLabel:
-        """Add a question with a link to its step; ``name`` says to a screen reader where it leads."""
+        """Add a question with a link to its step; ``accessible_name`` describes the link's target."""
         said = self.add(shown(question.text), words)
         go = button(link, "link")
         go.setAccessibleName(name)
-        # The row goes when the step is shown: what it emits comes after the click is over.
+        # Showing the step deletes this row, so emit only after the click has been handled.
         go.clicked.connect(lambda: QTimer.singleShot(0, self, lambda: self.step_chosen.emit(question.step)))
         self._grid.addWidget(go, self._grid.rowCount() - 1, 2, _TOP)
         return said

@@ -1,4 +1,4 @@
-"""The editor of a cell: a line of text, or a choice."""
+"""Cell editors for tables: a line edit or a combo box."""
 
 from __future__ import annotations
 
@@ -19,9 +19,9 @@ from wizard.ui.widgets.tables.table_view import CellPainter
 
 
 class CellLine(Line):
-    """The line in which a cell is edited. All of it is selected until a key is pressed: what is typed replaces it.
+    """Line edit for a cell. The text stays fully selected until a key is pressed, so that typing replaces it.
 
-    In words a second click sets the cursor, because they are mended more often than said anew.
+    In text cells a second click places the cursor, because text is corrected more often than replaced.
     """
 
     def __init__(self, parent: QWidget, *, words: bool) -> None:
@@ -31,7 +31,7 @@ class CellLine(Line):
         self._offered = ""
 
     def offer(self, text: str) -> None:
-        """Show what the cell holds, unless something was typed: that stays, whatever is worked out meanwhile."""
+        """Show the cell's value, unless the user has typed; results arriving meanwhile never overwrite user input."""
         if not self.isModified() and text != self.text():
             self.setText(text)
             self.selectAll()
@@ -39,11 +39,11 @@ class CellLine(Line):
 
     @property
     def written(self) -> bool:
-        """Whether somebody wrote something here."""
+        """Whether the user has changed the text."""
         return self.isModified() or self.text() != self._offered
 
     def event(self, event: QEvent) -> bool:
-        """Keep Ctrl+Z for what is written here: the window would take back a change that stands elsewhere."""
+        """Handle Ctrl+Z here once the text is edited; the window would undo an unrelated project change."""
         undo = isinstance(event, QKeyEvent) and event.matches(QKeySequence.StandardKey.Undo) and self.written
         if undo and event.type() is QEvent.Type.ShortcutOverride:
             event.accept()
@@ -51,7 +51,7 @@ class CellLine(Line):
         return super().event(event)
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
-        """Take back what was written; else let the keyboard move in the line, and the mouse from then on."""
+        """Restore the initial text on undo; any other key edits normally and enables cursor placement by mouse."""
         self._whole = event.matches(QKeySequence.StandardKey.Undo) and self.written
         if self._whole:
             self.setText(self._offered)
@@ -60,22 +60,22 @@ class CellLine(Line):
             super().keyPressEvent(event)
 
     def mousePressEvent(self, event: QMouseEvent) -> None:
-        """Keep all of it selected where nobody is writing yet."""
+        """Keep the text fully selected if editing has not started."""
         if not self._keep_whole():
             super().mousePressEvent(event)
 
     def mouseDoubleClickEvent(self, event: QMouseEvent) -> None:
-        """Keep all of it selected where nobody is writing yet."""
+        """Keep the text fully selected if editing has not started."""
         if not self._keep_whole():
             super().mouseDoubleClickEvent(event)
 
     def mouseMoveEvent(self, event: QMouseEvent) -> None:
-        """Select a part by dragging, but not by a hand that is not still."""
+        """Select by dragging, but ignore movement during a click that selected all the text."""
         if not self._held:
             super().mouseMoveEvent(event)
 
     def mouseReleaseEvent(self, event: QMouseEvent) -> None:
-        """Let go."""
+        """Finish the click and allow drag selection again."""
         if not self._held:
             super().mouseReleaseEvent(event)
         self._held = False
@@ -89,7 +89,7 @@ class CellLine(Line):
 
 
 class CellDelegate(CellPainter):
-    """Edits a cell as a line of text or as a choice."""
+    """Edits a cell with a line edit or a combo box."""
 
     def __init__(self, session: Session, view: QTableView, columns: Sequence[Column]) -> None:
         super().__init__(view, columns)
@@ -98,7 +98,7 @@ class CellDelegate(CellPainter):
     def createEditor(
         self, parent: QWidget, option: QStyleOptionViewItem, index: QModelIndex | QPersistentModelIndex
     ) -> QWidget:
-        """Return the editor of a cell."""
+        """Create the editor for a cell."""
         column = self._columns[index.column()]
         if column.options is None:
             line = CellLine(parent, words=isinstance(column.entry, TextEntry))
@@ -113,7 +113,7 @@ class CellDelegate(CellPainter):
         return combo
 
     def setEditorData(self, editor: QWidget, index: QModelIndex | QPersistentModelIndex) -> None:
-        """Show what the cell holds. Qt asks for it whenever a cell is announced, also while somebody is typing."""
+        """Load the cell's value into the editor. Qt calls this on every change signal, even during typing."""
         if isinstance(editor, CellLine):
             editor.offer(index.data(Qt.ItemDataRole.EditRole))
         elif isinstance(editor, Combo) and not editor.view().isVisible():
@@ -121,7 +121,7 @@ class CellDelegate(CellPainter):
             editor.setProperty("offered", editor.currentIndex())
 
     def setModelData(self, editor: QWidget, model: Any, index: QModelIndex | QPersistentModelIndex) -> None:
-        """Give the cell what was typed or chosen. Where nothing was, it keeps the newest value, not the one shown."""
+        """Commit the editor's value if the user changed it; otherwise the cell keeps its latest value."""
         if isinstance(editor, Combo) and editor.currentIndex() != editor.property("offered"):
             model.setData(index, editor.currentData(), Qt.ItemDataRole.EditRole)
         elif isinstance(editor, CellLine) and editor.written:

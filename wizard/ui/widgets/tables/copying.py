@@ -1,4 +1,4 @@
-"""Cells that are copied, and where they came from: a paste into the same table needs no question."""
+"""Clipboard data that records the source table, so that pasting back needs no column mapping."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ _KIND: Final = "application/x-rackwright-cells"
 
 @dataclass(frozen=True)
 class Copied:
-    """The table that cells were copied from, their columns, and whether the headings came with them."""
+    """The table and columns that cells were copied from, and whether a header row is included."""
 
     table: str
     columns: tuple[str, ...]
@@ -25,7 +25,7 @@ class Copied:
 
 @cache
 def _leave_text_at_exit() -> None:
-    """Leave text of Qt's own on the clipboard at the end: it outlives Python, and cannot free what Python made."""
+    """Swap our clipboard data for plain text at exit: Qt outlives Python and cannot free Python objects."""
 
     def leave_text() -> None:
         clipboard = QGuiApplication.clipboard() if QGuiApplication.instance() is not None else None
@@ -36,7 +36,7 @@ def _leave_text_at_exit() -> None:
 
 
 def on_clipboard(text: str, copied: Copied) -> QMimeData:
-    """Return cells for the clipboard: text for every program, and for this one where they came from."""
+    """Create clipboard data with plain text for all applications and the copy source for this one."""
     _leave_text_at_exit()
     data = QMimeData()
     data.setText(text)
@@ -45,7 +45,7 @@ def on_clipboard(text: str, copied: Copied) -> QMimeData:
 
 
 def copied_from(data: QMimeData) -> Copied | None:
-    """Return where cells on the clipboard came from, if it was a table of this program."""
+    """Return the source of the clipboard's cells, or None if they did not come from one of our tables."""
     if not data.hasFormat(_KIND):
         return None
     said = json.loads(bytes(data.data(_KIND).data()))

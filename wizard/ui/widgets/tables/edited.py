@@ -1,4 +1,4 @@
-"""A table whose cells change the project, as high as all its rows, and the texts of it that could not be taken."""
+"""A full-height table whose cells edit the project, and a notice that lists its rejected input."""
 
 from __future__ import annotations
 
@@ -33,9 +33,9 @@ _MANY: Final = 400
 
 
 class EditedView(TableView):
-    """Cells are edited by typing, F2 or a double click; words wrap.
+    """A word-wrapped table whose cells are edited by typing, F2 or a double click.
 
-    The column ``stretch`` takes the room that the others leave, and gives equal parts of it to those that ``share`` it.
+    Spare width is divided equally among the ``stretch`` column and the columns in ``share``.
     """
 
     def __init__(
@@ -66,7 +66,7 @@ class EditedView(TableView):
         header.setSectionResizeMode(QHeaderView.ResizeMode.Fixed)
 
     def show_records(self, records: Sequence[Any]) -> None:
-        """Show other records; the current cell stays."""
+        """Replace the records and keep the current cell."""
         at = self.currentIndex()
         self.edited.show(records)
         if not self.currentIndex().isValid() and records:
@@ -75,7 +75,7 @@ class EditedView(TableView):
         self._fit()
 
     def begin_at(self, row: int) -> None:
-        """Begin to write in a row, wherever on the page it is, unless something else is being written already."""
+        """Focus a row for editing and scroll the page to it, unless the user is typing elsewhere."""
         if isinstance(QApplication.focusWidget(), QLineEdit | QPlainTextEdit):
             return
         index = self.edited.index(row, self._stretch)
@@ -90,7 +90,7 @@ class EditedView(TableView):
 
     @guarded
     def resizeEvent(self, event: QResizeEvent) -> None:
-        """Give the room that is left to those who need it; where there is too little, the table scrolls."""
+        """Distribute spare width among the stretch columns; if the view is too narrow, it scrolls."""
         super().resizeEvent(event)
         widths = [column.width for column in self.edited.columns]
         left, odd = divmod(max(self.viewport().width() - sum(widths), 0), len(self._sharing))
@@ -102,7 +102,7 @@ class EditedView(TableView):
             self._fit()
 
     def _on_data(self, first: QModelIndex, last: QModelIndex) -> None:
-        """Give a refused text its room: nothing else of the offer changes with it."""
+        """Refit the rows when a single cell changes, because rejected input triggers no other refresh."""
         if first == last:
             self._fit()
 
@@ -110,26 +110,26 @@ class EditedView(TableView):
         self._turns.run(self._fitting())
 
     def _fitting(self) -> Steps:
-        """Make each row as high as its words, some in a turn, and the table as high as all where the page scrolls."""
+        """Fit the rows to their text, a few per event-loop step, and a full-height table to its rows."""
         rows = range(self.edited.rowCount())
         if len(rows) > _MANY:
-            # Nobody would wait until every row of a long list is measured.
+            # Measuring every row of a long list would take too long.
             self.verticalHeader().setDefaultSectionSize(2 * ROW_HEIGHT)
             rows = range(0)
         if len(rows) > AT_ONCE:
             self._fit_table()
-            # What else changes now comes first.
+            # Let other pending updates run first.
             yield
         yield from self.wrapping(rows)
         self._fit_table()
         if self._wanted:
-            # The page is as high as it will be in the next turn.
+            # The page reaches its final height in the next step.
             yield
             self._wanted = False
             self._show_current()
 
     def _show_current(self) -> None:
-        """Scroll the page to the current row: the table itself is as high as all its rows."""
+        """Scroll the enclosing page to the current row, because a full-height table does not scroll itself."""
         page = self.parentWidget()
         while page is not None and not isinstance(page, QScrollArea):
             page = page.parentWidget()
@@ -147,7 +147,7 @@ class EditedView(TableView):
 
 
 class Refusals(QWidget):
-    """What was typed into a table and could not be taken, each with its reason, and the way to give it up."""
+    """Lists a table's rejected input with the reasons, and offers a button to discard it."""
 
     def __init__(self, session: Session, path: str) -> None:
         super().__init__()
@@ -168,7 +168,7 @@ class Refusals(QWidget):
         self.refresh()
 
     def refresh(self) -> None:
-        """Show what is refused now."""
+        """Show the currently rejected input."""
         drafts = [one for key, one in self._session.drafts.items() if key.startswith(f"{self._path}.")]
         self.setVisible(bool(drafts))
         lines = [

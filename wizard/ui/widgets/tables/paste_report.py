@@ -1,4 +1,4 @@
-"""After a paste: what was taken, what was not, and the way to what the columns mean."""
+"""Report of a paste: rows added, columns skipped, and a link to the column mapping."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ _NAMED: Final = 40
 
 
 class PasteReport(QWidget):
-    """Shown while the rows of the project are those that a paste made."""
+    """Shown until the project's rows change again after a paste."""
 
     columns_requested = Signal(object)
 
@@ -38,13 +38,13 @@ class PasteReport(QWidget):
         self.hide()
 
     def refresh(self) -> None:
-        """Go once the rows are others."""
+        """Hide the report once the rows have changed."""
         if self._added is not None and self._model.rows is not self._rows:
             self._added = None
             self.hide()
 
     def tell(self, added: Added) -> None:
-        """Say what was made of a table."""
+        """Show how a pasted table was imported."""
         self._added, self._rows = added, self._model.rows
         rows = tr("{n:row|rows} pasted.", n=len(added.taken.cells))
         self.words.setText("\n".join((rows, *map(shown, added.taken.remarks))))
@@ -54,7 +54,7 @@ class PasteReport(QWidget):
         self.show()
 
     def _lacks(self, added: Added) -> list[str]:
-        """Say what was not taken, and what every row has because the table does not say it."""
+        """Describe the skipped columns and the values assumed for required fields that the table lacks."""
         left = ", ".join(" ".join(heading.split())[:_NAMED] for heading in added.taken.left_out)
         lines = [tr("Not imported: {names}", names=left)] if left else []
         if not added.taken.cells or added.start >= len(self._model.rows):

@@ -1,4 +1,4 @@
-"""A table that is only read, as high as its rows up to a limit."""
+"""A read-only table that is as tall as its rows, up to a limit."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ _Record = TypeVar("_Record")
 
 
 class RecordsTable(TableView, Generic[_Record]):
-    """Shows records; Tab leaves it, the arrow keys move in it."""
+    """Displays read-only records. The arrow keys move within the table and Tab leaves it."""
 
     def __init__(
         self,
@@ -45,13 +45,13 @@ class RecordsTable(TableView, Generic[_Record]):
         header = self.horizontalHeader()
         for number, field in enumerate(fields):
             self.setColumnWidth(number, field.width)
-        # Long words wrap anew when their column has another width: once, after all columns have theirs.
+        # Rewrap the text when column widths change, but only once after all columns have been resized.
         self._resized = QTimer(self, singleShot=True, interval=0)
         self._resized.timeout.connect(self._settle)
         header.sectionResized.connect(lambda *_: self._resized.start())
 
     def show_records(self, records: Sequence[_Record]) -> None:
-        """Show other records; the row that was current stays so."""
+        """Replace the records and keep the current row."""
         row = self.currentIndex().row()
         self.records.show(records)
         if records:
@@ -60,12 +60,12 @@ class RecordsTable(TableView, Generic[_Record]):
 
     @guarded
     def resizeEvent(self, event: QResizeEvent) -> None:
-        """Keep the table as wide as its place."""
+        """Fit the columns to the new width."""
         super().resizeEvent(event)
         self._share()
 
     def _share(self) -> None:
-        """Give one column what the others leave; where that is too little, the table scrolls."""
+        """Give the stretch column the remaining width; if that is below its minimum, the table scrolls."""
         columns = range(self.records.columnCount())
         others = sum(self.columnWidth(number) for number in columns if number != self._stretch)
         self.setColumnWidth(self._stretch, max(self.viewport().width() - others, self._least))

@@ -1,4 +1,4 @@
-"""The filter above a table: rows that do not contain its words are hidden, and stay in the project."""
+"""A table filter that hides non-matching rows without removing them from the project."""
 
 from __future__ import annotations
 
@@ -17,12 +17,12 @@ from wizard.ui.widgets.base import label
 from wizard.ui.widgets.fields.form import Line
 
 _FILTER_FROM: Final = 6
-"""With so many rows there is something to filter."""
+"""Row count from which the filter is shown."""
 _AT_ONCE: Final = 500
 
 
 class RowFilter(QWidget):
-    """A line for words, and how many rows are left. Of many rows it is found out beside the GUI thread."""
+    """A search field with a count of the matching rows. Large tables are filtered on a worker thread."""
 
     bug_found = Signal(str)
 
@@ -40,7 +40,7 @@ class RowFilter(QWidget):
         self.line.setAccessibleName(tr("Filter"))
         self.line.setClearButtonEnabled(True)
         self.line.textChanged.connect(self.apply)
-        # The rows of another project are all there.
+        # Show all rows when another project is opened.
         model.session.replaced.connect(self.line.clear)
         self.count = label("", "caption")
         self.count.hide()
@@ -49,11 +49,11 @@ class RowFilter(QWidget):
 
     @property
     def useful(self) -> bool:
-        """Whether there is something to filter."""
+        """Whether the table has enough rows to filter, or a filter is active."""
         return self._model.rowCount() >= _FILTER_FROM or bool(self.line.text())
 
     def apply(self) -> None:
-        """Hide what does not contain the words."""
+        """Hide the rows that do not contain all the search words."""
         words = self.line.text().casefold().split()
         rows, texts = self._model.rows, self._model.texts
         if not words:
@@ -89,12 +89,12 @@ class RowFilter(QWidget):
     def _hide(self, hidden: list[bool]) -> None:
         current = self._view.currentIndex().row()
         if 0 <= current < len(hidden) and self._view.isAncestorOf(QApplication.focusWidget() or self):
-            # Who edits a row goes on in it, also where it no longer holds the words.
+            # The row being edited stays visible even if it no longer matches.
             hidden[current] = False
         self._turns.run(self._hiding(hidden))
 
     def _hiding(self, hidden: list[bool]) -> Steps:
-        """Hide rows, some in a turn; what is left of them is seen when all are done."""
+        """Hide rows in batches, one per event-loop step, and repaint only at the end."""
         view, changed = self._view, 0
         view.setUpdatesEnabled(False)
         try:
@@ -107,12 +107,12 @@ class RowFilter(QWidget):
         finally:
             if isValid(view):
                 self._leave_hidden()
-                # Scrolled to where no row is left, the header would draw every row there is.
+                # If scrolled past the last visible row, the header would otherwise draw every row.
                 view.updateGeometries()
                 view.setUpdatesEnabled(True)
 
     def _leave_hidden(self) -> None:
-        """Take the focus of the table out of a row that is hidden: what is typed would change what nobody sees."""
+        """Move the current cell out of a hidden row, so that typing cannot change invisible data."""
         at, view = self._view.currentIndex(), self._view
         if at.isValid() and view.isRowHidden(at.row()):
             seen = (row for row in range(self._model.rowCount()) if not view.isRowHidden(row))

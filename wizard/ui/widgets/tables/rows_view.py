@@ -1,4 +1,4 @@
-"""A table view with the keys of a spreadsheet; what the keys mean is decided by who owns it."""
+"""A table view with spreadsheet shortcuts, which emits signals for its owner to handle."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ _FILL_DOWN: Final = QKeyCombination(Qt.KeyboardModifier.ControlModifier, Qt.Key.
 
 
 class RowsView(TableView):
-    """A table view with the keys of a spreadsheet."""
+    """A table view with spreadsheet shortcuts."""
 
     own_keys = (QKeySequence.StandardKey.Copy, QKeySequence.StandardKey.Paste)
     pasted = Signal()
@@ -31,14 +31,14 @@ class RowsView(TableView):
         self.horizontalHeader().setSortIndicatorShown(False)
 
     def setModel(self, model: QAbstractItemModel | None) -> None:
-        """Show a model. The headers do not follow the selection: for it they would ask every cell of 10,000 rows."""
+        """Set the model. The headers do not track the selection, which would query every cell of 10,000 rows."""
         super().setModel(model)
         if model is not None:
             for header in (self.horizontalHeader(), self.verticalHeader()):
                 header.setSelectionModel(QItemSelectionModel(model, header))
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
-        """Paste, delete and fill down; everything else is as in other tables."""
+        """Handle paste, delete and fill down; pass other keys to the base class."""
         if event.matches(QKeySequence.StandardKey.Paste) and self._pastes:
             self.pasted.emit()
         elif event.key() == Qt.Key.Key_Delete:
@@ -50,10 +50,10 @@ class RowsView(TableView):
 
     @guarded
     def resizeEvent(self, event: QResizeEvent) -> None:
-        """Keep the table as wide as its place."""
+        """Emit ``resized`` so that the owner can fit the columns."""
         super().resizeEvent(event)
         self.resized.emit()
 
     def copy(self) -> None:
-        """Leave copying to the owner, who knows the exact values."""
+        """Delegate copying to the owner, which has the exact values."""
         self.copied.emit()

@@ -1,4 +1,4 @@
-"""What is done with the rows of a table as in a spreadsheet: copy, paste, fill down, sort."""
+"""Spreadsheet commands for a table's rows: copy, paste, fill down and sort."""
 
 from __future__ import annotations
 
@@ -30,25 +30,25 @@ Rows = tuple[BaseModel, ...]
 
 @dataclass(frozen=True)
 class Added:
-    """A table from elsewhere that was added, and behind how many rows."""
+    """An external table that was appended, with the index of its first row."""
 
     table: PastedTable
     found: MachineList | None
-    """How it was read, where it lists machines."""
+    """The detected column mapping, if the table lists machines."""
     taken: PastedRows
     start: int
 
 
 class Sheet(QObject):
-    """Changes the rows of a view's model; what many rows take long is made beside the GUI thread."""
+    """Applies spreadsheet commands to a view's model; large operations run on a worker thread."""
 
     reading = Signal(int)
-    """Many rows are being read."""
+    """Emitted with the row count when a large paste is being parsed in the background."""
     changed = Signal()
     added = Signal(object)
-    """A table from elsewhere was added."""
+    """Emitted after an external table has been appended."""
     asked = Signal(object, object, bool)
-    """Somebody has to see how a list reads: the list, what takes it then, and whether it was taken before."""
+    """Requests a column mapping review: the list, the accept callback, and whether it was already added."""
     bug_found = Signal(str)
 
     def __init__(self, view: RowsView, model: RowsModel, name: Text, template: Callable[[], BaseModel | None]) -> None:
@@ -60,9 +60,10 @@ class Sheet(QObject):
         self._worker.answered.connect(self._on_answered)
 
     def copy(self) -> None:
-        """Copy the selected cells as a spreadsheet does; whole rows take the headings with them.
+        """Copy the selected cells in spreadsheet format; whole rows include the header row.
 
-        At once, however many there are: who copies goes on to the other program and pastes.
+        This runs synchronously for any number of rows, because the user may paste into another application straight
+        away.
         """
         model, view = self._model, self._view
         numbers, columns, headed = view.rows(), self._columns(), view.copies_headings()
@@ -71,7 +72,7 @@ class Sheet(QObject):
 
         def written(column: Column) -> list[str]:
             values = [column.value(rows[number]) for number in numbers]
-            # Among many rows most values stand more than once.
+            # Most values repeat in a large table, so format each only once.
             texts = {value: column.exact(value, project, language) for value in set(values)}
             cells = [texts[value] for value in values]
             for at, number in enumerate(numbers if drafts else ()):
@@ -85,8 +86,11 @@ class Sheet(QObject):
         QApplication.clipboard().setMimeData(on_clipboard(text, own))
 
     def paste(self, text: str, own: Copied | None = None) -> None:
-        """Add what the clipboard holds as rows. A single cell, and those of one row or column of this table, are
-        written over the cells from the current one on."""
+        """Append the clipboard text as rows.
+
+        A single cell, or one row or column copied from this table, instead overwrites cells starting at the current
+        one.
+        """
         lines, at = cells_of(text), self._view.currentIndex()
         mine = own is not None and own.table == self._model.path
         if mine and own is not None and own.headed:
@@ -121,7 +125,7 @@ class Sheet(QObject):
         self._do(len(lines), work, self._take)
 
     def _words(self) -> Mapping[str, Sequence[str]]:
-        """Return what heads each column that is shown, in any language."""
+        """Return the recognised headings of each visible column, in all languages."""
         session, columns = self._model.session, self._model.columns
         languages = [session.services.language(code) for code in session.services.languages]
         return {
@@ -135,11 +139,11 @@ class Sheet(QObject):
         }
 
     def ask_again(self, added: Added) -> None:
-        """Show how a list was read that stands in the table now."""
+        """Request a review of the column mapping of a table that was already appended."""
         self.asked.emit(added.found, partial(self.add, added.table, added.start), True)
 
     def add(self, table: PastedTable, start: int | None, found: MachineList | None) -> None:
-        """Add a table from elsewhere behind the rows; ``start`` reads one anew that was added there."""
+        """Append an external table; with ``start``, re-import the one previously appended at that row."""
         template, read = self._template, self._model.reader()
         by_key = {column.key: column for column in self._model.columns}
 
@@ -161,7 +165,7 @@ class Sheet(QObject):
             self.reading.emit(len(table.lines))
 
     def _write_over(self, lines: list[tuple[str, ...]], at: QModelIndex) -> None:
-        """Fill the selected rows with one line, or as many rows as there are lines; hidden ones are left out."""
+        """Write one line to all selected rows, or several lines to consecutive rows, skipping hidden cells."""
         view, model = self._view, self._model
         count, chosen = model.rowCount(), view.rows()
         columns = [
@@ -182,7 +186,7 @@ class Sheet(QObject):
         self._do(len(lines), lambda rows: filled(rows, lines, numbers, columns, template, read), take)
 
     def fill_down(self) -> None:
-        """Repeat the topmost selected cells in those below; a single cell takes what stands above it."""
+        """Copy the top selected cells to those below; a single selected row is filled from the row above."""
         numbers, columns = self._view.rows(), self._columns()
         if len(numbers) == 1:
             above = [row for row in range(numbers[0]) if not self._view.isRowHidden(row)]
@@ -195,7 +199,7 @@ class Sheet(QObject):
             self._do(len(numbers), lambda rows: filled_down(rows, numbers, columns), replace)
 
     def sort(self, column: int, *, descending: bool | None = None) -> None:
-        """Sort the rows of the project by a column; a second time the other way round."""
+        """Sort the project's rows by a column; sorting by the same column again reverses the order."""
         if self._model.rowCount() < 2:
             return
         if descending is None:
@@ -214,7 +218,7 @@ class Sheet(QObject):
         self._do(self._model.rowCount(), lambda rows: order(rows, by.value, descending=way), take)
 
     def _take(self, pasted: Pasted, key: str | None = None) -> None:
-        """Keep the rows of a paste, with what could not be read of it, as one step of undo."""
+        """Apply pasted rows as one undo step and keep unparsable cells as drafts."""
         path = self._model.path
         self._model.replace(pasted.rows, Text("{table}: pasted", table=self._name), key)
         self._model.session.keep_drafts({f"{path}.{row}.{name}": one for (row, name), one in pasted.drafts.items()})
@@ -226,10 +230,10 @@ class Sheet(QObject):
     def _is_hidden(self, column: int) -> bool:
         return self._view.isColumnHidden(column)
 
-    # --- beside the GUI thread ---------------------------------------------------------------------------------------
+    # --- background work ----------------------------------------------------------------------------------------------
 
     def _do(self, size: int, work: Callable[[Rows], T], then: Callable[[T], Any]) -> None:
-        """Work on the rows as they are, and once more where they were changed meanwhile; one thing at a time."""
+        """Run ``task`` on the current rows, retrying if they change meanwhile; only one task runs at a time."""
         rows = self._model.rows
         if size <= AT_ONCE:
             then(work(rows))

@@ -1,4 +1,4 @@
-"""What a spreadsheet does with rows: fill, fill down, sort. Frozen rows in, frozen rows out, no widget."""
+"""Spreadsheet operations on immutable rows, independent of widgets: fill, fill down and sort."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ from wizard.ui.text.parsers import explain, refusal
 
 @dataclass(frozen=True)
 class Pasted:
-    """Rows after a paste, and the cells that could not be read, by row and column."""
+    """The rows after a paste, and drafts of the unparsable cells keyed by row and column."""
 
     rows: tuple[BaseModel, ...]
     drafts: Mapping[tuple[int, str], Draft]
@@ -34,9 +34,9 @@ def filled(
     template: Callable[[], BaseModel | None],
     read: Callable[[Column, str], Any],
 ) -> Pasted:
-    """Return the rows with a line written over each of ``numbers``; those past the end are added.
+    """Return the rows with one line written to each of ``row_indices``; indices past the end append rows.
 
-    A cell is a text that ``read`` reads, or a number that was read before.
+    A cell is either text for ``parse_cell`` or a number that has already been parsed.
     """
     result, drafts = list(rows), dict[tuple[int, str], Draft]()
     for number, cells in with_checkpoints(list(zip(numbers, lines, strict=True))):
@@ -78,7 +78,7 @@ def _filled_row(
         return changed(row, **values)
     except ValidationError:
         pass
-    # One of them is refused: each is tried by itself, so that the others are not lost.
+    # Some value is invalid: apply them one by one so that the valid ones are kept.
     by_key = {column.key: column for column in columns if column is not None}
     for key, value in values.items():
         try:
@@ -89,13 +89,13 @@ def _filled_row(
 
 
 def _as_usual(row: BaseModel, column: Column) -> bool:
-    """Whether a row holds what stands there unless somebody says something else."""
+    """Return whether a row holds the field's default value in this column."""
     field = type(row).model_fields.get(column.key)
     return field is not None and not field.is_required() and getattr(row, column.key) == field.default
 
 
 def filled_down(rows: Sequence[BaseModel], numbers: Sequence[int], columns: Sequence[Column]) -> tuple[BaseModel, ...]:
-    """Return the rows with the cells of the first of ``numbers`` repeated in the others."""
+    """Return the rows with the cells of the first of ``row_indices`` copied to the others."""
     first, *others = numbers
     values = {column.key: column.value(rows[first]) for column in columns if column.put is None}
     result = list(rows)
@@ -105,7 +105,7 @@ def filled_down(rows: Sequence[BaseModel], numbers: Sequence[int], columns: Sequ
 
 
 def order(rows: Sequence[BaseModel], key: Callable[[BaseModel], Any], *, descending: bool) -> list[int]:
-    """Return the numbers of the rows in the order of a column; what is unknown stands last either way."""
+    """Return the row indices sorted by ``key``; unknown values come last in either direction."""
     values = [key(row) for row in rows]
     known = [number for number, value in enumerate(values) if value is not None]
     unknown = [number for number, value in enumerate(values) if value is None]

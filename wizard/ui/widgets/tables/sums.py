@@ -1,4 +1,4 @@
-"""Sums below each other: their names to the left, the amounts aligned at the right."""
+"""A list of totals, with names on the left and right-aligned amounts."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from wizard.ui.widgets.base import clear, label
 
 @dataclass(frozen=True)
 class Sum:
-    """One line; ``chief`` is the one that the eye shall find."""
+    """One named amount; ``emphasised`` marks the main total."""
 
     key: str
     name: str
@@ -22,10 +22,10 @@ class Sum:
 
 
 class Sums(QWidget):
-    """Lines of sums; a line's amount can be found by the name of all and the key of the line."""
+    """Displays total lines. Each amount's object name combines the list's name and the line's key."""
 
     def __init__(self, name: str, *, left: bool = False) -> None:
-        """Put the names beside the amounts, or with ``left`` at the left edge."""
+        """Place the names next to the amounts, or at the left edge with ``align_left``."""
         super().__init__()
         self._name, self._left = name, left
         self._kept: list[tuple[str, bool]] = []
@@ -37,7 +37,7 @@ class Sums(QWidget):
         self._grid.setColumnStretch(0, 1)
 
     def show_sums(self, sums: Iterable[Sum]) -> None:
-        """Show other amounts, in lines that are kept where they are of the same."""
+        """Show the totals, reusing the labels if the set of lines is unchanged."""
         lines = tuple(sums)
         if [(one.key, one.chief) for one in lines] != self._kept:
             self._kept = [(one.key, one.chief) for one in lines]
@@ -51,7 +51,7 @@ class Sums(QWidget):
     def _line(self, row: int, one: Sum) -> tuple[QLabel, QLabel]:
         figure = label("", "figure" if one.chief else "amount")
         figure.setObjectName(f"{self._name}-{one.key}")
-        # The name has the whole width: a layout that aligns it gives it the height of one line.
+        # Align the text, not the label: a layout gives an aligned widget the height of only one line.
         name = label("", "quiet", wrap=True)
         name.setAlignment(Qt.AlignmentFlag.AlignLeft if self._left else Qt.AlignmentFlag.AlignRight)
         self._grid.addWidget(name, row, 0)

@@ -29,10 +29,10 @@ _LEAST_FIRST: Final = 190
 
 
 class RowsTable(QWidget):
-    """The rows at a path of the project, from the first ``refresh`` on: Qt looks at every row while it styles a table.
+    """Edits the rows at a project path. Empty until the first ``refresh``: Qt visits every row when styling.
 
-    ``template`` makes a new row, or none where no more fit. ``implied`` are the rows that an empty table stands for:
-    they are written down with the first that is added.
+    ``create_row`` returns a new row, or None if no more are allowed. ``implied`` lists the rows that an empty table
+    represents; they are stored when the first row is added.
     """
 
     def __init__(
@@ -106,7 +106,7 @@ class RowsTable(QWidget):
         for part in (self.empty, self.filter_row, self.view, self.pasted, self.messages):
             column.addWidget(part)
         column.addLayout(self.buttons)
-        # The first place to type is the table itself.
+        # The table comes before the filter in the tab order.
         QWidget.setTabOrder(self.view, self.filter)
 
     def _size_columns(self) -> None:
@@ -117,14 +117,14 @@ class RowsTable(QWidget):
         header.setMinimumSectionSize(48)
 
     def fit_first_column(self) -> None:
-        """Give the first column what the others leave; where that is too little, the table scrolls."""
+        """Give the first column the remaining width; if that is below its minimum, the table scrolls."""
         others = sum(self.view.columnWidth(number) for number in range(1, len(self.model.columns)))
         self.view.setColumnWidth(0, max(self.view.viewport().width() - others, _LEAST_FIRST))
 
-    # --- showing ----------------------------------------------------------------------------------------------------
+    # --- display ------------------------------------------------------------------------------------------------------
 
     def refresh(self) -> None:
-        """Show the rows of the project, and what is wrong in them."""
+        """Show the project's rows and their validation errors."""
         current = self.view.currentIndex()
         place = (current.row(), current.column())
         self.model.refresh()
@@ -165,7 +165,7 @@ class RowsTable(QWidget):
     # --- rows -------------------------------------------------------------------------------------------------------
 
     def selected(self) -> list[int]:
-        """Return the selected rows that are shown, in order."""
+        """Return the indices of the selected visible rows, in order."""
         return self.view.rows()
 
     def _select_rows(self, first: int, last: int) -> None:
@@ -176,11 +176,11 @@ class RowsTable(QWidget):
         selection.select(QItemSelection(top, self.model.index(last, 0)), flags.ClearAndSelect)
 
     def add_row(self) -> None:
-        """Add a row and begin to edit it."""
+        """Append a row and start editing it."""
         row = self._template()
         if row is None:
             return
-        # A row without words would be hidden at once.
+        # An active filter would immediately hide the empty row.
         self.filter.clear()
         rows = self.model.rows or self._implied
         self.model.replace((*rows, row), Text("{table}: row added", table=self.name))
@@ -191,13 +191,13 @@ class RowsTable(QWidget):
         self.view.edit(last)
 
     def duplicate_rows(self) -> None:
-        """Repeat the selected rows at the end."""
+        """Append copies of the selected rows."""
         rows = [self.model.rows[row] for row in self.selected()]
         if rows:
             self.model.replace((*self.model.rows, *rows), Text("{table}: rows duplicated", table=self.name))
 
     def delete_rows(self) -> None:
-        """Delete the selected rows; the drafts below move up with theirs."""
+        """Delete the selected rows; drafts move with the remaining rows."""
         gone = set(self.selected())
         if not gone:
             return
@@ -208,16 +208,16 @@ class RowsTable(QWidget):
         else:
             self.model.arrange(kept, Text("{table}: rows deleted", table=self.name))
 
-    # --- as in a spreadsheet ----------------------------------------------------------------------------------------
+    # --- spreadsheet commands -----------------------------------------------------------------------------------------
 
     def paste_clipboard(self) -> None:
-        """Take what the clipboard holds."""
+        """Paste the clipboard's contents into the table."""
         data: QMimeData | None = QApplication.clipboard().mimeData()
         if data is not None:
             self.sheet.paste(data.text(), copied_from(data))
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
-        """Paste while the buttons have the focus: an empty table shows nothing else."""
+        """Handle paste while a button has the focus, because an empty table shows only its buttons."""
         if self.pastes and event.matches(QKeySequence.StandardKey.Paste):
             self.paste_clipboard()
         else:

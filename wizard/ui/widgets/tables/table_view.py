@@ -1,7 +1,7 @@
-"""What every table of the window has in common: how its cells are drawn, its heads, and rows as high as their words.
+"""Base classes of all tables: cell painting, headers and rows that fit their text.
 
-Qt takes a fifth of a millisecond for a cell that follows a style sheet, most of it to shape the same few words again
-and again: here they are kept.
+Qt needs about 0.2 ms to paint a cell with a style sheet, mostly to shape the same text repeatedly. This module caches
+the shaped text.
 """
 
 from __future__ import annotations
@@ -49,17 +49,17 @@ from wizard.ui.widgets.scroll import ScrollPage
 
 ROW_HEIGHT: Final = 32
 AT_ONCE: Final = 30
-"""Rows whose words one turn of the event loop measures."""
+"""Number of rows whose height is measured per event-loop step."""
 _SIDE: Final = 9
-"""Distance of words from the edge of their cell, as in the heads [px]."""
+"""Distance between the text and the cell edge, as in the headers [px]."""
 _AIR: Final = 12
 _LEAST: Final = 24
 _MOST_LETTERS: Final = 2_000
 _LINE_END: Final = "\u2028"
-"""What ends a line for Qt's layout of text; it passes over others."""
+"""The only line break that Qt's text layout honours."""
 _MOST_WORDS: Final = 20_000
 _SELECTED, _FOCUS = QStyle.StateFlag.State_Selected.value, QStyle.StateFlag.State_HasFocus.value
-"""As numbers: each operation on flags makes a new one, which takes longer than to draw a word."""
+"""Plain integers, because each flag operation creates an object, which takes longer than drawing a word."""
 _BACKGROUND, _FOREGROUND, _WORDS = (
     Qt.ItemDataRole.BackgroundRole,
     Qt.ItemDataRole.ForegroundRole,
@@ -68,9 +68,9 @@ _BACKGROUND, _FOREGROUND, _WORDS = (
 
 
 class CellPainter(QStyledItemDelegate):
-    """Draws cells: figures at the right, words at the left, in one line or wrapped as the table is.
+    """Paints cells with numbers right-aligned and text left-aligned, elided or wrapped as the table specifies.
 
-    It keeps the shapes of their words, which Qt makes anew with each drawing.
+    The shaped text is cached; Qt would shape it again on every paint.
     """
 
     def __init__(self, view: QTableView, columns: Sequence[Titled]) -> None:
@@ -85,10 +85,10 @@ class CellPainter(QStyledItemDelegate):
     def paint(
         self, painter: QPainter, option: QStyleOptionViewItem, index: QModelIndex | QPersistentModelIndex
     ) -> None:
-        """Draw a cell: its ground, its words, and a frame while it has the focus."""
-        # Asked directly: through the index each answer would go to Qt and back.
+        """Paint a cell's background, text and focus frame."""
+        # Query the model directly: going through the index costs a round trip through Qt per role.
         model: Any = index.model()
-        asked: Any = option  # the published types lack what it holds
+        asked: Any = option  # the type stubs lack its attributes
         place, state = asked.rect, asked.state.value
         if ground := model.data(index, _BACKGROUND):
             painter.fillRect(place, ground)
@@ -104,20 +104,20 @@ class CellPainter(QStyledItemDelegate):
             if size.height() <= place.height():
                 painter.drawStaticText(QPointF(x, place.top() + (place.height() - size.height()) / 2), words)
             else:
-                # The row is not measured yet, or never, as in a very long list: its words stay in it.
+                # The row's height has not been measured (in very long lists it never is), so clip the text to the cell.
                 painter.save()
                 painter.setClipRect(place, Qt.ClipOperation.IntersectClip)
                 painter.drawStaticText(QPointF(x, place.top() + _AIR / 2), words)
                 painter.restore()
         if self._view.wordWrap() and not self._view.showGrid():
-            # Rows differ in height: a hairline says where each ends.
+            # Rows differ in height, so separate them with a thin line.
             painter.fillRect(place.left(), place.bottom(), place.width(), 1, theme.colour("hairline"))
         if state & _FOCUS:
             painter.setPen(QPen(theme.colour("focus"), 2))
             painter.drawRect(place.adjusted(1, 1, -1, -1))
 
     def words(self, text: str, width: int, *, numeric: bool) -> QStaticText:
-        """Return the words of a cell as they fit into its width."""
+        """Return a cell's text shaped for ``width``, from the cache if possible."""
         if self._view.font() != self._font:
             self._take(self._view.font())
         key = (text, width, numeric)
@@ -138,13 +138,13 @@ class CellPainter(QStyledItemDelegate):
 
 
 def _cut(text: str, room: int, font: QFont) -> QStaticText:
-    """Return words in one line; what does not fit ends in an ellipsis."""
+    """Shape text as a single line, elided if it does not fit."""
     line = QFontMetrics(font).elidedText(" ".join(text.splitlines()), Qt.TextElideMode.ElideRight, room)
     return _shaped(QStaticText(line), font, QTextOption.WrapMode.NoWrap)
 
 
 def _wrapped(text: str, room: int, font: QFont) -> QStaticText:
-    """Return words in as many lines as they need."""
+    """Shape text wrapped onto as many lines as it needs."""
     made = QStaticText(text.replace("\n", _LINE_END))
     made.setTextWidth(min(room, ceil(QFontMetricsF(font).horizontalAdvance(text)) + 1))
     return _shaped(made, font, QTextOption.WrapMode.WrapAtWordBoundaryOrAnywhere)
@@ -160,7 +160,7 @@ def _shaped(words: QStaticText, font: QFont, mode: QTextOption.WrapMode) -> QSta
 
 
 class RowNumbers(QHeaderView):
-    """The numbers of the rows. To know how wide it is, Qt would ask for two hundred of them."""
+    """A row number header with a cheap size hint; Qt's own queries two hundred rows to find its width."""
 
     def __init__(self, view: QTableView) -> None:
         super().__init__(Qt.Orientation.Vertical, view)
@@ -173,7 +173,7 @@ class RowNumbers(QHeaderView):
 
 
 def _plain(shown: Any) -> str:
-    """Return what a cell shows without the signs of print, which a spreadsheet takes for words."""
+    """Return a cell's text without the typographic characters that a spreadsheet would not parse as a number."""
     return "" if shown in (None, "–") else str(shown).replace(MINUS, "-").replace("\u200b", "")
 
 
@@ -182,10 +182,10 @@ _Move = QAbstractItemView.CursorAction
 
 
 class TableView(QTableView):
-    """A table whose cells are drawn by :class:`CellPainter`. Tab leaves it, the arrow keys move in it.
+    """A table painted by :class:`CellPainter`. The arrow keys move within the table and Tab leaves it.
 
-    A cell that can be edited is replaced by what is typed. F2, a double click and a click on the cell that has the
-    focus already begin with its value, selected as a whole.
+    Typing replaces the value of an editable cell. F2, a double click or a click on the current cell opens the editor
+    with the value fully selected.
     """
 
     own_keys: tuple[QKeySequence.StandardKey, ...] = (QKeySequence.StandardKey.Copy,)
@@ -193,7 +193,7 @@ class TableView(QTableView):
     def __init__(self, *, numbered: bool = False) -> None:
         super().__init__()
         self._pressed = QPersistentModelIndex()
-        # Not SelectedClicked: Qt would wait for a double click, and search for what is typed until then.
+        # Not SelectedClicked: Qt would wait for a double click and meanwhile treat typing as a keyboard search.
         self.setEditTriggers(_Trigger.AnyKeyPressed | _Trigger.DoubleClicked | _Trigger.EditKeyPressed)
         self.setSelectionMode(QAbstractItemView.SelectionMode.ExtendedSelection)
         self.setTabKeyNavigation(False)
@@ -207,10 +207,10 @@ class TableView(QTableView):
         self.horizontalHeader().setHighlightSections(False)
 
     def keyboardSearch(self, search: str) -> None:
-        """Stay where the focus is: a search for what is typed would have the next letters change another row."""
+        """Disable keyboard search, which would move the focus so that further typing edits another row."""
 
     def focusInEvent(self, event: QFocusEvent) -> None:
-        """Tell a screen reader which cell has the keyboard now: Qt tells of the table alone."""
+        """Announce the current cell to screen readers; Qt announces only the table."""
         super().focusInEvent(event)
         if QAccessible.isActive():
             QTimer.singleShot(0, self, self._tell_cell)
@@ -218,13 +218,13 @@ class TableView(QTableView):
     def _tell_cell(self) -> None:
         at = self.currentIndex()
         if self.hasFocus() and at.isValid():
-            # Readers count the heads, too.
+            # Accessible child indices include the headers.
             told = QAccessibleEvent(self, QAccessible.Event.Focus)
             told.setChild((at.row() + 1) * (self.model().columnCount() + 1) + at.column() + 1)
             QAccessible.updateAccessibility(told)
 
     def mousePressEvent(self, event: QMouseEvent) -> None:
-        """Note a click on the cell that has the focus already."""
+        """Record a press on the cell that is already current."""
         at = self.indexAt(event.position().toPoint())
         again = self.hasFocus() and at == self.currentIndex() and self._alone(at)
         plain = event.button() == Qt.MouseButton.LeftButton and event.modifiers() == Qt.KeyboardModifier.NoModifier
@@ -232,7 +232,7 @@ class TableView(QTableView):
         super().mousePressEvent(event)
 
     def mouseReleaseEvent(self, event: QMouseEvent) -> None:
-        """Edit the cell that was clicked again, at once."""
+        """Start editing immediately if the current cell was clicked again."""
         super().mouseReleaseEvent(event)
         at, pressed = self.indexAt(event.position().toPoint()), self._pressed
         self._pressed = QPersistentModelIndex()
@@ -240,12 +240,11 @@ class TableView(QTableView):
             self.edit(at, _Trigger.EditKeyPressed, event)
 
     def _alone(self, at: QModelIndex) -> bool:
-        """Whether a cell is the only one that is selected."""
         ranges = self.selectionModel().selection().toList()
         return len(ranges) == 1 and ranges[0].topLeft() == ranges[0].bottomRight() == at
 
     def wheelEvent(self, event: QWheelEvent) -> None:
-        """Scroll, unless the page is being scrolled and the table only came under the pointer."""
+        """Scroll, unless the table merely passed under the pointer while the page is being scrolled."""
         page = self.parentWidget()
         while page is not None and not isinstance(page, ScrollPage):
             page = page.parentWidget()
@@ -255,7 +254,7 @@ class TableView(QTableView):
             super().wheelEvent(event)
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
-        """Copy cells; leave undo to the window. Everything else edits or moves."""
+        """Handle copy, leave undo and redo to the window, and pass other keys to the base class."""
         if event.matches(QKeySequence.StandardKey.Copy):
             self.copy()
         elif event.matches(QKeySequence.StandardKey.Undo) or event.matches(QKeySequence.StandardKey.Redo):
@@ -264,7 +263,7 @@ class TableView(QTableView):
             super().keyPressEvent(event)
 
     def event(self, event: QEvent) -> bool:
-        """Ctrl+C, and whatever else a table does itself, belongs to it while it has the focus."""
+        """Override window shortcuts for the keys the table handles itself, such as Ctrl+C."""
         if event.type() is QEvent.Type.ShortcutOverride and isinstance(event, QKeyEvent):
             event.setAccepted(any(map(event.matches, self.own_keys)))
             return event.isAccepted() or super().event(event)
@@ -273,39 +272,39 @@ class TableView(QTableView):
     # --- copying ----------------------------------------------------------------------------------------------------
 
     def rows(self) -> list[int]:
-        """Return the selected rows that are shown, in order."""
+        """Return the indices of the selected visible rows, in order."""
         ranges = self.selectionModel().selection().toList()
         chosen = {row for part in ranges for row in range(part.top(), part.bottom() + 1)}
         return sorted(row for row in chosen if not self.isRowHidden(row))
 
     def columns(self) -> list[int]:
-        """Return the selected columns that are shown, in order."""
+        """Return the indices of the selected visible columns, in order."""
         ranges = self.selectionModel().selection().toList()
         chosen = {number for part in ranges for number in range(part.left(), part.right() + 1)}
         return sorted(number for number in chosen if not self.isColumnHidden(number))
 
     def copies_headings(self) -> bool:
-        """Whether what is selected is a table of its own: whole rows, more than one of them or all there are."""
+        """Return whether the selection consists of whole rows: several, or the table's only row."""
         header, rows = self.horizontalHeader(), self.rows()
         whole = len(self.columns()) == header.count() - header.hiddenSectionCount()
         return whole and (len(rows) > 1 or self.model().rowCount() == 1)
 
     def copy(self) -> None:
-        """Copy the selected cells as they are shown, for a spreadsheet; whole rows take the headings with them."""
+        """Copy the selected cells as displayed, in spreadsheet format; whole rows include the header row."""
         model, columns = self.model(), self.columns()
         titles = [[str(model.headerData(number, Qt.Orientation.Horizontal)) for number in columns]]
         cells = ([_plain(model.index(row, number).data()) for number in columns] for row in self.rows())
         QApplication.clipboard().setText(text_of([*(titles if self.copies_headings() else []), *cells]))
 
-    # --- moving -----------------------------------------------------------------------------------------------------
+    # --- navigation ---------------------------------------------------------------------------------------------------
 
     def moveCursor(self, action: QAbstractItemView.CursorAction, modifiers: Qt.KeyboardModifier) -> QModelIndex:
-        """Go from one cell to another; Tab in an editor leads to the next cell that can be edited."""
+        """Move the cursor; Tab in an editor goes to the next editable cell."""
         if action not in (_Move.MoveNext, _Move.MovePrevious):
             return super().moveCursor(action, modifiers)
         model, at, step = self.model(), self.currentIndex(), 1 if action == _Move.MoveNext else -1
         columns = model.columnCount()
-        # Who comes into the table for the first time begins before its first cell.
+        # Without a current cell, start just before the first one.
         place = at.row() * columns + at.column() if at.isValid() else -1
         while 0 <= (place := place + step) < model.rowCount() * columns:
             row, column = divmod(place, columns)
@@ -316,7 +315,7 @@ class TableView(QTableView):
         return at
 
     def wrapping(self, rows: Iterable[int]) -> Steps:
-        """Make rows as high as their words, some in a turn; nothing is drawn before all have their height."""
+        """Fit rows to their wrapped text, a few per event-loop step, deferring painting until all are done."""
         try:
             for number, row in enumerate(rows, start=1):
                 if self.rowHeight(row) != (high := self._wrapped_height(row)):
@@ -329,7 +328,7 @@ class TableView(QTableView):
                 self.viewport().setUpdatesEnabled(True)
 
     def _wrapped_height(self, row: int) -> int:
-        """Return how high a row must be for all its words."""
+        """Return the height a row needs for its wrapped text."""
         painter, model = self.itemDelegate(), self.model()
         assert isinstance(painter, CellPainter)
         high = ROW_HEIGHT
