@@ -36,7 +36,7 @@ EXAMPLE_OUT = ROOT / "build" / "example-quote"
 
 RUNTIME_LOCK = "requirements.lock"
 DEV_LOCK = "requirements-dev.lock"  # contains all of RUNTIME_LOCK
-OLDEST, NEWEST = (3, 11), (3, 15)  # as in pyproject.toml; a test compares them
+MIN_PYTHON, MAX_PYTHON = (3, 11), (3, 15)  # as in pyproject.toml; a test compares them
 
 # System libraries that Qt's offscreen and xcb platforms load, each with its Debian package.
 QT_LIBRARIES = {
@@ -73,7 +73,7 @@ class SetupError(Exception):
     """A set-up failure, with a one-sentence message for the user."""
 
 
-class Need(NamedTuple):
+class SystemDependency(NamedTuple):
     """A missing operating system dependency."""
 
     name: str
@@ -81,7 +81,7 @@ class Need(NamedTuple):
     required: bool  # if False, set-up continues and something is skipped
 
 
-def say(text: str) -> None:
+def print_status(text: str) -> None:
     """Print and flush a status line, so that it precedes the output of subsequent commands."""
     print(f"bootstrap: {text}", flush=True)
 
@@ -89,13 +89,13 @@ def say(text: str) -> None:
 # --- the machine ------------------------------------------------------------------------------------------------------
 
 
-def python_fault(version: tuple[int, int]) -> str | None:
+def python_version_error(version: tuple[int, int]) -> str | None:
     """Return an error message if this Python version is unsupported, otherwise None."""
-    found, oldest, newest = (".".join(map(str, each)) for each in (version, OLDEST, NEWEST))
-    if version < OLDEST:
-        return f"Python {found} is too old: Rackwright needs {oldest} to {newest}."
-    if version > NEWEST:
-        return f"Python {found} is too new: the pinned Qt has no build for it; Rackwright needs {oldest} to {newest}."
+    actual, oldest, newest = (".".join(map(str, numbers)) for numbers in (version, MIN_PYTHON, MAX_PYTHON))
+    if version < MIN_PYTHON:
+        return f"Python {actual} is too old: Rackwright needs {oldest} to {newest}."
+    if version > MAX_PYTHON:
+        return f"Python {actual} is too new: the pinned Qt has no build for it; Rackwright needs {oldest} to {newest}."
     return None
 
 
@@ -109,20 +109,20 @@ def in_ci() -> bool:
     return os.environ.get("CI", "").lower() == "true"
 
 
-def may_install() -> bool:
+def can_install_packages() -> bool:
     """Return whether Debian packages can be installed without prompting."""
     return hasattr(os, "geteuid") and os.geteuid() == 0 and shutil.which("apt-get") is not None
 
 
-def missing_venv() -> list[Need]:
+def missing_venv() -> list[SystemDependency]:
     """Return the missing ``venv`` support, if any; Debian ships ``ensurepip`` separately in python3-venv."""
     if all(find_spec(module) for module in ("venv", "ensurepip")):
         return []
     package = "python3-venv" if sys.base_prefix == "/usr" else ""
-    return [Need(f"venv and ensurepip of {sys.executable}", package, required=True)]
+    return [SystemDependency(f"venv and ensurepip of {sys.executable}", package, required=True)]
 
 
-def known_libraries() -> str | None:
+def linker_cache_listing() -> str | None:
     """Return the dynamic linker's library list, or None if this system has none."""
     # /sbin is not on the PATH of an ordinary Debian user.
     ldconfig = shutil.which("ldconfig", path=os.pathsep.join((os.environ.get("PATH", ""), "/usr/sbin", "/sbin")))
@@ -131,84 +131,84 @@ def known_libraries() -> str | None:
     return subprocess.run([ldconfig, "-p"], capture_output=True, text=True, check=False).stdout
 
 
-def missing_libraries(*, required: bool) -> list[Need]:
+def missing_libraries(*, required: bool) -> list[SystemDependency]:
     """Return the Qt libraries that the linker does not know."""
-    listing = known_libraries()
+    listing = linker_cache_listing()
     if listing is None:
         return []
     known = {line.split()[0] for line in listing.splitlines() if line.startswith("\t")}
-    return [Need(name, package, required) for name, package in QT_LIBRARIES.items() if name not in known]
+    return [SystemDependency(name, package, required) for name, package in QT_LIBRARIES.items() if name not in known]
 
 
-def missing_tools() -> list[Need]:
+def missing_tools() -> list[SystemDependency]:
     """Return the missing external programs that some tests need."""
     return [
-        Need(name, package, required=in_ci())
+        SystemDependency(name, package, required=in_ci())
         for name, (probe, package) in TEST_TOOLS.items()
         if shutil.which(probe) is None and not Path(probe).is_file()
     ]
 
 
-def missing_needs(*, testing: bool) -> list[Need]:
+def missing_dependencies(*, testing: bool) -> list[SystemDependency]:
     """Return all missing system dependencies for this command."""
     libraries = missing_libraries(required=testing or has_display())
     return missing_venv() + libraries + (missing_tools() if testing else [])
 
 
-def debian_names(packages: list[str]) -> list[str]:
+def resolve_debian_names(packages: list[str]) -> list[str]:
     """Adapt package names to this Debian release: since Debian 13, GLib is libglib2.0-0t64."""
     if "libglib2.0-0" not in packages or shutil.which("apt-cache") is None:
         return packages
-    shown = subprocess.run(["apt-cache", "show", "libglib2.0-0t64"], capture_output=True, check=False)
-    new_name = shown.returncode == 0 and bool(shown.stdout)
-    return [f"{each}t64" if new_name and each == "libglib2.0-0" else each for each in packages]
+    result = subprocess.run(["apt-cache", "show", "libglib2.0-0t64"], capture_output=True, check=False)
+    has_t64 = result.returncode == 0 and bool(result.stdout)
+    return [f"{package}t64" if has_t64 and package == "libglib2.0-0" else package for package in packages]
 
 
 def apt_command(packages: list[str]) -> list[str]:
     """Return the command that installs Debian packages."""
-    return ["apt-get", "install", "--yes", "--no-install-recommends", *debian_names(packages)]
+    return ["apt-get", "install", "--yes", "--no-install-recommends", *resolve_debian_names(packages)]
 
 
 def apt_install(packages: list[str]) -> None:
     """Install Debian packages, waiting for a running apt and completing an interrupted one."""
-    say(f"installing system packages: {' '.join(packages)}")
+    print_status(f"installing system packages: {' '.join(packages)}")
     os.environ["DEBIAN_FRONTEND"] = "noninteractive"
     with suppress(SetupError):  # the existing package lists may suffice
-        logged("Refreshing the list of Debian packages", ["apt-get", "update"])
+        run_logged("Refreshing the list of Debian packages", ["apt-get", "update"])
     command = [*apt_command(packages), "-o", "DPkg::Lock::Timeout=300"]
     try:
-        logged("Installing system packages", command)
+        run_logged("Installing system packages", command)
     except SetupError:
-        logged("Finishing an interrupted installation", ["dpkg", "--configure", "-a"])
-        logged("Installing system packages", command)
+        run_logged("Finishing an interrupted installation", ["dpkg", "--configure", "-a"])
+        run_logged("Installing system packages", command)
 
 
-def remedy(needs: list[Need]) -> str:
+def install_advice(dependencies: list[SystemDependency]) -> str:
     """Return the command or advice that installs the missing dependencies."""
-    if shutil.which("apt-get") and all(need.package for need in needs):
-        sudo = [] if may_install() else ["sudo"]
-        return " ".join(sudo + apt_command([need.package for need in needs]))
-    if not all(need.package for need in needs):
+    if shutil.which("apt-get") and all(dependency.package for dependency in dependencies):
+        sudo = [] if can_install_packages() else ["sudo"]
+        return " ".join(sudo + apt_command([dependency.package for dependency in dependencies]))
+    if not all(dependency.package for dependency in dependencies):
         return "reinstall that Python with venv and ensurepip, or use the python3 of the system"
     return "install them with the package manager of this system"
 
 
-def supply_needs(*, testing: bool) -> None:
+def ensure_system_dependencies(*, testing: bool) -> None:
     """Install missing system dependencies if permitted; otherwise explain how."""
-    needs = missing_needs(testing=testing)
-    packages = [need.package for need in needs if need.package]
-    if packages and may_install():
+    missing = missing_dependencies(testing=testing)
+    packages = [dependency.package for dependency in missing if dependency.package]
+    if packages and can_install_packages():
         try:
             apt_install(packages)
         except SetupError as fault:  # an optional dependency must not stop the set-up
-            say(str(fault))
-        needs = missing_needs(testing=testing)
-    if not needs:
+            print_status(str(fault))
+        missing = missing_dependencies(testing=testing)
+    if not missing:
         return
-    names = ", ".join(need.name for need in needs)
-    if any(need.required for need in needs):
-        raise SetupError(f"This system lacks {names}. Do this once, then try again: {remedy(needs)}")
-    say(f"not installed, so what needs them is skipped: {names}. To have them: {remedy(needs)}")
+    names = ", ".join(dependency.name for dependency in missing)
+    if any(dependency.required for dependency in missing):
+        raise SetupError(f"This system lacks {names}. Do this once, then try again: {install_advice(missing)}")
+    print_status(f"not installed, so what needs them is skipped: {names}. To have them: {install_advice(missing)}")
 
 
 # --- the environment --------------------------------------------------------------------------------------------------
@@ -219,16 +219,16 @@ def venv_program(name: str) -> Path:
     return VENV / "Scripts" / f"{name}.exe" if os.name == "nt" else VENV / "bin" / name
 
 
-def digest(path: Path) -> str:
+def text_digest(path: Path) -> str:
     """Return the SHA-256 of a text file, ignoring line endings, which git may have changed."""
     return hashlib.sha256(path.read_bytes().replace(b"\r\n", b"\n")).hexdigest()
 
 
-def wanted_stamp(lock: str) -> dict[str, str]:
+def expected_stamp(lock: str) -> dict[str, str]:
     """Return the stamp of an environment that is complete for this lock file."""
     locks = (RUNTIME_LOCK, DEV_LOCK) if lock == DEV_LOCK else (RUNTIME_LOCK,)
-    place = {"python": "{}.{}".format(*sys.version_info), "root": str(ROOT)}
-    return {**place, **{name: digest(ROOT / name) for name in (*locks, "pyproject.toml")}}
+    location = {"python": "{}.{}".format(*sys.version_info), "root": str(ROOT)}
+    return {**location, **{name: text_digest(ROOT / name) for name in (*locks, "pyproject.toml")}}
 
 
 def read_stamp() -> dict[str, str]:
@@ -247,7 +247,7 @@ def write_stamp(stamp: dict[str, str]) -> None:
     draft.replace(STAMP)  # atomic: a kill leaves no half-written stamp
 
 
-def venv_is_whole(lock_stamp: dict[str, str]) -> bool:
+def venv_is_usable(lock_stamp: dict[str, str]) -> bool:
     """Return whether the environment was completed, matches this Python and folder, and runs."""
     stamp = read_stamp()
     if any(stamp.get(key) != lock_stamp[key] for key in ("python", "root")):
@@ -259,43 +259,45 @@ def venv_is_whole(lock_stamp: dict[str, str]) -> bool:
         return False
 
 
-def make_venv() -> None:
+def recreate_venv() -> None:
     """Create the environment from scratch; the remains of a killed run cannot be trusted."""
     if VENV.exists():
-        say("the environment in .venv is unfinished or of another Python: making it afresh")
+        print_status("the environment in .venv is unfinished or of another Python: making it afresh")
         shutil.rmtree(VENV)
     # When run inside a virtual environment, use its base interpreter.
     python = getattr(sys, "_base_executable", sys.executable)
-    logged("Making the environment .venv", [python, "-m", "venv", str(VENV)])
+    run_logged("Making the environment .venv", [python, "-m", "venv", str(VENV)])
 
 
-def pip(what: str, *arguments: str) -> None:
+def pip_install(description: str, *arguments: str) -> None:
     """Run the environment's ``pip install``, isolated from the user's Python settings."""
     options = ["--disable-pip-version-check", "--no-input"]
-    logged(what, [str(venv_program("python")), "-I", "-m", "pip", "install", *options, *arguments])
+    run_logged(description, [str(venv_program("python")), "-I", "-m", "pip", "install", *options, *arguments])
 
 
-def set_up(lock: str) -> None:
+def sync_venv(lock: str) -> None:
     """Bring the environment in line with the lock file; usually there is nothing to do."""
-    wanted = wanted_stamp(lock)
-    whole = venv_is_whole(wanted)
-    stamp = read_stamp() if whole else {}
-    if wanted.items() <= stamp.items():
+    expected = expected_stamp(lock)
+    usable = venv_is_usable(expected)
+    stamp = read_stamp() if usable else {}
+    if expected.items() <= stamp.items():
         return
-    if not whole:
-        make_venv()
+    if not usable:
+        recreate_venv()
     STAMP.unlink(missing_ok=True)  # from here on the environment is unfinished
-    if stamp.get(lock) != wanted[lock]:
-        say(f"installing the packages of {lock}; this takes about a minute")
+    if stamp.get(lock) != expected[lock]:
+        print_status(f"installing the packages of {lock}; this takes about a minute")
         # Wheels only: building a source package would fetch build tools that no hash protects.
-        pip(f"Installing the packages of {lock}", "--require-hashes", "--only-binary=:all:", "-r", str(ROOT / lock))
+        pip_install(
+            f"Installing the packages of {lock}", "--require-hashes", "--only-binary=:all:", "-r", str(ROOT / lock)
+        )
     # hatchling and editables are in the lock, so nothing is fetched here.
     offline = ("--no-deps", "--no-build-isolation", "--no-index")
-    pip("Installing Rackwright itself", *offline, "--editable", str(ROOT))
-    write_stamp({**stamp, **wanted})
+    pip_install("Installing Rackwright itself", *offline, "--editable", str(ROOT))
+    write_stamp({**stamp, **expected})
 
 
-def logged(what: str, command: list[str]) -> None:
+def run_logged(description: str, command: list[str]) -> None:
     """Run a command with its output in the log; on failure, raise with its most relevant error line."""
     LOG.parent.mkdir(parents=True, exist_ok=True)
     with LOG.open("a", encoding="utf-8") as log:
@@ -303,15 +305,15 @@ def logged(what: str, command: list[str]) -> None:
         log.flush()
         start = log.tell()
         try:
-            done = subprocess.run(command, stdin=subprocess.DEVNULL, stdout=log, stderr=log, cwd=ROOT, check=False)
+            result = subprocess.run(command, stdin=subprocess.DEVNULL, stdout=log, stderr=log, cwd=ROOT, check=False)
         except OSError as fault:
-            raise SetupError(f"{what} failed: {fault}.") from fault
-    if done.returncode != 0:
+            raise SetupError(f"{description} failed: {fault}.") from fault
+    if result.returncode != 0:
         output = LOG.read_bytes()[start:].decode(errors="replace")
-        raise SetupError(f"{what} failed: {last_word(output)} (more in {LOG.relative_to(ROOT)})")
+        raise SetupError(f"{description} failed: {failure_reason(output)} (more in {LOG.relative_to(ROOT)})")
 
 
-def last_word(output: str) -> str:
+def failure_reason(output: str) -> str:
     """Return the line of a command's output that best explains its failure."""
     if any(sign in output.lower() for sign in ("connection broken", "could not resolve", "temporary failure")):
         return "the network could not be reached"
@@ -323,10 +325,10 @@ def last_word(output: str) -> str:
 # --- the commands -----------------------------------------------------------------------------------------------------
 
 
-def start() -> int:
+def start_application() -> int:
     """Open the wizard, or size the example if there is no display."""
-    supply_needs(testing=False)
-    set_up(RUNTIME_LOCK)
+    ensure_system_dependencies(testing=False)
+    sync_venv(RUNTIME_LOCK)
     if has_display():
         return subprocess.call([str(venv_program("rackwright"))])
     return quote_example()
@@ -334,7 +336,9 @@ def start() -> int:
 
 def quote_example() -> int:
     """Size the bundled example and print the paths of its documents."""
-    say(f"no display here, so the example project {EXAMPLE.relative_to(ROOT)} is sized instead of opening the wizard")
+    print_status(
+        f"no display here, so the example project {EXAMPLE.relative_to(ROOT)} is sized instead of opening the wizard"
+    )
     shutil.rmtree(EXAMPLE_OUT, ignore_errors=True)  # otherwise an older document would be listed as new
     EXAMPLE_OUT.mkdir(parents=True)
     command = [str(venv_program("rackwright")), "quote", str(EXAMPLE), "--out", str(EXAMPLE_OUT)]
@@ -345,7 +349,7 @@ def quote_example() -> int:
         written = sorted(EXAMPLE_OUT.rglob(pattern))
         if not written:
             raise SetupError(f"Sizing the example project wrote no {title} into {EXAMPLE_OUT}.")
-        say(f"{title}: {', '.join(map(str, written))}")
+        print_status(f"{title}: {', '.join(map(str, written))}")
     return 0
 
 
@@ -369,7 +373,7 @@ def benchmark_command() -> list[str]:
     return [str(venv_program("python")), "-m", "pytest", "-s", *quick, "tests/benchmarks"]
 
 
-def run_step(name: str, command: list[str], *, whole: bool = False) -> bool:
+def run_step(name: str, command: list[str], *, buffered: bool = False) -> bool:
     """Run a command of the environment without a display; return whether it succeeded.
 
     With ``buffered``, its output is printed only after it ends, because another command prints concurrently.
@@ -380,58 +384,58 @@ def run_step(name: str, command: list[str], *, whole: bool = False) -> bool:
     if in_ci():
         environment["RACKWRIGHT_NO_SKIP"] = "1"  # read by tests/heavy_tools.py
     title = f"{name}: {' '.join([Path(command[0]).name, *command[1:]])}"
-    output = subprocess.PIPE if whole else None
-    if not whole:
-        say(title)
-    done = subprocess.run(
+    output = subprocess.PIPE if buffered else None
+    if not buffered:
+        print_status(title)
+    result = subprocess.run(
         command,
         cwd=ROOT,
         env=environment,
         stdin=subprocess.DEVNULL,
         stdout=output,
-        stderr=subprocess.STDOUT if whole else None,
+        stderr=subprocess.STDOUT if buffered else None,
         check=False,
     )
-    if whole:
-        say(f"{title}\n{done.stdout.decode(errors='replace')}")
-    return done.returncode == 0
+    if buffered:
+        print_status(f"{title}\n{result.stdout.decode(errors='replace')}")
+    return result.returncode == 0
 
 
 def run_tests() -> int:
     """Run every check, continuing after failures, and list those that failed."""
-    supply_needs(testing=True)
-    set_up(DEV_LOCK)
+    ensure_system_dependencies(testing=True)
+    sync_venv(DEV_LOCK)
     try:
-        logged("Unpacking ifupdown2 and corosync", [sys.executable, str(ROOT / "installer" / "checkers.py")])
+        run_logged("Unpacking ifupdown2 and corosync", [sys.executable, str(ROOT / "installer" / "checkers.py")])
     except SetupError as fault:  # the tests that need them report it
-        say(str(fault))
+        print_status(str(fault))
     *others, longest = test_steps().items()
     # Run the short checks in sequence alongside the tests: on its own, each would leave the other cores idle.
-    beside = ThreadPoolExecutor(max_workers=1)
+    executor = ThreadPoolExecutor(max_workers=1)
     try:
-        answers = {name: beside.submit(run_step, name, command, whole=True) for name, command in others}
+        futures = {name: executor.submit(run_step, name, command, buffered=True) for name, command in others}
         passed = {longest[0]: run_step(*longest)}
-        passed = {name: answer.result() for name, answer in answers.items()} | passed
+        passed = {name: future.result() for name, future in futures.items()} | passed
     finally:
-        beside.shutdown(cancel_futures=True)
-    failed = [name for name, well in passed.items() if not well]
+        executor.shutdown(cancel_futures=True)
+    failed = [name for name, ok in passed.items() if not ok]
     if failed:
         raise SetupError(f"These checks failed: {', '.join(failed)}.")
-    say("all checks passed")
+    print_status("all checks passed")
     return 0
 
 
 def run_benchmarks() -> int:
     """Run the benchmarks and print the results. There are no thresholds: a failure means a measurement failed."""
-    supply_needs(testing=True)
-    set_up(DEV_LOCK)
+    ensure_system_dependencies(testing=True)
+    sync_venv(DEV_LOCK)
     if not run_step("benchmarks", benchmark_command()):
         raise SetupError("Not everything could be measured.")
     return 0
 
 
 COMMANDS = {
-    "start": (start, "open the wizard"),
+    "start": (start_application, "open the wizard"),
     "test": (run_tests, "run every check"),
     "benchmark": (run_benchmarks, "measure, and print the figures"),
 }
@@ -440,11 +444,11 @@ COMMANDS = {
 def main(arguments: list[str] | None = None) -> int:
     """Run one of the commands, reporting any failure in one sentence."""
     parser = argparse.ArgumentParser(description="Set up this checkout and use it.")
-    meanings = "; ".join(f"{name}: {meaning}" for name, (_, meaning) in COMMANDS.items())
-    parser.add_argument("command", choices=tuple(COMMANDS), help=meanings)
+    help_text = "; ".join(f"{name}: {description}" for name, (_, description) in COMMANDS.items())
+    parser.add_argument("command", choices=tuple(COMMANDS), help=help_text)
     command = parser.parse_args(arguments).command
     try:
-        fault = python_fault((sys.version_info[0], sys.version_info[1]))
+        fault = python_version_error((sys.version_info[0], sys.version_info[1]))
         if fault is not None:
             raise SetupError(fault)
         return COMMANDS[command][0]()

@@ -25,35 +25,37 @@ sys.path.insert(0, str(ROOT))  # when run as a script, the repository root is no
 from installer import bootstrap  # noqa: E402
 
 # System commands that each target needs, each with its Debian package.
-WINDOWS = {"makensis": "nsis", "x86_64-w64-mingw32-gcc": "gcc-mingw-w64-x86-64-win32", "zstd": "zstd"}
-TOOLS = {
-    "windows": WINDOWS,
+WINDOWS_TOOLS = {"makensis": "nsis", "x86_64-w64-mingw32-gcc": "gcc-mingw-w64-x86-64-win32", "zstd": "zstd"}
+TOOLS_BY_TARGET = {
+    "windows": WINDOWS_TOOLS,
     "deb": {"dpkg-deb": "dpkg"},
     "wheel": {},
-    "check": {**WINDOWS, "wine": "wine", "debootstrap": "debootstrap", "Xvfb": "xvfb"},
+    "check": {**WINDOWS_TOOLS, "wine": "wine", "debootstrap": "debootstrap", "Xvfb": "xvfb"},
 }
 
 
-def supply_tools(target: str) -> None:
+def ensure_build_tools(target: str) -> None:
     """Install the programs that a target needs, or explain how."""
-    needs = [bootstrap.Need(name, package, required=True) for name, package in TOOLS[target].items()]
-    missing = [need for need in needs if shutil.which(need.name) is None]
-    if missing and not bootstrap.may_install():
-        names = ", ".join(need.name for need in missing)
-        raise bootstrap.SetupError(f"This system lacks {names}. Do this once: {bootstrap.remedy(missing)}")
+    tools = [
+        bootstrap.SystemDependency(name, package, required=True) for name, package in TOOLS_BY_TARGET[target].items()
+    ]
+    missing = [tool for tool in tools if shutil.which(tool.name) is None]
+    if missing and not bootstrap.can_install_packages():
+        names = ", ".join(tool.name for tool in missing)
+        raise bootstrap.SetupError(f"This system lacks {names}. Do this once: {bootstrap.install_advice(missing)}")
     if missing:
-        bootstrap.apt_install([need.package for need in missing])
+        bootstrap.apt_install([tool.package for tool in missing])
 
 
 def main(arguments: list[str] | None = None) -> int:
     """Build one target, reporting any failure in one sentence."""
     parser = argparse.ArgumentParser(description="Build what users install.")
-    parser.add_argument("target", choices=tuple(TOOLS))
+    parser.add_argument("target", choices=tuple(TOOLS_BY_TARGET))
     target = parser.parse_args(arguments).target
     try:
-        bootstrap.supply_needs(testing=False)
-        supply_tools(target)
-        bootstrap.set_up(bootstrap.RUNTIME_LOCK)
+        bootstrap.ensure_system_dependencies(testing=False)
+        ensure_build_tools(target)
+        bootstrap.sync_venv(bootstrap.RUNTIME_LOCK)
         python = str(bootstrap.venv_program("python"))
         environment = {**os.environ, "QT_QPA_PLATFORM": "offscreen", "PYTHONPATH": str(ROOT)}
         return subprocess.call([python, "-m", "installer.packages", target], cwd=ROOT, env=environment)

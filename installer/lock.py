@@ -10,22 +10,22 @@ import sys
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parent.parent
-COMPILE = ("uv", "pip", "compile", "--quiet", "--generate-hashes", "--universal", "--python-version", "3.11")
+COMPILE_COMMAND = ("uv", "pip", "compile", "--quiet", "--generate-hashes", "--universal", "--python-version", "3.11")
 # Wheels only, as bootstrap.py installs them; no header, which would quote the machine's own command line.
-PLAIN = ("--only-binary", ":all:", "--no-header", "--no-emit-index-url", "--no-emit-find-links")
+COMMON_OPTIONS = ("--only-binary", ":all:", "--no-header", "--no-emit-index-url", "--no-emit-find-links")
 # The distributable packages include everything, including the signature extra.
-PACKAGES = ("-c", "requirements.lock", "-c", "requirements-dev.lock", "--extra", "sign")
+PACKAGES_OPTIONS = ("-c", "requirements.lock", "-c", "requirements-dev.lock", "--extra", "sign")
 LOCKS = {
     "requirements.lock": ("--group", "build"),
     "requirements-dev.lock": ("--group", "dev", "-c", "requirements.lock"),
-    "requirements-packages.lock": PACKAGES,
+    "requirements-packages.lock": PACKAGES_OPTIONS,
 }
 
 
 def main(options: list[str]) -> int:
     """Compile the runtime lock, then the others with the same versions."""
     for lock, selection in LOCKS.items():
-        command = [*COMPILE, *PLAIN, *options, "pyproject.toml", *selection, "-o", lock]
+        command = [*COMPILE_COMMAND, *COMMON_OPTIONS, *options, "pyproject.toml", *selection, "-o", lock]
         try:
             status = subprocess.call(command, cwd=ROOT)
         except FileNotFoundError:

@@ -18,7 +18,7 @@ from wizard.model.text import ENGLISH, Text
 from wizard.persistence import languages
 from wizard.persistence.languages import LANGUAGES, language
 
-_FILES = sorted(translate.LOCALE.glob("*.json"))
+_FILES = sorted(translate.LOCALE_DIR.glob("*.json"))
 _WHOLE = [path for path in _FILES if path.stem in LANGUAGES]
 _NAMES = ("catalogue", "countries", "sources", "templates")
 """Places of names, which are often the same."""
@@ -31,7 +31,7 @@ _WORD = re.compile(r"[^\W\d_]{2,}")
 
 @pytest.fixture(scope="module")
 def places() -> dict[str, str]:
-    return translate.said()
+    return translate.collect_strings()
 
 
 def _content(path: Path) -> dict[str, dict[str, Any]]:
@@ -42,14 +42,14 @@ def _content(path: Path) -> dict[str, dict[str, Any]]:
 def _pairs(path: Path) -> Iterator[tuple[str, str, str]]:
     """Yield place, English and translation."""
     for place, words in _content(path).items():
-        if place != translate.HEAD:
+        if place != translate.HEADER_KEY:
             yield from ((place, english, own) for english, own in words.items())
 
 
 @pytest.mark.parametrize("path", _FILES, ids=lambda path: path.name)
 def test_a_file_is_as_the_command_writes_it(path: Path, places: dict[str, str]) -> None:
-    renewed = translate.in_line(_content(path), places, whole=path in _WHOLE)
-    assert translate.written(renewed) == path.read_text(encoding="utf-8"), "run: python installer/translate.py"
+    renewed = translate.sync_translations(_content(path), places, complete=path in _WHOLE)
+    assert translate.serialise_locale(renewed) == path.read_text(encoding="utf-8"), "run: python installer/translate.py"
 
 
 @pytest.mark.parametrize("path", _FILES, ids=lambda path: path.name)
@@ -68,7 +68,7 @@ def _fields(template: str) -> set[tuple[str, str]]:
 
 
 def test_german_is_not_english_by_mistake() -> None:
-    pairs = list(_pairs(translate.LOCALE / "de.json"))
+    pairs = list(_pairs(translate.LOCALE_DIR / "de.json"))
     german = _SAME.union(*(_words(own) for _, english, own in pairs if own != english))
     same = [english for place, english, own in pairs if own == english and place not in _NAMES]
     # A word with capitals inside, such as NFS, is a name.
@@ -104,20 +104,20 @@ def _kinds(template: str) -> list[tuple[str, str]]:
 def test_a_sentence_is_a_literal(tmp_path: Path) -> None:
     module = tmp_path / "module.py"
     module.write_text('Text("one" if n == 1 else "several")\ntr("{n} left", n=2)\n', encoding="utf-8")
-    assert list(translate.literals(module)) == ["one", "several", "{n} left"]
+    assert list(translate.extract_literals(module)) == ["one", "several", "{n} left"]
     module.write_text("Text(words)\n", encoding="utf-8")
     with pytest.raises(SyntaxError, match=r"module.py:1: words is no literal"):
-        list(translate.literals(module))
+        list(translate.extract_literals(module))
 
 
 def test_words_stay_with_their_sentence_wherever_it_moves() -> None:
     before = {"language": {"name": "Français"}, "old": {"kept": "gardé", "gone": "parti"}}
     places = {"kept": "new", "fresh": "new", "{n} ({m})": "new"}
-    assert translate.in_line(before, places, whole=True) == {
+    assert translate.sync_translations(before, places, complete=True) == {
         "language": {"name": "Français"},
         "new": {"kept": "gardé", "fresh": ""},
     }
-    assert translate.in_line(before, places, whole=False) == {
+    assert translate.sync_translations(before, places, complete=False) == {
         "language": {"name": "Français"},
         "new": {"kept": "gardé"},
     }
@@ -128,8 +128,8 @@ def test_one_file_makes_a_language(tmp_path: Path, monkeypatch: pytest.MonkeyPat
     head = {"name": "Français", "thousands": "\u202f", "decimal": ",", "forms": "[01]", "months": months}
     words = {"{n:node|nodes}": "{n:nœud|nœuds}", "until {day}": "jusqu’au {day}"}
     (tmp_path / "fr.json").write_text(json.dumps({"language": head, "here": words}), encoding="utf-8")
-    monkeypatch.setattr(languages, "_HOME", tmp_path)
-    assert languages._languages() == {"en": "English", "fr": "Français"}
+    monkeypatch.setattr(languages, "_LOCALE_FOLDER", tmp_path)
+    assert languages._discover_languages() == {"en": "English", "fr": "Français"}
     french = language.__wrapped__("fr")  # Nothing of it is kept for other tests.
     assert french.number(Decimal("1234.5")) == "1\u202f234,5"
     assert Text("until {day}", day=date(2026, 2, 1)).render(french) == "jusqu’au 1 février 2026"
@@ -141,8 +141,8 @@ def test_a_language_is_begun_by_the_command(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
     monkeypatch.setattr(translate, "ROOT", tmp_path)
-    monkeypatch.setattr(translate, "LOCALE", tmp_path)
-    monkeypatch.setattr(translate, "said", lambda: {"Nodes": "ui/panel", "Guests": "ui/panel"})
+    monkeypatch.setattr(translate, "LOCALE_DIR", tmp_path)
+    monkeypatch.setattr(translate, "collect_strings", lambda: {"Nodes": "ui/panel", "Guests": "ui/panel"})
     (tmp_path / "mine.fr.json").write_text('{"Nodes": "Nœuds"}', encoding="utf-8")
     assert translate.main(["fr"]) == 0
     # What is translated stands, whatever lies beside it.

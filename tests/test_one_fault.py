@@ -10,14 +10,14 @@ import pytest
 
 from wizard.cli import main
 from wizard.documents.offer.branding import BrandError
-from wizard.model.faults import Fault, FileFault, InputFault, naming
+from wizard.model.faults import Fault, FileFault, InputFault, with_fault_source
 from wizard.model.text import ENGLISH, Language, Text
 from wizard.persistence.faults import FileFault as FileFaultOfOld
 from wizard.persistence.faults import OtherVersionFault, SaveFault
 from wizard.persistence.languages import language
-from wizard.ui.state.services import fault_lines
+from wizard.ui.state.services import error_lines
 from wizard.ui.text import i18n
-from wizard.ui.text.parsers import NumberEntry, refusal
+from wizard.ui.text.parsers import NumberCodec, describe_input_error
 
 GROUP = {"name": "a", "count": 1, "vcpus": 1, "memory": "1 GiB", "disk": "1 GiB"}
 GERMAN = Language("de", {"is too large": "ist zu groß", "cannot be read": "ist nicht lesbar"})
@@ -41,7 +41,7 @@ def test_each_reason_is_a_line_with_the_source_in_the_readers_language() -> None
 
 
 def test_the_source_is_named_by_the_first_who_knows_it() -> None:
-    with pytest.raises(InputFault) as caught, naming("project.json"), naming("price list"):
+    with pytest.raises(InputFault) as caught, with_fault_source("project.json"), with_fault_source("price list"):
         raise InputFault(Text("is too large"))
     assert str(caught.value) == "price list: is too large"
 
@@ -89,23 +89,23 @@ def test_an_argument_that_cannot_be_used_has_a_name(tmp_path: Path, capsys: pyte
 def test_the_window_names_a_file_that_its_heading_does_not(tmp_path: Path) -> None:
     template = tmp_path / "own.xlsx"
     fault = FileFault(template, [Text("is too large for a template")])
-    assert fault_lines(fault, ENGLISH, "The files cannot be written.") == (f"{template}: is too large for a template",)
-    assert fault_lines(fault, ENGLISH, "own.xlsx cannot be opened.") == ("is too large for a template",)
+    assert error_lines(fault, ENGLISH, "The files cannot be written.") == (f"{template}: is too large for a template",)
+    assert error_lines(fault, ENGLISH, "own.xlsx cannot be opened.") == ("is too large for a template",)
 
 
 def test_the_window_says_places_as_people_do() -> None:
     fault = FileFault("p.json", [Text("{place}: {message}", place="workload.groups.0.memory", message="is missing")])
-    assert fault_lines(fault, ENGLISH) == ("p.json: Workload, VMs, row 1, Memory / VM: is missing",)
-    assert fault_lines(fault, language("de"), exact=True) == ("p.json: workload.groups.0.memory: is missing",)
+    assert error_lines(fault, ENGLISH) == ("p.json: Workload, VMs, row 1, Memory / VM: is missing",)
+    assert error_lines(fault, language("de"), exact=True) == ("p.json: workload.groups.0.memory: is missing",)
 
 
 def test_what_the_system_refuses_is_said_like_any_other_fault() -> None:
     error = FileNotFoundError(2, "No such file or directory", "logo.png")
-    assert fault_lines(error, ENGLISH) == ("logo.png: No such file or directory",)
+    assert error_lines(error, ENGLISH) == ("logo.png: No such file or directory",)
 
 
 def test_what_was_typed_is_refused_in_the_language_of_the_moment_it_is_shown(monkeypatch: pytest.MonkeyPatch) -> None:
     with pytest.raises(InputFault) as caught:
-        NumberEntry().parse("soon", ENGLISH)
+        NumberCodec().parse("soon", ENGLISH)
     monkeypatch.setattr(i18n, "_current", [language("de")])
-    assert refusal(caught.value) == "„soon“ ist keine Zahl"
+    assert describe_input_error(caught.value) == "„soon“ ist keine Zahl"

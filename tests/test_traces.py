@@ -6,8 +6,8 @@ from functools import partial
 
 import pytest
 
-from wizard.process import OwnProcess
-from wizard.traces import trace_of
+from wizard.process import WorkerProcess
+from wizard.traces import format_trace
 
 SECRET, PRICE = "Musterwerk GmbH", 4711
 
@@ -30,7 +30,7 @@ def again() -> None:
 
 
 def test_values_are_left_out_and_places_are_named() -> None:
-    said = trace_of(fault_of(partial(again)))
+    said = format_trace(fault_of(partial(again)))
     assert SECRET not in said
     assert str(PRICE) not in said
     first, second = said.split("\n\n")
@@ -42,11 +42,11 @@ def test_values_are_left_out_and_places_are_named() -> None:
 
 
 def test_words_that_name_only_code_stay() -> None:
-    assert trace_of(fault_of(partial(stumble))).endswith("missing 1 required positional argument: 'over'")
+    assert format_trace(fault_of(partial(stumble))).endswith("missing 1 required positional argument: 'over'")
 
 
 def test_a_fault_of_the_other_process_says_where_it_was_there() -> None:
-    said = trace_of(fault_of(partial(OwnProcess().run, partial(stumble, SECRET))))
+    said = format_trace(fault_of(partial(WorkerProcess().run, partial(stumble, SECRET))))
     assert "In another process:\n" in said
     assert "in stumble" in said
     assert SECRET not in said

@@ -19,24 +19,24 @@ from tests.documents import sample
 from tests.engine.conftest import DAY, group, make_project
 from tests.engine.larger import larger
 from tests.importers import books
-from wizard.assets import Assets, folder
+from wizard.assets import AssetKind, asset_folder
 from wizard.documents.pdf.document import pdf
 from wizard.documents.pdf.tags import TaggedCanvas
 from wizard.engine.assess import assess
-from wizard.engine.compute.placement import Crowd, place
+from wizard.engine.compute.placement import GuestSet, place_on_equal_nodes
 from wizard.engine.demand.horizon import GuestClass
-from wizard.flow.project.answers import answered
+from wizard.flow.project.answers import with_answer
 from wizard.importers.inventory import read as inventories
 from wizard.model.text import ENGLISH
 from wizard.model.units import GIB, MIB, TIB
-from wizard.persistence.catalogues import BUNDLED, bundled_catalogue, read_catalogue
+from wizard.persistence.catalogues import BUNDLED_CATALOGUE_FILE, bundled_catalogue, read_catalogue
 from wizard.persistence.faults import FileFault
 from wizard.persistence.projects import read_project
 from wizard.persistence.rulebook import bundled_rulebook
 
 
 def test_each_part_of_the_catalogue_is_checked_once() -> None:
-    path = folder(Assets.RESOURCES) / "catalogue" / BUNDLED
+    path = asset_folder(AssetKind.RESOURCES) / "catalogue" / BUNDLED_CATALOGUE_FILE
     read_catalogue(path)  # what is read for the first one only
     assert lines_run(lambda: read_catalogue(path)) < 500 * len(read_catalogue(path).parts)
 
@@ -102,20 +102,20 @@ def test_a_fault_more_costs_little(tmp_path: Path) -> None:
     assert read([right | wrong] * 200) - read([right | wrong] * 100) < 3 * sound
 
 
-def crowd(sizes: int) -> Crowd:
+def crowd(sizes: int) -> GuestSet:
     """Return 5,000 guests of so many sizes, some hundred of them apart from each other."""
     classes = [
         GuestClass(f"size {n}", 1 + n % 16, (2 + n % 61) * GIB + n * MIB, Fraction(5000 // sizes), True, False)
         for n in range(sizes)
     ]
     apart = [GuestClass(f"pair {n}", 4, 16 * GIB, Fraction(2), True, False, f"label {n}", 2) for n in range(100)]
-    return Crowd.of([*classes, *apart])
+    return GuestSet.from_classes([*classes, *apart])
 
 
 def test_equal_guests_are_placed_together() -> None:
     def placed(sizes: int) -> int:
         guests = crowd(sizes)
-        return lines_run(lambda: place.__wrapped__(guests, 32, 7 * TIB, Fraction(1700), 5000))
+        return lines_run(lambda: place_on_equal_nodes.__wrapped__(guests, 32, 7 * TIB, Fraction(1700), 5000))
 
     few, some, many = placed(20), placed(500), placed(1000)
     assert few < 10_000, "5,000 guests of 20 sizes are some 120 to place"
@@ -161,5 +161,5 @@ def test_few_candidates_are_looked_at_and_none_for_another_budget() -> None:
     catalogue, rules = bundled_catalogue(), bundled_rulebook()
     found = assess(project, catalogue, rules, DAY)
     assert 0 < sum(judged.candidates for judged in found.topologies) < 1000
-    richer = answered(project, "budget.net", Decimal(10**9))
+    richer = with_answer(project, "budget.net", Decimal(10**9))
     assert lines_run(lambda: assess(richer, catalogue, rules, DAY)) < 10_000, "sizing anew takes a hundred thousand"

@@ -15,96 +15,96 @@ from typing import TYPE_CHECKING
 from PySide6.QtCore import QLocale, QTimer
 from PySide6.QtWidgets import QApplication
 
-from wizard.persistence.home import recent_files, remembered
+from wizard.persistence.home import read_text_setting, recent_files
 from wizard.persistence.languages import LANGUAGES, language
-from wizard.persistence.log import watch_crashes, write_log
-from wizard.process import rare_collection
-from wizard.traces import trace_of
-from wizard.ui.help.versions import versions
-from wizard.ui.runtime.responsiveness import keep_pace, tidy
-from wizard.ui.shell.window import Window
+from wizard.persistence.log import enable_crash_log, write_log
+from wizard.process import infrequent_gc
+from wizard.traces import format_trace
+from wizard.ui.help.versions import version_line
+from wizard.ui.runtime.responsiveness import collect_when_inactive, prioritise_gui
+from wizard.ui.shell.window import MainWindow
 from wizard.ui.text import i18n
-from wizard.ui.theme import Mode, Theme, load_fonts
+from wizard.ui.theme import Theme, ThemeMode, load_fonts
 
 if TYPE_CHECKING:
-    from wizard.flow.export.branding import BrandDesk
-    from wizard.flow.inventory.importing import Draft, Reading
+    from wizard.flow.export.branding import BrandingService
+    from wizard.flow.inventory.importing import ImportOptions, ProjectDraft
     from wizard.flow.ordering import Order
     from wizard.flow.sizing import Sizer
     from wizard.model.assessment import Assessment
     from wizard.model.commercial import Particulars
     from wizard.model.inventory import Inventory
-    from wizard.model.offer import Offer, OfferChange, View
+    from wizard.model.offer import Offer, OfferChange, OfferView
     from wizard.model.project import Project
     from wizard.model.text import Language
     from wizard.persistence.settings import Settings
-    from wizard.process import Run
+    from wizard.process import TaskRunner
     from wizard.ui.state.services import Services
 
 # Keep this module quick to import: the start page is shown before the rest of the program is imported.
 
 
-class _Memory:
+class _SettingsStore:
     """Recent files and preferences, stored in the settings file. Write errors are ignored.
 
     Writing can take a tenth of a second, so it runs in a background thread.
     """
 
     def __init__(self) -> None:
-        self._writing: Thread | None = None
+        self._writer_thread: Thread | None = None
 
     def paths(self) -> list[Path]:
         """Return the recent files; some may no longer exist."""
-        self._wait()
+        self._wait_for_write()
         return recent_files()
 
     def remember(self, path: Path) -> None:
         """Move a file to the top of the recent files."""
-        self._change(lambda settings: settings.with_recent(path))
+        self._update_in_background(lambda settings: settings.with_recent(path))
 
     def forget(self, path: Path) -> None:
         """Remove a file from the recent files."""
-        self._change(lambda settings: settings.without_recent(path))
+        self._update_in_background(lambda settings: settings.without_recent(path))
 
     def get(self, name: str) -> str | None:
         """Return a preference, or None if it is not set."""
-        self._wait()
-        return remembered(name)
+        self._wait_for_write()
+        return read_text_setting(name)
 
     def set(self, name: str, value: str) -> None:
         """Store a preference."""
-        self._change(lambda settings: settings.model_copy(update={name: value}))
+        self._update_in_background(lambda settings: settings.model_copy(update={name: value}))
 
-    def _change(self, change: Callable[[Settings], Settings]) -> None:
+    def _update_in_background(self, change: Callable[[Settings], Settings]) -> None:
         from wizard.persistence.faults import SaveFault
-        from wizard.persistence.settings import change_settings
+        from wizard.persistence.settings import update_settings
 
-        def work() -> None:
+        def write() -> None:
             with suppress(SaveFault):
-                change_settings(change)
+                update_settings(change)
 
-        self._wait()
-        self._writing = Thread(target=work, name="settings")
-        self._writing.start()
+        self._wait_for_write()
+        self._writer_thread = Thread(target=write, name="settings")
+        self._writer_thread.start()
 
-    def _wait(self) -> None:
-        if self._writing is not None:
-            self._writing.join()
+    def _wait_for_write(self) -> None:
+        if self._writer_thread is not None:
+            self._writer_thread.join()
 
 
-class _Outset:
+class _StartupServices:
     """The minimal services that the start page needs."""
 
     def __init__(self) -> None:
-        self.recent = self.choices = _Memory()
+        self.recent = self.preferences = _SettingsStore()
         self.languages = LANGUAGES
 
-    def whole(self) -> Services:
+    def load_services(self) -> Services:
         """Return the full set of services, sharing this settings store."""
-        return services(self.choices)
+        return build_services(self.preferences)
 
 
-def _own_sizer() -> Sizer:
+def _load_sizer() -> Sizer:
     # The first sizing loads the catalogue and rulebook, on the worker thread.
     from wizard.flow.sizing import own_sizer
 
@@ -112,28 +112,28 @@ def _own_sizer() -> Sizer:
 
 
 def _make_offer(
-    particulars: Callable[[str], Particulars],
-    words: Callable[[str], tuple[str, ...]],
+    load_vendor_details: Callable[[str], Particulars],
+    load_notes: Callable[[str], tuple[str, ...]],
     project: Project,
     assessment: Assessment,
     *,
     on: date,
-    view: View,
+    view: OfferView,
 ) -> Offer:
     from wizard.flow.offers import make_offer
 
-    usual, said = particulars(project.customer.language), words(project.customer.language)
-    return make_offer(project, assessment, on=on, view=view, usual=usual, words=said)
+    defaults, notes = load_vendor_details(project.customer.language), load_notes(project.customer.language)
+    return make_offer(project, assessment, on=on, view=view, usual=defaults, words=notes)
 
 
-def _completed(sizer: Callable[[], Sizer], offer: Offer, record: Project) -> Offer:
-    from wizard.flow.export.preparing import completed
+def _complete_offer(sizer: Callable[[], Sizer], offer: Offer, record: Project) -> Offer:
+    from wizard.flow.export.preparing import complete_offer
 
-    return completed(offer, record, lambda project, on: sizer().size(project, on))
+    return complete_offer(offer, record, lambda project, on: sizer().size(project, on))
 
 
 def _write_order(
-    run: Run, offer: Offer, directory: Path, language: Language, order: Order, progress: Callable[[int], None]
+    run: TaskRunner, offer: Offer, directory: Path, language: Language, order: Order, progress: Callable[[int], None]
 ) -> tuple[Path, ...]:
     from wizard.flow.quoting import write_order
 
@@ -141,7 +141,7 @@ def _write_order(
 
 
 def _send_order(
-    run: Run,
+    run: TaskRunner,
     frozen: Project,
     offer: Offer,
     path: Path,
@@ -151,102 +151,102 @@ def _send_order(
     progress: Callable[[int], None],
     instead_of: str | None,
 ) -> tuple[Project, tuple[Path, ...]]:
-    from wizard.flow.export.sending import send_order
+    from wizard.flow.export.sending import write_sent_offer
 
-    return send_order(frozen, offer, path, directory, language, order, progress, instead_of, run)
+    return write_sent_offer(frozen, offer, path, directory, language, order, progress, instead_of, run)
 
 
-def _write_pdf(run: Run, offer: Offer, words: Language, order: Order) -> bytes:
+def _write_pdf(run: TaskRunner, offer: Offer, language: Language, order: Order) -> bytes:
     from wizard.flow.quoting import order_pdf
 
-    return run(partial(order_pdf, offer, words, order))
+    return run(partial(order_pdf, offer, language, order))
 
 
-def _changes(sizer: Callable[[], Sizer], project: Project, on: date) -> tuple[OfferChange, ...]:
-    from wizard.flow.export.revisions import changes_since
+def _changes_since_revision(sizer: Callable[[], Sizer], project: Project, on: date) -> tuple[OfferChange, ...]:
+    from wizard.flow.export.revisions import changes_since_last_revision
 
-    return changes_since(project, sizer().size, on)
-
-
-def _brands(run: Run, on_change: Callable[[], None]) -> BrandDesk:
-    from wizard.flow.export.branding import BrandDesk
-
-    return BrandDesk(run, on_change)
+    return changes_since_last_revision(project, sizer().size, on)
 
 
-def _read_inventory(paths: Sequence[Path], words: Language, given: Mapping[str, str]) -> Inventory:
+def _create_branding_service(run: TaskRunner, on_change: Callable[[], None]) -> BrandingService:
+    from wizard.flow.export.branding import BrandingService
+
+    return BrandingService(run, on_change)
+
+
+def _read_inventory(paths: Sequence[Path], language: Language, overrides: Mapping[str, str]) -> Inventory:
     from wizard.flow.inventory.importing import read_inventory
 
-    return read_inventory(paths, words, given)
+    return read_inventory(paths, language, overrides)
 
 
-def _draft(inventory: Inventory, words: Language, reading: Reading) -> Draft:
-    from wizard.flow.inventory.importing import draft
+def _draft_project(inventory: Inventory, language: Language, options: ImportOptions) -> ProjectDraft:
+    from wizard.flow.inventory.importing import draft_project
 
-    return draft(
+    return draft_project(
         inventory,
-        language=words,
-        basis=reading.basis,
-        include_powered_off=reading.include_powered_off,
-        assumed=reading.assumed,
+        language=language,
+        basis=options.basis,
+        include_powered_off=options.include_powered_off,
+        assumed=options.assumed,
     )
 
 
-def services(memory: _Memory | None = None) -> Services:
+def build_services(store: _SettingsStore | None = None) -> Services:
     """Wire up the real engine and file I/O; deliberately one long list of all services."""
     # Slow modules are imported on first use, so that the window appears early.
-    from wizard.flow.prices.service import PriceDesk
+    from wizard.flow.prices.service import CatalogueService
     from wizard.flow.project.opening import open_project
-    from wizard.flow.tender.service import TenderDesk
+    from wizard.flow.tender.service import TenderService
     from wizard.model.faults import Fault
-    from wizard.persistence.brands import own_particulars, own_words
+    from wizard.persistence.brands import configured_brand_texts, configured_particulars
     from wizard.persistence.projects import write_project
-    from wizard.persistence.sent_files import write_again
-    from wizard.process import OwnProcess
+    from wizard.persistence.sent_files import restore_sent_files
+    from wizard.process import WorkerProcess
     from wizard.ui.state.services import Services
 
     # These caches are per window; the sizer is reloaded when the active prices change.
-    sizer, particulars, words = cache(_own_sizer), cache(own_particulars), cache(own_words)
+    sizer, vendor_details, notes = cache(_load_sizer), cache(configured_particulars), cache(configured_brand_texts)
 
-    def branded() -> None:
-        particulars.cache_clear()
-        words.cache_clear()
+    def clear_brand_caches() -> None:
+        vendor_details.cache_clear()
+        notes.cache_clear()
 
-    memory = memory or _Memory()
-    prices = PriceDesk(sizer.cache_clear)
-    other = OwnProcess()
-    run = other.run
-    tender = TenderDesk(lambda project, on: sizer().size(project, on), run)
+    store = store or _SettingsStore()
+    prices = CatalogueService(sizer.cache_clear)
+    worker_process = WorkerProcess()
+    run = worker_process.run
+    tender = TenderService(lambda project, on: sizer().size(project, on), run)
     return Services(
         size=lambda project, on: sizer().size(project, on),
         rulebook=lambda: sizer().rulebook,
-        parts=lambda: sizer().parts(),
-        offered=lambda *given: sizer().offered(*given),
-        unfit=lambda *given: sizer().unfit(*given),
+        part_names=lambda: sizer().parts(),
+        offered_parts=lambda *args: sizer().offered(*args),
+        unfit_reasons=lambda *args: sizer().unfit(*args),
         currency=lambda: sizer().catalogue.currency,
-        explore=lambda *given: sizer().explore(*given),
-        particulars=particulars,
-        make_offer=partial(_make_offer, particulars, words),
-        complete=partial(_completed, sizer),
-        changes=partial(_changes, sizer),
-        begin=partial(other.begin, "wizard.flow.quoting"),
+        explore=lambda *args: sizer().explore(*args),
+        vendor_details=vendor_details,
+        make_offer=partial(_make_offer, vendor_details, notes),
+        complete_offer=partial(_complete_offer, sizer),
+        changes_since_revision=partial(_changes_since_revision, sizer),
+        warm_up=partial(worker_process.warm_up, "wizard.flow.quoting"),
         write_order=partial(_write_order, run),
         send_order=partial(_send_order, run),
-        write_again=write_again,
+        export_revision=restore_sent_files,
         write_pdf=partial(_write_pdf, run),
         read_project=open_project,
         write_project=write_project,
         read_inventory=_read_inventory,
-        draft=_draft,
+        draft_project=_draft_project,
         language=language,
         prices=prices,
-        brands=partial(_brands, run, branded),
+        load_branding=partial(_create_branding_service, run, clear_brand_caches),
         tender=tender,
         sizer=sizer,
-        run=run,
+        run_task=run,
         languages=LANGUAGES,
-        recent=memory,
-        choices=memory,
+        recent=store,
+        preferences=store,
         today=_today,
         faults=(Fault, OSError),
     )
@@ -256,9 +256,9 @@ def _today() -> date:
     return datetime.now(UTC).astimezone().date()
 
 
-def _first_language(chosen: str | None) -> Language:
+def _initial_language(preferred: str | None) -> Language:
 
-    code = chosen if chosen in LANGUAGES else QLocale.system().name()[:2]
+    code = preferred if preferred in LANGUAGES else QLocale.system().name()[:2]
     return language(code if code in LANGUAGES else "en")
 
 
@@ -266,24 +266,24 @@ def main(path: str | None = None) -> int:
     """Run the application, optionally opening a project, and return the exit status."""
     app = QApplication.instance() or QApplication(sys.argv[:1])
     assert isinstance(app, QApplication)
-    keep_pace()
-    app.applicationStateChanged.connect(tidy)
+    prioritise_gui()
+    app.applicationStateChanged.connect(collect_when_inactive)
     app.setApplicationName("Rackwright")
     app.setDesktopFileName("rackwright")
     load_fonts(app)
-    write_log(versions())
-    watch_crashes()
-    i18n.use(_first_language(remembered("language")))
-    chosen = remembered("theme")
-    theme = Theme(app, next((mode for mode in Mode if mode == chosen), Mode.SYSTEM))
-    with rare_collection():
-        window = Window(_Outset(), theme, at_start=True)
+    write_log(version_line())
+    enable_crash_log()
+    i18n.set_language(_initial_language(read_text_setting("language")))
+    preferred_theme = read_text_setting("theme")
+    theme = Theme(app, next((mode for mode in ThemeMode if mode == preferred_theme), ThemeMode.SYSTEM))
+    with infrequent_gc():
+        window = MainWindow(_StartupServices(), theme, at_start=True)
 
-    def report(kind: type[BaseException], error: BaseException, trace: TracebackType | None) -> None:
-        window.dialogs.report(window, trace_of(error.with_traceback(trace)))
+    def report_bug(error_type: type[BaseException], error: BaseException, trace: TracebackType | None) -> None:
+        window.dialogs.show_bug_report(window, format_trace(error.with_traceback(trace)))
 
-    sys.excepthook = report
-    window.behaviour.open_in_place()
+    sys.excepthook = report_bug
+    window.behaviour.restore_geometry()
     window.show()
     if path is not None:
         app.processEvents()  # show the window before loading the project

@@ -4,10 +4,10 @@ from enum import StrEnum
 from functools import cache
 from pathlib import Path
 
-_PACKAGE = Path(__file__).resolve().parent
+_PACKAGE_DIR = Path(__file__).resolve().parent
 
 
-class Assets(StrEnum):
+class AssetKind(StrEnum):
     """Data folders, located at the repository root or inside the installed package."""
 
     RESOURCES = "resources"
@@ -15,7 +15,7 @@ class Assets(StrEnum):
 
 
 @cache
-def folder(kind: Assets) -> Path:
+def asset_folder(kind: AssetKind) -> Path:
     """Return the path of the data folder ``kind``.
 
     Raises
@@ -23,7 +23,7 @@ def folder(kind: Assets) -> Path:
     FileNotFoundError
         If the installation is incomplete.
     """
-    for home in (_PACKAGE, _PACKAGE.parent):
-        if (path := home / kind).is_dir():
+    for base in (_PACKAGE_DIR, _PACKAGE_DIR.parent):
+        if (path := base / kind).is_dir():
             return path
-    raise FileNotFoundError(f"{kind} is neither in {_PACKAGE} nor beside it: the installation is incomplete")
+    raise FileNotFoundError(f"{kind} is neither in {_PACKAGE_DIR} nor beside it: the installation is incomplete")

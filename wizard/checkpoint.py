@@ -13,14 +13,14 @@ from contextvars import ContextVar
 from typing import TypeVar
 
 T = TypeVar("T")
-_AT_ONCE = 250
+_BATCH_SIZE = 250
 
 
 def _do_nothing() -> None:
     """Do nothing; the default when no checkpoint callback is installed."""
 
 
-_at_checkpoint: ContextVar[Callable[[], None]] = ContextVar("at_checkpoint", default=_do_nothing)
+_callback: ContextVar[Callable[[], None]] = ContextVar("at_checkpoint", default=_do_nothing)
 
 
 def checkpoint() -> None:
@@ -29,27 +29,27 @@ def checkpoint() -> None:
     Work that takes noticeably long calls this every few milliseconds, at points where an exception leaves nothing half
     done.
     """
-    _at_checkpoint.get()()
+    _callback.get()()
 
 
 @contextmanager
-def at_checkpoints(say: Callable[[], None]) -> Iterator[None]:
+def checkpoint_callback(callback: Callable[[], None]) -> Iterator[None]:
     """Call ``callback`` at every checkpoint inside the block; it cancels the work by raising."""
-    before = _at_checkpoint.set(say)
+    token = _callback.set(callback)
     try:
         yield
     finally:
-        _at_checkpoint.reset(before)
+        _callback.reset(token)
 
 
 def with_checkpoints(items: Iterable[T]) -> Iterator[T]:
     """Yield ``items`` with a checkpoint before each."""
-    say = _at_checkpoint.get()
-    for one in items:
-        say()
-        yield one
+    callback = _callback.get()
+    for item in items:
+        callback()
+        yield item
 
 
-def some_at_once(items: tuple[T, ...]) -> Iterator[tuple[T, ...]]:
+def batches_with_checkpoints(items: tuple[T, ...]) -> Iterator[tuple[T, ...]]:
     """Yield ``items`` in batches small enough for a quick native call, with a checkpoint before each."""
-    return with_checkpoints(items[start : start + _AT_ONCE] for start in range(0, len(items), _AT_ONCE))
+    return with_checkpoints(items[start : start + _BATCH_SIZE] for start in range(0, len(items), _BATCH_SIZE))

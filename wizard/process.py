@@ -15,56 +15,56 @@ from threading import Lock
 from time import monotonic
 from typing import TYPE_CHECKING, Any, Final, Protocol, TypeVar, cast
 
-from wizard.checkpoint import at_checkpoints, checkpoint
-from wizard.traces import note_trace
+from wizard.checkpoint import checkpoint, checkpoint_callback
+from wizard.traces import attach_trace
 
 if TYPE_CHECKING:
     from multiprocessing.connection import Connection
 
-    Line = Connection[Any, Any]
+    PipeEnd = Connection[Any, Any]
 
 T = TypeVar("T")
-Tell = Callable[[Any], None]
-FROZEN_SWITCH: Final = "--read-workbook"
+ProgressCallback = Callable[[Any], None]
+WORKBOOK_READER_FLAG: Final = "--read-workbook"
 """First argument that makes a frozen build run as the workbook reader subprocess."""
-_LISTEN_SECONDS: Final = 0.02
+_POLL_SECONDS: Final = 0.02
 """Interval at which each process polls the pipe."""
-_PATIENCE_SECONDS: Final = 2.0
+_STOP_TIMEOUT_SECONDS: Final = 2.0
 """Time allowed for cancelled work to reach its next checkpoint; then its process is abandoned."""
 _STOP: Final = b"stop"
 
 
-class _Stopped(BaseException):
+class _WorkCancelled(BaseException):
     """The caller cancelled the work. A BaseException, so that error handlers do not catch it."""
 
 
-class Run(Protocol):
+class TaskRunner(Protocol):
     """Runs a function, either in this process or in the worker process."""
 
-    def __call__(self, work: Callable[..., T], tell: Tell | None = None) -> T:
+    def __call__(self, work: Callable[..., T], on_progress: ProgressCallback | None = None) -> T:
         """Return the result of ``work``, which gets a progress callback as last argument if one is given."""
 
 
-def here(work: Callable[..., T], tell: Tell | None = None) -> T:
+def run_in_process(work: Callable[..., T], on_progress: ProgressCallback | None = None) -> T:
     """Run ``work`` in the current process."""
-    return work() if tell is None else work(tell)
+    return work() if on_progress is None else work(on_progress)
 
 
-class OwnProcess:
+class WorkerProcess:
     """A child process that runs one task at a time and ends with its parent.
 
     If it cannot be started or was killed, the task runs in the current process.
     """
 
     def __init__(self) -> None:
-        self._line: Line | None = None
-        self._free = Lock()
+        self._connection: PipeEnd | None = None
+        self._lock = Lock()
 
-    def begin(self, module: str) -> None:
+    def warm_up(self, module: str) -> None:
         """Start the process and import ``module`` in it, so that the first task need not wait."""
-        self.run(partial(_read, module))
+        self.run(partial(_preload_module, module))
 
-    def run(self, work: Callable[..., T], tell: Tell | None = None) -> T:
+    def run(self, work: Callable[..., T], on_progress: ProgressCallback | None = None) -> T:
         """Run ``work`` in the child process and return its result.
 
         Parameters
@@ -72,7 +72,7 @@ class OwnProcess:
         work
             A module-level function with its arguments (`functools.partial`), which are pickled. Cancelling at a
             checkpoint in this process also cancels the work in the child, where it cleans up.
-        tell
+        on_progress
             Receives the progress reported in the child; ``work`` gets a callback as its last argument.
 
         Raises
@@ -80,42 +80,42 @@ class OwnProcess:
         Exception
             Any exception raised by the work, with the child's traceback as a note.
         """
-        with self._turn():
+        with self._exclusive_access():
             try:
-                line = self._connected()
-                line.send_bytes(_copied((work, tell is not None)))
-                answer, value = _answer(line, tell)
+                connection = self._ensure_started()
+                connection.send_bytes(_pickle_with_checkpoints((work, on_progress is not None)))
+                status, value = _await_result(connection, on_progress)
             except (EOFError, OSError):
-                self._line = None
-                return here(work, tell)
-        if answer == "raised":
-            raise _whole(*value)
+                self._connection = None
+                return run_in_process(work, on_progress)
+        if status == "raised":
+            raise _rebuild_exception(*value)
         return cast("T", value)
 
     @contextmanager
-    def _turn(self) -> Iterator[None]:
-        while not self._free.acquire(timeout=_LISTEN_SECONDS):
+    def _exclusive_access(self) -> Iterator[None]:
+        while not self._lock.acquire(timeout=_POLL_SECONDS):
             checkpoint()
         try:
             yield
         finally:
-            self._free.release()
+            self._lock.release()
 
-    def _connected(self) -> Line:
-        if self._line is None or self._line.closed:
+    def _ensure_started(self) -> PipeEnd:
+        if self._connection is None or self._connection.closed:
             from multiprocessing import get_context
 
             # The working directory may be the customer's: do not import modules from it.
             os.environ.setdefault("PYTHONSAFEPATH", "1")
             context = get_context("spawn")
-            line, there = context.Pipe()
-            context.Process(target=_serve, args=(there,), daemon=True).start()
-            there.close()
-            self._line = line
-        return self._line
+            parent_end, child_end = context.Pipe()
+            context.Process(target=_serve_requests, args=(child_end,), daemon=True).start()
+            child_end.close()
+            self._connection = parent_end
+        return self._connection
 
 
-class _Copier(pickle.Pickler):
+class _CheckpointPickler(pickle.Pickler):
     """Pickler with checkpoints: large values are slow to pickle, even in native code."""
 
     def reducer_override(self, value: Any) -> Any:
@@ -123,35 +123,35 @@ class _Copier(pickle.Pickler):
         return NotImplemented
 
 
-def _copied(value: Any) -> bytes:
-    target = io.BytesIO()
-    _Copier(target, pickle.HIGHEST_PROTOCOL).dump(value)
-    return target.getvalue()
+def _pickle_with_checkpoints(value: Any) -> bytes:
+    buffer = io.BytesIO()
+    _CheckpointPickler(buffer, pickle.HIGHEST_PROTOCOL).dump(value)
+    return buffer.getvalue()
 
 
-def _answer(line: Line, tell: Tell | None) -> tuple[str, Any]:
+def _await_result(connection: PipeEnd, on_progress: ProgressCallback | None) -> tuple[str, Any]:
     """Wait for the child's result. On cancellation, wait until the child has stopped too."""
     try:
         while True:
-            while not line.poll(_LISTEN_SECONDS):
+            while not connection.poll(_POLL_SECONDS):
                 checkpoint()
-            word, value = line.recv()
-            if word != "told" or tell is None:
-                return word, value
-            tell(value)
+            status, value = connection.recv()
+            if status != "told" or on_progress is None:
+                return status, value
+            on_progress(value)
     except (EOFError, OSError):
         raise
     except BaseException:
-        line.send_bytes(_STOP)
-        while line.poll(_PATIENCE_SECONDS):
-            if line.recv()[0] != "told":
+        connection.send_bytes(_STOP)
+        while connection.poll(_STOP_TIMEOUT_SECONDS):
+            if connection.recv()[0] != "told":
                 raise
-        line.close()
+        connection.close()
         raise
 
 
-def _whole(kind: type[Exception], values: tuple[Any, ...], state: dict[str, Any]) -> Exception:
-    error = kind.__new__(kind, *values)
+def _rebuild_exception(error_type: type[Exception], args: tuple[Any, ...], state: dict[str, Any]) -> Exception:
+    error = error_type.__new__(error_type, *args)
     error.__dict__.update(state)
     return error
 
@@ -159,48 +159,48 @@ def _whole(kind: type[Exception], values: tuple[Any, ...], state: dict[str, Any]
 # --- child process ----------------------------------------------------------------------------------------------
 
 
-def _read(module: str) -> None:
+def _preload_module(module: str) -> None:
     import_module(module)
 
 
-def _serve(line: Line) -> None:
+def _serve_requests(connection: PipeEnd) -> None:
     """Run requested tasks until the parent closes the pipe."""
     signal.signal(signal.SIGINT, signal.SIG_IGN)
-    with rare_collection(), suppress(EOFError, OSError):
+    with infrequent_gc(), suppress(EOFError, OSError):
         while True:
-            asked = line.recv_bytes()
+            request = connection.recv_bytes()
             # A stop request may arrive after its task has finished.
-            if asked != _STOP:
-                line.send(_done(line, asked))
+            if request != _STOP:
+                connection.send(_run_request(connection, request))
                 gc.collect()
 
 
-def _done(line: Line, asked: bytes) -> tuple[str, Any]:
-    due = monotonic()
+def _run_request(connection: PipeEnd, request: bytes) -> tuple[str, Any]:
+    next_poll = monotonic()
 
-    def listen() -> None:
-        nonlocal due
-        if monotonic() >= due:
-            due = monotonic() + _LISTEN_SECONDS
-            if line.poll():
-                line.recv_bytes()
-                raise _Stopped
+    def poll_for_stop() -> None:
+        nonlocal next_poll
+        if monotonic() >= next_poll:
+            next_poll = monotonic() + _POLL_SECONDS
+            if connection.poll():
+                connection.recv_bytes()
+                raise _WorkCancelled
 
     try:
-        with at_checkpoints(listen):
-            work, tells = pickle.loads(asked)
-            return "done", work(lambda value: line.send(("told", value))) if tells else work()
-    except _Stopped:
+        with checkpoint_callback(poll_for_stop):
+            work, reports_progress = pickle.loads(request)
+            return "done", work(lambda value: connection.send(("told", value))) if reports_progress else work()
+    except _WorkCancelled:
         return "stopped", None
     except Exception as error:  # noqa: BLE001 - every error is re-raised in the parent process
-        return "raised", _parts(error)
+        return "raised", _picklable_exception(error)
 
 
-def _parts(error: Exception) -> tuple[type[Exception], tuple[Any, ...], dict[str, Any]]:
+def _picklable_exception(error: Exception) -> tuple[type[Exception], tuple[Any, ...], dict[str, Any]]:
     """Return an exception's type, arguments and state, with its traceback; many cannot be pickled whole."""
-    note_trace(error)
-    kind, values, *state = cast("tuple[Any, ...]", error.__reduce__())
-    parts = kind, values, dict(*state)
+    attach_trace(error)
+    error_type, args, *state = cast("tuple[Any, ...]", error.__reduce__())
+    parts = error_type, args, dict(*state)
     try:
         pickle.dumps(parts)
     except Exception:  # noqa: BLE001 - pickling arbitrary objects can raise anything
@@ -209,11 +209,11 @@ def _parts(error: Exception) -> tuple[type[Exception], tuple[Any, ...], dict[str
 
 
 @contextmanager
-def rare_collection() -> Iterator[None]:
+def infrequent_gc() -> Iterator[None]:
     """Raise the garbage collection threshold: building a document creates many objects, nearly all live."""
-    before = gc.get_threshold()
-    gc.set_threshold(100_000, *before[1:])
+    thresholds = gc.get_threshold()
+    gc.set_threshold(100_000, *thresholds[1:])
     try:
         yield
     finally:
-        gc.set_threshold(*before)
+        gc.set_threshold(*thresholds)

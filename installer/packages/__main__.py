@@ -12,27 +12,27 @@ from installer.bootstrap import SetupError
 from installer.packages import contents, deb, trial, windows
 
 
-def _check() -> list[Path]:
-    setup, portable = windows.built()
-    package, wheel = deb.built(), contents.built_wheel()
-    with trial.screen() as display:
-        trial.windows(setup, portable, display)
-        for suite in trial.DEBIAN:
-            trial.debian(package, suite, display)
+def _build_and_test_all() -> list[Path]:
+    setup, portable = windows.build_packages()
+    package, wheel = deb.build_package(), contents.build_wheel()
+    with trial.virtual_display() as display:
+        trial.verify_windows_packages(setup, portable, display)
+        for suite in trial.DEBIAN_SUITES:
+            trial.verify_debian_package(package, suite, display)
     return [setup, portable, package, wheel]
 
 
 TARGETS: dict[str, Callable[[], list[Path]]] = {
-    "windows": windows.built,
-    "deb": lambda: [deb.built()],
-    "wheel": lambda: [contents.built_wheel()],
-    "check": _check,
+    "windows": windows.build_packages,
+    "deb": lambda: [deb.build_package()],
+    "wheel": lambda: [contents.build_wheel()],
+    "check": _build_and_test_all,
 }
 
 
 def main(target: str) -> int:
     """Build a target and print each file with its hash, for the release notes."""
-    os.environ["SOURCE_DATE_EPOCH"] = str(contents.moment())
+    os.environ["SOURCE_DATE_EPOCH"] = str(contents.commit_timestamp())
     try:
         for path in TARGETS[target]():
             print(f"{sha256(path.read_bytes()).hexdigest()}  {path.relative_to(contents.ROOT)}")

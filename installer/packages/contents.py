@@ -12,20 +12,20 @@ from hashlib import sha256
 from pathlib import Path, PurePosixPath
 from typing import Final
 
-from installer.bootstrap import logged
+from installer.bootstrap import run_logged
 
 ROOT: Final = Path(__file__).resolve().parents[2]
 LOCK: Final = ROOT / "requirements-packages.lock"
-WORK: Final = ROOT / "build" / "packages"
-DIST: Final = ROOT / "dist"
+WORK_DIR: Final = ROOT / "build" / "packages"
+DIST_DIR: Final = ROOT / "dist"
 
-LINUX: Final = tuple(f"manylinux_2_{minor}_x86_64" for minor in range(36, 4, -1))
+LINUX_PLATFORMS: Final = tuple(f"manylinux_2_{minor}_x86_64" for minor in range(36, 4, -1))
 """Platform tags, descending from the glibc version of the oldest supported Debian."""
-WINDOWS: Final = ("win_amd64",)
+WINDOWS_PLATFORMS: Final = ("win_amd64",)
 
-_ENTRY: Final = re.compile(r"^(?P<name>[\w.-]+)==.*\n(?:[ \t].*\n)*", re.MULTILINE)
+_LOCK_ENTRY: Final = re.compile(r"^(?P<name>[\w.-]+)==.*\n(?:[ \t].*\n)*", re.MULTILINE)
 _HASH: Final = re.compile(r"--hash=sha256:(\w+)")
-_UNUSED: Final = re.compile(
+_UNUSED_FILES: Final = re.compile(
     "|".join(
         (
             # The program uses only Qt Widgets; QML and the developer tools are half of PySide6.
@@ -42,38 +42,40 @@ _UNUSED: Final = re.compile(
 )
 
 
-def locked() -> dict[str, str]:
+def read_lock_entries() -> dict[str, str]:
     """Return the lock file's entry for each package, without environment markers."""
     # The markers only exclude harmless packages, and pip would evaluate them for the build machine.
     text = re.sub(r" ;[^\\\n]*", " ", LOCK.read_text(encoding="utf-8"))
-    return {entry["name"]: entry[0] for entry in _ENTRY.finditer(text)}
+    return {entry["name"]: entry[0] for entry in _LOCK_ENTRY.finditer(text)}
 
 
-def program_packages() -> list[str]:
+def runtime_package_names() -> list[str]:
     """Return the names of the runtime dependencies."""
-    return list(locked())
+    return list(read_lock_entries())
 
 
-def fetched(names: Iterable[str], platforms: Sequence[str], python: str) -> list[Path]:
+def fetch_wheels(names: Iterable[str], platforms: Sequence[str], python: str) -> list[Path]:
     """Download the wheels for a platform and a Python version such as 3.13; pip verifies their hashes."""
-    options = ["--only-binary=:all:", "--python-version", python, *(f"--platform={each}" for each in platforms)]
-    place, entries = WORK / "files" / f"{platforms[0]}-{python}", [locked()[name] for name in names]
-    if len(_present(place, entries)) < len(entries):
-        place.mkdir(parents=True, exist_ok=True)
-        wanted = place / "wanted.txt"
-        wanted.write_text("".join(entries), encoding="utf-8")
+    options = ["--only-binary=:all:", "--python-version", python, *(f"--platform={platform}" for platform in platforms)]
+    folder, entries = WORK_DIR / "files" / f"{platforms[0]}-{python}", [read_lock_entries()[name] for name in names]
+    if len(_cached_wheels(folder, entries)) < len(entries):
+        folder.mkdir(parents=True, exist_ok=True)
+        requirements = folder / "wanted.txt"
+        requirements.write_text("".join(entries), encoding="utf-8")
         pip = [sys.executable, "-I", "-m", "pip", "download", "--no-deps", "--require-hashes", *options]
-        logged(f"Fetching packages for {place.name}", [*pip, "--dest", str(place), "--requirement", str(wanted)])
-    return _present(place, entries)
+        run_logged(
+            f"Fetching packages for {folder.name}", [*pip, "--dest", str(folder), "--requirement", str(requirements)]
+        )
+    return _cached_wheels(folder, entries)
 
 
-def _present(place: Path, entries: Sequence[str]) -> list[Path]:
+def _cached_wheels(folder: Path, entries: Sequence[str]) -> list[Path]:
     """Return the files in a folder whose hashes are in the lock entries, in lock order."""
-    files = {sha256(path.read_bytes()).hexdigest(): path for path in place.glob("*")}
-    return [files[each] for entry in entries for each in _HASH.findall(entry) if each in files]
+    files = {sha256(path.read_bytes()).hexdigest(): path for path in folder.glob("*")}
+    return [files[digest] for entry in entries for digest in _HASH.findall(entry) if digest in files]
 
 
-def unpack(wheels: Iterable[Path], into: Path) -> None:
+def unpack_wheels(wheels: Iterable[Path], destination: Path) -> None:
     """Extract wheels into one folder, skipping files that the program never uses.
 
     Wheels of one package for several Pythons can be overlaid: only their native modules differ, and those have distinct
@@ -88,39 +90,39 @@ def unpack(wheels: Iterable[Path], into: Path) -> None:
         with zipfile.ZipFile(wheel) as archive:
             for member in archive.infolist():
                 name = re.sub(r"^[^/]+\.data/(purelib|platlib)/", "", member.filename)
-                if member.is_dir() or ".data/" in name or _UNUSED.search(name):
+                if member.is_dir() or ".data/" in name or _UNUSED_FILES.search(name):
                     continue
-                target, content = into / PurePosixPath(name), archive.read(member)
+                target, content = destination / PurePosixPath(name), archive.read(member)
                 if target.exists() and target.read_bytes() != content:
                     raise ValueError(f"{name} of {wheel.name} differs from what another package has there")
                 target.parent.mkdir(parents=True, exist_ok=True)
                 target.write_bytes(content)
 
 
-def built_wheel() -> Path:
+def build_wheel() -> Path:
     """Build the program's wheel and return its path."""
-    command = [sys.executable, "-m", "hatchling", "build", "--target", "wheel", "--directory", str(DIST)]
-    logged("Building the wheel", command)
-    return DIST / f"rackwright-{version()}-py3-none-any.whl"
+    command = [sys.executable, "-m", "hatchling", "build", "--target", "wheel", "--directory", str(DIST_DIR)]
+    run_logged("Building the wheel", command)
+    return DIST_DIR / f"rackwright-{program_version()}-py3-none-any.whl"
 
 
-def version() -> str:
+def program_version() -> str:
     """Return the version of the program."""
     from wizard import __version__
 
     return __version__
 
 
-def moment() -> int:
+def commit_timestamp() -> int:
     """Return the commit time in seconds; packaged files use it, so that builds are reproducible."""
     command = ["git", "log", "-1", "--format=%ct"]
-    said = subprocess.run(command, cwd=ROOT, capture_output=True, text=True, check=False)
-    return int(said.stdout) if said.returncode == 0 and said.stdout.strip() else 1_600_000_000
+    result = subprocess.run(command, cwd=ROOT, capture_output=True, text=True, check=False)
+    return int(result.stdout) if result.returncode == 0 and result.stdout.strip() else 1_600_000_000
 
 
-def settle(folder: Path) -> None:
+def normalise_metadata(folder: Path) -> None:
     """Give everything in a folder the commit time and standard permissions."""
     for path in (folder, *folder.rglob("*")):
         if not path.is_symlink():
             path.chmod(0o755 if path.is_dir() or path.stat().st_mode & 0o100 else 0o644)
-            os.utime(path, (moment(), moment()))
+            os.utime(path, (commit_timestamp(), commit_timestamp()))

@@ -22,7 +22,7 @@ STANDARD_LIBRARY: Final = "stdlib"
 _CHANNEL: Final = ""
 """The public channel; the variable ``CONDA_FORGE_URL`` names a mirror."""
 _TIMEOUT_SECONDS: Final = 180
-_UNUSED: Final = re.compile(
+_UNUSED_FILES: Final = re.compile(
     r"^Lib/(test|idlelib|tkinter|turtledemo|ensurepip|venv|pydoc_data|sqlite3|site-packages)/"
     r"|^DLLs/(_test|_ctypes_test|xxlimited|_tkinter|_sqlite3)|(vcamp|vccorlib)140"
     # With it, the preview of an offer crashes under Wine 8; Python identifies the system without it too.
@@ -35,7 +35,7 @@ def runtime_files() -> Iterator[tuple[str, bytes]]:
     for line in LOCK.read_text(encoding="utf-8").splitlines():
         if line and not line.startswith("#"):
             digest, name = line.split()
-            for member, content in _members(_download(name, digest)):
+            for member, content in _package_members(_download_package(name, digest)):
                 if target := target_path(name.rsplit("-", 2)[0], member):
                     yield target, content
 
@@ -43,7 +43,7 @@ def runtime_files() -> Iterator[tuple[str, bytes]]:
 def target_path(package: str, member: str) -> str | None:
     """Return where a file of a conda package goes in the program folder; None if the program does not need it."""
     path = PurePosixPath(member)
-    if _UNUSED.search(member):
+    if _UNUSED_FILES.search(member):
         return None
     if member.startswith("info/licenses/"):
         return f"licenses/{package}/{path.name}"
@@ -53,8 +53,8 @@ def target_path(package: str, member: str) -> str | None:
     return path.name if is_binary else None
 
 
-def _download(name: str, digest: str) -> Path:
-    path = contents.WORK / "files" / "conda" / name
+def _download_package(name: str, digest: str) -> Path:
+    path = contents.WORK_DIR / "files" / "conda" / name
     if not (path.is_file() and sha256(path.read_bytes()).hexdigest() == digest):
         url = f"{os.environ.get('CONDA_FORGE_URL', _CHANNEL)}/win-64/{name}"
         with urlopen(url, timeout=_TIMEOUT_SECONDS) as response:
@@ -66,7 +66,7 @@ def _download(name: str, digest: str) -> Path:
     return path
 
 
-def _members(package: Path) -> Iterator[tuple[str, bytes]]:
+def _package_members(package: Path) -> Iterator[tuple[str, bytes]]:
     """Yield the files of a ``.conda`` package: a zip archive of two zstd-compressed tar archives."""
     with zipfile.ZipFile(package) as outer:
         for name in (name for name in outer.namelist() if name.endswith(".tar.zst")):

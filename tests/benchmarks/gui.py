@@ -8,7 +8,7 @@ from time import perf_counter, thread_time
 from PySide6.QtCore import QEventLoop, QObject, Qt, QTimer
 from PySide6.QtWidgets import QApplication
 
-from wizard.ui.shell.window import Window
+from wizard.ui.shell.window import MainWindow
 
 
 @dataclass
@@ -39,7 +39,7 @@ class Pulse(QObject):
         self._timer.stop()
 
 
-def settle(window: Window) -> None:
+def settle(window: MainWindow) -> None:
     while window.session.busy:
         QApplication.processEvents(QEventLoop.ProcessEventsFlag.AllEvents, 20)
     QApplication.processEvents()

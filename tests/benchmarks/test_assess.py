@@ -10,10 +10,10 @@ from tests.engine.conftest import DAY, group, make_context, make_project
 from tests.engine.larger import larger
 from tests.test_work_done import crowd
 from wizard.engine.assess import assess
-from wizard.engine.choice.cheapest import cheapest
-from wizard.engine.choice.workshop import Workshop
-from wizard.engine.compute.placement import place
-from wizard.engine.topologies import ALL
+from wizard.engine.choice.cheapest import find_cheapest_design
+from wizard.engine.choice.workshop import SearchCache
+from wizard.engine.compute.placement import place_on_equal_nodes
+from wizard.engine.topologies import TOPOLOGY_SPECS
 from wizard.model.catalogue import Catalogue
 from wizard.model.project import Topology
 from wizard.model.units import TIB
@@ -74,14 +74,14 @@ def _small():
         update={"platforms": full.platforms[5:7], "cpus": full.cpus[16:26], "drives": full.drives[:4]}
     )
     context = make_context(make_project(preferences={"max_nodes_per_site": 6}), few)
-    kind = next(kind for kind in ALL if kind.id is Topology.HCI_CEPH)
+    kind = next(kind for kind in TOPOLOGY_SPECS if kind.id is Topology.HCI_CEPH)
     return context, kind
 
 
 @pytest.mark.benchmark(group="cheapest Ceph cluster of a small catalogue")
 def test_search(benchmark):
     context, kind = _small()
-    found = benchmark(lambda: cheapest(list(kind.shapes(context)), Workshop(context)))
+    found = benchmark(lambda: find_cheapest_design(list(kind.shapes(context)), SearchCache(context)))
     benchmark.extra_info["candidates"] = found.judged
 
 
@@ -92,7 +92,7 @@ def test_trying_everything(benchmark):
         lambda: [price for shape in kind.shapes(context) for price in every_price(shape, context)], rounds=3
     )
     benchmark.extra_info["candidates"] = len(prices)
-    found = cheapest(list(kind.shapes(context)), Workshop(context)).candidate
+    found = find_cheapest_design(list(kind.shapes(context)), SearchCache(context)).candidate
     assert found is not None
     assert min(prices) == found.cents
 
@@ -103,6 +103,8 @@ def test_placement(benchmark, sizes):
     guests = crowd(sizes)
     memory = 7 * TIB
     found = benchmark(
-        lambda: [place.__wrapped__(guests, nodes, memory, Fraction(1700), 5000) for nodes in (32, 31, 30)]
+        lambda: [
+            place_on_equal_nodes.__wrapped__(guests, nodes, memory, Fraction(1700), 5000) for nodes in (32, 31, 30)
+        ]
     )
     assert found == [None, None, None]

@@ -21,23 +21,23 @@ from tests.benchmarks.gui import Pulse, settle
 from tests.benchmarks.test_typing import project
 from tests.importers import books
 from tests.ui.person import in_turns
-from wizard.app import services
-from wizard.flow.guided.steps import STEPS, StepId
-from wizard.flow.project.examples import TEMPLATES
+from wizard.app import build_services
+from wizard.flow.guided.steps import WIZARD_STEPS, StepId
+from wizard.flow.project.examples import PROJECT_TEMPLATES
 from wizard.model.project import Project, Topology
 from wizard.model.text import ENGLISH
 from wizard.persistence.projects import write_project
 from wizard.ui.offering.bill import BillTab
-from wizard.ui.pages.offer import TABS, OfferPage
+from wizard.ui.pages.offer import OFFER_TABS, OfferPage
 from wizard.ui.pages.page import Page
 from wizard.ui.pages.recommendation import RecommendationPage
-from wizard.ui.runtime.responsiveness import keep_pace, take_turn
-from wizard.ui.shell.window import Window
+from wizard.ui.runtime.responsiveness import mark_gui_busy, prioritise_gui
+from wizard.ui.shell.window import MainWindow
 from wizard.ui.text import i18n
-from wizard.ui.theme import Mode, Theme, load_fonts
+from wizard.ui.theme import Theme, ThemeMode, load_fonts
 from wizard.ui.tools.prices import PricesTool
-from wizard.ui.tools.tool import Tool
-from wizard.ui.widgets.graphics.zoom import STEP
+from wizard.ui.tools.tool import ToolDialog
+from wizard.ui.widgets.graphics.zoom import ZOOM_STEP
 from wizard.ui.widgets.tables.table import RowsTable
 
 ROWS = int(os.environ.get("RACKWRIGHT_ROWS", "10000"))
@@ -52,14 +52,14 @@ _Page = TypeVar("_Page", bound=Page)
 class Hand:
     """Does one thing at a time in the window, and notes how long each held it."""
 
-    window: Window
+    window: MainWindow
     held: dict[str, list[tuple[float, float]]]
 
     def do(self, name: str, action: Callable[[], Any]) -> None:
         """Act in a running event loop, and watch until everything that follows from it is done."""
         self.rest()
         pulse, loop = Pulse(), QEventLoop()
-        QTimer.singleShot(20, lambda: (take_turn(), action()))  # as the click or the key does that it stands for
+        QTimer.singleShot(20, lambda: (mark_gui_busy(), action()))  # as the click or the key does that it stands for
         QTimer.singleShot(20 + _REST_MS, loop.quit)
         loop.exec()
         self.rest()
@@ -102,14 +102,14 @@ class Hand:
 def hand(qapp: QApplication, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Hand]:
     monkeypatch.setenv("RACKWRIGHT_CONFIG", str(tmp_path / "settings"))
     load_fonts(qapp)
-    i18n.use(ENGLISH)
-    back = keep_pace()
-    made = Window(services(), Theme(qapp, Mode.LIGHT))
+    i18n.set_language(ENGLISH)
+    back = prioritise_gui()
+    made = MainWindow(build_services(), Theme(qapp, ThemeMode.LIGHT))
     made.show()
     yield Hand(made, {})
     made.session.open(project(10), None)
-    made.session.finish()
-    made.files.finish()
+    made.session.shut_down()
+    made.files.shut_down()
     made.close()
     made.deleteLater()
     QApplication.sendPostedEvents(None, QEvent.Type.DeferredDelete)
@@ -141,10 +141,10 @@ def in_files(hand: Hand, folder: Path) -> None:
     csv.mkdir(exist_ok=True)
     books.tab(csv, "vInfo", [books.HEAD, *(books.guest(f"vm{row:05}", 1 + row % 8) for row in range(ROWS))])
     window = hand.window
-    hand.do("tools: read ahead", window.tools.read_ahead)
-    hand.do("open a project", lambda: window.files.read(file))
+    hand.do("tools: read ahead", window.tools.preload_modules)
+    hand.do("open a project", lambda: window.files.load_project(file))
     hand.do("go to the workload", lambda: window.view.go_to_step(StepId.WORKLOAD))
-    hand.do("import an inventory", lambda: window.files.take([csv], anew=False))
+    hand.do("import an inventory", lambda: window.files.handle_files([csv], as_new_project=False))
     hand.do("undo the import", window.session.undo)
     hand.do("save the project", window.files.save)
 
@@ -155,18 +155,18 @@ def in_the_table(hand: Hand) -> None:
     bar = table.view.verticalScrollBar()
     hand.do("scroll by a page", lambda: bar.triggerAction(bar.SliderAction.SliderPageStepAdd))
     hand.do("scroll to the end", lambda: bar.triggerAction(bar.SliderAction.SliderToMaximum))
-    hand.do("filter: the first key", lambda: QTest.keyClick(table.filter, Qt.Key.Key_9))
-    hand.do("filter: the second key", lambda: QTest.keyClick(table.filter, Qt.Key.Key_8))
-    hand.do("filter: cleared", table.filter.clear)
-    hand.do("sort by a column", lambda: table.sheet.sort(4))
+    hand.do("filter: the first key", lambda: QTest.keyClick(table.filter_edit, Qt.Key.Key_9))
+    hand.do("filter: the second key", lambda: QTest.keyClick(table.filter_edit, Qt.Key.Key_8))
+    hand.do("filter: cleared", table.filter_edit.clear)
+    hand.do("sort by a column", lambda: table.controller.sort_by_column(4))
     hand.do("undo the sort", window.session.undo)
     hand.do("select all", lambda: QTest.keyClick(table.view, Qt.Key.Key_A, Qt.KeyboardModifier.ControlModifier))
-    hand.do("copy all", table.sheet.copy)
-    hand.do("fill down all", table.sheet.fill_down)
+    hand.do("copy all", table.controller.copy_selection)
+    hand.do("fill down all", table.controller.fill_down)
     hand.do("undo the filling", window.session.undo)
     table.view.clearSelection()
     table.view.setCurrentIndex(table.model.index(0, 0))
-    hand.do("paste over half of the rows", lambda: table.sheet.paste(half))
+    hand.do("paste over half of the rows", lambda: table.controller.paste(half))
     hand.do("undo the paste", window.session.undo)
     hand.do("redo the paste", window.session.redo)
     window.session.undo()
@@ -187,9 +187,9 @@ def select_half(table: RowsTable) -> None:
 
 def around(hand: Hand) -> None:
     window = hand.window
-    for step in STEPS:
+    for step in WIZARD_STEPS:
         hand.do(f"{step.id}: first time", lambda step=step: window.view.go_to_step(step.id))
-    for step in STEPS:
+    for step in WIZARD_STEPS:
         hand.do(f"{step.id}: again", lambda step=step: window.view.go_to_step(step.id))
     hand.do("why: the nodes", window.view.panel.figures["nodes"].click)
     hand.do("why: the price", window.view.panel.figures["price"].click)
@@ -199,30 +199,30 @@ def around(hand: Hand) -> None:
         hand.do(f"user guide: {name}", lambda name=name: window._show_guide(name))
     window.guide.close()
     hand.do("start page", window.show_start)
-    hand.do("back to the project", window.show_steps)
+    hand.do("back to the project", window.show_project)
 
 
 def in_the_offer(hand: Hand) -> None:
     page = hand.page_at(StepId.OFFER, OfferPage)
-    hand.do("offer: the vendor's view", lambda: page._on_view(1))
+    hand.do("offer: the vendor's view", lambda: page._on_view_selected(1))
     for time in ("first time", "again"):
-        for key, _ in TABS:
+        for key, _ in OFFER_TABS:
             hand.do(f"offer, {key}: {time}", lambda key=key: page.show_tab(key))
     hand.do("offer, bill: back again", lambda: page.show_tab("bill"))
     bill = page.tabs["bill"]
     assert isinstance(bill, BillTab)
     hand.do("offer, bill: a position more", lambda: bill.bill._on_add(bill.bill.add_button.menu().actions()[1]))
     hand.do("offer, bill: undo", hand.window.session.undo)
-    hand.do("offer: the customer's view", lambda: page._on_view(0))
+    hand.do("offer: the customer's view", lambda: page._on_view_selected(0))
 
 
 def around_the_design(hand: Hand) -> None:
     page = hand.page_at(StepId.RECOMMENDATION, RecommendationPage)
-    hand.do("recommendation: racks", lambda: page.pictures.show_picture("rack"))
-    view = page.pictures.view
-    hand.do("recommendation: zoom", lambda: view.scale_by(STEP**4))
-    hand.do("recommendation: move", lambda: view.move_by(-60, -60))
-    hand.do("what if: a pin", lambda: page.whatif.fields[0].choose(Topology.CLUSTER_REPLICATED))
+    hand.do("recommendation: racks", lambda: page.diagrams.select_diagram("rack"))
+    view = page.diagrams.view
+    hand.do("recommendation: zoom", lambda: view.zoom_by(ZOOM_STEP**4))
+    hand.do("recommendation: move", lambda: view.pan_by(-60, -60))
+    hand.do("what if: a pin", lambda: page.whatif.fields[0].apply_value(Topology.CLUSTER_REPLICATED))
     hand.do("what if: undo", hand.window.session.undo)
 
 
@@ -231,14 +231,14 @@ def in_plain_words(hand: Hand) -> None:
     window.session.set_plain(plain=True)
     hand.rest()
     for time in ("first time", "again"):
-        for step in STEPS:
+        for step in WIZARD_STEPS:
             hand.do(f"plain, {step.id}: {time}", lambda step=step: window.view.go_to_step(step.id))
     window.session.set_plain(plain=False)
     hand.rest()
 
 
 def from_templates(hand: Hand) -> None:
-    for template in TEMPLATES:
+    for template in PROJECT_TEMPLATES:
         hand.window.session.mark_saved(Path("benchmark.json"), "")
         hand.do(f"new: {template.id}", lambda template=template: hand.window._on_template(template))
 
@@ -258,7 +258,7 @@ def in_the_tools(hand: Hand) -> None:
             hand.do(f"tools, {name}: closed", tools.current.reject)
 
 
-def in_the_prices(hand: Hand, tool: Tool, time: str) -> None:
+def in_the_prices(hand: Hand, tool: ToolDialog, time: str) -> None:
     assert isinstance(tool, PricesTool)
     model = tool.parts.model
     hand.do(f"tools, prices: a cell, {time}", lambda: model.setData(model.index(3, 5), "1"))
@@ -271,11 +271,11 @@ def in_other_words(hand: Hand) -> None:
     for step in (StepId.WORKLOAD, StepId.RECOMMENDATION, StepId.OFFER):
         window.view.go_to_step(step)
         hand.do(f"language, at {step}", lambda: window.session.set_language("de"))
-        hand.do(f"theme, at {step}", lambda: window._theme.choose(Mode.DARK))
+        hand.do(f"theme, at {step}", lambda: window._theme.set_mode(ThemeMode.DARK))
         hand.do(f"plain, at {step}", lambda: window.session.set_plain(plain=True))
         hand.do(f"expert, at {step}", lambda: window.session.set_plain(plain=False))
         window.session.set_language("en")
-        window._theme.choose(Mode.LIGHT)
+        window._theme.set_mode(ThemeMode.LIGHT)
 
 
 @pytest.mark.benchmark(group=f"holding the GUI thread, {ROWS} rows")

@@ -13,9 +13,9 @@ import pytest
 from python_calamine import CalamineWorkbook
 
 from tests.importers import books
-from wizard.assets import Assets, folder
+from wizard.assets import AssetKind, asset_folder
 from wizard.importers.inventory import read
-from wizard.persistence.catalogues import BUNDLED, read_catalogue
+from wizard.persistence.catalogues import BUNDLED_CATALOGUE_FILE, read_catalogue
 from wizard.persistence.faults import FileFault
 from wizard.persistence.projects import read_project
 
@@ -43,7 +43,7 @@ def _told(benchmark: Any, function: Callable[[], Any], floor: Callable[[], Any])
 
 def test_catalogue(benchmark: Any) -> None:
     """The bundled catalogue is checked field by field; the floor is the bare JSON."""
-    path = folder(Assets.RESOURCES) / "catalogue" / BUNDLED
+    path = asset_folder(AssetKind.RESOURCES) / "catalogue" / BUNDLED_CATALOGUE_FILE
     _told(benchmark, lambda: read_catalogue(path), lambda: json.loads(path.read_bytes()))
 
 

@@ -20,15 +20,15 @@ from PySide6.QtWidgets import QApplication, QLineEdit, QWidget
 
 from tests.benchmarks.gui import Pulse, at, settle
 from tests.ui.person import come_to_rest
-from wizard.app import services
-from wizard.flow.guided.steps import STEPS, StepId
+from wizard.app import build_services
+from wizard.flow.guided.steps import WIZARD_STEPS, StepId
 from wizard.model.project import Project
 from wizard.model.text import ENGLISH
-from wizard.ui.runtime.responsiveness import keep_pace
-from wizard.ui.shell.window import Window
+from wizard.ui.runtime.responsiveness import prioritise_gui
+from wizard.ui.shell.window import MainWindow
 from wizard.ui.text import i18n
-from wizard.ui.theme import Mode, Theme, load_fonts
-from wizard.ui.widgets.fields.form import Field
+from wizard.ui.theme import Theme, ThemeMode, load_fonts
+from wizard.ui.widgets.fields.form import FormField
 
 GUESTS = 2_000
 KEYS = int(os.environ.get("RACKWRIGHT_KEYS", "40"))
@@ -67,7 +67,7 @@ class Typist(QObject):
     Every measured key leads to a project that was never sized before.
     """
 
-    def __init__(self, window: Window, target: QWidget, start: str) -> None:
+    def __init__(self, window: MainWindow, target: QWidget, start: str) -> None:
         super().__init__()
         self.window, self.target, self.start = window, target, start
         self.milliseconds: list[float] = []
@@ -81,7 +81,7 @@ class Typist(QObject):
         self._guard = QTimer(self, singleShot=True, interval=10_000)
         self._guard.timeout.connect(self._loop.quit)
         window.session.assessed.connect(self._on_assessed)
-        window.view.panel.time.installEventFilter(self)
+        window.view.panel.time_label.installEventFilter(self)
 
     def press(self) -> None:
         """Type all but the last key, then that one, and stay in the event loop until its answer is on the screen."""
@@ -127,18 +127,18 @@ class Typist(QObject):
 
 
 @pytest.fixture
-def window(qapp: QApplication, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Window]:
+def window(qapp: QApplication, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[MainWindow]:
     monkeypatch.setenv("RACKWRIGHT_CONFIG", str(tmp_path))
     load_fonts(qapp)
-    i18n.use(ENGLISH)
-    back = keep_pace()
-    made = Window(services(), Theme(qapp, Mode.LIGHT))
+    i18n.set_language(ENGLISH)
+    back = prioritise_gui()
+    made = MainWindow(build_services(), Theme(qapp, ThemeMode.LIGHT))
     made.session.open(project(), None)
     made.show()
     yield made
     made.session.open(project(), None)
-    made.session.finish()
-    made.files.finish()
+    made.session.shut_down()
+    made.files.shut_down()
     made.close()
     made.deleteLater()
     QApplication.processEvents()
@@ -148,7 +148,7 @@ def window(qapp: QApplication, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) 
 class CellTypist(Typist):
     """Types memory into one row of the table after another; the measured key is Enter."""
 
-    def __init__(self, window: Window) -> None:
+    def __init__(self, window: MainWindow) -> None:
         self.table = window.view.stack.currentWidget().table.view  # type: ignore[attr-defined]
         self.column = [column.key for column in self.table.model().columns].index("memory")
         super().__init__(window, self.table, "")
@@ -164,12 +164,12 @@ class CellTypist(Typist):
         self.write(f"{number} GiB")
 
 
-def typist_of(window: Window, step: StepId, path: str, start: str) -> Typist:
-    window.view.go_to([one.id for one in STEPS].index(step))
+def typist_of(window: MainWindow, step: StepId, path: str, start: str) -> Typist:
+    window.view.go_to([one.id for one in WIZARD_STEPS].index(step))
     come_to_rest(window)
     if path == "workload.groups":
         return CellTypist(window)
-    line = window.findChild(Field, path).findChild(QLineEdit)
+    line = window.findChild(FormField, path).findChild(QLineEdit)
     line.setFocus()
     return Typist(window, line, start)
 

@@ -7,10 +7,10 @@ from decimal import Decimal
 import pytest
 
 from tests.purchases import bought
-from wizard.assets import Assets, folder
+from wizard.assets import AssetKind, asset_folder
 from wizard.cli import main
 from wizard.persistence.catalogues import bundled_catalogue, write_catalogue
-from wizard.persistence.settings import change_settings
+from wizard.persistence.settings import update_settings
 
 
 @pytest.fixture
@@ -20,7 +20,7 @@ def run(tmp_path, monkeypatch, capsys):
     monkeypatch.setenv("RACKWRIGHT_CONFIG", str(tmp_path / "settings"))
 
     def command(words, customer="Example Shop", **terms):
-        project = json.loads((folder(Assets.TEMPLATES) / "examples" / "branch-shop.json").read_bytes())
+        project = json.loads((asset_folder(AssetKind.TEMPLATES) / "examples" / "branch-shop.json").read_bytes())
         project |= {"offer": {"vendor": "Example Systems", **terms}, "customer": {"name": customer, "language": "en"}}
         (tmp_path / "project.json").write_text(json.dumps(project))
         return main([*words.split(), "project.json", "--on", "2026-11-22"]), *capsys.readouterr()
@@ -51,7 +51,7 @@ def test_commands_use_the_selected_catalogue_and_say_so(run, tmp_path):
     path = tmp_path / "own.json"
     write_catalogue(bought(bundled_catalogue(), 8, sold=True), path)
     bundled, own = run("size"), run("size --catalogue own.json")
-    change_settings(lambda settings: settings.model_copy(update={"catalogue": str(path)}))
+    update_settings(lambda settings: settings.model_copy(update={"catalogue": str(path)}))
     _, output, errors = run("size")
     assert output == own[1] != bundled[1]
     assert str(path) in errors

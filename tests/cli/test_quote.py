@@ -8,7 +8,7 @@ import pytest
 from tests.documents.helpers import pdf_text
 from tests.documents.workbook.test_template_book import template
 from wizard import cli
-from wizard.flow.export.branding import BrandDesk
+from wizard.flow.export.branding import BrandingService
 from wizard.model.brand import Brand
 from wizard.model.mappings import RequirementMapping
 from wizard.model.tender import RequirementField
@@ -87,13 +87,13 @@ def test_the_branding_of_the_settings_is_the_one_of_the_command(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
     monkeypatch.setenv(FOLDER_VARIABLE, str(tmp_path / "settings"))
-    BrandDesk().keep(Brand(letterhead=("Own Letterhead Ltd (invented)",)), None, use=True)
+    BrandingService().save_brand(Brand(letterhead=("Own Letterhead Ltd (invented)",)), None, activate=True)
     assert quote(tmp_path / "own", "--formats", "pdf") == 0
     assert quote(tmp_path / "plain", "--formats", "pdf", "--plain") == 0
     (own,), (plain,) = (tuple((tmp_path / name).iterdir()) for name in ("own", "plain"))
     assert "Own Letterhead" in pdf_text(own.read_bytes())
     assert "Own Letterhead" not in pdf_text(plain.read_bytes())
-    BrandDesk().use(tmp_path / "gone")
+    BrandingService().activate_brand(tmp_path / "gone")
     assert quote(tmp_path / "none", "--formats", "pdf") == 2
     assert "gone" in capsys.readouterr().err
 
@@ -102,7 +102,7 @@ def test_a_bid_has_the_branding_and_the_columns_that_the_window_remembers(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
     monkeypatch.setenv(FOLDER_VARIABLE, str(tmp_path / "settings"))
-    BrandDesk().keep(Brand(letterhead=("Own Letterhead Ltd (invented)",)), None, use=True)
+    BrandingService().save_brand(Brand(letterhead=("Own Letterhead Ltd (invented)",)), None, activate=True)
     listed = tmp_path / "odd.csv"
     listed.write_text("Lfd;We want;Verdict;Second;Note\n1;At least 1 server;;;\n", encoding="utf-8")
     bid = ("tender", SHOP, "--requirements", str(listed), "--draft", "--on", "2026-11-22", "--language", "en")
@@ -110,7 +110,7 @@ def test_a_bid_has_the_branding_and_the_columns_that_the_window_remembers(
     assert "no sheet has a column with requirements" in capsys.readouterr().err
     columns: dict[RequirementField, str] = {"text": "We want", "answer": "Verdict", "comment": "Note"}
     headings = ("Lfd", "We want", "Verdict", "Second", "Note")
-    write_settings(read_settings().with_list(RequirementMapping(headings=headings, columns=columns)))
+    write_settings(read_settings().with_mapping(RequirementMapping(headings=headings, columns=columns)))
 
     def written(name: str, *options: str) -> tuple[str, list[str]]:
         cli.main([*bid, "--out", str(tmp_path / name), *options])

@@ -11,7 +11,7 @@ from tests.documents import sample
 from tests.importers.inventory.test_audit import GUEST, export, read
 from wizard.cli.report import assessment_lines, inventory_lines
 from wizard.flow.results.exploring import exploration_lines
-from wizard.model.exploration import Difference, Exploration, Figures, Relaxation, Sensitivity, Variant
+from wizard.model.exploration import DesignSummary, Difference, Exploration, Relaxation, Sensitivity, Variant
 from wizard.model.project import Topology
 from wizard.model.text import ENGLISH, Text
 from wizard.model.units import GIB, TIB
@@ -93,8 +93,8 @@ def test_an_inventory() -> None:
     assert "info: left out: templates (1); rows 6 [one, vInfo]" in found
 
 
-def figures(net: str) -> Figures:
-    return Figures(Topology.HCI_CEPH, 4, 128, 2 * TIB, 30 * TIB, D(net), Fraction(1, 10))
+def figures(net: str) -> DesignSummary:
+    return DesignSummary(Topology.HCI_CEPH, 4, 128, 2 * TIB, 30 * TIB, D(net), Fraction(1, 10))
 
 
 FOUND = Exploration(

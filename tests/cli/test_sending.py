@@ -9,9 +9,9 @@ from pathlib import Path
 import pytest
 
 from wizard import cli
-from wizard.flow.export.branding import BrandDesk
-from wizard.flow.offer.revision_labels import is_sent
-from wizard.flow.project.answers import changed
+from wizard.flow.export.branding import BrandingService
+from wizard.flow.offer.revision_labels import is_unchanged_since_sent
+from wizard.flow.project.answers import validated_copy
 from wizard.flow.project.opening import open_project
 from wizard.model.brand import Brand
 from wizard.model.project import Project
@@ -34,7 +34,7 @@ def project(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
 
 def made_by(company: str) -> Project:
     shop = read_project(SHOP)
-    return changed(shop, offer=changed(shop.offer, vendor=company))
+    return validated_copy(shop, offer=validated_copy(shop.offer, vendor=company))
 
 
 def quote(project: Path, out: Path, *options: str) -> int:
@@ -99,7 +99,7 @@ def test_no_revision_no_file(project: Path, tmp_path: Path, monkeypatch: pytest.
 
 
 def test_the_company_of_the_branding_makes_the_offer(project: Path, tmp_path: Path) -> None:
-    BrandDesk().keep(Brand(name="Systemhaus Beispiel GmbH"), None, use=True)
+    BrandingService().save_brand(Brand(name="Systemhaus Beispiel GmbH"), None, activate=True)
 
     def vendor(name: str, *options: str) -> str:
         assert quote(project, tmp_path / name, *options) == 0
@@ -117,6 +117,6 @@ def test_the_pdf_of_a_revision_goes_on_with_the_next(project: Path, tmp_path: Pa
     (paper,) = tmp_path.glob("*_RevA_*.pdf")
     opened = open_project(paper)
     assert [one.label for one in opened.revisions] == ["A"]
-    assert is_sent(opened)
+    assert is_unchanged_since_sent(opened)
     assert opened.offer.number == read_project(project).offer.number
     assert opened.revisions[0].files == (), "they are kept where it was sent"

@@ -37,7 +37,7 @@ from wizard.model.backup import BackupDesign, BackupRange
 from wizard.model.cabling import DiagramLink
 from wizard.model.calculation import Calculation
 from wizard.model.money import to_cents
-from wizard.model.offer import BillGroup, Offer, OfferLine, VatLine, View
+from wizard.model.offer import BillGroup, Offer, OfferLine, OfferView, VatLine
 from wizard.model.project import Project, Topology
 from wizard.model.text import Text
 from wizard.model.units import GIB, TIB
@@ -415,7 +415,7 @@ def offered(line: BillLine) -> OfferLine:
 
 def offer(
     name: str = "Musterwerk GmbH",
-    view: View = "customer",
+    view: OfferView = "customer",
     chosen: Design | None = None,
     groups: int = 6,
     language: str = "de",

@@ -13,19 +13,19 @@ from hypothesis import given
 
 from tests.documents.bills import offered, sized_lines, terms
 from tests.documents.test_equal_totals import FEW, rich
-from wizard.assets import Assets, folder
+from wizard.assets import AssetKind, asset_folder
 from wizard.documents.bill_files import bill_csv, bill_json
-from wizard.flow.schemas import publish, schema_file, schema_text
+from wizard.flow.schemas import publish_schema, schema_file_name, schema_text
 from wizard.model.assessment import BillLine
 from wizard.model.commercial import OfferTerms
 from wizard.model.text import ENGLISH
 from wizard.persistence.languages import language
 
-PUBLISHED = folder(Assets.RESOURCES) / "schemas"
+PUBLISHED = asset_folder(AssetKind.RESOURCES) / "schemas"
 
 
 def published(name: str) -> dict[str, Any]:
-    return json.loads((PUBLISHED / schema_file(name)).read_text(encoding="utf-8"))  # type: ignore[no-any-return]
+    return json.loads((PUBLISHED / schema_file_name(name)).read_text(encoding="utf-8"))  # type: ignore[no-any-return]
 
 
 def validator() -> jsonschema.Draft202012Validator:
@@ -36,9 +36,9 @@ def validator() -> jsonschema.Draft202012Validator:
 
 @pytest.mark.parametrize("name", ["bill", "bill-csv"])
 def test_what_is_published_is_current(name: str, tmp_path: Path) -> None:
-    text = (PUBLISHED / schema_file(name)).read_text(encoding="utf-8")
+    text = (PUBLISHED / schema_file_name(name)).read_text(encoding="utf-8")
     assert text == schema_text(name), "rackwright schema bill bill-csv --out resources/schemas"
-    assert publish(name, tmp_path / "new").read_text(encoding="utf-8") == text
+    assert publish_schema(name, tmp_path / "new").read_text(encoding="utf-8") == text
 
 
 @pytest.mark.parametrize("code", ["en", "de"])

@@ -25,13 +25,13 @@ from tests.documents.helpers import cells, pdf_text
 from tests.documents.office import recalculated
 from wizard.documents import fonts
 from wizard.documents.bill_files import bill_csv, bill_json
-from wizard.documents.blocks import Document, Table, cell_text
+from wizard.documents.blocks import Document, Table, format_cell
 from wizard.documents.line_layouts import bundled_layouts, lines_csv
 from wizard.documents.offer.price import price_chapters
-from wizard.documents.offer.source import Source
-from wizard.documents.package import packaged
-from wizard.documents.pdf.document import document_pdf
-from wizard.documents.words import Voice
+from wizard.documents.offer.source import DocumentSource
+from wizard.documents.package import apply_package_price
+from wizard.documents.pdf.document import render_pdf
+from wizard.documents.words import Formatter
 from wizard.documents.workbook.document import workbook
 from wizard.flow.offer import positions
 from wizard.flow.offers import make_offer
@@ -57,7 +57,7 @@ def totals(offer: Offer) -> tuple[Decimal, ...]:
 
 
 def blocks(offer: Offer) -> Document:
-    source = Source(packaged(offer), Voice(ENGLISH, offer.currency), fonts.measure)
+    source = DocumentSource(apply_package_price(offer), Formatter(ENGLISH, offer.currency), fonts.measure_label)
     return Document("t", "a", "s", "r", "f", "{page} {pages}", offer.date, ENGLISH, tuple(price_chapters(source)))
 
 
@@ -78,7 +78,7 @@ def check_blocks(offer: Offer) -> None:
     """What the PDF prints, row by row."""
     table = [block for block in blocks(offer).blocks if isinstance(block, Table) and len(block.columns) == 2][-1]
     text = " ".join(
-        cell_text(cell, column.kind, ENGLISH)
+        format_cell(cell, column.kind, ENGLISH)
         for row in table.rows
         for cell, column in zip(row.cells, table.columns, strict=True)
     )
@@ -150,7 +150,7 @@ def test_every_file_has_the_same_totals(lines: tuple[BillLine, ...], said: Offer
 @given(lines=sized_lines(), said=terms())
 def test_the_pdf_prints_them(lines: tuple[BillLine, ...], said: OfferTerms) -> None:
     offer = offered(lines, said)
-    text = pdf_text(document_pdf(blocks(offer)))
+    text = pdf_text(render_pdf(blocks(offer)))
     assert all(part in text for part in shown(offer))
 
 

@@ -9,13 +9,13 @@ import pytest
 from tests.documents.drawings.test_scene import check
 from tests.documents.helpers import cells, pdf_text
 from tests.documents.once import pdf, workbook
-from wizard.assets import Assets, folder
+from wizard.assets import AssetKind, asset_folder
 from wizard.documents import fonts
 from wizard.documents.drawings.cables import cable_scene
-from wizard.documents.drawings.rack import rack_scene, racks
+from wizard.documents.drawings.rack import build_rack_elevations, rack_scene
 from wizard.documents.drawings.scene import Label
 from wizard.documents.drawings.scenes import topology_scene
-from wizard.documents.words import Voice
+from wizard.documents.words import Formatter
 from wizard.flow.offers import make_offer
 from wizard.flow.quoting import project_attachment
 from wizard.flow.sizing import bundled_sizer
@@ -24,7 +24,7 @@ from wizard.model.project import Project
 from wizard.persistence.languages import language
 
 DAY = date(2026, 11, 22)
-EXAMPLES = sorted((folder(Assets.TEMPLATES) / "examples").glob("*.json"))
+EXAMPLES = sorted((asset_folder(AssetKind.TEMPLATES) / "examples").glob("*.json"))
 
 
 @cache
@@ -50,20 +50,20 @@ def test_sums_of_an_example_are_in_both_documents(path: Path, code: str) -> None
 def test_every_design_of_an_example_is_drawn_without_overlap(path: Path) -> None:
     for judged in assessed(path)[1].topologies:
         if judged.design is not None:
-            check(topology_scene(judged.design, Voice(language("de"), "EUR"), fonts.measure))
+            check(topology_scene(judged.design, Formatter(language("de"), "EUR"), fonts.measure_label))
 
 
 @pytest.mark.parametrize("path", EXAMPLES, ids=lambda path: path.stem)
 def test_racks_and_cables_of_an_example_are_drawn_without_overlap(path: Path) -> None:
-    voice = Voice(language("de"), "EUR")
+    voice = Formatter(language("de"), "EUR")
     design = assessed(path)[1].best.design  # type: ignore[union-attr]
     assert design is not None
-    every = racks(design, voice)
+    every = build_rack_elevations(design, voice)
     assert sum(rack.units for rack in every) == design.power.rack_units
-    check(rack_scene(every, voice, fonts.measure))
+    check(rack_scene(every, voice, fonts.measure_label))
     for runs in (design.cabling, *(site.design.cabling for site in design.per_site)):
         for site in {run.site for run in runs}:
-            scene = cable_scene([run for run in runs if run.site == site], str, voice, fonts.measure)
+            scene = cable_scene([run for run in runs if run.site == site], str, voice, fonts.measure_label)
             if scene is not None:
                 check(scene)
 
@@ -91,7 +91,7 @@ def test_the_backup_says_its_digits_line_and_tape(code: str) -> None:
 def test_names_of_switches_and_machines_of_two_sites_are_whole(code: str) -> None:
     project, assessment = assessed(next(path for path in EXAMPLES if path.stem == "two-sites"))
     design = make_offer(project, assessment, on=DAY).design
-    scene = topology_scene(design, Voice(language(code), "EUR"), fonts.measure)
+    scene = topology_scene(design, Formatter(language(code), "EUR"), fonts.measure_label)
     written = [shape.text for shape in scene.shapes if isinstance(shape, Label) and shape.weight == "semibold"]
     assert [text for text in written if "…" in text] == []
     assert {"Switch 1", "Switch 4"} < set(written)

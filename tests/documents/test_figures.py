@@ -7,10 +7,10 @@ from pathlib import Path
 import pytest
 
 from tests.documents.test_examples import DAY, EXAMPLES, assessed
-from wizard.documents.offer.source import Source
-from wizard.documents.words import Voice
+from wizard.documents.offer.source import DocumentSource
+from wizard.documents.words import Formatter
 from wizard.flow.offers import make_offer
-from wizard.model.calculation import Calculation, Known
+from wizard.model.calculation import Calculation, TracedNumber
 from wizard.model.text import ENGLISH, Text
 from wizard.persistence.languages import language
 
@@ -43,9 +43,9 @@ def test_every_input_of_the_examples_says_its_unit() -> None:
 
 def test_no_input_of_the_examples_has_a_unit_without_german() -> None:
     symbols = {"", "BTU/Wh", "MB/s", "Mbit/s", "bytes", "s", "EUR", "EUR/kWh"}
-    voice = Voice(language("de"), "EUR")
+    voice = Formatter(language("de"), "EUR")
     units = {unit for each in calculations() for unit in each.units.values()} - symbols
-    assert {unit for unit in units if voice.unit(unit) == unit and not unit.startswith("bytes/")} == set()
+    assert {unit for unit in units if voice.unit_label(unit) == unit and not unit.startswith("bytes/")} == set()
 
 
 @pytest.mark.parametrize("path", EXAMPLES, ids=lambda path: path.stem)
@@ -53,13 +53,13 @@ def test_an_input_that_is_a_result_is_that_of_the_calculation_it_names(path: Pat
     project, assessment = assessed(path)
     offers = [make_offer(project, assessment, on=DAY, topology=one.id) for one in assessment.topologies if one.design]
     for offer in offers:
-        every = Source(offer, Voice(ENGLISH, "EUR"), lambda *_: 0.0).calculations
+        every = DocumentSource(offer, Formatter(ENGLISH, "EUR"), lambda *_: 0.0).calculations
         by_key = {each.key: each for each in reversed(every)}
         inputs = [(each, name, one) for each in every for name, one in each.inputs.items()]
         single = [
             (each, name, one) for each, name, some in inputs for one in (some if isinstance(some, list) else [some])
         ]
-        known = [entry for entry in single if isinstance(entry[2], Known)]
+        known = [entry for entry in single if isinstance(entry[2], TracedNumber)]
         wrong = [
             (each.key, name, one.key)
             for each, name, one in known
@@ -89,6 +89,7 @@ def test_an_input_that_is_a_result_is_that_of_the_calculation_it_names(path: Pat
 )
 def test_an_input_is_written_in_its_unit(value: object, unit: str, words: str) -> None:
     made = Calculation("key", Text("Title"), "nodes", {"nodes": value}, 1, "", units={"nodes": unit})
-    assert [text.replace("\u202f", " ").replace("\u00a0", " ") for _, text in Voice(ENGLISH, "EUR").inputs(made)] == [
-        words
-    ]
+    assert [
+        text.replace("\u202f", " ").replace("\u00a0", " ")
+        for _, text in Formatter(ENGLISH, "EUR").calculation_inputs(made)
+    ] == [words]

@@ -8,7 +8,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from tests.documents import sample
-from wizard.documents.files import file_name
+from wizard.documents.files import offer_file_name
 from wizard.documents.offer.editions import Edition
 from wizard.persistence.languages import language
 
@@ -16,8 +16,8 @@ GERMAN = language("de")
 
 
 def test_number_and_customer_are_in_the_name() -> None:
-    assert file_name(sample.offer("Müller & Söhne"), "pdf") == "AN-2026-001_Mueller-Soehne_offer.pdf"
-    assert file_name(sample.offer("Müller", view="internal"), "xlsx") == "AN-2026-001_Mueller_internal.xlsx"
+    assert offer_file_name(sample.offer("Müller & Söhne"), "pdf") == "AN-2026-001_Mueller-Soehne_offer.pdf"
+    assert offer_file_name(sample.offer("Müller", view="internal"), "xlsx") == "AN-2026-001_Mueller_internal.xlsx"
 
 
 @pytest.mark.parametrize(
@@ -35,12 +35,12 @@ def test_number_and_customer_are_in_the_name() -> None:
 )
 def test_german_files_have_german_names(edition: Edition, view: str, own: bool, name: str) -> None:
     offer = replace(sample.offer("Muster"), view=view)
-    assert file_name(offer, "pdf", edition, GERMAN, own=own) == name
+    assert offer_file_name(offer, "pdf", edition, GERMAN, partner_workbook=own) == name
 
 
 def test_what_is_sent_names_its_revision() -> None:
     offer = replace(sample.offer("Muster"), revision="B")
-    assert file_name(offer, "pdf", language=GERMAN, sent=True) == "AN-2026-001_RevB_Muster_Angebot.pdf"
+    assert offer_file_name(offer, "pdf", language=GERMAN, sent=True) == "AN-2026-001_RevB_Muster_Angebot.pdf"
 
 
 @pytest.mark.parametrize(
@@ -57,23 +57,23 @@ def test_what_is_sent_names_its_revision() -> None:
     ],
 )
 def test_names_of_any_script_stay_readable(customer: str, readable: str) -> None:
-    assert file_name(sample.offer(customer), "pdf") == f"AN-2026-001_{readable}_offer.pdf"
+    assert offer_file_name(sample.offer(customer), "pdf") == f"AN-2026-001_{readable}_offer.pdf"
 
 
 def test_a_long_name_is_cut_between_letters() -> None:
-    name = file_name(sample.offer("云" * 300), "pdf")
+    name = offer_file_name(sample.offer("云" * 300), "pdf")
     # 100 bytes less "AN-2026-001_" (12) and "_offer.pdf" (10) are 78: 26 letters of three bytes.
     assert name == f"AN-2026-001_{'云' * 26}_offer.pdf"
 
 
 @pytest.mark.parametrize("name", [*sample.HOSTILE.values(), "", "../../etc/passwd", "CON", "a" * 300, "\ud800x"])
 def test_hostile_names(name: str) -> None:
-    check(file_name(replace(_OFFER, number=name, project=_named(name)), "pdf"))
+    check(offer_file_name(replace(_OFFER, number=name, project=_named(name)), "pdf"))
 
 
 @given(st.text(max_size=300), st.text(max_size=300))
 def test_any_number_and_customer(number: str, customer: str) -> None:
-    check(file_name(replace(_OFFER, number=number, project=_named(customer)), "xlsx", language=GERMAN, sent=True))
+    check(offer_file_name(replace(_OFFER, number=number, project=_named(customer)), "xlsx", language=GERMAN, sent=True))
 
 
 def check(name: str) -> None:

@@ -8,7 +8,7 @@ import pytest
 
 from tests.documents import sample
 from tests.documents.test_equal_totals import rich
-from wizard.documents.line_layouts import FIELDS, bundled_layouts, lines_csv
+from wizard.documents.line_layouts import LAYOUT_FIELDS, bundled_layouts, lines_csv
 from wizard.flow.offer.positions import add_position
 from wizard.flow.offers import make_offer
 from wizard.model.faults import FileFault
@@ -42,7 +42,9 @@ def test_an_own_layout_keeps_its_separator_and_encoding_and_text_stays_text():
 
 
 def test_every_field_has_a_value():
-    assert b"{" not in lines_csv(rich(), ENGLISH, ("all\n" + " ".join(f"{{{name}}}" for name in FIELDS)).encode())
+    assert b"{" not in lines_csv(
+        rich(), ENGLISH, ("all\n" + " ".join(f"{{{name}}}" for name in LAYOUT_FIELDS)).encode()
+    )
 
 
 @pytest.mark.parametrize("layout", [b"", b"a,b\n", b"a,b\n{net}\n", b"a\n{purchase_net}", b"PK\x03\x04\x00\xff"])

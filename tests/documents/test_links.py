@@ -11,12 +11,12 @@ import pikepdf
 import pytest
 
 from tests.documents.test_examples import DAY, EXAMPLES
-from wizard.documents.blocks import Cover, Derivation, Document, Facts, Heading, KeyFigures, Row, Table
+from wizard.documents.blocks import CoverBlock, Derivation, Document, FactList, Heading, KeyFigures, Row, Table
 from wizard.documents.offer.document import offer_document
 from wizard.documents.pdf.document import pdf
 from wizard.documents.workbook.document import workbook
-from wizard.flow.export.preparing import whole_offer
-from wizard.flow.results.drill import drilled_offer
+from wizard.flow.export.preparing import build_full_offer
+from wizard.flow.results.drill import offer_with_drill_results
 from wizard.flow.sizing import bundled_sizer
 from wizard.model.offer import Offer
 from wizard.model.project import Project
@@ -73,7 +73,7 @@ def offered(path: Path) -> Offer:
     assessment = sizer.size(project, DAY)
     if path.stem == "small-company-ha":
         assessment = sizer.explore(project, assessment)
-    return drilled_offer(whole_offer(project, assessment, sizer.size, on=DAY))
+    return offer_with_drill_results(build_full_offer(project, assessment, sizer.size, on=DAY))
 
 
 def anchors(document: Document) -> set[str]:
@@ -90,12 +90,12 @@ def figures(document: Document) -> Iterator[tuple[str, str, str, str | None]]:
         match block:
             case Heading(1, _, anchor):
                 chapter = anchor
-            case Cover():
+            case CoverBlock():
                 yield from ((chapter, each.label, each.value, each.link) for each in (*block.facts, *block.figures))
                 yield from _of_table(chapter, block.sums)
             case KeyFigures(figures=every):
                 yield from ((chapter, each.label, each.value, each.link) for each in every)
-            case Facts(facts=every):
+            case FactList(facts=every):
                 yield from ((chapter, each.label, each.value, each.link) for each in every)
             case Table():
                 yield from _of_table(chapter, block)

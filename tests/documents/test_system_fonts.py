@@ -7,7 +7,7 @@ import pypdfium2
 import pytest
 
 from tests.heavy_tools import need_file
-from wizard.assets import Assets, folder
+from wizard.assets import AssetKind, asset_folder
 from wizard.cli import main
 from wizard.documents import fonts, system_fonts
 
@@ -19,7 +19,7 @@ def font_folder(tmp_path, monkeypatch):
     path.mkdir()
     (path / "damaged.ttf").write_bytes(b"no font")
     monkeypatch.setattr(system_fonts, "font_folders", lambda: (path,))
-    caches = (system_fonts.installed_fonts, fonts._system_fonts_for, fonts.measure)
+    caches = (system_fonts.installed_fonts, fonts._system_fonts_for, fonts.measure_label)
     for cache in caches:
         cache.cache_clear()
     yield path
@@ -28,7 +28,7 @@ def font_folder(tmp_path, monkeypatch):
 
 
 def quote(tmp_path, name):
-    project = json.loads((folder(Assets.TEMPLATES) / "examples" / "branch-shop.json").read_bytes())
+    project = json.loads((asset_folder(AssetKind.TEMPLATES) / "examples" / "branch-shop.json").read_bytes())
     project["customer"] = {"name": name, "language": "en"}
     (tmp_path / "project.json").write_text(json.dumps(project))
     assert main(["quote", str(tmp_path / "project.json"), "--out", str(tmp_path / "out"), "--formats", "pdf"]) == 0

@@ -7,11 +7,11 @@ from hypothesis import settings
 
 from tests.examples import ASKED
 from wizard.engine.demand.context import Context
-from wizard.engine.demand.defaults import resolve
-from wizard.engine.demand.horizon import demand
+from wizard.engine.demand.defaults import resolve_answers
+from wizard.engine.demand.horizon import project_demand
 from wizard.engine.demand.ledger import Ledger
 from wizard.engine.topologies.kind import Shape, StorageKind
-from wizard.engine.topologies.quorum import quorum
+from wizard.engine.topologies.quorum import calculate_quorum
 from wizard.model.project import Project, Topology
 from wizard.persistence.catalogues import bundled_catalogue
 from wizard.persistence.rulebook import bundled_rulebook
@@ -41,8 +41,8 @@ def group(**parts) -> dict:
 
 def make_context(project: Project, catalogue=None, rules=None) -> Context:
     rules = (rules or bundled_rulebook()).with_changes(project.rules)
-    answers = resolve(project, rules)
-    return Context(answers, demand(answers, Ledger(rules)), catalogue or bundled_catalogue(), rules, DAY)
+    answers = resolve_answers(project, rules)
+    return Context(answers, project_demand(answers, Ledger(rules)), catalogue or bundled_catalogue(), rules, DAY)
 
 
 def corner():
@@ -76,4 +76,4 @@ def votes(rules, nodes, qdevice=False, tie_breaker=False, failures=1):
     shape = Shape(
         Topology.HCI_CEPH, nodes, 1, failures, StorageKind.CEPH, 3, (), qdevice=qdevice, tie_breaker=tie_breaker
     )
-    return quorum(shape, Ledger(rules))
+    return calculate_quorum(shape, Ledger(rules))

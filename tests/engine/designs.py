@@ -7,10 +7,10 @@ from typing import Any
 
 from tests.engine.choice.choices import KINDS
 from tests.engine.conftest import make_context, make_project
-from wizard.engine.backup.extras import backup_plan
-from wizard.engine.choice.workshop import Workshop
+from wizard.engine.backup.extras import plan_backup
+from wizard.engine.choice.workshop import SearchCache
 from wizard.engine.fleet.sites import size_fleet
-from wizard.engine.sizing import size
+from wizard.engine.sizing import size_topology
 from wizard.model.assessment import Design, JudgedTopology
 from wizard.model.catalogue import Catalogue
 from wizard.model.project import Project, Topology
@@ -39,11 +39,11 @@ def _remembered(topology: Topology, project: str) -> JudgedTopology:
 
 def judge(catalogue: Catalogue, topology: Topology, project: Project) -> JudgedTopology:
     """Return what is said of a topology with the parts of one catalogue."""
-    workshop = Workshop(make_context(project, catalogue))
-    backup = backup_plan(workshop)
+    workshop = SearchCache(make_context(project, catalogue))
+    backup = plan_backup(workshop)
     if topology is Topology.FLEET:
         return size_fleet(workshop.context, backup)
-    return size(KINDS[topology], workshop, backup)
+    return size_topology(KINDS[topology], workshop, backup)
 
 
 def _designed(found: JudgedTopology) -> Design:

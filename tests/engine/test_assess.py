@@ -8,8 +8,8 @@ import pytest
 
 from tests.engine.conftest import DAY, group, make_project
 from wizard.engine.assess import assess
-from wizard.engine.demand.formula import formula_of
-from wizard.model.assessment import ASSESSMENT, Level, Verdict
+from wizard.engine.demand.formula import compile_formula
+from wizard.model.assessment import ASSESSMENT_ADAPTER, Level, Verdict
 from wizard.model.project import Topology
 from wizard.model.units import GIB, TIB
 
@@ -72,7 +72,7 @@ def test_every_calculation_gives_its_result(assessment):
     every = [*assessment.calculations, *(one for _, design in designs(assessment) for one in design.calculations)]
     assert every
     for one in every:
-        assert formula_of(one.formula).of(one.inputs) == one.result, one.key
+        assert compile_formula(one.formula).evaluate(one.inputs) == one.result, one.key
         assert set(one.rules) <= set(assessment.rule_sources)
 
 
@@ -130,7 +130,7 @@ def test_the_drives_are_minimal(catalogue, rules):
     nodes = design.nodes[0]
     osd = next(drive for drive in nodes.drives if drive.use == "osd")
     assert osd.count > 4
-    less = ceph.homogeneous(nodes.count, osd.count - 1, osd.bytes, 3, 1, rules)
+    less = ceph.homogeneous_usable_bytes(nodes.count, osd.count - 1, osd.bytes, 3, 1, rules)
     assert less < design.storage.needed_bytes
 
 
@@ -155,7 +155,7 @@ def test_a_budget_that_does_not_suffice(catalogue, rules):
 
 
 def test_the_same_inputs_give_the_same_bytes(catalogue, rules):
-    first, second = (ASSESSMENT.dump_json(size(catalogue, rules, **PROJECTS["grown"])) for _ in range(2))
+    first, second = (ASSESSMENT_ADAPTER.dump_json(size(catalogue, rules, **PROJECTS["grown"])) for _ in range(2))
     assert first == second
 
 
@@ -295,7 +295,7 @@ def test_hostile_names_pass(catalogue, rules):
         sites=[{"name": name[:100]}],
     )
     assert found.best is not None
-    assert ASSESSMENT.dump_json(found)
+    assert ASSESSMENT_ADAPTER.dump_json(found)
 
 
 def test_backup_holds_what_is_stored(catalogue, rules):

@@ -11,8 +11,8 @@ from tests.engine.handful import handful
 from tests.purchases import bought
 from wizard.engine import assess as assessing
 from wizard.engine.assess import assess
-from wizard.engine.demand.defaults import resolve
-from wizard.engine.explore.trials import Trials
+from wizard.engine.demand.defaults import resolve_answers
+from wizard.engine.explore.trials import TrialRunner
 from wizard.model.money import to_cents
 from wizard.model.project import Topology
 
@@ -74,8 +74,8 @@ def test_a_part_under_two_headings_has_the_price_of_each(catalogue, rules):
 
 def test_another_margin_is_no_new_search(catalogue, rules, monkeypatch):
     searched = []
-    build = assessing.Workshop
-    monkeypatch.setattr(assessing, "Workshop", lambda context: searched.append(1) or build(context))
+    build = assessing.SearchCache
+    monkeypatch.setattr(assessing, "SearchCache", lambda context: searched.append(1) or build(context))
     cheap = bought(catalogue, 7)
     totals = {assess(project(margin_percent=str(n)), cheap, rules, DAY).best.design.price.total_net for n in range(9)}
     assert len(totals) == 9
@@ -115,9 +115,9 @@ def test_a_trial_remembers_that_a_part_has_a_purchase_price_alone(catalogue, rul
     cheap = bought(catalogue, 5)
     for offer, expected in (({}, 1), ({"markup_percent": "10"}, 0)):
         asked = project(**offer)
-        trials = Trials(asked, resolve(asked, rules), cheap, rules, rules, DAY, None)
-        trials.of(asked)
-        assert len(trials.at_cost) == expected
+        trials = TrialRunner(asked, resolve_answers(asked, rules), cheap, rules, rules, DAY, None)
+        trials.recommend_for(asked)
+        assert len(trials.topologies_at_cost) == expected
 
 
 def test_a_fleet_in_another_currency_adds_up_at_every_site(rules):

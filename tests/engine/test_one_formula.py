@@ -15,13 +15,13 @@ import pytest
 from tests.engine.choice.choices import KINDS
 from tests.engine.conftest import group, make_context, make_project
 from wizard.engine.backup import datastore, media, server
-from wizard.engine.backup.extras import backup_plan
-from wizard.engine.choice.workshop import Workshop
+from wizard.engine.backup.extras import plan_backup
+from wizard.engine.choice.workshop import SearchCache
 from wizard.engine.compute import cores, memory
 from wizard.engine.demand.formula import Formula
-from wizard.engine.sizing import size
-from wizard.engine.storage.iops import CEPH as CEPH_SECONDS
-from wizard.engine.storage.iops import LOCAL as LOCAL_SECONDS
+from wizard.engine.sizing import size_topology
+from wizard.engine.storage.iops import CEPH_SECONDS_FORMULA as CEPH_SECONDS
+from wizard.engine.storage.iops import LOCAL_SECONDS_FORMULA as LOCAL_SECONDS
 from wizard.model.assessment import Design
 from wizard.model.project import Topology
 from wizard.model.rulebook import Rulebook
@@ -42,8 +42,8 @@ def design(topology: Topology, **rules: int) -> Design:
     changed = {name.replace("__", "."): value for name, value in rules.items()}
     bundled = bundled_rulebook()
     book = Rulebook(replace(rule, value=rule.value * changed.get(id, 1)) for id, rule in bundled.items())
-    workshop = Workshop(make_context(PROJECT, rules=book))
-    found = size(KINDS[topology], workshop, backup_plan(workshop)).design
+    workshop = SearchCache(make_context(PROJECT, rules=book))
+    found = size_topology(KINDS[topology], workshop, plan_backup(workshop)).design
     assert found is not None
     return found
 
@@ -82,18 +82,18 @@ def contradictions(found: Design) -> list[str]:
 @pytest.mark.parametrize(
     ("formula", "topology", "key"),
     [
-        (cores.RESERVED_CEPH, CEPH, "compute.reserved_threads"),
-        (cores.RESERVED_PLAIN, SHARED, "compute.reserved_threads"),
-        (cores.GUEST_CORES, CEPH, "compute.guest_cores_per_node"),
-        (memory.RESERVED_CEPH, CEPH, "compute.reserved_memory"),
-        (memory.RESERVED_ZFS, ZFS, "compute.reserved_memory"),
-        (memory.RESERVED_PLAIN, SHARED, "compute.reserved_memory"),
+        (cores.RESERVED_CEPH_FORMULA, CEPH, "compute.reserved_threads"),
+        (cores.RESERVED_BASE_FORMULA, SHARED, "compute.reserved_threads"),
+        (cores.GUEST_CORES_FORMULA, CEPH, "compute.guest_cores_per_node"),
+        (memory.RESERVED_CEPH_FORMULA, CEPH, "compute.reserved_memory"),
+        (memory.RESERVED_ZFS_FORMULA, ZFS, "compute.reserved_memory"),
+        (memory.RESERVED_BASE_FORMULA, SHARED, "compute.reserved_memory"),
         (CEPH_SECONDS, CEPH, "storage.iops"),
         (LOCAL_SECONDS, ZFS, "storage.iops"),
-        (server.CORES, SHARED, "backup.cores_needed"),
-        (server.MEMORY, SHARED, "backup.memory_needed_bytes"),
-        (datastore.SPECIAL, SHARED, "backup.special_needed_bytes"),
-        (media.CARTRIDGES, SHARED, "backup.tape.per_set"),
+        (server.CORES_FORMULA, SHARED, "backup.cores_needed"),
+        (server.MEMORY_FORMULA, SHARED, "backup.memory_needed_bytes"),
+        (datastore.SPECIAL_DEVICE_FORMULA, SHARED, "backup.special_needed_bytes"),
+        (media.CARTRIDGES_FORMULA, SHARED, "backup.tape.per_set"),
     ],
 )
 def test_a_changed_formula_moves_search_and_explanation(monkeypatch, formula, topology, key):

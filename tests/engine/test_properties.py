@@ -11,9 +11,9 @@ from tests.engine.conftest import DAY, corner, group, make_context, make_project
 from tests.examples import ASKED, examples
 from wizard.engine.assess import assess
 from wizard.engine.capacity import ceph, zfs
-from wizard.engine.choice.cheapest import cheapest, unplaced
-from wizard.engine.choice.workshop import Workshop
-from wizard.engine.topologies import ALL
+from wizard.engine.choice.cheapest import find_cheapest_design, find_unplaced_guest
+from wizard.engine.choice.workshop import SearchCache
+from wizard.engine.topologies import TOPOLOGY_SPECS
 from wizard.model.assessment import Verdict
 from wizard.model.project import Topology
 from wizard.model.units import GIB
@@ -23,7 +23,7 @@ many = settings(
     max_examples=examples(15), deadline=None, suppress_health_check=list(HealthCheck), derandomize=ASKED is None
 )
 
-KINDS = {kind.id: kind for kind in ALL}
+KINDS = {kind.id: kind for kind in TOPOLOGY_SPECS}
 RULES = bundled_rulebook()
 
 
@@ -64,9 +64,9 @@ def price(project):
 def searched(topology, chosen, situation):
     context = make_context(asked(chosen, situation), CORNER)
     kind = KINDS[topology]
-    if kind.against(context):
+    if kind.exclusion_reasons(context):
         return context, None
-    return context, cheapest(list(kind.shapes(context)), Workshop(context)).candidate
+    return context, find_cheapest_design(list(kind.shapes(context)), SearchCache(context)).candidate
 
 
 @many
@@ -76,12 +76,14 @@ def test_a_ceph_design_is_sufficient_and_minimal(chosen):
     context, found = searched(Topology.HCI_CEPH, chosen, {})
     if found is None:
         return
-    assert unplaced(found, Workshop(context)) is None
+    assert find_unplaced_guest(found, SearchCache(context)) is None
     assert found.guest_memory * found.shape.survivors >= context.demand.surviving_memory_bytes
     assert found.guest_cores * found.shape.survivors * context.demand.vcpus_per_core >= context.demand.surviving_vcpus
     (pool,), shape = found.storage.pools, found.shape
     assert pool.usable >= context.demand.disk_bytes
-    fewer = ceph.homogeneous(shape.nodes, pool.drives - 1, pool.drive.bytes, shape.copies, 1, context.rules)
+    fewer = ceph.homogeneous_usable_bytes(
+        shape.nodes, pool.drives - 1, pool.drive.bytes, shape.copies, 1, context.rules
+    )
     least = max(-(-12 // shape.nodes), 4)
     assert pool.drives == least or fewer < context.demand.disk_bytes
 
@@ -93,10 +95,10 @@ def test_a_zfs_design_is_sufficient_and_minimal(chosen, disks):
     if found is None:
         return
     (pool,) = found.storage.pools
-    assert unplaced(found, Workshop(context)) is None
+    assert find_unplaced_guest(found, SearchCache(context)) is None
 
     def held(vdevs):
-        return zfs.usable("mirror", max(2, disks + 1), vdevs, pool.drive.bytes, 16, context.rules)[-1]
+        return zfs.zfs_pool_sizes("mirror", max(2, disks + 1), vdevs, pool.drive.bytes, 16, context.rules)[-1]
 
     assert pool.usable == held(pool.groups) >= context.demand.disk_bytes
     assert pool.groups == 1 or held(pool.groups - 1) < context.demand.disk_bytes

@@ -14,13 +14,13 @@ from tests.engine.choice.test_search import carries
 from tests.engine.conftest import DAY, group, make_context, make_project
 from tests.engine.test_properties import CORNER, RULES, groups, many, price
 from wizard.engine.choice.cheapest import qdevice_cents
-from wizard.engine.choice.workshop import Workshop
-from wizard.engine.sizing import anew, expanded
-from wizard.engine.stages import Stage, becomes
-from wizard.flow.export.preparing import whole_offer
-from wizard.flow.results.pins import taken
+from wizard.engine.choice.workshop import SearchCache
+from wizard.engine.sizing import size_expansion, size_new_cluster
+from wizard.engine.stages import ExpansionStage, expansion_topologies
+from wizard.flow.export.preparing import build_full_offer
+from wizard.flow.results.pins import apply_variant
 from wizard.flow.sizing import Sizer, bundled_sizer
-from wizard.model.loads import loads
+from wizard.model.loads import resource_loads
 from wizard.model.project import Topology
 
 SMALL, WHOLE = Sizer(CORNER, RULES), bundled_sizer()
@@ -56,7 +56,7 @@ def parts(design):
 
 
 def offered(project):
-    return whole_offer(project, WHOLE.size(project, DAY), WHOLE.size, on=DAY)
+    return build_full_offer(project, WHOLE.size(project, DAY), WHOLE.size, on=DAY)
 
 
 @pytest.mark.parametrize("topology", SITUATIONS)
@@ -66,13 +66,13 @@ def test_nothing_is_thrown_out_and_the_later_demand_is_carried(topology, guests,
     guests = guests + [group(name="files", count=1, disk="20 TiB", storage="disk")] * archive
     sold = SMALL.size(asked(topology, guests, growth, 1), DAY).judged(topology).design
     later = SMALL.size(asked(topology, guests, growth, 3, rules={"expansion.first_years": 2}), DAY)
-    for way in map(later.judged, becomes(topology)):
+    for way in map(later.judged, expansion_topologies(topology)):
         if way.design is None:
             assert way.reasons
             continue
         assert not parts(sold) - parts(way.design)
         assert way.design.compute.memory_needed_bytes >= later.demand.memory_bytes
-        assert all(load.needed <= load.there for load in loads(way.design).values())
+        assert all(load.needed <= load.there for load in resource_loads(way.design).values())
         backup = way.design.backup
         assert backup.usable_bytes * backup.side_by_side >= backup.stored.typical_bytes
 
@@ -83,7 +83,7 @@ def test_as_cheap_as_trying_every_addition(guests, growth):
     pins = {"platform": "sp5-2u-24n", "drive": "ssd-sata-ri-3.84tb"}
     there = {"quorum_host": False, "switch_gbps": 25}
     now, then = (make_context(asked(Topology.HCI_CEPH, guests, growth, n, pins, existing=there)) for n in (1, 3))
-    sold = anew(KINDS[Topology.HCI_CEPH], Workshop(now), None)
+    sold = size_new_cluster(KINDS[Topology.HCI_CEPH], SearchCache(now), None)
     old, prices = sold.candidate, []
     if old is None:
         return
@@ -98,7 +98,7 @@ def test_as_cheap_as_trying_every_addition(guests, growth):
         ):
             more = (drives - pool.drives) * pool.drive.cents + (modules - old.memory.count) * old.memory.module.cents
             prices.append(shape.nodes * (each + more) + (shape.qdevice or old.shape.qdevice) * qdevice_cents(then))
-    found = expanded(sold, (Topology.HCI_CEPH,), Stage(then, None)).candidate
+    found = size_expansion(sold, (Topology.HCI_CEPH,), ExpansionStage(then, None)).candidate
     assert (found and found.cents) == min(prices, default=None)
 
 
@@ -154,7 +154,10 @@ def test_the_last_bays_are_not_filled_where_more_cost_little(growth, euros, tib,
     two = full.replaced({"platforms": (full.parts["sr645-v3"], full.parts["sr665-v3"].at(Decimal(euros)))})
     guests = [group(count=1, disk=f"{tib} TiB", storage="flash")]
     context = make_context(asked(Topology.SINGLE_ZFS, guests, growth, pins={"drive": "ssd-sata-ri-3.84tb"}), two)
-    assert anew(KINDS[Topology.SINGLE_ZFS], Workshop(context), None).candidate.variant.platform.id == chassis
+    assert (
+        size_new_cluster(KINDS[Topology.SINGLE_ZFS], SearchCache(context), None).candidate.variant.platform.id
+        == chassis
+    )
 
 
 @pytest.mark.parametrize("growth", [0, 20])
@@ -162,13 +165,13 @@ def test_the_growth_variant_adds_and_the_next_step_adds_to_it(growth):
     project = asked(Topology.HCI_CEPH, [group(count=40)], growth)
     found = WHOLE.explore(project, WHOLE.size(project, DAY))
     variant = next(one for one in found.exploration.variants if one.kind == "growth")
-    offer = offered(taken(project, variant))
+    offer = offered(apply_variant(project, variant))
     assert offer.design.price.total_net == variant.figures.total_net
     assert parts(found.best.design) < parts(offer.design)
     if growth:
         answers = []
-        whole_offer(
-            taken(project, variant),
+        build_full_offer(
+            apply_variant(project, variant),
             offer.assessment,
             lambda *one: answers.append(WHOLE.size(*one)) or answers[-1],
             on=DAY,

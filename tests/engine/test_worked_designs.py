@@ -16,12 +16,12 @@ from tests.engine.choice.choices import KINDS
 from tests.engine.conftest import group, make_context, make_project
 from tests.engine.designs import made_of
 from tests.engine.handful import handful
-from wizard.engine.backup.extras import backup_plan
-from wizard.engine.choice.cheapest import cheapest
-from wizard.engine.choice.workshop import Workshop
-from wizard.engine.explore.trials import spare
+from wizard.engine.backup.extras import plan_backup
+from wizard.engine.choice.cheapest import find_cheapest_design
+from wizard.engine.choice.workshop import SearchCache
+from wizard.engine.explore.trials import growth_headroom
 from wizard.engine.sizing import possible_shapes
-from wizard.engine.tie_breaker import tie_breaker
+from wizard.engine.tie_breaker import cheapest_tie_breaker
 from wizard.model.assessment import Design
 from wizard.model.catalogue import Catalogue
 from wizard.model.project import Topology
@@ -327,11 +327,11 @@ def test_what_the_search_compares_is_what_the_parts_cost(name):
     """The cheapest design is one of its own bill: nodes, networks, tape and backup servers over three years."""
     topology, asked, counted = BILLS[name]
     context = make_context(make_project(**asked), catalogue_of(name))
-    workshop = Workshop(context)
-    backup = backup_plan(workshop)
+    workshop = SearchCache(context)
+    backup = plan_backup(workshop)
     kind = KINDS[Topology(topology)]
-    witness = tie_breaker(workshop).cents if topology == "stretch-ceph" else 0
-    found = cheapest(possible_shapes(kind, workshop)[0], workshop, witness).candidate
+    witness = cheapest_tie_breaker(workshop).cents if topology == "stretch-ceph" else 0
+    found = find_cheapest_design(possible_shapes(kind, workshop)[0], workshop, witness).candidate
     prices = {
         part.id: part.price.net * (3 if part.id.startswith(("pve-", "pbs-")) else 1)
         for part in context.catalogue.parts.values()
@@ -358,8 +358,8 @@ def test_zfs_reads_from_a_tenth_of_the_memory(memory, modules, kept):
 
 def test_how_far_the_guests_may_grow():
     """Whatever is reached first: 450 GiB after the failure for 160; 30 cores for 10 and 10.6 TiB for 1 come later."""
-    assert spare(design("four nodes with Ceph")) == Fraction(450, 160) - 1
-    assert spare(design("two nodes on existing storage")) == Fraction(190, 160) - 1
+    assert growth_headroom(design("four nodes with Ceph")) == Fraction(450, 160) - 1
+    assert growth_headroom(design("two nodes on existing storage")) == Fraction(190, 160) - 1
 
 
 @pytest.mark.parametrize(

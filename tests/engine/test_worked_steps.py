@@ -13,7 +13,7 @@ from tests.engine.conftest import group, make_project
 from tests.engine.designs import made_of
 from tests.engine.handful import handful
 from tests.engine.test_worked_designs import BILLS, CEPH, FAR, FIGURES, FILES, SSD, design
-from wizard.engine.storage.bays import boot_mirror
+from wizard.engine.storage.bays import cheapest_boot_mirror
 from wizard.model.project import Topology
 from wizard.model.units import GIB, TIB
 
@@ -311,5 +311,5 @@ def test_the_system_starts_from_the_cheapest_mirror():
     unit = single.model_copy(update={"id": "unit", "mirrored": True})
     for share, chosen in (("1.99", ("unit", 1)), ("2.01", (single.id, 2))):
         dearer = unit.at(single.price.net * Decimal(share))
-        boot, number = boot_mirror(handful().model_copy(update={"boot_devices": (single, dearer)}))
+        boot, number = cheapest_boot_mirror(handful().model_copy(update={"boot_devices": (single, dearer)}))
         assert (boot.id, number) == chosen

@@ -6,8 +6,8 @@ from datetime import date
 from functools import cache
 from pathlib import Path
 
-from wizard.documents.handover.folder import texts
-from wizard.flow.handover.plan import plan_of
+from wizard.documents.handover.folder import handover_text_files
+from wizard.flow.handover.plan import build_handover_plan
 from wizard.flow.offers import make_offer
 from wizard.flow.sizing import bundled_sizer
 from wizard.model.project import Project
@@ -99,12 +99,12 @@ def offered(asked):
 
 @cache
 def plan(name):
-    return plan_of(offered(project(name)), project(name).handover, bundled_sizer())
+    return build_handover_plan(offered(project(name)), project(name).handover, bundled_sizer())
 
 
 @cache
 def files(name):
-    return texts(plan(name), ENGLISH)
+    return handover_text_files(plan(name), ENGLISH)
 
 
 def blocks(name):

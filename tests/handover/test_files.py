@@ -13,11 +13,11 @@ from jsonschema import Draft202012Validator
 
 from tests.handover.designs import ASKED, blocks, commands, files, offered, plan
 from tests.heavy_tools import need_checkers, need_tool
-from wizard.documents.handover.folder import texts
-from wizard.documents.handover.runbook import folded
-from wizard.engine.demand.defaults import resolve
-from wizard.engine.drill.play import Drill
-from wizard.flow.handover.plan import plan_of
+from wizard.documents.handover.folder import handover_text_files
+from wizard.documents.handover.runbook import wrap_command
+from wizard.engine.demand.defaults import resolve_answers
+from wizard.engine.drill.play import FailureDrill
+from wizard.flow.handover.plan import build_handover_plan
 from wizard.flow.sizing import bundled_sizer
 from wizard.model.project import Project, Topology
 from wizard.model.text import ENGLISH
@@ -120,13 +120,13 @@ def test_commands_are_shell_without_free_text_or_secret(name, tmp_path):
     assert not any('"=EVIL' in text for text in found.values())
     assert set(re.findall(r"--(?:password|secret-key|client-key) (\S+)", commands(name))) <= {'"$SECRET"'}
     assert found["runbook.md"].count("\n### ") == found["runbook.md"].count("\n- [ ] ")
-    german = texts(plan(name), language("de"))["runbook.md"]
+    german = handover_text_files(plan(name), language("de"))["runbook.md"]
     assert all(text in german for _, text in blocks(name))
 
 
 def test_a_quoted_word_is_never_broken():
     command = "x" + " --schedule 'sat 08:00' ${A:+--b c}" * 9
-    lines = list(folded(command))
+    lines = list(wrap_command(command))
     assert all(line.count("'") % 2 == 0 and len(line) < 104 for line in lines)
     assert "\n".join(lines).replace(" \\\n  ", " ") == command
 
@@ -228,7 +228,7 @@ def test_stretch_mode_is_entered_as_the_offer_says_and_as_ceph_requires(name):
 def test_snapshots_on_a_lun_are_on_only_where_room_was_planned_for_them():
     made = plan("san-reuse")
     made = replace(made, rules=made.rules.with_changes({"lvm.chain.snapshots": 1}))
-    assert "--snapshot-as-volume-chain 1" in texts(made, language("en"))["runbook.md"]
+    assert "--snapshot-as-volume-chain 1" in handover_text_files(made, language("en"))["runbook.md"]
     assert "volume-chain" not in commands("san-reuse")
 
 
@@ -246,11 +246,11 @@ def test_ha_starts_a_guest_only_where_its_disks_are():
 def test_guests_and_replicas_are_where_the_drill_has_them():
     made = plan("replicas")
     drill, (cluster,) = (
-        Drill(made.offer.design, resolve(made.offer.project, made.rules), made.rules),
+        FailureDrill(made.offer.design, resolve_answers(made.offer.project, made.rules), made.rules),
         made.installations,
     )
     for node in cluster.nodes:
-        taken = {(one.device, name) for one in drill.judge([node.device]).nodes for name in one.taken_names}
+        taken = {(one.device, name) for one in drill.simulate([node.device]).nodes for name in one.taken_names}
         assert taken == {(one.nodes[1].device, one.name) for one in cluster.guests if one.nodes[0] is node} != set()
 
 
@@ -259,14 +259,16 @@ def test_a_guest_that_overfills_the_pools_of_its_nodes_is_said():
     (cluster,) = made.installations
     large = cluster.guests[0].group.model_copy(update={"disk": cluster.design.storage.usable_bytes})
     made = replace(made, installations=(replace(cluster, guests=(replace(cluster.guests[0], group=large),)),))
-    assert texts(made, language("en"))["runbook.md"].count("Caution") == 2
+    assert handover_text_files(made, language("en"))["runbook.md"].count("Caution") == 2
     assert not any("Caution" in text for text in called("runbook.md"))
 
 
 @pytest.mark.parametrize("domains", [1, 2])
 def test_the_last_tape_job_exports_the_set(domains):
     asked = Project.model_validate(ASKED["nfs"] | {"backup": {"tape": True, "domains": domains}})
-    runbook = texts(plan_of(offered(asked), asked.handover, bundled_sizer()), ENGLISH)["runbook.md"]
+    runbook = handover_text_files(build_handover_plan(offered(asked), asked.handover, bundled_sizer()), ENGLISH)[
+        "runbook.md"
+    ]
     jobs = [line for line in runbook.replace("\\\n", " ").splitlines() if "backup-job create" in line]
     assert ["--export-media-set true" in line for line in jobs] == [False] * (domains - 1) + [True]
     assert "Remove the whole set every week" in " ".join(runbook.split())

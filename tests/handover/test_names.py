@@ -8,12 +8,12 @@ import pytest
 
 from tests.handover.designs import ASKED, DAY, EVIL, EXAMPLES, offered, plan, project
 from wizard.cli import main
-from wizard.flow.export.revisions import send
-from wizard.flow.export.status import as_new
-from wizard.flow.handover.plan import plan_of, with_value, write_handover
-from wizard.flow.offer.customer_view import answers_alone
-from wizard.flow.offer.revision_labels import is_sent
-from wizard.flow.project.pseudonyms import pseudonymous
+from wizard.flow.export.revisions import freeze_revision
+from wizard.flow.export.status import copy_for_new_customer
+from wizard.flow.handover.plan import build_handover_plan, with_handover_override, write_handover
+from wizard.flow.offer.customer_view import requirements_only
+from wizard.flow.offer.revision_labels import is_unchanged_since_sent
+from wizard.flow.project.pseudonyms import pseudonymise_project
 from wizard.flow.sizing import bundled_sizer
 from wizard.model.faults import InputFault
 from wizard.model.text import ENGLISH
@@ -22,7 +22,7 @@ PAIR = "branch-office"
 
 
 def changed(changes, name=PAIR):
-    return plan_of(plan(name).offer, changes, bundled_sizer())
+    return build_handover_plan(plan(name).offer, changes, bundled_sizer())
 
 
 def test_everything_follows_the_prefix_but_what_was_changed():
@@ -64,21 +64,27 @@ def test_what_does_not_fit_is_said_at_its_entry_and_nothing_is_written(key, valu
 def test_no_entry_takes_what_a_shell_or_a_path_would_read():
     made, asked = plan(PAIR), project(PAIR)
     for entry in made.entries:
-        assert with_value(asked, made, entry.key, f" {entry.value} ").handover == {entry.key: entry.value}
+        assert with_handover_override(asked, made, entry.key, f" {entry.value} ").handover == {entry.key: entry.value}
         for wrong in (EVIL, f"{entry.value}\nx", f"{entry.value};x", f"../{entry.value}", f"-{entry.value}"):
             with pytest.raises(InputFault):
-                with_value(asked, made, entry.key, wrong)
+                with_handover_override(asked, made, entry.key, wrong)
     assert changed(dict.fromkeys(made.values, EVIL)).values == made.values
 
 
 def test_they_are_no_part_of_an_offer_or_a_copy():
-    named = with_value(project(PAIR), plan(PAIR), "domain", "hidden.example")
+    named = with_handover_override(project(PAIR), plan(PAIR), "domain", "hidden.example")
     offer = offered(named)
     assert offer == plan(PAIR).offer
-    sent = send(named, replace(offer, sendable=True), ENGLISH)
+    sent = freeze_revision(named, replace(offer, sendable=True), ENGLISH)
     assert sent.handover == named.handover
-    assert is_sent(with_value(sent, plan(PAIR), "domain", ""))
-    for copy in (offer.project, sent.revisions[0], pseudonymous(sent)[0], answers_alone(sent), as_new(sent, ENGLISH)):
+    assert is_unchanged_since_sent(with_handover_override(sent, plan(PAIR), "domain", ""))
+    for copy in (
+        offer.project,
+        sent.revisions[0],
+        pseudonymise_project(sent)[0],
+        requirements_only(sent),
+        copy_for_new_customer(sent, ENGLISH),
+    ):
         assert "hidden.example" not in copy.model_dump_json()
 
 

@@ -8,7 +8,7 @@ from typing import Any
 
 import pytest
 
-from wizard.flow.inventory.importing import draft
+from wizard.flow.inventory.importing import draft_project
 from wizard.importers.inventory.read import import_files
 from wizard.model.faults import FileFault
 from wizard.model.inventory import Inventory
@@ -132,7 +132,7 @@ def test_that_the_doubts_about_each_file_are_said(expected: dict[str, Any]) -> N
 
 def test_that_an_estate_without_storage_figures_is_not_sized_on_zero(expected: dict[str, Any]) -> None:
     with pytest.raises(FileFault, match="no VM states its storage: ask for the figure and enter it"):
-        draft(read("rvtools/crazy54_example_csv"))
+        draft_project(read("rvtools/crazy54_example_csv"))
 
 
 def test_that_passwords_in_annotations_and_addresses_are_not_kept(expected: dict[str, Any]) -> None:

@@ -27,18 +27,18 @@ def _small(tmp_path_factory: pytest.TempPathFactory) -> Iterator[None]:
     """Build beside the checkout, without what others wrote: that is fetched, and named by its hash."""
     place = tmp_path_factory.mktemp("packages")
     with pytest.MonkeyPatch.context() as patch:
-        patch.setattr(contents, "WORK", place / "work")
-        patch.setattr(contents, "DIST", place / "dist")
-        patch.setattr(contents, "fetched", lambda *_: [])
+        patch.setattr(contents, "WORK_DIR", place / "work")
+        patch.setattr(contents, "DIST_DIR", place / "dist")
+        patch.setattr(contents, "fetch_wheels", lambda *_: [])
         patch.setattr(windows, "runtime_files", lambda: iter(()))
-        patch.setattr(windows, "_compile_starters", lambda program: (program / "rackwright.exe").write_bytes(b"MZ"))
-        patch.setenv("SOURCE_DATE_EPOCH", str(contents.moment()))
+        patch.setattr(windows, "_compile_launchers", lambda program: (program / "rackwright.exe").write_bytes(b"MZ"))
+        patch.setenv("SOURCE_DATE_EPOCH", str(contents.commit_timestamp()))
         yield
 
 
 @pytest.fixture(scope="module")
 def wheel() -> Path:
-    return contents.built_wheel()
+    return contents.build_wheel()
 
 
 @pytest.fixture
@@ -47,12 +47,12 @@ def _little(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     little = tmp_path / "little.whl"
     with zipfile.ZipFile(little, "w") as archive:
         archive.writestr("wizard/cli/__init__.py", "")
-    monkeypatch.setattr(contents, "built_wheel", lambda: little)
+    monkeypatch.setattr(contents, "build_wheel", lambda: little)
 
 
 def test_the_wheel_is_the_same_each_time_and_holds_every_file(wheel: Path) -> None:
     before = sha256(wheel.read_bytes()).hexdigest()
-    assert sha256(contents.built_wheel().read_bytes()).hexdigest() == before
+    assert sha256(contents.build_wheel().read_bytes()).hexdigest() == before
     with zipfile.ZipFile(wheel) as archive:
         packed = set(archive.namelist())
     command = ["git", "ls-files", "wizard", "resources", "templates"]
@@ -63,7 +63,7 @@ def test_the_wheel_is_the_same_each_time_and_holds_every_file(wheel: Path) -> No
 
 
 def test_the_program_runs_from_what_is_packed(wheel: Path, tmp_path: Path) -> None:
-    contents.unpack([wheel], tmp_path / "lib")
+    contents.unpack_wheels([wheel], tmp_path / "lib")
     (tmp_path / "RVTools_tabvInfo.csv").write_text(INVENTORY, encoding="utf-8")
     environment = {**os.environ, "PYTHONPATH": str(tmp_path / "lib"), "RACKWRIGHT_CONFIG": str(tmp_path / "config")}
     # The importers are found when they are needed: nothing names them.
@@ -77,9 +77,9 @@ def test_the_program_runs_from_what_is_packed(wheel: Path, tmp_path: Path) -> No
 @pytest.mark.usefixtures("_little")
 def test_the_deb_ties_projects_to_the_program(tmp_path: Path) -> None:
     need_tool("dpkg-deb")
-    package = deb.built()
+    package = deb.build_package()
     before = sha256(package.read_bytes()).hexdigest()
-    assert sha256(deb.built().read_bytes()).hexdigest() == before
+    assert sha256(deb.build_package().read_bytes()).hexdigest() == before
     subprocess.run(["dpkg-deb", "--extract", str(package), str(tmp_path)], check=True)
     share = tmp_path / "usr" / "share"
     entry = configparser.RawConfigParser()
@@ -102,9 +102,9 @@ def test_the_deb_ties_projects_to_the_program(tmp_path: Path) -> None:
 @pytest.mark.usefixtures("_little")
 def test_the_setup_is_packed_without_a_warning_and_the_same_each_time() -> None:
     need_tool("makensis")
-    first = [sha256(path.read_bytes()).hexdigest() for path in windows.built()]
-    shutil.rmtree(contents.WORK)
-    assert [sha256(path.read_bytes()).hexdigest() for path in windows.built()] == first
+    first = [sha256(path.read_bytes()).hexdigest() for path in windows.build_packages()]
+    shutil.rmtree(contents.WORK_DIR)
+    assert [sha256(path.read_bytes()).hexdigest() for path in windows.build_packages()] == first
 
 
 def test_wheels_for_several_pythons_lie_in_one_another_unless_they_differ(tmp_path: Path) -> None:
@@ -117,12 +117,12 @@ def test_wheels_for_several_pythons_lie_in_one_another_unless_they_differ(tmp_pa
             archive.writestr("part-1.data/purelib/beside.py", "")
             archive.writestr("part-1.data/scripts/part", "")
             archive.writestr("part-1.dist-info/RECORD", python)
-    contents.unpack(wheels[:2], tmp_path / "lib")
+    contents.unpack_wheels(wheels[:2], tmp_path / "lib")
     files = {path.relative_to(tmp_path / "lib").as_posix() for path in (tmp_path / "lib").rglob("*") if path.is_file()}
     native = {"part/native.cpython-311.so", "part/native.cpython-313.so"}
     assert files == {"part/__init__.py", "beside.py", *native}
     with pytest.raises(ValueError, match=r"part/__init__\.py of part-1-cp314\.whl differs"):
-        contents.unpack(wheels[2:], tmp_path / "lib")
+        contents.unpack_wheels(wheels[2:], tmp_path / "lib")
 
 
 @pytest.mark.parametrize(

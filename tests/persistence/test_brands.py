@@ -8,16 +8,16 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from tests.documents import sample
-from wizard.assets import Assets, folder
-from wizard.flow.export.branding import BrandDesk
-from wizard.model.brand import WORDS, Brand, BrandFile
+from wizard.assets import AssetKind, asset_folder
+from wizard.flow.export.branding import BrandingService
+from wizard.model.brand import BRAND_TEXT_KINDS, Brand, BrandFile
 from wizard.model.text import ENGLISH
 from wizard.persistence import files
-from wizard.persistence.brands import own_brand, read_brand, write_brand
+from wizard.persistence.brands import configured_brand, read_brand, write_brand
 from wizard.persistence.faults import FileFault, SaveFault
 from wizard.persistence.settings import FOLDER_VARIABLE, read_settings
 
-EXAMPLE = folder(Assets.TEMPLATES) / "brand"
+EXAMPLE = asset_folder(AssetKind.TEMPLATES) / "brand"
 NAMES = st.text(st.characters(blacklist_categories=("Cs",)), max_size=200)
 
 
@@ -43,7 +43,7 @@ def test_what_was_written_is_read_again(
         logo=BrandFile("Logo <&>.PNG", b"picture"),
         regular=BrandFile("..\\odd name.ttf", b"1"),
         semibold=BrandFile("x", b"2"),
-        texts={(code, place): text for code in ("de", "en") for place in WORDS},
+        texts={(code, place): text for code in ("de", "en") for place in BRAND_TEXT_KINDS},
     )
     write_brand(brand, home)
     assert contents(read_brand(home)) == contents(brand)
@@ -85,26 +85,26 @@ def test_a_full_disk_leaves_every_file_as_it_was(tmp_path: Path, monkeypatch: py
 
 def test_window_and_command_have_one_truth(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv(FOLDER_VARIABLE, str(tmp_path / "settings"))
-    desk = BrandDesk()
-    assert own_brand() is None
-    desk.keep(Brand(name="Seen only"), tmp_path / "other", use=False)
-    assert own_brand() is None
-    kept = desk.keep(Brand(name="Example & Sons"), None, use=True)
-    assert kept == desk.proposal
-    brand = own_brand()
+    desk = BrandingService()
+    assert configured_brand() is None
+    desk.save_brand(Brand(name="Seen only"), tmp_path / "other", activate=False)
+    assert configured_brand() is None
+    kept = desk.save_brand(Brand(name="Example & Sons"), None, activate=True)
+    assert kept == desk.default_path
+    brand = configured_brand()
     assert brand is not None
     assert brand.name == "Example & Sons"
-    desk.use(None)
-    assert own_brand() is None
+    desk.activate_brand(None)
+    assert configured_brand() is None
     assert read_brand(kept).name == "Example & Sons", "the files stay"
-    desk.use(tmp_path / "gone")
+    desk.activate_brand(tmp_path / "gone")
     with pytest.raises(FileFault):
-        own_brand()
+        configured_brand()
     assert read_settings().brand == str(tmp_path / "gone")
 
 
 def test_a_branding_is_tried_with_its_own_company() -> None:
     seen: list[str] = []
-    desk = BrandDesk(lambda work, tell=None: seen.append(work.args[0].vendor) or b"")  # type: ignore[arg-type, attr-defined, func-returns-value]
-    desk.pages(Brand(name="New name"), replace(sample.offer(), vendor="Name in use"), ENGLISH)
+    desk = BrandingService(lambda work, tell=None: seen.append(work.args[0].vendor) or b"")  # type: ignore[arg-type, attr-defined, func-returns-value]
+    desk.render_preview(Brand(name="New name"), replace(sample.offer(), vendor="Name in use"), ENGLISH)
     assert seen == ["New name"]

@@ -7,10 +7,10 @@ from decimal import Decimal
 
 import pytest
 
-from wizard.assets import Assets, folder
+from wizard.assets import AssetKind, asset_folder
 from wizard.model.catalogue import Catalogue, Part
 from wizard.model.units import GIB, drive_bytes
-from wizard.persistence.catalogues import BUNDLED, bundled_catalogue
+from wizard.persistence.catalogues import BUNDLED_CATALOGUE_FILE, bundled_catalogue
 
 LABEL = (
     "Indicative example catalogue, net prices as of autumn 2026, not an offer. "
@@ -65,7 +65,9 @@ def test_ids_are_unique_and_short(catalogue: Catalogue) -> None:
 
 
 def test_every_price_says_where_it_comes_from() -> None:
-    raw = json.loads((folder(Assets.RESOURCES) / "catalogue" / BUNDLED).read_text(encoding="utf-8"))
+    raw = json.loads(
+        (asset_folder(AssetKind.RESOURCES) / "catalogue" / BUNDLED_CATALOGUE_FILE).read_text(encoding="utf-8")
+    )
     parts = [part for group in raw.values() if isinstance(group, list) for part in group]
     for part in parts:
         assert part["price"].keys() == {"net", "source", "date", "valid_until", "confidence"}, part["id"]

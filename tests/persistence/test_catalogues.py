@@ -4,14 +4,16 @@ from typing import Any
 
 import pytest
 
-from wizard.assets import Assets, folder
-from wizard.persistence.catalogues import BUNDLED, bundled_catalogue, catalogue_of, read_catalogue
+from wizard.assets import AssetKind, asset_folder
+from wizard.persistence.catalogues import BUNDLED_CATALOGUE_FILE, bundled_catalogue, catalogue_of, read_catalogue
 from wizard.persistence.faults import FileFault
 
 
 @pytest.fixture
 def raw() -> dict[str, Any]:
-    data: dict[str, Any] = json.loads((folder(Assets.RESOURCES) / "catalogue" / BUNDLED).read_text(encoding="utf-8"))
+    data: dict[str, Any] = json.loads(
+        (asset_folder(AssetKind.RESOURCES) / "catalogue" / BUNDLED_CATALOGUE_FILE).read_text(encoding="utf-8")
+    )
     return data
 
 

@@ -6,13 +6,13 @@ from pathlib import Path
 
 import pytest
 
-from installer.translate import said
-from wizard.flow.offer.accepted_warnings import accepted, original_wordings
+from installer.translate import collect_strings
+from wizard.flow.offer.accepted_warnings import accepted_warnings, original_wordings
 from wizard.flow.sizing import bundled_sizer
 from wizard.persistence.catalogues import read_catalogue
 from wizard.persistence.projects import plain_project, read_layout, read_project
 from wizard.persistence.recovery import read_recovery
-from wizard.persistence.sent_files import write_again
+from wizard.persistence.sent_files import restore_sent_files
 from wizard.persistence.settings import read_settings
 
 RELEASES = Path(__file__).parents[1] / "data" / "releases"
@@ -46,15 +46,15 @@ def test_a_layout_opens():
 
 def test_sent_files_are_written_again(tmp_path):
     path = RELEASES / "76cffc3" / "sent.rackwright"
-    (written,) = write_again(path, read_project(path).revisions[0], tmp_path)
+    (written,) = restore_sent_files(path, read_project(path).revisions[0], tmp_path)
     assert written.read_bytes() == next(path.parent.glob("sent-offers/*/*.csv")).read_bytes()
 
 
 def test_accepted_warnings_stay_accepted():
     project = read_project(RELEASES / "76cffc3" / "sent.rackwright")
     findings = bundled_sizer().size(project, date(2026, 11, 22)).best.design.findings
-    assert len(accepted(project.offer, findings)) == len(project.offer.set_aside) > 3
+    assert len(accepted_warnings(project.offer, findings)) == len(project.offer.set_aside) > 3
 
 
 def test_original_wordings_belong_to_current_sentences():
-    assert not original_wordings().keys() - said().keys()
+    assert not original_wordings().keys() - collect_strings().keys()

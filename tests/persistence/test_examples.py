@@ -4,17 +4,17 @@ from pathlib import Path
 
 import pytest
 
-from wizard.assets import Assets, folder
-from wizard.flow.project.examples import TEMPLATES
+from wizard.assets import AssetKind, asset_folder
+from wizard.flow.project.examples import PROJECT_TEMPLATES
 from wizard.model.project import Project
 from wizard.model.units import TIB
 from wizard.persistence.projects import project_text, read_project
 
-EXAMPLES = sorted((folder(Assets.TEMPLATES) / "examples").glob("*.json"))
+EXAMPLES = sorted((asset_folder(AssetKind.TEMPLATES) / "examples").glob("*.json"))
 
 
 def example(name: str) -> Project:
-    return read_project(folder(Assets.TEMPLATES) / "examples" / f"{name}.json")
+    return read_project(asset_folder(AssetKind.TEMPLATES) / "examples" / f"{name}.json")
 
 
 @pytest.mark.parametrize("path", EXAMPLES, ids=lambda path: path.stem)
@@ -23,7 +23,7 @@ def test_an_example_is_as_the_program_would_write_it(path: Path) -> None:
 
 
 def test_there_is_an_example_for_every_kind_of_customer() -> None:
-    assert {path.stem for path in EXAMPLES} == {template.id for template in TEMPLATES}
+    assert {path.stem for path in EXAMPLES} == {template.id for template in PROJECT_TEMPLATES}
 
 
 def test_a_fleet_has_guests_at_every_branch() -> None:

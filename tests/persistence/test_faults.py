@@ -8,10 +8,10 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from wizard.assets import Assets, folder
-from wizard.model.faults import FileFault, cleaned
+from wizard.assets import AssetKind, asset_folder
+from wizard.model.faults import FileFault, sanitise_line
 from wizard.model.project import PROJECT_FORMAT
-from wizard.persistence.faults import SHOWN_FAULTS
+from wizard.persistence.faults import MAX_SHOWN_FAULTS
 from wizard.persistence.projects import read_layout, read_project
 
 GROUP = {"vcpus": 4, "memory": "16 GiB", "disk": "100 GiB"}
@@ -166,8 +166,8 @@ def test_values_are_cut_and_cannot_steer_a_terminal(tmp_path: Path) -> None:
 
 def test_very_many_faults_are_counted(tmp_path: Path) -> None:
     lines = faults(tmp_path, project(workload={"groups": [{**GROUP, "memroy": 1}] * 20_000}))
-    assert lines[-1] == f"and {20_000 - SHOWN_FAULTS:,} more faults"
-    assert len(lines) == SHOWN_FAULTS + 1
+    assert lines[-1] == f"and {20_000 - MAX_SHOWN_FAULTS:,} more faults"
+    assert len(lines) == MAX_SHOWN_FAULTS + 1
 
 
 @pytest.mark.posix
@@ -198,7 +198,7 @@ def test_no_value_at_any_place_ends_in_a_traceback(
     place: int, value: object, tmp_path_factory: pytest.TempPathFactory
 ) -> None:
     whole: dict[str, Any] = json.loads(
-        (folder(Assets.TEMPLATES) / "examples" / "two-sites.json").read_text(encoding="utf-8")
+        (asset_folder(AssetKind.TEMPLATES) / "examples" / "two-sites.json").read_text(encoding="utf-8")
     )
     places = [(whole, key) for key in whole]
     for parent in whole.values():
@@ -210,7 +210,7 @@ def test_no_value_at_any_place_ends_in_a_traceback(
     path = tmp_path_factory.getbasetemp() / "any.json"
     path.write_text(json.dumps(whole), encoding="utf-8")
     fault = fault_of(path)
-    assert fault is None or (fault.lines and all(line == cleaned(line) for line in fault.lines))
+    assert fault is None or (fault.lines and all(line == sanitise_line(line) for line in fault.lines))
 
 
 def fault_of(path: Path) -> FileFault | None:

@@ -9,12 +9,12 @@ from typing import Any
 
 import pytest
 
-from wizard.model.faults import FileFault, cleaned
+from wizard.model.faults import FileFault, sanitise_line
 from wizard.model.mappings import PriceMapping, RequirementMapping
 from wizard.model.project import PROJECT_FORMAT
 from wizard.persistence import files
 from wizard.persistence.catalogues import bundled_catalogue, read_catalogue, write_catalogue
-from wizard.persistence.faults import shown
+from wizard.persistence.faults import format_json_value
 from wizard.persistence.projects import read_project
 from wizard.persistence.settings import Settings
 
@@ -75,12 +75,12 @@ def test_what_the_model_lets_pass_is_named_beside_other_faults(tmp_path: Path) -
 
 
 def test_values_are_cut_after_forty_characters() -> None:
-    assert shown("x" * 40) == '"' + "x" * 40 + '"'
-    assert shown("x" * 41) == '"' + "x" * 40 + '…"'
-    assert cleaned("ab", 2) == "ab"
-    assert cleaned("abc", 2) == "ab…"
-    assert shown(2**160 - 1) == str(2**160 - 1)[:40] + "…"
-    assert shown(2**160) == "a very large number"
+    assert format_json_value("x" * 40) == '"' + "x" * 40 + '"'
+    assert format_json_value("x" * 41) == '"' + "x" * 40 + '…"'
+    assert sanitise_line("ab", 2) == "ab"
+    assert sanitise_line("abc", 2) == "ab…"
+    assert format_json_value(2**160 - 1) == str(2**160 - 1)[:40] + "…"
+    assert format_json_value(2**160) == "a very large number"
 
 
 def test_a_file_of_exactly_the_largest_size_is_read(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -123,9 +123,9 @@ def test_fifty_lists_are_known_and_the_last_one_stands_first(kind: str) -> None:
     for number in [*range(51), 7]:
         headings = (f"column {number}",)
         known = (
-            known.with_list(PriceMapping(headings=headings))
+            known.with_mapping(PriceMapping(headings=headings))
             if kind == "price"
-            else known.with_list(RequirementMapping(headings=headings, columns={}))
+            else known.with_mapping(RequirementMapping(headings=headings, columns={}))
         )
     lists = known.price_lists if kind == "price" else known.requirement_lists
     assert [one.headings[0] for one in lists] == [f"column {n}" for n in (7, *range(50, 7, -1), *range(6, 0, -1))]

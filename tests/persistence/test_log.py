@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 
-from wizard.persistence.log import LARGEST, log_path, write_log
+from wizard.persistence.log import MAX_LOG_BYTES, log_path, write_log
 from wizard.persistence.settings import FOLDER_VARIABLE
 
 
@@ -20,7 +20,7 @@ def _own_folder(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
 def test_entries_follow_each_other_and_the_oldest_go() -> None:
     # A file is full with the third entry.
     for number in range(9):
-        write_log(f"{number} " + "x" * (LARGEST // 3))
+        write_log(f"{number} " + "x" * (MAX_LOG_BYTES // 3))
     now = log_path().read_text(encoding="utf-8")
     before = log_path().with_name("rackwright.old.log").read_text(encoding="utf-8")
     assert [line.split()[3] for line in (before + now).splitlines()] == ["3", "4", "5", "6", "7", "8"]

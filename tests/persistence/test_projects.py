@@ -33,7 +33,7 @@ from wizard.model.project import (
     Topology,
     Workload,
 )
-from wizard.model.units import UNITS, parse_size
+from wizard.model.units import SIZE_UNITS, parse_size
 from wizard.persistence.faults import FileFault, SaveFault
 from wizard.persistence.projects import (
     SCHEMAS,
@@ -78,8 +78,10 @@ def exact(low: int, high: int) -> st.SearchStrategy[Fraction]:
 
 SIZES = (
     st.integers(1, 2**62)
-    | st.builds(lambda n, unit: n * UNITS[unit], st.integers(1, 99_999), st.sampled_from(sorted(UNITS)))
-    | st.builds(lambda n, unit: n * UNITS[unit] // 100, st.integers(100, 9_999), st.sampled_from(["TiB", "TB", "GB"]))
+    | st.builds(lambda n, unit: n * SIZE_UNITS[unit], st.integers(1, 99_999), st.sampled_from(sorted(SIZE_UNITS)))
+    | st.builds(
+        lambda n, unit: n * SIZE_UNITS[unit] // 100, st.integers(100, 9_999), st.sampled_from(["TiB", "TB", "GB"])
+    )
 )
 CHANGES = st.integers() | st.floats(allow_nan=False, allow_infinity=False) | NAMES
 COUNTS = st.integers(0, 10_000_000)

@@ -14,8 +14,14 @@ from wizard.flow.project.opening import open_project
 from wizard.model.project import Project, Revision
 from wizard.persistence.faults import FileFault, OtherVersionFault, SaveFault
 from wizard.persistence.projects import read_project, write_project
-from wizard.persistence.sent_files import FOLDER, finish_sending, take_along, write_again, write_sent
-from wizard.persistence.versions import version_of
+from wizard.persistence.sent_files import (
+    ARCHIVE_FOLDER,
+    copy_sent_archive,
+    recover_interrupted_send,
+    restore_sent_files,
+    write_sent_revision,
+)
+from wizard.persistence.versions import file_version
 
 CONTENTS = {"AN-1_RevA_Muster_offer.pdf": b"%PDF invented", "AN-1_RevA_Muster_offer.xlsx": b"PK invented"}
 
@@ -64,62 +70,62 @@ def contents(folder: Path) -> dict[str, bytes]:
 
 
 def test_sent_files_are_had_again_as_they_were(path: Path, tmp_path: Path) -> None:
-    written, folder = write_sent(frozen(), CONTENTS, path, tmp_path / "out")
+    written, folder = write_sent_revision(frozen(), CONTENTS, path, tmp_path / "out")
     assert folder == tmp_path / "out"
     assert contents(folder) == CONTENTS
     assert read_project(path) == written
     shutil.rmtree(folder)
-    again = write_again(path, written.revisions[0], folder)
+    again = restore_sent_files(path, written.revisions[0], folder)
     assert {one.name: one.read_bytes() for one in again} == CONTENTS
-    assert write_again(path, written.revisions[0], folder) == again, "the same files may stay"
+    assert restore_sent_files(path, written.revisions[0], folder) == again, "the same files may stay"
 
 
 def test_a_project_that_moves_with_its_folder_keeps_them_under_any_name(path: Path, tmp_path: Path) -> None:
-    write_sent(frozen(), CONTENTS, path, tmp_path / "out")
+    write_sent_revision(frozen(), CONTENTS, path, tmp_path / "out")
     other = shutil.move(path.parent, tmp_path / "other machine")
     moved = (Path(other) / "p.json").rename(Path(other) / "renamed.json")
-    write_again(moved, read_project(moved).revisions[0], tmp_path / "again")
+    restore_sent_files(moved, read_project(moved).revisions[0], tmp_path / "again")
     assert contents(tmp_path / "again") == CONTENTS
 
 
 def test_a_project_that_is_saved_elsewhere_takes_them_along(path: Path, tmp_path: Path) -> None:
-    written, _ = write_sent(frozen(), CONTENTS, path, tmp_path / "out")
+    written, _ = write_sent_revision(frozen(), CONTENTS, path, tmp_path / "out")
     elsewhere = tmp_path / "elsewhere" / "q.json"
-    take_along(written, path, elsewhere)
-    write_again(elsewhere, written.revisions[0], tmp_path / "again")
+    copy_sent_archive(written, path, elsewhere)
+    restore_sent_files(elsewhere, written.revisions[0], tmp_path / "again")
     assert contents(tmp_path / "again") == CONTENTS
 
 
 def test_what_is_not_there_any_more_or_was_changed_is_said(path: Path, tmp_path: Path) -> None:
     with pytest.raises(FileFault, match="revision A: no files were kept when it was sent"):
-        write_again(path, frozen().revisions[0], tmp_path)
-    (revision,) = write_sent(frozen(), CONTENTS, path, tmp_path / "out")[0].revisions
-    (kept,) = (path.parent / FOLDER).iterdir()
+        restore_sent_files(path, frozen().revisions[0], tmp_path)
+    (revision,) = write_sent_revision(frozen(), CONTENTS, path, tmp_path / "out")[0].revisions
+    (kept,) = (path.parent / ARCHIVE_FOLDER).iterdir()
     (kept / "AN-1_RevA_Muster_offer.xlsx").write_bytes(b"opened and saved")
     with pytest.raises(FileFault, match=r"offer\.xlsx: was changed after it was sent"):
-        write_again(path, revision, tmp_path / "again")
+        restore_sent_files(path, revision, tmp_path / "again")
     assert contents(tmp_path / "again") == {}
     shutil.rmtree(kept)
     with pytest.raises(FileFault, match="the files of revision A are kept in it, beside the project"):
-        write_again(path, revision, tmp_path / "again")
+        restore_sent_files(path, revision, tmp_path / "again")
 
 
 def test_another_file_of_the_same_revision_is_never_replaced(path: Path, tmp_path: Path) -> None:
     """The project was lost and sent anew: its first revision has the letter and the number of the one that is out."""
-    write_sent(frozen(), CONTENTS, path, tmp_path / "out")
+    write_sent_revision(frozen(), CONTENTS, path, tmp_path / "out")
     write_project(project(), path)
     before = all_files(tmp_path)
     with pytest.raises(SaveFault, match="what was sent is never replaced"):
-        write_sent(frozen(), dict.fromkeys(CONTENTS, b"another"), path, tmp_path / "out")
+        write_sent_revision(frozen(), dict.fromkeys(CONTENTS, b"another"), path, tmp_path / "out")
     assert all_files(tmp_path) == before
 
 
 def test_a_version_that_somebody_else_has_saved_stays(path: Path, tmp_path: Path) -> None:
-    known = version_of(path)
+    known = file_version(path)
     write_project(project().model_copy(update={"title": "of somebody else"}), path)
     before = all_files(tmp_path)
     with pytest.raises(OtherVersionFault):
-        write_sent(frozen(), CONTENTS, path, tmp_path / "out", known)
+        write_sent_revision(frozen(), CONTENTS, path, tmp_path / "out", known)
     assert all_files(tmp_path) == before
 
 
@@ -134,10 +140,10 @@ def test_where_nothing_can_be_written_nothing_is(path: Path, tmp_path: Path, pla
 
     monkeypatch.setattr(os, "open", full)
     with pytest.raises(SaveFault, match="No space left on device"):
-        write_sent(frozen(), CONTENTS, path, tmp_path / "out")
+        write_sent_revision(frozen(), CONTENTS, path, tmp_path / "out")
     monkeypatch.undo()
     assert all_files(tmp_path) == before
-    assert not (path.parent / FOLDER).exists()
+    assert not (path.parent / ARCHIVE_FOLDER).exists()
 
 
 @pytest.mark.posix
@@ -151,14 +157,14 @@ def test_killed_at_any_moment_the_next_start_writes_it_or_takes_it_back(tmp_path
         write_project(project(), path)
         if (child := os.fork()) == 0:
             die_at(moment)
-            write_sent(frozen(), CONTENTS, path, home / "out")
+            write_sent_revision(frozen(), CONTENTS, path, home / "out")
             os._exit(1)
         ended = os.waitstatus_to_exitcode(os.waitpid(child, 0)[1])
         known = read_project(path)
-        finish_sending(path, known)
+        recover_interrupted_send(path, known)
         recorded = bool(known.revisions)
         assert contents(home / "out") == (CONTENTS if recorded else {}), moment
-        assert (path.parent / FOLDER).exists() is recorded, moment
+        assert (path.parent / ARCHIVE_FOLDER).exists() is recorded, moment
         # Those beside the project go with its next save.
         assert not [one for one in home.rglob(".*") if one.parent != path.parent], moment
         outcomes.add(recorded)
@@ -186,15 +192,15 @@ def die_at(moment: int) -> None:
 
 
 def test_opening_leaves_the_users_own_folders(tmp_path):
-    own = tmp_path / FOLDER / "Notes"
+    own = tmp_path / ARCHIVE_FOLDER / "Notes"
     own.mkdir(parents=True)
-    finish_sending(tmp_path / "p.json", project())
+    recover_interrupted_send(tmp_path / "p.json", project())
     assert own.is_dir()
 
 
-@pytest.mark.parametrize("unreadable", [FOLDER, "2026-11-22_RevA_0123abcd"])
+@pytest.mark.parametrize("unreadable", [ARCHIVE_FOLDER, "2026-11-22_RevA_0123abcd"])
 def test_an_unreadable_folder_does_not_keep_a_project_shut(tmp_path, monkeypatch, unreadable):
-    kept = tmp_path / FOLDER / "2026-11-22_RevA_0123abcd"
+    kept = tmp_path / ARCHIVE_FOLDER / "2026-11-22_RevA_0123abcd"
     kept.mkdir(parents=True)
     (kept / "offer.pdf").write_bytes(b"%PDF")
     write_project(project(), tmp_path / "p.json")

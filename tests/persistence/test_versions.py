@@ -17,7 +17,7 @@ from wizard.persistence.faults import FileFault, OtherVersionFault, SaveFault
 from wizard.persistence.files import write_file
 from wizard.persistence.projects import read_project
 from wizard.persistence.reproducible import write_reproducible
-from wizard.persistence.versions import set_aside, version_of
+from wizard.persistence.versions import back_up_version, file_version
 
 _DIES = """
 import os, signal, sys
@@ -31,34 +31,34 @@ with temporary_file(Path(sys.argv[1]), b"half"):
 
 def test_another_version_is_not_replaced(tmp_path: Path) -> None:
     path = tmp_path / "p.json"
-    write_file(path, b"one", instead_of="")
-    known = version_of(path)
+    write_file(path, b"one", expected_version="")
+    known = file_version(path)
     write_file(path, b"hers")
     with pytest.raises(OtherVersionFault, match="it has since been saved elsewhere"):
-        write_file(path, b"mine", instead_of=known)
+        write_file(path, b"mine", expected_version=known)
     with pytest.raises(OtherVersionFault):
-        write_file(path, b"mine", instead_of="")
+        write_file(path, b"mine", expected_version="")
     assert path.read_bytes() == b"hers"
     assert (tmp_path / "p.json.bak").read_bytes() == b"one"
-    write_file(path, b"mine", instead_of=version_of(path))
+    write_file(path, b"mine", expected_version=file_version(path))
     assert path.read_bytes() == b"mine"
 
 
 def test_what_is_set_aside_outlives_every_save(tmp_path: Path) -> None:
     path = tmp_path / "mill.rackwright.json"
-    assert set_aside(path) is None
+    assert back_up_version(path) is None
     path.write_bytes(b"hers")
     saved = time.mktime((2026, 12, 18, 17, 40, 5, 0, 0, -1))
     os.utime(path, (saved, saved))
-    copy = set_aside(path)
+    copy = back_up_version(path)
     assert copy == tmp_path / "mill-2026-12-18-174005.rackwright.json"
-    assert set_aside(path) == copy, "the same version once"
+    assert back_up_version(path) == copy, "the same version once"
     for content in (b"1", b"2", b"3"):
         write_file(path, content)
     assert copy.read_bytes() == b"hers"
     os.utime(path, (saved, saved))
-    assert set_aside(path, ".bak") == tmp_path / "mill-2026-12-18-174005.rackwright.json.bak"
-    assert set_aside(path) == tmp_path / "mill-2026-12-18-174005-2.rackwright.json"
+    assert back_up_version(path, ".bak") == tmp_path / "mill-2026-12-18-174005.rackwright.json.bak"
+    assert back_up_version(path) == tmp_path / "mill-2026-12-18-174005-2.rackwright.json"
 
 
 def test_a_write_protected_file_is_not_replaced(tmp_path: Path) -> None:

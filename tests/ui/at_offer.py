@@ -7,10 +7,10 @@ from datetime import date
 from PySide6.QtWidgets import QPushButton
 
 from tests.ui.person import Person
-from wizard.assets import Assets, folder
+from wizard.assets import AssetKind, asset_folder
 from wizard.ui.pages.offer import OfferPage
 
-EXAMPLE = folder(Assets.TEMPLATES) / "examples" / "branch-shop.json"
+EXAMPLE = asset_folder(AssetKind.TEMPLATES) / "examples" / "branch-shop.json"
 DAY = date(2026, 11, 22)
 
 

@@ -13,18 +13,18 @@ from types import SimpleNamespace
 from typing import Any
 
 from tests.documents import sample
-from wizard.flow.export.branding import BrandDesk
-from wizard.flow.export.conflicts import OtherVersion
-from wizard.flow.inventory.importing import Reading
-from wizard.flow.offer.yearly_costs import yearly_costs
+from wizard.flow.export.branding import BrandingService
+from wizard.flow.export.conflicts import SaveConflict
+from wizard.flow.inventory.importing import ImportOptions
+from wizard.flow.offer.yearly_costs import calculate_yearly_costs
 from wizard.flow.offers import running_defaults
 from wizard.flow.ordering import Order
-from wizard.flow.prices.service import PriceDesk
+from wizard.flow.prices.service import CatalogueService
 from wizard.flow.project.opening import open_project
 from wizard.flow.sizing import bundled_sizer
-from wizard.flow.tender.service import TenderDesk
+from wizard.flow.tender.service import TenderService
 from wizard.model.assessment import Assessment
-from wizard.model.commercial import UNSAID
+from wizard.model.commercial import EMPTY_PARTICULARS
 from wizard.model.faults import Fault, InputFault
 from wizard.model.inventory import AuditEntry, Excluded, Hosts, Inventory, SourceFile, Totals
 from wizard.model.offer import Offer
@@ -34,11 +34,11 @@ from wizard.model.units import GIB
 from wizard.persistence.languages import LANGUAGES, language
 from wizard.persistence.projects import write_project
 from wizard.persistence.rulebook import bundled_rulebook
-from wizard.persistence.sent_files import write_again
-from wizard.process import here
-from wizard.ui.files.dialogs import Counts, Dialogs, Unsaved
-from wizard.ui.offering.send_dialog import Sending
-from wizard.ui.runtime.pdfium import pdfium
+from wizard.persistence.sent_files import restore_sent_files
+from wizard.process import run_in_process
+from wizard.ui.files.dialogs import ConflictChoice, Dialogs, UnsavedChoice
+from wizard.ui.offering.send_dialog import SendSummary
+from wizard.ui.runtime.pdfium import exclusive_pdfium
 from wizard.ui.state.services import Services
 
 
@@ -82,13 +82,13 @@ def explore(project: Project, assessment: Assessment, tell: Callable[[], None] =
 
 def make_offer(project: Project, assessment: Assessment, *, on: date, view: str) -> Offer:
     made = replace(sample.offer(), project=project, assessment=assessment, view=view)
-    return replace(made, costs=yearly_costs(made, project.offer.costs, running_defaults()))
+    return replace(made, costs=calculate_yearly_costs(made, project.offer.costs, running_defaults()))
 
 
 def write_pdf(offer: Offer, words: Any, order: Order) -> bytes:
     """Return two empty pages."""
     content = io.BytesIO()
-    with pdfium() as library, closing(library.PdfDocument.new()) as document:
+    with exclusive_pdfium() as library, closing(library.PdfDocument.new()) as document:
         for _ in range(2):
             document.new_page(595, 842)
         document.save(content)
@@ -138,7 +138,7 @@ def read_inventory(paths: Any, words: Any, given: Any = None) -> Inventory:
     )
 
 
-def draft(inventory: Inventory, words: Any, reading: Reading) -> Any:
+def draft(inventory: Inventory, words: Any, reading: ImportOptions) -> Any:
     count = 10 if reading.include_powered_off else 9
     group = GuestGroup(name="imported", count=count, vcpus=4, memory=16 * GIB, disk=100 * GIB)
     project = Project.model_validate({"format": "rackwright-project/1", "title": "RV", "workload": {"groups": [group]}})
@@ -149,34 +149,34 @@ def services(sizer: Callable[[Project, date], Assessment] = size) -> Services:
     memory = Memory()
     return Services(
         sizer=bundled_sizer,
-        run=here,
+        run_task=run_in_process,
         rulebook=bundled_rulebook,
-        parts=lambda: {"platform": {"p1": "Vendor P1"}, "cpu": {}, "drive": {}},
-        offered=lambda project, kind: (),
-        unfit=lambda project, on, kind: iter(()),
+        part_names=lambda: {"platform": {"p1": "Vendor P1"}, "cpu": {}, "drive": {}},
+        offered_parts=lambda project, kind: (),
+        unfit_reasons=lambda project, on, kind: iter(()),
         currency=lambda: "EUR",
-        particulars=lambda language: UNSAID,
+        vendor_details=lambda language: EMPTY_PARTICULARS,
         explore=explore,
         size=sizer,
         make_offer=make_offer,
-        complete=lambda offer, record: offer,
-        begin=lambda: None,
+        complete_offer=lambda offer, record: offer,
+        warm_up=lambda: None,
         write_order=write_order,
         write_pdf=write_pdf,
         send_order=send_order,
-        write_again=write_again,
-        changes=lambda project, on: (),
+        export_revision=restore_sent_files,
+        changes_since_revision=lambda project, on: (),
         read_project=open_project,
         write_project=write_project,
         read_inventory=read_inventory,
-        draft=draft,
+        draft_project=draft,
         language=language,
-        prices=PriceDesk(),
-        brands=BrandDesk,
-        tender=TenderDesk(sizer),
+        prices=CatalogueService(),
+        load_branding=BrandingService,
+        tender=TenderService(sizer),
         languages=LANGUAGES,
         recent=memory,
-        choices=memory,
+        preferences=memory,
         today=lambda: date(2026, 11, 22),
         faults=(Fault, OSError),
     )
@@ -190,9 +190,9 @@ class Answers(Dialogs):
     saving: Path | None = None
     importing: list[Path] = field(default_factory=list)
     directory: Path | None = None
-    leaving: Unsaved = Unsaved.CANCEL
-    counting: Counts = Counts.NEITHER
-    others: list[OtherVersion] = field(default_factory=list)
+    leaving: UnsavedChoice = UnsavedChoice.CANCEL
+    counting: ConflictChoice = ConflictChoice.NEITHER
+    others: list[SaveConflict] = field(default_factory=list)
     shown_faults: list[tuple[str, tuple[str, ...]]] = field(default_factory=list)
     reports: list[str] = field(default_factory=list)
     folders: list[Path] = field(default_factory=list)
@@ -207,22 +207,22 @@ class Answers(Dialogs):
     listing: Path | None = None
     colouring: str | None = None
 
-    def open_project(self, parent: Any) -> Path | None:
+    def ask_project_to_open(self, parent: Any) -> Path | None:
         return self.opening
 
-    def save_project(self, parent: Any, proposal: str) -> Path | None:
+    def ask_project_save_path(self, parent: Any, proposal: str) -> Path | None:
         return self.saving
 
-    def inventories(self, parent: Any) -> list[Path]:
+    def ask_inventory_files(self, parent: Any) -> list[Path]:
         return self.importing
 
-    def file(self, parent: Any, title: str, endings: str) -> Path | None:
+    def ask_file(self, parent: Any, title: str, endings: str) -> Path | None:
         return self.picking
 
-    def passphrase(self, parent: Any, name: str) -> str | None:
+    def ask_passphrase(self, parent: Any, name: str) -> str | None:
         return self.phrase
 
-    def figure(self, parent: Any, lines: Sequence[str]) -> str | None:
+    def ask_missing_figure(self, parent: Any, lines: Sequence[str]) -> str | None:
         self.confirmed.append(("figure", tuple(lines)))
         return self.figures.pop(0) if self.figures else None
 
@@ -230,43 +230,43 @@ class Answers(Dialogs):
         self.confirmed.append((title, tuple(lines)))
         return self.agrees
 
-    def send(self, parent: Any, sending: Sending) -> Path | None:
+    def confirm_send(self, parent: Any, sending: SendSummary) -> Path | None:
         folder = self.directory or sending.folder
-        happens = () if folder is None else tuple(sending.happens(folder))
+        happens = () if folder is None else tuple(sending.describe_effects(folder))
         self.confirmed.append((sending.title, (*sending.lines, *happens)))
         return folder if self.agrees else None
 
-    def about(self, parent: Any, lines: Sequence[str]) -> None:
+    def show_about(self, parent: Any, lines: Sequence[str]) -> None:
         self.told = tuple(lines)
 
-    def folder(self, parent: Any, title: str) -> Path | None:
+    def ask_folder(self, parent: Any, title: str) -> Path | None:
         return self.directory
 
-    def price_list(self, parent: Any) -> Path | None:
+    def ask_price_list(self, parent: Any) -> Path | None:
         return self.listing
 
-    def catalogue(self, parent: Any) -> Path | None:
+    def ask_catalogue_to_open(self, parent: Any) -> Path | None:
         return self.opening
 
-    def save_catalogue(self, parent: Any, proposal: str) -> Path | None:
+    def ask_catalogue_save_path(self, parent: Any, proposal: str) -> Path | None:
         return self.saving
 
-    def colour(self, parent: Any, colour: str) -> str | None:
+    def ask_colour(self, parent: Any, colour: str) -> str | None:
         return self.colouring
 
-    def unsaved(self, parent: Any, unreadable: Sequence[str] = (), words: str = "") -> Unsaved:
+    def ask_unsaved_changes(self, parent: Any, unreadable: Sequence[str] = (), words: str = "") -> UnsavedChoice:
         self.asked += 1
         self.unreadable = tuple(unreadable)
         return self.leaving
 
-    def versions(self, parent: Any, other: OtherVersion, *, known: bool) -> Counts:
+    def ask_save_conflict(self, parent: Any, other: SaveConflict, *, known: bool) -> ConflictChoice:
         self.others.append(other)
         return self.counting
 
-    def faults(self, parent: Any, title: str, lines: tuple[str, ...]) -> None:
+    def show_errors(self, parent: Any, title: str, lines: tuple[str, ...]) -> None:
         self.shown_faults.append((title, lines))
 
-    def report(self, parent: Any, details: str) -> None:
+    def show_bug_report(self, parent: Any, details: str) -> None:
         self.reports.append(details)
 
     def show_file(self, path: Path) -> None:

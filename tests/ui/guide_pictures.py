@@ -20,26 +20,26 @@ from tests.ui.person import come_to_rest, read
 from tests.ui.screenshots import end, settle
 from tests.ui.tool_scenes import rest
 from wizard import app
-from wizard.assets import Assets, folder
+from wizard.assets import AssetKind, asset_folder
 from wizard.documents.drawings.scene import Label
 from wizard.flow.guided.steps import StepId
 from wizard.flow.inventory.pasting import PastedTable
 from wizard.flow.offer.positions import change_terms
-from wizard.flow.project.answers import changed
-from wizard.flow.project.examples import TEMPLATES, from_template
+from wizard.flow.project.answers import validated_copy
+from wizard.flow.project.examples import PROJECT_TEMPLATES, project_from_template
 from wizard.model.project import Project
 from wizard.persistence.languages import language
 from wizard.persistence.projects import read_project
-from wizard.ui.shell.window import Window
+from wizard.ui.shell.window import MainWindow
 from wizard.ui.text import i18n
-from wizard.ui.theme import Mode, Theme
+from wizard.ui.theme import Theme, ThemeMode
 from wizard.ui.tools.prices import PricesTool
 from wizard.ui.tools.tender import TenderTool
-from wizard.ui.widgets.graphics.drawing import Drawing
+from wizard.ui.widgets.graphics.drawing import SceneWidget
 from wizard.ui.widgets.graphics.zoom import ZoomView
 
-GUIDE: Final = folder(Assets.RESOURCES) / "guide" / "pictures"
-README: Final = folder(Assets.RESOURCES) / "screenshots" / "recommendation.png"
+GUIDE: Final = asset_folder(AssetKind.RESOURCES) / "guide" / "pictures"
+README: Final = asset_folder(AssetKind.RESOURCES) / "screenshots" / "recommendation.png"
 _WIDTH: Final = 700
 """What the guide shows without making it smaller."""
 _WINDOW: Final = (940, 900)
@@ -112,17 +112,17 @@ def words_of(widget: QWidget, area: QRect | None = None) -> str:
         return one.isVisible() and (area is None or area.contains(place.center()))
 
     parts = [read(one) for kind in (QLabel, QAbstractButton) for one in widget.findChildren(kind) if seen(one)]
-    scenes = [one.scene for kind in (Drawing, ZoomView) for one in widget.findChildren(kind) if seen(one)]
+    scenes = [one.scene for kind in (SceneWidget, ZoomView) for one in widget.findChildren(kind) if seen(one)]
     parts += [shape.text for scene in scenes if scene for shape in scene.shapes if isinstance(shape, Label)]
     return "\n".join(part for part in parts if part and not any(sign.isdigit() for sign in part))
 
 
-def _open(theme: Theme, code: str, size: tuple[int, int]) -> Window:
-    i18n.use(language(code))
-    theme.choose(Mode.LIGHT)
-    real = replace(app.services(), today=lambda: sample.DAY)
-    real.choices.set("seen", "all")
-    window = Window(real, theme, fakes.Answers())
+def _open(theme: Theme, code: str, size: tuple[int, int]) -> MainWindow:
+    i18n.set_language(language(code))
+    theme.set_mode(ThemeMode.LIGHT)
+    real = replace(app.build_services(), today=lambda: sample.DAY)
+    real.preferences.set("seen", "all")
+    window = MainWindow(real, theme, fakes.Answers())
     window.resize(*size)
     window.show()
     window.session.set_plain(plain=False)
@@ -133,8 +133,8 @@ def _open(theme: Theme, code: str, size: tuple[int, int]) -> Window:
 def _project(id: str, code: str) -> Project:
     """Return an example project in a language, with companies that do not exist."""
     customer, vendor = _COMPANIES[code]
-    made = from_template(next(one for one in TEMPLATES if one.id == id), language(code))
-    return change_terms(changed(made, customer=changed(made.customer, name=customer)), vendor=vendor)
+    made = project_from_template(next(one for one in PROJECT_TEMPLATES if one.id == id), language(code))
+    return change_terms(validated_copy(made, customer=validated_copy(made.customer, name=customer)), vendor=vendor)
 
 
 def guide_pictures(qapp: QApplication, theme: Theme, code: str) -> Iterator[Picture]:
@@ -142,13 +142,13 @@ def guide_pictures(qapp: QApplication, theme: Theme, code: str) -> Iterator[Pict
     window = _open(theme, code, _WINDOW)
 
     def page(step: StepId) -> QWidget:
-        window.show_steps(step)
+        window.show_project(step)
         settle(qapp, window, _EXPLORED_MS)
         return window.view.stack.currentWidget()
 
     window.show_start()
     settle(qapp, window)
-    yield Picture("start", window.start, 650, 662)
+    yield Picture("start", window.start_page, 650, 662)
     window.session.open(_project("vmware-replacement", code), None)
     yield Picture("workload", page(StepId.WORKLOAD), 530)
     yield from _columns(window, code)
@@ -163,19 +163,19 @@ def guide_pictures(qapp: QApplication, theme: Theme, code: str) -> Iterator[Pict
     end(window)
 
 
-def _columns(window: Window, code: str) -> Iterator[Picture]:
+def _columns(window: MainWindow, code: str) -> Iterator[Picture]:
     """Ask how a list without headings reads."""
     lines = [line.split("\t") for line in _SERVERS[code].splitlines()]
-    found = PastedTable(lines, {"vcpus": ()}).found(language(code))
+    found = PastedTable(lines, {"vcpus": ()}).as_machine_list(language(code))
     assert found is not None
-    dialog = window.files.show_list(found)
+    dialog = window.files.open_review_dialog(found)
     dialog.resize(_WIDTH, dialog.height())
     come_to_rest(window)
     yield Picture("columns", dialog, dialog.height())
     dialog.reject()
 
 
-def _tools(window: Window, code: str) -> Iterator[Picture]:
+def _tools(window: MainWindow, code: str) -> Iterator[Picture]:
     with tempfile.TemporaryDirectory() as home:
         prices, requirements = Path(home) / "prices.csv", Path(home) / "requirements.csv"
         prices.write_text(_PRICES[code], encoding="utf-8")
@@ -184,7 +184,7 @@ def _tools(window: Window, code: str) -> Iterator[Picture]:
         list_tool = cast("PricesTool", window.tools.current)
         rest(list_tool)
         list_tool.resize(_WIDTH + 58, 800)
-        list_tool.take([prices])
+        list_tool.handle_files([prices])
         rest(list_tool)
         table = list_tool.price_list.report.table
         for column, width in ((1, 110), (2, 150)):
@@ -197,18 +197,18 @@ def _tools(window: Window, code: str) -> Iterator[Picture]:
         tender = cast("TenderTool", window.tools.current)
         tender.resize(_WIDTH, 460)
         rest(tender)
-        tender.take([requirements])
+        tender.handle_files([requirements])
         rest(tender)
         yield Picture("tender", tender, 460)
         tender.reject()
         rest(tender)
 
 
-def readme_page(qapp: QApplication, theme: Theme) -> tuple[Window, QWidget]:
+def readme_page(qapp: QApplication, theme: Theme) -> tuple[MainWindow, QWidget]:
     """Return the recommendation for an example project, once everything was tried."""
     window = _open(theme, "en", (1440, 900))
-    window.session.open(read_project(folder(Assets.TEMPLATES) / "examples" / "vmware-replacement.json"), None)
-    window.show_steps(StepId.RECOMMENDATION)
+    window.session.open(read_project(asset_folder(AssetKind.TEMPLATES) / "examples" / "vmware-replacement.json"), None)
+    window.show_project(StepId.RECOMMENDATION)
     settle(qapp, window, _EXPLORED_MS)
     return window, window.view.stack.currentWidget()
 

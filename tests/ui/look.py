@@ -23,16 +23,16 @@ from tests.ui.person import come_to_rest
 from tests.ui.screenshots import settle
 from tests.ui.tool_scenes import scenes
 from tests.ui.window_scenes import cards, views
-from wizard.flow.guided.steps import STEPS
+from wizard.flow.guided.steps import WIZARD_STEPS
 from wizard.persistence.languages import language
 from wizard.ui import theme
 from wizard.ui.shell.rail import StepButton
-from wizard.ui.shell.window import Window
-from wizard.ui.theme import Mode, Theme, load_fonts
-from wizard.ui.widgets.graphics.tile import Tile
+from wizard.ui.shell.window import MainWindow
+from wizard.ui.theme import Theme, ThemeMode, load_fonts
+from wizard.ui.widgets.graphics.tile import TileButton
 
 
-def faults_of_look(window: Window, width: int, height: int) -> list[str]:
+def faults_of_look(window: MainWindow, width: int, height: int) -> list[str]:
     """Return what is wrong on any page, in both modes and both languages."""
     app = QApplication.instance()
     assert isinstance(app, QApplication)
@@ -45,7 +45,7 @@ def faults_of_look(window: Window, width: int, height: int) -> list[str]:
         for plain in (False, True):
             window.session.set_plain(plain=plain)
             come_to_rest(window)
-            for number, step in enumerate(STEPS):
+            for number, step in enumerate(WIZARD_STEPS):
                 window.view.go_to(number)
                 for view in views(window):
                     settle(app, window)
@@ -54,7 +54,7 @@ def faults_of_look(window: Window, width: int, height: int) -> list[str]:
         window.show_start()
         settle(app, window)
         found += [f"{code} start: {fault}" for fault in _faults(window, code)]
-        window.show_steps()
+        window.show_project()
         for name, _ in scenes(window):
             found += [f"{code} {name}: {fault}" for fault in _faults(window, code)]
         for name, _ in cards(window):
@@ -62,7 +62,7 @@ def faults_of_look(window: Window, width: int, height: int) -> list[str]:
     return found
 
 
-def _faults(window: Window, code: str) -> Iterator[str]:
+def _faults(window: MainWindow, code: str) -> Iterator[str]:
     english = _english() if code == "de" else set()
     for widget in window.findChildren(QWidget):
         if not widget.isVisible():
@@ -83,9 +83,9 @@ def _is_narrow(area: QScrollArea) -> bool:
     return never and area.widget().width() > area.viewport().width()
 
 
-def _is_cut(widget: QWidget, window: Window) -> bool:
+def _is_cut(widget: QWidget, window: MainWindow) -> bool:
     if isinstance(widget, QLabel):
-        if widget is window.top.title or not widget.text():
+        if widget is window.top_bar.title or not widget.text():
             return False
         if widget.wordWrap():
             return widget.heightForWidth(widget.width()) > widget.height() + 2
@@ -95,7 +95,7 @@ def _is_cut(widget: QWidget, window: Window) -> bool:
         # A name of a part may be longer than its place; what is chosen among few words may not.
         needed = widget.fontMetrics().horizontalAdvance(widget.currentText())
         return needed > widget.width() - _ARROW and len(widget.currentText()) < _LONG
-    if isinstance(widget, QAbstractButton) and widget.text() and not isinstance(widget, Tile | StepButton):
+    if isinstance(widget, QAbstractButton) and widget.text() and not isinstance(widget, TileButton | StepButton):
         return widget.sizeHint().width() > widget.width() + 1
     return False
 
@@ -164,10 +164,10 @@ def main(width: int, height: int) -> int:
     """Look at a window of its own; what is wrong is printed."""
     app = QApplication([])
     load_fonts(app)
-    window = Window(fakes.services(), Theme(app, Mode.LIGHT), fakes.Answers())
+    window = MainWindow(fakes.services(), Theme(app, ThemeMode.LIGHT), fakes.Answers())
     window.show()
     found = faults_of_look(window, width, height)
     print("\n".join(found))
-    window.session.finish()
-    window.files.finish()
+    window.session.shut_down()
+    window.files.shut_down()
     return 1 if found else 0

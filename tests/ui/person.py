@@ -12,13 +12,13 @@ from pytestqt.qtbot import QtBot
 
 from tests.ui.fakes import Answers
 from tests.ui.waiting import wait_while
-from wizard.flow.guided.steps import STEPS, StepId
-from wizard.ui.runtime.scheduler import Turns
+from wizard.flow.guided.steps import WIZARD_STEPS, StepId
+from wizard.ui.runtime.scheduler import StepScheduler
 from wizard.ui.shell.rail import StepButton
-from wizard.ui.shell.window import Window
+from wizard.ui.shell.window import MainWindow
 from wizard.ui.tools.branding import BrandingTool
 from wizard.ui.tools.prices import PricesTool
-from wizard.ui.widgets.fields.form import Field
+from wizard.ui.widgets.fields.form import FormField
 from wizard.ui.widgets.fields.rules import RulesCard
 from wizard.ui.widgets.tables.table import RowsTable
 
@@ -27,7 +27,7 @@ _Widget = TypeVar("_Widget", bound=QWidget)
 
 def in_turns(window: QWidget) -> bool:
     """Whether something of a window is made or shown in turns of the event loop."""
-    return any(turns.busy for turns in window.findChildren(Turns))
+    return any(turns.busy for turns in window.findChildren(StepScheduler))
 
 
 def come_to_rest(window: QWidget) -> None:
@@ -47,7 +47,7 @@ _Tool = TypeVar("_Tool", BrandingTool, PricesTool)
 class Person:
     """Drives the window through widgets and keys only."""
 
-    def __init__(self, qtbot: QtBot, window: Window) -> None:
+    def __init__(self, qtbot: QtBot, window: MainWindow) -> None:
         self.qtbot, self.window = qtbot, window
         self.session = window.session
         self.answers = cast("Answers", window.dialogs)
@@ -166,9 +166,9 @@ class Person:
         assert len(shown) == 1, (name, shown)
         return shown[0]
 
-    def field(self, path: str) -> Field:
+    def field(self, path: str) -> FormField:
         """Return the field of an answer."""
-        return self.found(Field, path)
+        return self.found(FormField, path)
 
     def line(self, path: str) -> QLineEdit:
         """Return the line in which an answer is typed."""
@@ -188,12 +188,12 @@ class Person:
 
     def step(self, step: StepId) -> StepButton:
         """Return a step of the rail."""
-        return self.window.view.rail.buttons[[known.id for known in STEPS].index(step)]
+        return self.window.view.rail.buttons[[known.id for known in WIZARD_STEPS].index(step)]
 
     def paths(self) -> set[str]:
         """Return the fields of the project that the page edits: in fields, columns of tables, and lists of rules."""
         page = self.window.view.stack.currentWidget()
-        found = {field.path for field in page.findChildren(Field)}
+        found = {field.path for field in page.findChildren(FormField)}
         for table in page.findChildren(RowsTable):
             found |= {f"{table.path}.{field}" for column in table.model.columns for field in column.fields}
         return found | {rules.path for rules in page.findChildren(RulesCard)}

@@ -19,26 +19,26 @@ from tests.ui.person import come_to_rest, in_turns
 from tests.ui.tool_scenes import scenes
 from tests.ui.waiting import wait_while
 from tests.ui.window_scenes import cards, views
-from wizard.flow.guided.steps import STEPS, StepId, new_project
+from wizard.flow.guided.steps import WIZARD_STEPS, StepId, new_project
 from wizard.model.project import Project
 from wizard.persistence.languages import language
 from wizard.persistence.projects import read_project
 from wizard.ui.pages.offer import OfferPage
 from wizard.ui.pages.page import Page
-from wizard.ui.shell.window import Window
+from wizard.ui.shell.window import MainWindow
 from wizard.ui.state.services import Services
 from wizard.ui.text import i18n
-from wizard.ui.theme import Mode, Theme, load_fonts
+from wizard.ui.theme import Theme, ThemeMode, load_fonts
 
 
-def _busy(window: Window) -> bool:
+def _busy(window: MainWindow) -> bool:
     offer = window.view.pages.get(StepId.OFFER)
     preview = isinstance(offer, OfferPage) and offer.isVisible() and offer.preview.busy
     session = window.session
     return session.busy or session.explorer.running or session.concessions_worker.busy or preview or in_turns(window)
 
 
-def settle(app: QApplication, window: Window, most_ms: int = 20_000) -> None:
+def settle(app: QApplication, window: MainWindow, most_ms: int = 20_000) -> None:
     """Wait until the newest assessment is on the screen."""
     for _ in range(5):
         app.processEvents()
@@ -51,10 +51,10 @@ def render(
     app: QApplication, theme: Theme, services: Services, project: Project, out: Path, args: argparse.Namespace
 ) -> None:
     for code in args.languages:
-        i18n.use(language(code))
-        for mode in (Mode(name) for name in args.modes):
-            theme.choose(mode)
-            window = Window(services, theme, fakes.Answers())
+        i18n.set_language(language(code))
+        for mode in (ThemeMode(name) for name in args.modes):
+            theme.set_mode(mode)
+            window = MainWindow(services, theme, fakes.Answers())
             window.session.set_plain(plain=False)
             window.session.open(project, None)
             window.show()
@@ -65,7 +65,7 @@ def render(
             app.processEvents()
 
 
-def _render_size(app: QApplication, window: Window, out: Path, name: str, args: argparse.Namespace) -> None:
+def _render_size(app: QApplication, window: MainWindow, out: Path, name: str, args: argparse.Namespace) -> None:
     """Write the start page, every step in both ways of asking, every tool, and what opens over them."""
 
     def shoot(page: str) -> None:
@@ -75,12 +75,12 @@ def _render_size(app: QApplication, window: Window, out: Path, name: str, args: 
     if not args.steps:
         window.show_start()
         shoot("start")
-        window.show_steps()
+        window.show_project()
     for plain in (False,) if args.steps else (False, True):
         window.session.set_plain(plain=plain)
         come_to_rest(window)
-        window.show_steps()
-        for number, step in enumerate(STEPS):
+        window.show_project()
+        for number, step in enumerate(WIZARD_STEPS):
             if args.steps and str(number + 1) not in args.steps:
                 continue
             size = window.size()
@@ -100,10 +100,10 @@ def _render_size(app: QApplication, window: Window, out: Path, name: str, args: 
             shown.grab().save(str(out / f"{page}-{name}.png"))
 
 
-def end(window: Window) -> None:
+def end(window: MainWindow) -> None:
     window.session.open(window.session.project, None)
-    window.session.finish()
-    window.files.finish()
+    window.session.shut_down()
+    window.files.shut_down()
     window.close()
     window.deleteLater()
 
@@ -125,7 +125,7 @@ def main() -> int:
     os.environ["RACKWRIGHT_CONFIG"] = tempfile.mkdtemp()
     app = QApplication(sys.argv[:1])
     load_fonts(app)
-    theme = Theme(app, Mode.LIGHT)
+    theme = Theme(app, ThemeMode.LIGHT)
     if args.guide:
         from tests.ui import guide_pictures
 
@@ -133,10 +133,10 @@ def main() -> int:
         return 0
     services = fakes.services()
     if args.real:
-        from wizard.app import services as real_services
+        from wizard.app import build_services as real_services
 
         services = real_services()
-        services.choices.set("seen", "all")
+        services.preferences.set("seen", "all")
     project = read_project(args.project) if args.project else new_project() if args.empty else sample.project()
     render(app, theme, services, project, args.out, args)
     return 0

@@ -21,7 +21,7 @@ from tests.ui.look import faults_of_look
 from tests.ui.person import Person
 from tests.ui.tool_scenes import scenes
 from tests.ui.window_scenes import views
-from wizard.flow.guided.steps import STEPS, StepId
+from wizard.flow.guided.steps import WIZARD_STEPS, StepId
 from wizard.model.inventory import Inventory
 
 OpenWindow = Callable[..., Person]
@@ -59,7 +59,7 @@ def test_every_control_tells_its_name_and_role(open_window: OpenWindow, plain: b
     person.session.open(sample.project(), None)
     person.wait()
     seen = set()
-    for step in STEPS:
+    for step in WIZARD_STEPS:
         person.go(step.id)
         person.wait()
         for view in views(person.window):
@@ -78,7 +78,7 @@ def test_every_control_tells_its_name_and_role(open_window: OpenWindow, plain: b
                 inner = owner is not None and owner.objectName().startswith("qt_")
                 assert one.text(QAccessible.Text.Name) or inner, (name, one.role(), owner)
     person.window.show_start()
-    names = [one.text(QAccessible.Text.Name) for one in interfaces(person.window.start) if one.role() in _NAMED]
+    names = [one.text(QAccessible.Text.Name) for one in interfaces(person.window.start_page) if one.role() in _NAMED]
     assert {"Self-assessment", "Shop", "Branch network"} <= set(names)
     assert all(names)
 
@@ -131,10 +131,10 @@ def test_reading_shows_progress_and_can_be_cancelled(open_window: OpenWindow, tm
     person = open_window(behind, fakes.Answers(importing=[tmp_path / "large.xlsx"]))
     person.fill("title", "Kept")
     person.press("Ctrl+I")
-    assert person.window.busy.isVisible()
-    assert person.window.busy.progress.maximum() == 0
+    assert person.window.busy_bar.isVisible()
+    assert person.window.busy_bar.progress.maximum() == 0
     person.click(person.found(QPushButton, "cancel-work"))
-    assert not person.window.busy.isVisible()
+    assert not person.window.busy_bar.isVisible()
     assert person.window.view.status.text() == "Cancelled. Nothing was changed."
     gate.set()
     person.wait()
@@ -150,9 +150,9 @@ def test_the_recommendation_begins_with_drill_and_picture(open_window: OpenWindo
     person = open_window()
     person.session.open(sample.project(), None)
     person.wait()
-    person.window.show_steps(StepId.RECOMMENDATION)
+    person.window.show_project(StepId.RECOMMENDATION)
     person.wait()
-    person.window.show_steps(StepId.RECOMMENDATION)
+    person.window.show_project(StepId.RECOMMENDATION)
     names = []
     for _ in range(6):
         names.append(person.focus().accessibleName())

@@ -11,7 +11,7 @@ from shiboken6 import isValid
 
 from tests.ui.at_offer import EXAMPLE
 from tests.ui.waiting import wait_while
-from wizard.flow.guided.steps import STEPS
+from wizard.flow.guided.steps import WIZARD_STEPS
 from wizard.flow.offer.positions import change_terms
 from wizard.model.text import Text
 from wizard.persistence.projects import read_project
@@ -43,7 +43,7 @@ class Walk:
             if self.person.window.view.step is not step:
                 self.person.go(step)
             # Only forms are followed into a changed project: results would offer new buttons without end.
-            if step in {known.id for known in STEPS[:-2]} and project is self.project:
+            if step in {known.id for known in WIZARD_STEPS[:-2]} and project is self.project:
                 self.explore(step, seen, self.person.session.project)
             self.person.session.change(project, Text("Undo"))
             self.settle()
@@ -101,7 +101,7 @@ def test_no_control_raises(person, caplog, example, mode):
     menus.start()
     walk = Walk(person)
     try:
-        for step in STEPS:
+        for step in WIZARD_STEPS:
             walk.page(step.id)
     finally:
         menus.stop()

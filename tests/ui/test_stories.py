@@ -16,14 +16,14 @@ from tests.ui import fakes
 from tests.ui.pages.test_modes import answer, pick
 from tests.ui.pages.test_start import drop
 from tests.ui.person import Person
-from wizard.app import services
+from wizard.app import build_services
 from wizard.cli import main
-from wizard.flow.guided.steps import STEPS, StepId
-from wizard.model.names import TOPOLOGIES
+from wizard.flow.guided.steps import WIZARD_STEPS, StepId
+from wizard.model.names import TOPOLOGY_LABELS
 from wizard.model.project import Topology
 from wizard.model.units import GIB
 from wizard.persistence.projects import read_project, write_project
-from wizard.ui.files.dialogs import Unsaved
+from wizard.ui.files.dialogs import UnsavedChoice
 from wizard.ui.widgets.survey.question import QuestionCard
 
 OpenWindow = Callable[..., Person]
@@ -35,9 +35,9 @@ def sit_down(open_window: OpenWindow, tmp_path: Path) -> Callable[..., Person]:
     """Start the program as it is installed."""
 
     def make(**answers: object) -> Person:
-        behind = replace(services(), today=lambda: DAY)
-        behind.choices.set("seen", "all")
-        person = open_window(behind, fakes.Answers(leaving=Unsaved.DISCARD, **answers))
+        behind = replace(build_services(), today=lambda: DAY)
+        behind.preferences.set("seen", "all")
+        person = open_window(behind, fakes.Answers(leaving=UnsavedChoice.DISCARD, **answers))
         person.window.show_start()
         return person
 
@@ -87,7 +87,7 @@ def test_the_lay_customer(sit_down: Callable[..., Person], tmp_path: Path, capsy
     person.click(person.found(QPushButton, "self-assessment"))
     person.fill("customer.name", "Gasthaus Zum Beispiel")
     answer(person, "people", "about 25")
-    for step in STEPS[1:7]:
+    for step in WIZARD_STEPS[1:7]:
         person.click(person.window.view.next_button)
         assert person.window.view.step is step.id
         if step.id is StepId.WORKLOAD:
@@ -135,9 +135,9 @@ def test_an_inventory_of_3000_guests(sit_down: Callable[..., Person], tmp_path: 
     person.wait()
     assert person.step(StepId.WORKLOAD).note == "2,990 VMs"
     table = person.table("workload.groups")
-    table.filter.setFocus()
+    table.filter_edit.setFocus()
     person.write("24 gib")
-    assert "rows" in table.count.text()
+    assert "rows" in table.count_label.text()
     assert person.session.assessment is not None
     assert person.session.assessment.best is not None
     person.press("Ctrl+Z")
@@ -187,7 +187,7 @@ def test_the_hospital_with_two_sites(sit_down: Callable[..., Person]) -> None:
     page = person.window.view.stack.currentWidget()
     assert "Haus Nord to Haus Süd: 2.4 ms, 25 Gbit/s" in page.map.accessibleDescription()
     person.wait()
-    assert person.window.view.panel.topology.text() == str(TOPOLOGIES[Topology.STRETCH_CEPH])
+    assert person.window.view.panel.topology.text() == str(TOPOLOGY_LABELS[Topology.STRETCH_CEPH])
     person.cell("site_links", 0, 2, "40")
     person.wait()
     judged = {one.id: one for one in person.session.assessment.topologies}
@@ -195,7 +195,7 @@ def test_the_hospital_with_two_sites(sit_down: Callable[..., Person]) -> None:
     assert "40" in reasons
     person.press("Ctrl+Z")
     person.wait()
-    assert person.window.view.panel.topology.text() == str(TOPOLOGIES[Topology.STRETCH_CEPH])
+    assert person.window.view.panel.topology.text() == str(TOPOLOGY_LABELS[Topology.STRETCH_CEPH])
     person.cell("site_links", 0, 2, "")
     assert person.step(StepId.SITES).note == "Round-trip time Haus Nord – Haus Süd: unknown"
     assert "latency unknown" in page.map.accessibleDescription()
@@ -225,8 +225,10 @@ def test_the_corrupted_file(sit_down: Callable[..., Person], tmp_path: Path) -> 
     assert person.session.project.title == "First"
     # On the start page the broken file is named, and can be taken off the list.
     person.press("Ctrl+N")
-    start = person.window.start
-    start.recent.setCurrentRow([start.recent.item(n).text() for n in range(start.recent.count())].index("offer"))
+    start = person.window.start_page
+    start.recent_list.setCurrentRow(
+        [start.recent_list.item(n).text() for n in range(start.recent_list.count())].index("offer")
+    )
     person.qtbot.waitUntil(lambda: "cannot be opened" in person.words(start))
     write_project(read_project(tmp_path / "offer.json.bak"), path)
 
@@ -258,7 +260,7 @@ def test_the_german_user_on_a_small_laptop(sit_down: Callable[..., Person], tmp_
     assert "The " not in words
     person.press("Ctrl+E")
     person.qtbot.waitUntil(
-        lambda: person.window.exports.written is not None or bool(person.answers.shown_faults), timeout=60_000
+        lambda: person.window.exports.written_files is not None or bool(person.answers.shown_faults), timeout=60_000
     )
     assert person.answers.shown_faults == []
     assert any((tmp_path / "angebot").glob("*.pdf"))

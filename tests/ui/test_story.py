@@ -18,15 +18,15 @@ from PySide6.QtWidgets import QPushButton, QTableView
 from tests.importers.books import HEAD, guest, workbook
 from tests.ui import fakes
 from tests.ui.person import Person
-from wizard.app import services
+from wizard.app import build_services
 from wizard.cli import main
-from wizard.documents.words import Voice
+from wizard.documents.words import Formatter
 from wizard.flow.guided.steps import StepId
-from wizard.model.names import TOPOLOGIES
+from wizard.model.names import TOPOLOGY_LABELS
 from wizard.model.text import ENGLISH
 
 DAY = date(2026, 11, 22)
-VOICE = Voice(ENGLISH, "EUR")
+VOICE = Formatter(ENGLISH, "EUR")
 
 
 @pytest.fixture
@@ -39,7 +39,7 @@ def inventory(tmp_path: Path) -> Path:
 
 @pytest.fixture
 def person(open_window: Callable[..., Person], inventory: Path, tmp_path: Path) -> Person:
-    behind = replace(services(), today=lambda: DAY)
+    behind = replace(build_services(), today=lambda: DAY)
     answers = fakes.Answers(importing=[inventory], directory=tmp_path / "offer", saving=tmp_path / "project.json")
     return open_window(behind, answers)
 
@@ -102,7 +102,7 @@ def test_from_an_inventory_to_the_two_files(
 
 def check_panel(person: Person, made: dict[str, Any], design: dict[str, Any]) -> None:
     compute, storage = design["compute"], design["storage"]
-    assert person.window.view.panel.topology.text() == str(TOPOLOGIES[made["recommended"]])
+    assert person.window.view.panel.topology.text() == str(TOPOLOGY_LABELS[made["recommended"]])
     assert person.figure("nodes") == str(sum(n["count"] for n in design["nodes"] if n["role"] == "compute"))
     cores = f"{compute['cores_needed_after_failure']} of {compute['cores_after_failure']}"
     assert person.figure("cores") == cores
@@ -113,7 +113,7 @@ def check_panel(person: Person, made: dict[str, Any], design: dict[str, Any]) ->
     assert person.window.view.panel.price.text() == VOICE.money(Decimal(design["price"]["total_net"]))
     words = person.words()
     for one in made["topologies"]:
-        assert str(TOPOLOGIES[one["id"]]) in words
+        assert str(TOPOLOGY_LABELS[one["id"]]) in words
         assert all(reason["text"] in words for reason in one["reasons"])
 
 

@@ -10,11 +10,11 @@ from typing import cast
 from PySide6.QtWidgets import QApplication, QScrollArea
 
 from tests.ui.waiting import wait_while
-from wizard.ui.shell.window import Window
+from wizard.ui.shell.window import MainWindow
 from wizard.ui.tools.branding import BrandingTool
 from wizard.ui.tools.prices import PricesTool
 from wizard.ui.tools.tender import TenderTool
-from wizard.ui.tools.tool import Tool
+from wizard.ui.tools.tool import ToolDialog
 
 LIST = """Sample Distribution (invented);;;;;;
 Artikelnummer;Bezeichnung;Listenpreis;Rabatt %;EK netto;Währung;gültig bis
@@ -38,21 +38,21 @@ REQUIREMENTS = """Nr;Art;Anforderung;Antwort;Bemerkung;Nachweis
 """
 
 
-def rest(tool: Tool) -> None:
+def rest(tool: ToolDialog) -> None:
     """Wait until nothing runs beside the GUI thread."""
     wait_while(lambda: tool.busy or getattr(tool, "waiting", False))
     for _ in range(10):
         QApplication.processEvents()
 
 
-def scenes(window: Window) -> Iterator[tuple[str, Tool]]:
+def scenes(window: MainWindow) -> Iterator[tuple[str, ToolDialog]]:
     """Open each tool in each state; it is closed again without a question."""
     yield from _prices(window)
     yield from _branding(window)
     yield from _tender(window)
 
 
-def _prices(window: Window) -> Iterator[tuple[str, Tool]]:
+def _prices(window: MainWindow) -> Iterator[tuple[str, ToolDialog]]:
     window.tools.open_prices()
     tool = cast("PricesTool", window.tools.current)
     rest(tool)
@@ -68,28 +68,28 @@ def _prices(window: Window) -> Iterator[tuple[str, Tool]]:
     with tempfile.TemporaryDirectory() as folder:
         path = Path(folder) / "list.csv"
         path.write_text(LIST, encoding="utf-8")
-        tool.take([path])
+        tool.handle_files([path])
         rest(tool)
         yield "price-list", tool
         tool.price_list.report.table.selectRow(2)
         tool.price_list.verticalScrollBar().setValue(tool.price_list.verticalScrollBar().maximum())
         rest(tool)
         yield "price-list-report", tool
-        tool.price_list.form.columns.mean(tool.price_list.form.mapping.columns["part"], "")
+        tool.price_list.form.columns.assign_column(tool.price_list.form.mapping.columns["part"], "")
         rest(tool)
         yield "price-list-unnamed", tool
     tool.done(0)
     QApplication.processEvents()
 
 
-def _branding(window: Window) -> Iterator[tuple[str, Tool]]:
+def _branding(window: MainWindow) -> Iterator[tuple[str, ToolDialog]]:
     window.tools.open_branding()
     tool = cast("BrandingTool", window.tools.current)
     rest(tool)
     tool.example_button.click()
     rest(tool)
     yield "branding", tool
-    tool.look.colours[0].type("#FFDD00")
+    tool.appearance.colours[0].apply_text("#FFDD00")
     tool.texts.editor.setPlainText("Dear {{ contact }},\n\n{{ nobody }}\n")
     rest(tool)
     area = tool.findChildren(QScrollArea)[0]
@@ -100,8 +100,8 @@ def _branding(window: Window) -> Iterator[tuple[str, Tool]]:
     QApplication.processEvents()
 
 
-def _tender(window: Window) -> Iterator[tuple[str, Tool]]:
-    window.session.requirements = None
+def _tender(window: MainWindow) -> Iterator[tuple[str, ToolDialog]]:
+    window.session.requirements_path = None
     window.tools.open_tender()
     tool = cast("TenderTool", window.tools.current)
     rest(tool)
@@ -109,7 +109,7 @@ def _tender(window: Window) -> Iterator[tuple[str, Tool]]:
     with tempfile.TemporaryDirectory() as folder:
         path = Path(folder) / "criteria.csv"
         path.write_text(REQUIREMENTS, encoding="utf-8")
-        tool.take([path])
+        tool.handle_files([path])
         rest(tool)
         yield "tender", tool
         tool.columns_fold.button.setChecked(True)
@@ -122,6 +122,6 @@ def _tender(window: Window) -> Iterator[tuple[str, Tool]]:
         tool.show_page(1)
         rest(tool)
         yield "tender-checklist", tool
-    window.session.requirements = None
+    window.session.requirements_path = None
     tool.reject()
     rest(tool)

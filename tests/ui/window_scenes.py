@@ -15,32 +15,32 @@ from wizard.flow.guided.steps import StepId
 from wizard.flow.inventory.pasting import PastedTable
 from wizard.persistence.faults import FileFault
 from wizard.persistence.projects import read_project
-from wizard.persistence.recovery import Recovery
-from wizard.ui.files.autosave import Left
+from wizard.persistence.recovery import RecoveryCopy
+from wizard.ui.files.autosave import OrphanedAutosave
 from wizard.ui.files.dialogs import Dialogs
-from wizard.ui.files.list_dialog import ListDialog
-from wizard.ui.help.bug_report import ReportDialog
-from wizard.ui.offering.send_dialog import SendDialog, Sending
+from wizard.ui.files.list_dialog import ImportReviewDialog
+from wizard.ui.help.bug_report import BugReportDialog
+from wizard.ui.offering.send_dialog import SendDialog, SendSummary
 from wizard.ui.pages.offer import OfferPage
 from wizard.ui.pages.recommendation import RecommendationPage
-from wizard.ui.shell.window import Window
-from wizard.ui.state.services import fault_lines
+from wizard.ui.shell.window import MainWindow
+from wizard.ui.state.services import error_lines
 from wizard.ui.text import i18n
 from wizard.ui.text.i18n import tr
-from wizard.ui.widgets.fold import Fold
-from wizard.ui.widgets.terms import TermButton, TermCard
+from wizard.ui.widgets.fold import CollapsibleSection
+from wizard.ui.widgets.terms import GlossaryButton, GlossaryPopup
 
 _LATE = datetime(2026, 11, 22, 9, 41, 7, tzinfo=UTC)
 _DETAILS = 'Traceback (most recent call last):\n  File "wizard/flow/guided/steps.py", line 41, in problems\nKeyError: 4'
 _UNREADABLE = b'{"format": "rackwright-project/1", "sites": [{"name": ""}], "workload": {"groups": [{"count": -4}]}}'
 
 
-def views(window: Window) -> Iterator[str]:
+def views(window: MainWindow) -> Iterator[str]:
     """Show everything that a step has, one after the other: each tab with its folds open, in both views of an offer."""
     page = window.view.stack.currentWidget()
-    if isinstance(page, RecommendationPage) and page.pictures.isVisible():
+    if isinstance(page, RecommendationPage) and page.diagrams.isVisible():
         for key in ("rack", "topology"):
-            page.pictures.show_picture(key)
+            page.diagrams.select_diagram(key)
             yield key
         return
     if not isinstance(page, OfferPage):
@@ -51,7 +51,7 @@ def views(window: Window) -> Iterator[str]:
         page.refresh()
         for key in [key for key, made in page.tab_buttons.items() if not made.isHidden()]:
             page.show_tab(key)
-            for fold in page.findChildren(Fold):
+            for fold in page.findChildren(CollapsibleSection):
                 if fold.isVisible():
                     fold.button.setChecked(True)
             yield f"{key} {view}"
@@ -59,7 +59,7 @@ def views(window: Window) -> Iterator[str]:
     page.show_tab("bill")
 
 
-def cards(window: Window) -> Iterator[tuple[str, QWidget]]:
+def cards(window: MainWindow) -> Iterator[tuple[str, QWidget]]:
     """Open what is opened over the window, and close it again."""
     yield from _why(window)
     yield from _terms(window)
@@ -80,22 +80,22 @@ SERVERS = {
 """A list that leaves one question open."""
 
 
-def lists(window: Window) -> Iterator[tuple[str, ListDialog]]:
+def lists(window: MainWindow) -> Iterator[tuple[str, ImportReviewDialog]]:
     """Ask how a list reads, and show it once that is answered."""
-    lines = [line.split("\t") for line in SERVERS[i18n.current().code[:2]].splitlines()]
-    found = PastedTable(lines, {"vcpus": ()}).found(i18n.current())
+    lines = [line.split("\t") for line in SERVERS[i18n.current_language().code[:2]].splitlines()]
+    found = PastedTable(lines, {"vcpus": ()}).as_machine_list(i18n.current_language())
     assert found is not None
-    dialog = window.files.show_list(found, 3)
+    dialog = window.files.open_review_dialog(found, 3)
     QApplication.processEvents()
     yield "list-open", dialog
-    dialog.show_found(found.again(found.answered(found.questions[0], found.questions[0].choices[1])))
+    dialog.show_machines(found.reread(found.choose_answer(found.open_questions[0], found.open_questions[0].choices[1])))
     QApplication.processEvents()
     yield "list-answered", dialog
     dialog.reject()
 
 
-def _why(window: Window) -> Iterator[tuple[str, QWidget]]:
-    window.show_steps(StepId.WORKLOAD)
+def _why(window: MainWindow) -> Iterator[tuple[str, QWidget]]:
+    window.show_project(StepId.WORKLOAD)
     QApplication.processEvents()
     for key in ("nodes", "storage", "price"):
         figure = window.view.panel.figures[key]
@@ -106,19 +106,19 @@ def _why(window: Window) -> Iterator[tuple[str, QWidget]]:
             figure.click()
 
 
-def _terms(window: Window) -> Iterator[tuple[str, QWidget]]:
-    window.show_steps(StepId.STORAGE)
+def _terms(window: MainWindow) -> Iterator[tuple[str, QWidget]]:
+    window.show_project(StepId.STORAGE)
     QApplication.processEvents()
-    shown = [one for one in window.findChildren(TermButton) if one.isVisible()]
+    shown = [one for one in window.findChildren(GlossaryButton) if one.isVisible()]
     if shown:
         most = max(shown, key=lambda one: len(one.terms))
-        card = TermCard(most.terms, most)
+        card = GlossaryPopup(most.terms, most)
         card.open_below(most)
         yield "term", card
         card.close()
 
 
-def _guide(window: Window) -> Iterator[tuple[str, QWidget]]:
+def _guide(window: MainWindow) -> Iterator[tuple[str, QWidget]]:
     for page in ("keys", "glossary", "offer"):
         window._show_guide(page)
         QApplication.processEvents()
@@ -127,14 +127,14 @@ def _guide(window: Window) -> Iterator[tuple[str, QWidget]]:
         window.guide.close()
 
 
-def _left(window: Window) -> Iterator[tuple[str, QWidget]]:
-    recovery = Recovery(saved_at=_LATE, project=sample.project())
+def _left(window: MainWindow) -> Iterator[tuple[str, QWidget]]:
+    recovery = RecoveryCopy(saved_at=_LATE, project=sample.project())
     window.show_start()
     window.session.services.recent.remember(Path("Musterwerk GmbH, VMware replacement 2027.rackwright.json"))
-    window.start.refresh([Left(Path(), recovery, QLockFile(""))], can_go_back=True)
+    window.start_page.refresh([OrphanedAutosave(Path(), recovery, QLockFile(""))], can_go_back=True)
     QApplication.processEvents()
     yield "start-recovery", window
-    window.show_steps()
+    window.show_project()
 
 
 def _fault_lines() -> tuple[str, ...]:
@@ -142,22 +142,22 @@ def _fault_lines() -> tuple[str, ...]:
     try:
         read_project(Path("project.json"), _UNREADABLE)
     except FileFault as fault:
-        return fault_lines(fault, i18n.current(), "project.json")
+        return error_lines(fault, i18n.current_language(), "project.json")
     raise AssertionError
 
 
-def _freezing(window: Window) -> Iterator[tuple[str, QWidget]]:
+def _freezing(window: MainWindow) -> Iterator[tuple[str, QWidget]]:
     """Show the question before an offer is frozen."""
     title = tr("Freeze revision {label} of offer {number}?", label="A", number="AN-1")
     frozen = tr("The offer’s content, number and date are then final. This cannot be undone.")
     for name, folder in (("freeze", Path("/offers/2026")), ("freeze-where", None)):
-        box = SendDialog(Sending(title, [], folder, lambda _: [frozen]), lambda _: None, window)
+        box = SendDialog(SendSummary(title, [], folder, lambda _: [frozen]), lambda _: None, window)
         box.show()
         yield f"box-{name}", box
         box.close()
 
 
-def _boxes(window: Window) -> Iterator[tuple[str, QWidget]]:
+def _boxes(window: MainWindow) -> Iterator[tuple[str, QWidget]]:
     """Show the message boxes without waiting for an answer."""
     dialogs, opened, lines = Dialogs(), [], _fault_lines()
 
@@ -167,13 +167,13 @@ def _boxes(window: Window) -> Iterator[tuple[str, QWidget]]:
         return 0
 
     with patch.object(QMessageBox, "exec", open_):
-        dialogs.unsaved(window, [f"{tr('Budget, net')}: ???"])
-        dialogs.faults(window, "project.json", lines)
+        dialogs.ask_unsaved_changes(window, [f"{tr('Budget, net')}: ???"])
+        dialogs.show_errors(window, "project.json", lines)
     for name, box in zip(("unsaved", "faults"), opened, strict=True):
         yield f"box-{name}", box
         box.close()
     yield from _freezing(window)
-    report = ReportDialog(_DETAILS, window)
+    report = BugReportDialog(_DETAILS, window)
     report.show()
     yield "box-report", report
     report.close()

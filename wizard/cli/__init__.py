@@ -17,10 +17,10 @@ from typing import Any
 
 from wizard import __version__
 from wizard.cli import handover, inventory, pseudonyms, quote, trade
-from wizard.cli.terminal import Command, Common, say, say_json, say_kept, warn
+from wizard.cli.terminal import AddCommonArguments, CliCommand, print_json, print_lines, print_warnings, report_backup
 from wizard.model.text import Text
 from wizard.persistence.languages import LANGUAGES, language
-from wizard.process import FROZEN_SWITCH, rare_collection
+from wizard.process import WORKBOOK_READER_FLAG, infrequent_gc
 
 # Each command imports its dependencies when it runs, to keep start-up fast.
 
@@ -42,55 +42,55 @@ def main(arguments: Sequence[str] | None = None) -> int:
         from multiprocessing import freeze_support
 
         freeze_support()
-    words = list(sys.argv[1:] if arguments is None else arguments)
-    if words[:1] == [FROZEN_SWITCH]:
+    argv = list(sys.argv[1:] if arguments is None else arguments)
+    if argv[:1] == [WORKBOOK_READER_FLAG]:
         from wizard.importers.files.worker import main as read_workbook
 
-        return read_workbook(words[1:])
-    _speak_utf8()
-    if not words or (words[0] not in _COMMANDS and not words[0].startswith("-")):
-        return _open_window(words)
-    with rare_collection():
-        status = _command(words)
+        return read_workbook(argv[1:])
+    _use_utf8_stdout()
+    if not argv or (argv[0] not in _COMMANDS and not argv[0].startswith("-")):
+        return _open_window(argv)
+    with infrequent_gc():
+        status = _dispatch(argv)
         if arguments is None:
             gc.freeze()  # the process is about to exit; a final collection would take a tenth of a second
     return status
 
 
-def _command(words: list[str]) -> int:
-    parser = _parser(words[0])
-    options = parser.parse_args(words)
+def _dispatch(argv: list[str]) -> int:
+    parser = _build_parser(argv[0])
+    options = parser.parse_args(argv)
     if options.command is None:
         parser.print_help()
         return 0
-    return _run(_COMMANDS[options.command].run, options)
+    return _run_command(_COMMANDS[options.command].run, options)
 
 
-def _speak_utf8() -> None:
+def _use_utf8_stdout() -> None:
     """Switch standard output to UTF-8, so that any character can be printed."""
     if isinstance(sys.stdout, io.TextIOWrapper):
         sys.stdout.reconfigure(encoding="utf-8", errors="replace", newline="\n")
 
 
-def _run(command: Callable[[argparse.Namespace], int], options: argparse.Namespace) -> int:
-    from wizard.model.faults import Fault, naming, system_fault
+def _run_command(command: Callable[[argparse.Namespace], int], options: argparse.Namespace) -> int:
+    from wizard.model.faults import Fault, fault_from_os_error, with_fault_source
 
-    chosen = language(options.language or "en")
+    locale = language(options.language or "en")
     try:
-        with naming(options.subject(options)):
+        with with_fault_source(options.subject(options)):
             _select_catalogue(options)
             return command(options)
     except Fault as fault:
-        return _refuse(*fault.lines_in(chosen))
+        return _report_errors(*fault.lines_in(locale))
     except BrokenPipeError:
         sys.stderr.close()
         return 0
     except OSError as error:
-        return _refuse(*system_fault(error, options.command).lines_in(chosen))
+        return _report_errors(*fault_from_os_error(error, options.command).lines_in(locale))
     except KeyboardInterrupt:
-        return _refuse("stopped")
+        return _report_errors("stopped")
     except Exception as bug:  # noqa: BLE001 - a bug must not end in a traceback on the user's screen.
-        warn([f"rackwright failed: {type(bug).__name__}: {bug}"])
+        print_warnings([f"rackwright failed: {type(bug).__name__}: {bug}"])
         return 1
 
 
@@ -98,108 +98,115 @@ def _select_catalogue(options: argparse.Namespace) -> None:
     """Default ``--catalogue`` to the one in the settings, and report that on standard error."""
     if "catalogue" not in options or options.catalogue is not None or options.bundled_catalogue:
         return
-    from wizard.persistence.settings import lost_catalogue, read_settings
+    from wizard.persistence.settings import missing_catalogue_path, read_settings
 
     selected = read_settings().catalogue
     if selected is None:
         return
-    if lost_catalogue():
+    if missing_catalogue_path():
         note = Text("the catalogue named in the settings was not found; using the bundled one")
     else:
         options.catalogue = Path(selected)
         note = Text("using this catalogue from the settings; --bundled-catalogue selects the example prices")
-    warn([f"{selected}: {note.render(language(options.language or 'en'))}"])
+    print_warnings([f"{selected}: {note.render(language(options.language or 'en'))}"])
 
 
-def _refuse(*lines: str) -> int:
-    warn(lines)
+def _report_errors(*lines: str) -> int:
+    print_warnings(lines)
     return 2
 
 
-def _open_window(words: list[str]) -> int:
-    if len(words) > 1:
-        return _refuse(f"rackwright opens one project, not {len(words)}; rackwright --help lists the commands")
-    if words and not Path(words[0]).exists():
-        return _refuse(f"{words[0]}: there is no such project or command; rackwright --help lists the commands")
-    with rare_collection():
+def _open_window(argv: list[str]) -> int:
+    if len(argv) > 1:
+        return _report_errors(f"rackwright opens one project, not {len(argv)}; rackwright --help lists the commands")
+    if argv and not Path(argv[0]).exists():
+        return _report_errors(f"{argv[0]}: there is no such project or command; rackwright --help lists the commands")
+    with infrequent_gc():
         from wizard.app import main as open_window
 
-    return open_window(words[0] if words else None)
+    return open_window(argv[0] if argv else None)
 
 
-def _size(options: argparse.Namespace) -> int:
+def _run_size(options: argparse.Namespace) -> int:
     from wizard.cli.report import assessment_lines
     from wizard.flow.project.opening import open_project
     from wizard.flow.sizing import bundled_sizer
 
-    chosen = language(options.language)
+    locale = language(options.language)
     project = open_project(options.project)
     sizer = bundled_sizer(options.catalogue)
     assessment = sizer.size(project, options.on)
     if options.explore:
         assessment = sizer.explore(project, assessment)
     if options.json:
-        from wizard.flow.results.drill import drilled
-        from wizard.model.assessment import ASSESSMENT
+        from wizard.flow.results.drill import with_drill_results
+        from wizard.model.assessment import ASSESSMENT_ADAPTER
 
-        say_json(ASSESSMENT.dump_python(drilled(project, assessment), mode="json", context={"language": chosen}))
+        print_json(
+            ASSESSMENT_ADAPTER.dump_python(
+                with_drill_results(project, assessment), mode="json", context={"language": locale}
+            )
+        )
     else:
-        say(assessment_lines(project, assessment, chosen))
+        print_lines(assessment_lines(project, assessment, locale))
         if options.explore:
             from wizard.flow.results.exploring import exploration_lines
 
-            say(exploration_lines(assessment, chosen))
+            print_lines(exploration_lines(assessment, locale))
     return 0
 
 
-def _capacity(options: argparse.Namespace) -> int:
+def _run_capacity(options: argparse.Namespace) -> int:
     from wizard.cli.report import capacity_lines
-    from wizard.flow.layouts import capacity_of
+    from wizard.flow.layouts import layout_capacity
     from wizard.persistence.projects import read_layout
 
-    chosen = language(options.language)
-    held = capacity_of(read_layout(options.layout))
+    locale = language(options.language)
+    capacity = layout_capacity(read_layout(options.layout))
     if options.json:
-        say_json(held.model_dump(mode="json", context={"language": chosen}))
+        print_json(capacity.model_dump(mode="json", context={"language": locale}))
     else:
-        say(capacity_lines(held, chosen))
+        print_lines(capacity_lines(capacity, locale))
     return 0
 
 
-def _schema(options: argparse.Namespace) -> int:
+def _run_schema(options: argparse.Namespace) -> int:
     from functools import partial
 
-    from wizard.flow.schemas import publish, schema_file, schema_text
+    from wizard.flow.schemas import publish_schema, schema_file_name, schema_text
     from wizard.model.text import ENGLISH
-    from wizard.persistence.versions import replacing
+    from wizard.persistence.versions import write_with_backup
 
     for name in options.name:
         if options.out is None:
             print(schema_text(name), end="")
             continue
-        path = options.out / schema_file(name)
-        kept = replacing(path, partial(publish, name, options.out))
+        path = options.out / schema_file_name(name)
+        backup = write_with_backup(path, partial(publish_schema, name, options.out))
         print(path)
-        say_kept(path, kept, ENGLISH)
+        report_backup(path, backup, ENGLISH)
     return 0
 
 
-def _examples(options: argparse.Namespace) -> int:
-    from wizard.flow.project.examples import TEMPLATES, copy_example, example_files
+def _run_examples(options: argparse.Namespace) -> int:
+    from wizard.flow.project.examples import PROJECT_TEMPLATES, copy_example, example_files
 
-    chosen = language(options.language)
+    locale = language(options.language)
     if options.out is None:
-        say(f"{each.id}: {each.title.render(chosen)}. {each.text.render(chosen)}" for each in TEMPLATES)
+        print_lines(
+            f"{template.id}: {template.title.render(locale)}. {template.description.render(locale)}"
+            for template in PROJECT_TEMPLATES
+        )
         return 0
     for name, source in example_files().items():
         path = options.out / name
-        kept = copy_example(source, path)
-        say([str(path)])
-        say_kept(path, kept, chosen)
+        backup = copy_example(source, path)
+        print_lines([str(path)])
+        report_backup(path, backup, locale)
     return 0
 
 
-def _parser(first: str) -> argparse.ArgumentParser:
+def _build_parser(first_argument: str) -> argparse.ArgumentParser:
     """Build the argument parser; if the first argument is a command, only that command is added."""
     parser = argparse.ArgumentParser(
         prog="rackwright",
@@ -211,13 +218,13 @@ def _parser(first: str) -> argparse.ArgumentParser:
     parser.set_defaults(language="en", subject=attrgetter("command"))
     commands = parser.add_subparsers(dest="command", metavar="COMMAND", title="commands")
     for name, command in _COMMANDS.items():
-        if first == name or first not in _COMMANDS:
-            command.add(commands, _add_common)
+        if first_argument == name or first_argument not in _COMMANDS:
+            command.add_parser(commands, _add_common_arguments)
     parser.add_argument_group("window", "rackwright [PROJECT] opens the wizard, with a project file if one is named")
     return parser
 
 
-def _add_schema(commands: Any, _common: Common) -> None:
+def _add_schema_parser(commands: Any, _add_common: AddCommonArguments) -> None:
     schema = commands.add_parser("schema", help="print the JSON Schema of a file format")
     formats = ("project", "assessment", "layout", "import", "bill", "bill-csv")
     schema.add_argument(
@@ -226,13 +233,13 @@ def _add_schema(commands: Any, _common: Common) -> None:
     schema.add_argument("--out", type=Path, metavar="DIR", help="write it into this folder instead of printing it")
 
 
-def _add_examples(commands: Any, _common: Common) -> None:
+def _add_examples_parser(commands: Any, _add_common: AddCommonArguments) -> None:
     examples = commands.add_parser("examples", help="list the example projects, or copy them into a folder")
     examples.add_argument("--out", type=Path, metavar="DIR", help="copy them into this folder")
     examples.add_argument("--language", choices=LANGUAGES, default="en", help="language of the texts (default: en)")
 
 
-def _add_size(commands: Any, common: Common) -> None:
+def _add_size_parser(commands: Any, add_common: AddCommonArguments) -> None:
     size = commands.add_parser(
         "size",
         help="judge every topology for a project and print the assessment",
@@ -244,10 +251,10 @@ def _add_size(commands: Any, common: Common) -> None:
     size.add_argument(
         "--explore", action="store_true", help="add variants, relaxed requirements and what moves the price"
     )
-    common(size, default_language="en")
+    add_common(size, default_language="en")
 
 
-def _add_capacity(commands: Any, _common: Common) -> None:
+def _add_capacity_parser(commands: Any, _add_common: AddCommonArguments) -> None:
     capacity = commands.add_parser(
         "capacity",
         help="say what one concrete Ceph or ZFS layout holds",
@@ -263,7 +270,7 @@ def _today() -> date:
     return datetime.now().astimezone().date()
 
 
-def _add_common(command: Any, default_language: str | None, *, branded: bool = False) -> None:
+def _add_common_arguments(command: Any, default_language: str | None, *, branded: bool = False) -> None:
     if branded:
         command.add_argument(
             "--brand", type=Path, metavar="FOLDER", help="your logo, colours, fonts and texts (brand.toml)"
@@ -293,13 +300,13 @@ def _add_common(command: Any, default_language: str | None, *, branded: bool = F
 
 
 _COMMANDS = {
-    "size": Command(_add_size, _size),
+    "size": CliCommand(_add_size_parser, _run_size),
     **quote.COMMANDS,
     **inventory.COMMANDS,
     **pseudonyms.COMMANDS,
-    "capacity": Command(_add_capacity, _capacity),
+    "capacity": CliCommand(_add_capacity_parser, _run_capacity),
     **trade.COMMANDS,
     **handover.COMMANDS,
-    "schema": Command(_add_schema, _schema),
-    "examples": Command(_add_examples, _examples),
+    "schema": CliCommand(_add_schema_parser, _run_schema),
+    "examples": CliCommand(_add_examples_parser, _run_examples),
 }

@@ -7,24 +7,24 @@ from operator import attrgetter
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from wizard.cli.terminal import Command, Common, naming_kept, say, warn
+from wizard.cli.terminal import AddCommonArguments, CliCommand, print_lines, print_warnings, report_kept_files
 from wizard.model.text import Language, Text
 from wizard.persistence.languages import language
 
 if TYPE_CHECKING:
     from wizard.flow.sizing import Sizer
-    from wizard.model.handover import Plan
+    from wizard.model.handover import HandoverPlan
     from wizard.model.project import Project
 
 
-def _change(word: str) -> tuple[str, str]:
-    key, sign, value = word.rpartition("=")
-    if not sign:
-        raise argparse.ArgumentTypeError(f"{word} is not of the form KEY=VALUE")
+def _parse_override(argument: str) -> tuple[str, str]:
+    key, separator, value = argument.rpartition("=")
+    if not separator:
+        raise argparse.ArgumentTypeError(f"{argument} is not of the form KEY=VALUE")
     return key, value
 
 
-def _add(commands: Any, common: Common) -> None:
+def _add_handover_parser(commands: Any, add_common: AddCommonArguments) -> None:
     handover = commands.add_parser(
         "handover",
         help="write the runbook and the files for those who build it",
@@ -34,16 +34,16 @@ def _add(commands: Any, common: Common) -> None:
     handover.set_defaults(subject=attrgetter("project"))
     handover.add_argument("project", type=Path, help="project file")
     handover.add_argument("--out", type=Path, metavar="DIR", help="folder for the files")
-    either = handover.add_mutually_exclusive_group()
-    either.add_argument(
+    exclusive = handover.add_mutually_exclusive_group()
+    exclusive.add_argument(
         "--set",
-        type=_change,
+        type=_parse_override,
         action="append",
         default=[],
         metavar="KEY=VALUE",
         help="change an entry and save it in the project, such as prefix=10.20.0.0/16; KEY= takes a change back",
     )
-    either.add_argument(
+    exclusive.add_argument(
         "--built",
         type=Path,
         nargs="+",
@@ -51,64 +51,66 @@ def _add(commands: Any, common: Common) -> None:
         help="instead, compare the finished cluster's files with the offer; --out gets the protocol",
     )
     handover.add_argument("--site", metavar="NAME", help="the site of a fleet that the files of --built are of")
-    common(handover, default_language=None)
+    add_common(handover, default_language=None)
 
 
-def _handover(options: argparse.Namespace) -> int:
-    from wizard.flow.handover.plan import remarks, write_handover
+def _run_handover(options: argparse.Namespace) -> int:
+    from wizard.flow.handover.plan import handover_warnings, write_handover
     from wizard.flow.project.opening import open_project
     from wizard.flow.sizing import bundled_sizer
     from wizard.model.faults import InputFault
 
     project, sizer = open_project(options.project), bundled_sizer(options.catalogue)
-    chosen = language(options.language or project.customer.language)
+    locale = language(options.language or project.customer.language)
     if options.built:
-        return _compare(project, sizer, options, chosen)
-    plan = _plan(project, sizer, options, chosen)
+        return _run_comparison(project, sizer, options, locale)
+    plan = _plan_with_overrides(project, sizer, options, locale)
     if options.out is None:
-        say(f"{one.key}={one.value}" for one in plan.entries)
+        print_lines(f"{entry.key}={entry.value}" for entry in plan.entries)
         if plan.faults:
             raise InputFault(*plan.faults)
         return 0
-    with naming_kept(options.out, chosen, ("", "machines/*/", "clusters/*/")):
-        say(map(str, write_handover(plan, options.out, chosen)))
-    warn(one.render(chosen) for one in remarks(plan, options.out))
+    with report_kept_files(options.out, locale, ("", "machines/*/", "clusters/*/")):
+        print_lines(map(str, write_handover(plan, options.out, locale)))
+    print_warnings(text.render(locale) for text in handover_warnings(plan, options.out))
     return 0
 
 
-def _plan(project: Project, sizer: Sizer, options: argparse.Namespace, chosen: Language) -> Plan:
+def _plan_with_overrides(project: Project, sizer: Sizer, options: argparse.Namespace, locale: Language) -> HandoverPlan:
     """Return the plan with the ``--set`` overrides applied, and save them if there are no conflicts."""
-    from wizard.flow.handover.plan import plan_of, with_value
-    from wizard.flow.handover.sold import sold
-    from wizard.model.faults import InputFault, naming
+    from wizard.flow.handover.plan import build_handover_plan, with_handover_override
+    from wizard.flow.handover.sold import find_sold_offer
+    from wizard.model.faults import InputFault, with_fault_source
     from wizard.persistence.projects import read_project, write_project
-    from wizard.persistence.versions import version_of
+    from wizard.persistence.versions import file_version
 
-    version, found = version_of(options.project), sold(project, sizer, options.on)
-    plan = plan_of(found.offer, project.handover, sizer)
+    version, sale = file_version(options.project), find_sold_offer(project, sizer, options.on)
+    plan = build_handover_plan(sale.offer, project.handover, sizer)
     if options.set:
         project = read_project(options.project)  # only a project file may be overwritten, never a PDF or inventory
         for key, value in options.set:
-            with naming(f"--set {key}"):
-                project = with_value(project, plan, key, value)
-        plan = plan_of(found.offer, project.handover, sizer)
+            with with_fault_source(f"--set {key}"):
+                project = with_handover_override(project, plan, key, value)
+        plan = build_handover_plan(sale.offer, project.handover, sizer)
         if plan.faults:
             raise InputFault(*plan.faults)
         write_project(project, options.project, version)
-    warn(one.render(chosen) for one in (Text("Based on: {basis}", basis=found.basis), *found.notes))
+    print_warnings(text.render(locale) for text in (Text("Based on: {basis}", basis=sale.basis), *sale.notes))
     return plan
 
 
-def _compare(project: Project, sizer: Sizer, options: argparse.Namespace, chosen: Language) -> int:
-    from wizard.flow.handover.as_built import compare, write_protocol
-    from wizard.persistence.brands import own_brand
+def _run_comparison(project: Project, sizer: Sizer, options: argparse.Namespace, locale: Language) -> int:
+    from wizard.flow.handover.as_built import compare_as_built, write_acceptance_report
+    from wizard.persistence.brands import configured_brand
 
-    protocol = compare(project, options.built, sizer, options.on, options.site)
-    say(one.render(chosen) for one in (protocol.summary, *(one.said for one in protocol.differences), *protocol.notes))
+    report = compare_as_built(project, options.built, sizer, options.on, options.site)
+    print_lines(
+        text.render(locale) for text in (report.summary, *(point.said for point in report.differences), *report.notes)
+    )
     if options.out is not None:
-        with naming_kept(options.out, chosen):
-            say([str(write_protocol(protocol, options.out, chosen, own_brand()))])
+        with report_kept_files(options.out, locale):
+            print_lines([str(write_acceptance_report(report, options.out, locale, configured_brand()))])
     return 0
 
 
-COMMANDS = {"handover": Command(_add, _handover)}
+COMMANDS = {"handover": CliCommand(_add_handover_parser, _run_handover)}

@@ -7,7 +7,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from wizard.cli import trade
-from wizard.cli.terminal import Command, Common, say, say_json, say_kept
+from wizard.cli.terminal import AddCommonArguments, CliCommand, print_json, print_lines, report_backup
 from wizard.model.text import Language, Text
 from wizard.persistence.languages import LANGUAGES, language
 
@@ -15,126 +15,135 @@ if TYPE_CHECKING:
     from wizard.model.inventory import AuditEntry, Inventory
     from wizard.model.understood import Question
 
-_MOST_RESERVE = 1000
+_MAX_RESERVE_PERCENT = 1000
 
 
-def _with_answers(question: Question) -> Text:
+def _question_with_hint(question: Question) -> Text:
     """Return a question together with the ``--map`` arguments that answer it."""
     answers = ", ".join(f'--map "{question.field}={choice.answer}"' for choice in question.choices)
     return Text("{question} Specify it with {answers}", question=question.text, answers=answers)
 
 
-def _import(options: argparse.Namespace) -> int:
+def _run_import(options: argparse.Namespace) -> int:
     from wizard.flow.inventory.importing import read_inventory
-    from wizard.importers.inventory.column_detection import FIELDS
+    from wizard.importers.inventory.column_detection import FIELD_LABELS
     from wizard.model.faults import FileFault, InputFault
     from wizard.model.understood import OpenQuestions
 
-    chosen = language(options.language)
-    given = dict(options.map)
-    if unknown := sorted(given.keys() - FIELDS.keys()):
-        known = ", ".join(FIELDS)
+    locale = language(options.language)
+    column_headings = dict(options.map)
+    if unknown := sorted(column_headings.keys() - FIELD_LABELS.keys()):
+        known = ", ".join(FIELD_LABELS)
         raise InputFault(
             Text("--map: {unknown} is not a valid field; choose from {known}", unknown=unknown[0][:40], known=known)
         )
     try:
-        inventory = read_inventory(options.files, chosen, given)
-    except OpenQuestions as left:
-        raise FileFault(left.source, map(_with_answers, left.questions)) from None
+        inventory = read_inventory(options.files, locale, column_headings)
+    except OpenQuestions as error:
+        raise FileFault(error.source, map(_question_with_hint, error.questions)) from None
     try:
         if options.out is not None:
-            audit = _write_import(inventory, options, chosen)
+            audit = _write_imported_project(inventory, options, locale)
             inventory = inventory.model_copy(update={"audit": (*inventory.audit, *audit)})
     finally:
         # Show the inventory even if it is not sufficient for a project.
-        _show_inventory(inventory, options, chosen)
+        _show_inventory(inventory, options, locale)
     return 0
 
 
-def _write_import(inventory: Inventory, options: argparse.Namespace, chosen: Language) -> tuple[AuditEntry, ...]:
-    from wizard.flow.inventory.importing import Assumed, draft
-    from wizard.flow.project.answers import changed
+def _write_imported_project(
+    inventory: Inventory, options: argparse.Namespace, locale: Language
+) -> tuple[AuditEntry, ...]:
+    from wizard.flow.inventory.importing import GuestAssumptions, draft_project
+    from wizard.flow.project.answers import validated_copy
     from wizard.persistence.projects import write_project
-    from wizard.persistence.versions import replacing
+    from wizard.persistence.versions import write_with_backup
 
-    made = draft(
+    imported = draft_project(
         inventory,
         basis=options.storage,
         include_powered_off=not options.without_powered_off,
         memory_in_gib=options.memory_in_gib,
-        assumed=Assumed(options.assume_vcpus, options.assume_memory, options.assume_disk),
-        language=chosen,
+        assumed=GuestAssumptions(options.assume_vcpus, options.assume_memory, options.assume_disk),
+        language=locale,
     )
-    sized = {"size_by": options.size_by, "reserve_percent": options.reserve}
-    project = changed(made.project, workload=changed(made.project.workload, **sized))
-    kept = replacing(options.out, lambda: write_project(project, options.out))
-    say_kept(options.out, kept, chosen)
-    return made.audit
+    sizing = {"size_by": options.size_by, "reserve_percent": options.reserve}
+    project = validated_copy(imported.project, workload=validated_copy(imported.project.workload, **sizing))
+    backup = write_with_backup(options.out, lambda: write_project(project, options.out))
+    report_backup(options.out, backup, locale)
+    return imported.audit
 
 
-def _show_inventory(inventory: Inventory, options: argparse.Namespace, chosen: Language) -> None:
+def _show_inventory(inventory: Inventory, options: argparse.Namespace, locale: Language) -> None:
     from wizard.cli.report import inventory_lines
 
     if options.json:
-        say_json(inventory.model_dump(mode="json"))
+        print_json(inventory.model_dump(mode="json"))
     else:
-        say(inventory_lines(inventory, chosen))
+        print_lines(inventory_lines(inventory, locale))
 
 
-def _add_import(commands: Any, _common: Common) -> None:
-    read = commands.add_parser(
+def _add_import_parser(commands: Any, _add_common: AddCommonArguments) -> None:
+    parser = commands.add_parser(
         "import",
         help="read inventories such as RVTools exports and make a project of them",
         description="Read one or several inventories (workbooks, CSV files, folders of CSV files) and add them up.",
     )
-    read.add_argument("files", nargs="+", type=Path, metavar="FILE", help="inventory file or folder")
-    read.add_argument("--out", type=Path, metavar="PROJECT", help="write a project file with these guests")
-    read.add_argument(
+    parser.add_argument("files", nargs="+", type=Path, metavar="FILE", help="inventory file or folder")
+    parser.add_argument("--out", type=Path, metavar="PROJECT", help="write a project file with these guests")
+    parser.add_argument(
         "--storage",
         choices=("disk", "provisioned", "used"),
         default="disk",
         help="which figure is the size of a guest's storage (default: disk)",
     )
-    read.add_argument("--without-powered-off", action="store_true", help="do not size guests that are off or suspended")
-    for name, what in (("disk", "storage"), ("memory", "memory")):
-        read.add_argument(
-            f"--assume-{name}", type=_size_word, metavar="SIZE", help=f"{what} of a guest of which none is known"
+    parser.add_argument(
+        "--without-powered-off", action="store_true", help="do not size guests that are off or suspended"
+    )
+    for name, label in (("disk", "storage"), ("memory", "memory")):
+        parser.add_argument(
+            f"--assume-{name}",
+            type=_parse_size_argument,
+            metavar="SIZE",
+            help=f"{label} of a guest of which none is known",
         )
-    read.add_argument("--assume-vcpus", type=int, metavar="N", help="vCPUs of a guest of which none is known")
-    read.add_argument(
+    parser.add_argument("--assume-vcpus", type=int, metavar="N", help="vCPUs of a guest of which none is known")
+    parser.add_argument(
         "--map",
-        type=trade.pair,
+        type=trade.parse_name_value,
         action="append",
         default=[],
         metavar="FIELD=HEADING",
         help='which column of a list holds what, with its unit where that is open: --map "memory=RAM GB"',
     )
-    read.add_argument(
+    parser.add_argument(
         "--size-by",
         choices=("allocated", "measured"),
         help="size VMs by what they were given (default), or by the CPU and memory that they use and a reserve",
     )
-    read.add_argument("--reserve", type=_percent_word, metavar="PERCENT", help="reserve on top of measured use")
-    read.add_argument("--memory-in-gib", action="store_true", help="the memory column holds GiB, not MiB")
-    read.add_argument("--json", action="store_true", help="print totals and audit as JSON")
-    read.add_argument("--language", choices=LANGUAGES, default="en", help="language of the texts (default: en)")
+    parser.add_argument(
+        "--reserve", type=_parse_percent_argument, metavar="PERCENT", help="reserve on top of measured use"
+    )
+    parser.add_argument("--memory-in-gib", action="store_true", help="the memory column holds GiB, not MiB")
+    parser.add_argument("--json", action="store_true", help="print totals and audit as JSON")
+    parser.add_argument("--language", choices=LANGUAGES, default="en", help="language of the texts (default: en)")
 
 
-def _size_word(word: str) -> int:
-    from wizard.model.units import GIB, sizes
+def _parse_size_argument(argument: str) -> int:
+    from wizard.model.units import GIB, parse_size_input
 
-    found = sizes(word, binary=True, bare="GB")
-    if len(found) != 1:
-        either = " or ".join(f"{size / GIB:g} GiB" for size in found) or 'a size, such as "16 GiB"'
-        raise argparse.ArgumentTypeError(f'"{word[:40]}" {"can be" if found else "is not"} {either}')
-    return found[0]
+    candidates = parse_size_input(argument, binary=True, default_unit="GB")
+    if len(candidates) != 1:
+        expected = " or ".join(f"{size / GIB:g} GiB" for size in candidates) or 'a size, such as "16 GiB"'
+        raise argparse.ArgumentTypeError(f'"{argument[:40]}" {"can be" if candidates else "is not"} {expected}')
+    return candidates[0]
 
 
-def _percent_word(word: str) -> int:
-    number = word.removesuffix("%").strip()
-    if not number.isdecimal() or int(number) > _MOST_RESERVE:
-        raise argparse.ArgumentTypeError(f'"{word[:40]}" is not a percentage from 0 to {_MOST_RESERVE}')
+def _parse_percent_argument(argument: str) -> int:
+    number = argument.removesuffix("%").strip()
+    if not number.isdecimal() or int(number) > _MAX_RESERVE_PERCENT:
+        raise argparse.ArgumentTypeError(f'"{argument[:40]}" is not a percentage from 0 to {_MAX_RESERVE_PERCENT}')
     return int(number)
 
 
-COMMANDS = {"import": Command(_add_import, _import)}
+COMMANDS = {"import": CliCommand(_add_import_parser, _run_import)}

@@ -11,7 +11,7 @@ from operator import attrgetter
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from wizard.cli.terminal import Command, Common, naming_kept, warn
+from wizard.cli.terminal import AddCommonArguments, CliCommand, print_warnings, report_kept_files
 
 if TYPE_CHECKING:
     from wizard.flow.ordering import Order
@@ -20,7 +20,7 @@ if TYPE_CHECKING:
     from wizard.model.text import Language
 
 
-def _add(commands: Any, common: Common) -> None:
+def _add_quote_parser(commands: Any, add_common: AddCommonArguments) -> None:
     quote = commands.add_parser(
         "quote",
         help="write the offer of a project as PDF and workbook",
@@ -29,20 +29,20 @@ def _add(commands: Any, common: Common) -> None:
     quote.set_defaults(subject=attrgetter("project"))
     quote.add_argument("project", type=Path, help="project file")
     quote.add_argument("--out", type=Path, required=True, metavar="DIR", help="folder for the two files")
-    _add_content(quote)
-    _add_reader(quote)
-    _add_look(quote)
-    kept = quote.add_mutually_exclusive_group()
-    kept.add_argument(
+    _add_content_arguments(quote)
+    _add_chapter_arguments(quote)
+    _add_output_arguments(quote)
+    revision_group = quote.add_mutually_exclusive_group()
+    revision_group.add_argument(
         "--send", action="store_true", help="freeze what is written as a sent revision, in the project file"
     )
-    kept.add_argument(
+    revision_group.add_argument(
         "--revision", metavar="LETTER", help="write the files of a sent revision again, unchanged, instead of new ones"
     )
-    common(quote, default_language=None, branded=True)
+    add_common(quote, default_language=None, branded=True)
 
 
-def _add_content(quote: argparse.ArgumentParser) -> None:
+def _add_content_arguments(quote: argparse.ArgumentParser) -> None:
     """Add the arguments that select the offer and its audience."""
     from wizard.model.project import Topology
 
@@ -61,9 +61,9 @@ def _add_content(quote: argparse.ArgumentParser) -> None:
     )
 
 
-def _add_reader(quote: argparse.ArgumentParser) -> None:
+def _add_chapter_arguments(quote: argparse.ArgumentParser) -> None:
     """Add the arguments that select the edition and its chapters."""
-    from wizard.documents.offer.editions import CHAPTERS, EDITIONS
+    from wizard.documents.offer.editions import EDITIONS, OPTIONAL_CHAPTERS
 
     quote.add_argument(
         "--document",
@@ -71,28 +71,35 @@ def _add_reader(quote: argparse.ArgumentParser) -> None:
         help="the offer for management (short), for purchasing, for IT (offer) or with all calculations (complete); "
         "the annex alone, or a report that binds nobody (default: as remembered, else short; a bid is complete)",
     )
-    for flag, name, words in (
-        ("--chapters", "more", f"add chapters: {', '.join(CHAPTERS)}"),
+    for flag, name, help_text in (
+        ("--chapters", "more", f"add chapters: {', '.join(OPTIONAL_CHAPTERS)}"),
         ("--no-chapters", "fewer", "leave chapters out"),
     ):
-        quote.add_argument(flag, dest=name, type=partial(_some, CHAPTERS), default=(), metavar="NAME,…", help=words)
+        quote.add_argument(
+            flag,
+            dest=name,
+            type=partial(_parse_name_list, OPTIONAL_CHAPTERS),
+            default=(),
+            metavar="NAME,…",
+            help=help_text,
+        )
     quote.add_argument(
         "--as-default", action="store_true", help="remember document, chapters and columns for the next offers"
     )
 
 
-def _add_look(quote: argparse.ArgumentParser) -> None:
+def _add_output_arguments(quote: argparse.ArgumentParser) -> None:
     """Add the arguments that select the output files and their format."""
     quote.add_argument(
         "--formats",
-        type=_file_kinds,
+        type=_parse_file_kinds,
         default=("pdf", "xlsx"),
         metavar="KIND,…",
         help="which files: pdf, xlsx, csv, json, docx (default: pdf,xlsx)",
     )
     quote.add_argument(
         "--columns",
-        type=_layout,
+        type=_parse_layout_argument,
         metavar="LAYOUT",
         help="write the lines for your ERP too: odoo, dolibarr, your own FILE.csv, or none",
     )
@@ -110,79 +117,81 @@ def _add_look(quote: argparse.ArgumentParser) -> None:
     )
 
 
-def _quote(options: argparse.Namespace) -> int:
-    from wizard.flow.export.preparing import whole_offer
-    from wizard.flow.export.sending import send_order
+def _run_quote(options: argparse.Namespace) -> int:
+    from wizard.flow.export.preparing import build_full_offer
+    from wizard.flow.export.sending import write_sent_offer
     from wizard.flow.offer.missing_glyphs import check_glyphs
     from wizard.flow.project.opening import open_project
     from wizard.flow.quoting import brand_of, write_order
     from wizard.flow.sizing import bundled_sizer
-    from wizard.model.commercial import UNSAID
+    from wizard.model.commercial import EMPTY_PARTICULARS
     from wizard.persistence.languages import language
-    from wizard.persistence.versions import version_of
+    from wizard.persistence.versions import file_version
 
     project = open_project(options.project)
-    version = version_of(options.project)
+    version = file_version(options.project)
     if options.revision is not None:
-        return _again(project, options)
-    order = _for_reader(_order(options), project, options)
+        return _rewrite_revision(project, options)
+    order = _with_chapters(_order_from_options(options), project, options)
     brand = brand_of(order)
     sizer = bundled_sizer(options.catalogue)
     assessment = sizer.size(project, options.on)
     if options.explore:
         assessment = sizer.explore(project, assessment)
-    chosen = language(options.language or project.customer.language)
-    offer = whole_offer(
+    locale = language(options.language or project.customer.language)
+    offer = build_full_offer(
         project,
         assessment,
         sizer.size,
         on=options.on,
         view=options.view,
         topology=options.topology,
-        usual=UNSAID if brand is None else brand.particulars(chosen.code),
-        words=() if brand is None else brand.words(chosen.code),
+        defaults=EMPTY_PARTICULARS if brand is None else brand.particulars(locale.code),
+        brand_texts=() if brand is None else brand.words(locale.code),
     )
     if options.send:
-        frozen = _sent(project, offer, options, chosen)
-        _, paths = send_order(frozen, offer, options.project, options.out, chosen, order, instead_of=version)
+        frozen = _freeze_for_sending(project, offer, options, locale)
+        _, paths = write_sent_offer(
+            frozen, offer, options.project, options.out, locale, order, expected_version=version
+        )
     else:
-        with naming_kept(options.out, chosen):
-            paths = write_order(offer, options.out, chosen, order)
+        with report_kept_files(options.out, locale):
+            paths = write_order(offer, options.out, locale, order)
     for path in paths:
         print(path)
     if "pdf" in order.kinds:
-        warn(remark.text.render(chosen) for remark in check_glyphs(offer))
+        print_warnings(remark.text.render(locale) for remark in check_glyphs(offer))
     if options.as_default:
-        _remember(order, project)
+        _save_defaults(order, project)
     return 0
 
 
-def _remember(order: Order, project: Project) -> None:
-    from wizard.flow.readers import chosen, chosen_columns, remember, remember_columns
+def _save_defaults(order: Order, project: Project) -> None:
+    from wizard.flow.readers import resolve_column_layout, resolve_edition, save_column_layout, save_edition
 
-    remember(*chosen(order, project.offer.mode))
-    remember_columns(chosen_columns(order))
+    save_edition(*resolve_edition(order, project.offer.mode))
+    save_column_layout(resolve_column_layout(order))
 
 
-def _again(project: Project, options: argparse.Namespace) -> int:
+def _rewrite_revision(project: Project, options: argparse.Namespace) -> int:
     """Write the files of a sent revision again."""
     from wizard.model.faults import InputFault
     from wizard.model.text import Text
-    from wizard.persistence.sent_files import write_again
+    from wizard.persistence.sent_files import restore_sent_files
 
-    sent = {one.label: one for one in project.revisions}
+    sent = {entry.label: entry for entry in project.revisions}
     revision = sent.get(options.revision.upper())
     if revision is None:
         known = ", ".join(sent) or "–"
         raise InputFault(
             Text("--revision {label}: not sent; sent revisions: {known}", label=options.revision, known=known)
         )
-    for path in write_again(options.project, revision, options.out):
+    for path in restore_sent_files(options.project, revision, options.out):
         print(path)
     return 0
 
 
-def _order(options: argparse.Namespace) -> Order:
+def _order_from_options(options: argparse.Namespace) -> Order:
     from wizard.flow.ordering import Order
 
     return Order(
@@ -194,25 +203,27 @@ def _order(options: argparse.Namespace) -> Order:
         columns=options.columns,
         template=options.workbook,
         certificate=options.sign,
-        passphrase="" if options.sign is None else _passphrase(options.sign),
+        passphrase="" if options.sign is None else _read_passphrase(options.sign),
     )
 
 
-def _for_reader(order: Order, project: Project, options: argparse.Namespace) -> Order:
+def _with_chapters(order: Order, project: Project, options: argparse.Namespace) -> Order:
     """Return the order with its edition and chapters resolved."""
-    from wizard.documents.offer.editions import READERS
-    from wizard.flow.readers import chosen
+    from wizard.documents.offer.editions import CUSTOMISABLE_EDITIONS
+    from wizard.flow.readers import resolve_edition
     from wizard.model.faults import InputFault
     from wizard.model.text import Text
 
-    edition, chapters = chosen(order, project.offer.mode)
-    if (options.more or options.fewer) and edition not in READERS:
-        raise InputFault(Text("chapters can be selected with --document {names}", names=", ".join(READERS)))
+    edition, chapters = resolve_edition(order, project.offer.mode)
+    if (options.more or options.fewer) and edition not in CUSTOMISABLE_EDITIONS:
+        raise InputFault(
+            Text("chapters can be selected with --document {names}", names=", ".join(CUSTOMISABLE_EDITIONS))
+        )
     chapters = chapters.union(options.more).difference(options.fewer)
     return replace(order, edition=edition, chapters=chapters)
 
 
-def _passphrase(path: Path) -> str:
+def _read_passphrase(path: Path) -> str:
     """Read a certificate's passphrase from the environment or a prompt, never from an argument."""
     import os
     from getpass import getpass
@@ -223,7 +234,7 @@ def _passphrase(path: Path) -> str:
     return phrase
 
 
-def _sent(project: Project, offer: Offer, options: argparse.Namespace, chosen: Language) -> Project:
+def _freeze_for_sending(project: Project, offer: Offer, options: argparse.Namespace, locale: Language) -> Project:
     """Return the project with this offer frozen as a revision.
 
     Raises
@@ -231,7 +242,7 @@ def _sent(project: Project, offer: Offer, options: argparse.Namespace, chosen: L
     InputFault
         If it may not be sent, or there is no project file to store it in.
     """
-    from wizard.flow.export.revisions import send
+    from wizard.flow.export.revisions import freeze_revision
     from wizard.model.faults import InputFault
     from wizard.model.text import Text
 
@@ -241,28 +252,28 @@ def _sent(project: Project, offer: Offer, options: argparse.Namespace, chosen: L
         raise InputFault(
             Text("--send writes to the project file: open the PDF in the wizard and save its project first")
         )
-    return send(project, offer, chosen)
+    return freeze_revision(project, offer, locale)
 
 
-def _layout(name: str) -> str:
+def _parse_layout_argument(name: str) -> str:
     """Return a bundled layout's name, a layout file's absolute path, or an empty string for ``none``."""
     from wizard.documents.line_layouts import bundled_layouts
 
     return "" if name == "none" else name if name in bundled_layouts() else str(Path(name).absolute())
 
 
-def _file_kinds(words: str) -> tuple[str, ...]:
+def _parse_file_kinds(argument: str) -> tuple[str, ...]:
     from wizard.flow.ordering import FILE_KINDS
 
-    return _some(FILE_KINDS, words)
+    return _parse_name_list(FILE_KINDS, argument)
 
 
-def _some(known: Collection[str], words: str) -> tuple[str, ...]:
-    names = tuple(dict.fromkeys(word.strip() for word in words.split(",")))
+def _parse_name_list(allowed: Collection[str], argument: str) -> tuple[str, ...]:
+    names = tuple(dict.fromkeys(word.strip() for word in argument.split(",")))
     for name in names:
-        if name not in known:
-            raise argparse.ArgumentTypeError(f"{name} is none of {', '.join(known)}")
+        if name not in allowed:
+            raise argparse.ArgumentTypeError(f"{name} is none of {', '.join(allowed)}")
     return names
 
 
-COMMANDS = {"quote": Command(_add, _quote)}
+COMMANDS = {"quote": CliCommand(_add_quote_parser, _run_quote)}

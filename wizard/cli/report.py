@@ -8,9 +8,9 @@ from typing import TYPE_CHECKING
 
 from wizard.flow.results import verdict
 from wizard.model.assessment import Assessment, Design, DesignPrice, Finding, JudgedTopology
-from wizard.model.existing import Standing
-from wizard.model.measured import measured_use
-from wizard.model.names import LEVELS, ROLES, TOPOLOGIES, VERDICTS
+from wizard.model.existing import ExistingAssessment
+from wizard.model.measured import total_measured_use
+from wizard.model.names import LEVEL_LABELS, ROLE_LABELS, TOPOLOGY_LABELS, VERDICT_LABELS
 from wizard.model.project import Project
 from wizard.model.text import Language, Text
 
@@ -22,12 +22,12 @@ if TYPE_CHECKING:
 def assessment_lines(project: Project, assessment: Assessment, language: Language) -> Iterator[str]:
     """Yield the assessment: demand, recommended design, other topologies and assumptions."""
 
-    def say(text: Text) -> str:
+    def render(text: Text) -> str:
         return text.render(language)
 
     demand = assessment.demand
     yield project.title
-    yield say(
+    yield render(
         Text(
             "Current VMs: {guests}. Required at the end of the planning period: {vcpus:vCPU|vCPUs}, {memory:size} "
             "memory, {disk:size} of disk space",
@@ -38,60 +38,64 @@ def assessment_lines(project: Project, assessment: Assessment, language: Languag
         )
     )
     if demand.reserve_percent is not None:
-        yield say(Text("Sized on measured usage, with {reserve} % headroom", reserve=demand.reserve_percent))
-    if use := measured_use(project.workload.groups):
-        yield say(use.text)
+        yield render(Text("Sized on measured usage, with {reserve} % headroom", reserve=demand.reserve_percent))
+    if usage := total_measured_use(project.workload.groups):
+        yield render(usage.text)
     yield ""
     if assessment.existing is not None:
-        yield f"{say(verdict.question(project))} {say(assessment.existing.answer)}"
-        yield from (f"  {line}" for line in _standing_lines(assessment, assessment.existing, language))
+        yield f"{render(verdict.verdict_question(project))} {render(assessment.existing.answer)}"
+        yield from (f"  {line}" for line in _existing_server_lines(assessment, assessment.existing, language))
         yield ""
-        yield from _way_lines(assessment, language)
+        yield from _upgrade_option_lines(assessment, language)
     if assessment.extension is None:
-        yield from _new_lines(assessment, language)
-    yield say(Text("Assumptions:"))
+        yield from _recommendation_lines(assessment, language)
+    yield render(Text("Assumptions:"))
     for assumption in (*assessment.assumptions, *assessment.rules_changed):
         yield f"  {assumption.text.render(language)}"
         if assumption.saves is not None and assessment.extension is None:
             yield f"    {assumption.saves.render(language)}"
     yield ""
     yield language.translate(assessment.catalogue_label)
-    yield say(Text("Fingerprint: {print}", print=assessment.fingerprint))
+    yield render(Text("Fingerprint: {print}", print=assessment.fingerprint))
 
 
-def _standing_lines(assessment: Assessment, standing: Standing, language: Language) -> Iterator[str]:
-    yield standing.because.render(language)
-    if standing.lasting:
+def _existing_server_lines(assessment: Assessment, existing: ExistingAssessment, language: Language) -> Iterator[str]:
+    yield existing.because.render(language)
+    if existing.lasting:
         yield f"{Text('Sufficient until').render(language)}:"
-    for one in standing.lasting:
-        cells = verdict.RESOURCES[one.resource], verdict.case(one.failures), verdict.until(one)
+    for runway in existing.lasting:
+        cells = (
+            verdict.RESOURCE_LABELS[runway.resource],
+            verdict.failure_case_label(runway.failures),
+            verdict.describe_runway_end(runway),
+        )
         yield "  {:<20} {:<20} {}".format(*(cell.render(language) for cell in cells))
-    yield from (_finding_line(finding, language) for finding in verdict.findings(assessment))
-    if standing.tried:
+    yield from (_finding_line(finding, language) for finding in verdict.verdict_findings(assessment))
+    if existing.tried:
         yield f"{Text('Each topology on these servers').render(language)}:"
-    for tried in standing.tried:
-        reasons = [reason.text for reason in tried.reasons] or [Text("The servers are sufficient.")]
-        yield f"  {tried.id:<20} {' '.join(reason.render(language) for reason in reasons)}"
+    for trial in existing.tried:
+        reasons = [reason.text for reason in trial.reasons] or [Text("The servers are sufficient.")]
+        yield f"  {trial.id:<20} {' '.join(reason.render(language) for reason in reasons)}"
 
 
-def _way_lines(assessment: Assessment, language: Language) -> Iterator[str]:
-    for one in verdict.choices(assessment):
-        title = one.title.render(language)
-        yield f"{Text('Selected').render(language)}: {title}" if one.chosen else title
-        yield f"  {_price_line(one.price, language)}"
-        yield from (f"  {name.render(language)}: {words.render(language)}" for name, words in one.lines)
-        for line in one.bill if one.way else ():
+def _upgrade_option_lines(assessment: Assessment, language: Language) -> Iterator[str]:
+    for option in verdict.upgrade_options(assessment):
+        title = option.title.render(language)
+        yield f"{Text('Selected').render(language)}: {title}" if option.chosen else title
+        yield f"  {_price_line(option.price, language)}"
+        yield from (f"  {name.render(language)}: {value.render(language)}" for name, value in option.lines)
+        for line in option.bill if option.way else ():
             if line.group != "kept":
-                price = verdict.line_price(line, assessment.currency)
+                price = verdict.describe_line_price(line, assessment.currency)
                 yield f"  {line.quantity} × {line.text.render(language)} ({price.render(language)})"
         yield ""
 
 
-def _new_lines(assessment: Assessment, language: Language) -> Iterator[str]:
+def _recommendation_lines(assessment: Assessment, language: Language) -> Iterator[str]:
     best = assessment.best
     yield Text("Recommended: {topology}", topology="–" if best is None else best.id).render(language)
     if best is not None and best.design is not None:
-        yield f"  {TOPOLOGIES[best.id].render(language)}"
+        yield f"  {TOPOLOGY_LABELS[best.id].render(language)}"
         yield f"  {assessment.recommendation.render(language)}"
         yield from (f"  {line}" for line in _design_lines(best.design, assessment.priced_on, language))
     else:
@@ -99,7 +103,7 @@ def _new_lines(assessment: Assessment, language: Language) -> Iterator[str]:
     yield ""
     yield Text("All topologies:").render(language)
     for judged in assessment.topologies:
-        yield f"  {_judged_line(judged, assessment.currency, language)}"
+        yield f"  {_topology_line(judged, assessment.currency, language)}"
     yield ""
 
 
@@ -116,25 +120,25 @@ def _price_line(price: DesignPrice, language: Language) -> str:
 
 def _design_lines(design: Design, on: date, language: Language) -> Iterator[str]:
     backups = [nodes for nodes in design.nodes if nodes.role == "backup"]
-    elsewhere = () if design.backup is None else backups[design.backup.side_by_side :]
+    offsite = () if design.backup is None else backups[design.backup.side_by_side :]
     for nodes in design.nodes:
-        place = f" ({nodes.site})" if nodes.site else ""
-        if not place and any(nodes is one for one in elsewhere):
-            place = f" ({Text('off site').render(language)})"
+        location = f" ({nodes.site})" if nodes.site else ""
+        if not location and any(nodes is other for other in offsite):
+            location = f" ({Text('off site').render(language)})"
         if not nodes.sockets:  # a small machine sold as a complete unit
             yield Text(
                 "{count} × {role}{place}: {platform}",
                 count=nodes.count,
-                role=ROLES[nodes.role],
-                place=place,
+                role=ROLE_LABELS[nodes.role],
+                place=location,
                 platform=nodes.platform_text,
             ).render(language)
             continue
         yield Text(
             "{count} × {role}{place}: {platform}, {sockets} × {cpu}, {memory:size}",
             count=nodes.count,
-            role=ROLES[nodes.role],
-            place=place,
+            role=ROLE_LABELS[nodes.role],
+            place=location,
             platform=nodes.platform_text,
             sockets=nodes.sockets,
             cpu=nodes.cpu_text or "–",
@@ -160,11 +164,11 @@ def _design_lines(design: Design, on: date, language: Language) -> Iterator[str]
 
 
 def _finding_line(finding: Finding, language: Language) -> str:
-    return f"{LEVELS[finding.level].render(language)}: {finding.text.render(language)}"
+    return f"{LEVEL_LABELS[finding.level].render(language)}: {finding.text.render(language)}"
 
 
-def _judged_line(judged: JudgedTopology, currency: str, language: Language) -> str:
-    verdict = VERDICTS[judged.verdict].render(language)
+def _topology_line(judged: JudgedTopology, currency: str, language: Language) -> str:
+    verdict = VERDICT_LABELS[judged.verdict].render(language)
     if judged.design is None:
         reasons = " ".join(reason.text.render(language) for reason in judged.reasons)
         return f"{judged.id:<20} {verdict:<14} {reasons}"
@@ -174,7 +178,7 @@ def _judged_line(judged: JudgedTopology, currency: str, language: Language) -> s
 
 def inventory_lines(inventory: Inventory, language: Language) -> Iterator[str]:
     """Yield an import's totals, its excluded entries and its audit log."""
-    from wizard.flow.inventory.migration_obstacles import remarks
+    from wizard.flow.inventory.migration_obstacles import migration_summary
 
     totals, excluded, hosts = inventory.totals, inventory.excluded, inventory.hosts
     yield ", ".join(file.name for file in inventory.files)
@@ -211,12 +215,12 @@ def inventory_lines(inventory: Inventory, language: Language) -> Iterator[str]:
     ).render(language)
     if totals.measured is not None:
         yield totals.measured.text.render(language)
-    yield from (text.render(language) for text in remarks(inventory))
+    yield from (text.render(language) for text in migration_summary(inventory))
     for entry in inventory.audit:
         yield f"{entry.level}: {entry.text} [{entry.where}]"
 
 
-_HELD = {
+_CAPACITY_LABELS = {
     "raw_bytes": Text("raw"),
     "nominal_bytes": Text("nominal"),
     "ideal_bytes": Text("ideal"),
@@ -228,10 +232,10 @@ _HELD = {
 }
 
 
-def capacity_lines(held: CephCapacity | ZfsCapacity, language: Language) -> Iterator[str]:
+def capacity_lines(capacity: CephCapacity | ZfsCapacity, language: Language) -> Iterator[str]:
     """Yield a layout's capacity figures, its limiting factor and its findings."""
-    for name, text in _HELD.items():
-        if (value := getattr(held, name, None)) is not None:
+    for name, text in _CAPACITY_LABELS.items():
+        if (value := getattr(capacity, name, None)) is not None:
             yield f"{text.render(language):<12} {language.size(value):>12}  {value}"
-    yield held.limited_by.render(language)
-    yield from (_finding_line(finding, language) for finding in held.findings)
+    yield capacity.limited_by.render(language)
+    yield from (_finding_line(finding, language) for finding in capacity.findings)

@@ -13,54 +13,54 @@ from typing import Any, Final, NamedTuple
 
 from wizard.model.text import Language, Text
 
-_CONTROLS: Final = re.compile("[\x7f-\x9f]")
-Common = Callable[..., None]
+_CONTROL_CHARACTERS: Final = re.compile("[\x7f-\x9f]")
+AddCommonArguments = Callable[..., None]
 
 
-class Command(NamedTuple):
+class CliCommand(NamedTuple):
     """A subcommand: ``add_parser`` registers it, given a helper for the shared arguments; ``run`` runs it."""
 
-    add: Callable[[Any, Common], None]
+    add_parser: Callable[[Any, AddCommonArguments], None]
     run: Callable[[argparse.Namespace], int]
 
 
-def say(lines: Iterable[str]) -> None:
+def print_lines(lines: Iterable[str]) -> None:
     """Print each string on one line, without control characters."""
-    from wizard.model.faults import cleaned
+    from wizard.model.faults import sanitise_line
 
     for line in lines:
-        print(cleaned(line))
+        print(sanitise_line(line))
 
 
-def warn(lines: Iterable[str]) -> None:
+def print_warnings(lines: Iterable[str]) -> None:
     """Print each string on one line of standard error, without control characters."""
-    from wizard.model.faults import cleaned
+    from wizard.model.faults import sanitise_line
 
     for line in lines:
-        print(cleaned(line), file=sys.stderr)
+        print(sanitise_line(line), file=sys.stderr)
 
 
-def say_json(value: Any) -> None:
+def print_json(value: Any) -> None:
     """Print a value as JSON, also escaping the control characters that JSON leaves unescaped."""
     text = json.dumps(value, indent=2, ensure_ascii=False)
-    print(_CONTROLS.sub(lambda found: f"\\u{ord(found[0]):04x}", text))
+    print(_CONTROL_CHARACTERS.sub(lambda match: f"\\u{ord(match[0]):04x}", text))
 
 
 @contextmanager
-def naming_kept(folder: Path, language: Language, places: Sequence[str] = ("",)) -> Iterator[None]:
+def report_kept_files(folder: Path, language: Language, subfolders: Sequence[str] = ("",)) -> Iterator[None]:
     """Report the files in ``subfolders`` that were kept as backups during the block because they were edited."""
-    from wizard.persistence.versions import KEPT
+    from wizard.persistence.versions import BACKUP_SUFFIX
 
-    def found() -> set[Path]:
-        return {path for place in places for path in folder.glob(f"{place}*{KEPT}")}
+    def kept_files() -> set[Path]:
+        return {path for subfolder in subfolders for path in folder.glob(f"{subfolder}*{BACKUP_SUFFIX}")}
 
-    before = found()
+    before = kept_files()
     yield
-    said = Text("this file had been edited before it was regenerated; it has been kept").render(language)
-    warn(f"{kept}: {said}" for kept in sorted(found() - before))
+    message = Text("this file had been edited before it was regenerated; it has been kept").render(language)
+    print_warnings(f"{kept}: {message}" for kept in sorted(kept_files() - before))
 
 
-def say_kept(path: Path, kept: Path | None, language: Language) -> None:
+def report_backup(path: Path, backup: Path | None, language: Language) -> None:
     """Report where the file previously at ``path`` was moved, if there was one."""
-    if kept is not None:
-        warn([f"{path}: {Text('the existing file was kept as {name}', name=str(kept)).render(language)}"])
+    if backup is not None:
+        print_warnings([f"{path}: {Text('the existing file was kept as {name}', name=str(backup)).render(language)}"])

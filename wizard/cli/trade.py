@@ -8,29 +8,29 @@ from operator import attrgetter
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, get_args
 
-from wizard.cli.terminal import Command, Common, naming_kept, say, say_kept
+from wizard.cli.terminal import AddCommonArguments, CliCommand, print_lines, report_backup, report_kept_files
 
 if TYPE_CHECKING:
     from wizard.model.catalogue import Catalogue
     from wizard.model.text import Language
 
-_OF_ARTICLES = ("sold_as", "number", "ean", "warranty", "includes")
+_ARTICLE_FIELDS = ("sold_as", "number", "ean", "warranty", "includes")
 
 
-def pair(word: str) -> tuple[str, str]:
-    name, sign, value = word.partition("=")
-    if not sign or not name or not value:
-        raise argparse.ArgumentTypeError(f"{word} is not of the form NAME=VALUE")
+def parse_name_value(argument: str) -> tuple[str, str]:
+    name, separator, value = argument.partition("=")
+    if not separator or not name or not value:
+        raise argparse.ArgumentTypeError(f"{argument} is not of the form NAME=VALUE")
     return name, value
 
 
-def _column(word: str) -> tuple[str, str]:
+def _parse_column_mapping(argument: str) -> tuple[str, str]:
     """Parse ``FIELD=HEADING``; an empty heading marks the column as absent."""
-    field, sign, heading = word.partition("=")
-    return (field, "") if sign and field and not heading else pair(word)
+    field, separator, heading = argument.partition("=")
+    return (field, "") if separator and field and not heading else parse_name_value(argument)
 
 
-def _add_prices(commands: Any, common: Common) -> None:
+def _add_prices_parser(commands: Any, add_common: AddCommonArguments) -> None:
     from wizard.model.mappings import PriceField
 
     prices = commands.add_parser(
@@ -44,45 +44,50 @@ def _add_prices(commands: Any, common: Common) -> None:
     prices.add_argument("--out", type=Path, required=True, metavar="CATALOGUE", help="catalogue file to write")
     prices.add_argument(
         "--map",
-        type=pair,
+        type=parse_name_value,
         action="append",
         default=[],
         metavar="FIELD=HEADING",
         help=f"which column holds what; fields are {fields}",
     )
     prices.add_argument(
-        "--alias", type=pair, action="append", default=[], metavar="THEIRS=OURS", help="their number of our part"
+        "--alias",
+        type=parse_name_value,
+        action="append",
+        default=[],
+        metavar="THEIRS=OURS",
+        help="their number of our part",
     )
     prices.add_argument(
         "--set",
-        type=pair,
+        type=parse_name_value,
         action="append",
         default=[],
         metavar="OURS.FIELD=VALUE",
-        help=f"what the list does not say of our part: {', '.join(_OF_ARTICLES)}; includes takes all, or some of "
+        help=f"what the list does not say of our part: {', '.join(_ARTICLE_FIELDS)}; includes takes all, or some of "
         "supplies,cords,rails,heat-sinks,management,sas-cable",
     )
     prices.add_argument("--currency", metavar="EUR", help="currency where the list does not say")
     prices.add_argument("--valid-days", type=int, metavar="N", help="days that a price holds where the list is silent")
     prices.add_argument("--markup", metavar="PERCENT", help="makes selling prices of purchase prices")
     prices.add_argument("--use", action="store_true", help="make it the default for the window and all commands")
-    common(prices, default_language="en")
+    add_common(prices, default_language="en")
 
 
-def _prices(options: argparse.Namespace) -> int:
+def _run_prices(options: argparse.Namespace) -> int:
     from pydantic import ValidationError
 
-    from wizard.flow.prices.lists import report_lines, take_price_list
+    from wizard.flow.prices.lists import import_price_list, price_report_lines
     from wizard.model.faults import InputFault
     from wizard.model.mappings import PriceMapping
     from wizard.persistence.catalogues import catalogue_of, write_catalogue
-    from wizard.persistence.faults import faults_of
+    from wizard.persistence.faults import describe_validation_errors
     from wizard.persistence.languages import language
-    from wizard.persistence.settings import Settings, change_settings, read_settings
-    from wizard.persistence.versions import replacing
+    from wizard.persistence.settings import Settings, read_settings, update_settings
+    from wizard.persistence.versions import write_with_backup
 
     try:
-        given = PriceMapping(
+        specified = PriceMapping(
             columns=dict(options.map),
             currency=options.currency,
             valid_days=options.valid_days,
@@ -90,47 +95,47 @@ def _prices(options: argparse.Namespace) -> int:
             aliases=dict(options.alias),
         )
     except ValidationError as error:
-        raise InputFault(*faults_of(error, PriceMapping)) from None
-    chosen, catalogue, known = language(options.language), catalogue_of(options.catalogue), read_settings().price_lists
-    made, report, mapping = take_price_list(options.list, catalogue, options.on, known, given)
-    made = _stated(made, options, chosen)
-    say(report_lines(report, chosen))
+        raise InputFault(*describe_validation_errors(error, PriceMapping)) from None
+    locale, catalogue, saved = language(options.language), catalogue_of(options.catalogue), read_settings().price_lists
+    updated, report, mapping = import_price_list(options.list, catalogue, options.on, saved, specified)
+    updated = _apply_set_options(updated, options, locale)
+    print_lines(price_report_lines(report, locale))
     if not report.taken:
         print(f"{options.list}: no price was taken", file=sys.stderr)
         return 2
-    say_kept(options.out, replacing(options.out, lambda: write_catalogue(made, options.out)), chosen)
+    report_backup(options.out, write_with_backup(options.out, lambda: write_catalogue(updated, options.out)), locale)
 
-    def remembered(settings: Settings) -> Settings:
-        used = {"catalogue": str(options.out.absolute())} if options.use else {}
-        return settings.with_list(mapping).model_copy(update=used)
+    def remember_choices(settings: Settings) -> Settings:
+        selection = {"catalogue": str(options.out.absolute())} if options.use else {}
+        return settings.with_mapping(mapping).model_copy(update=selection)
 
-    change_settings(remembered)
+    update_settings(remember_choices)
     return 0
 
 
-def _stated(catalogue: Catalogue, options: argparse.Namespace, chosen: Language) -> Catalogue:
+def _apply_set_options(catalogue: Catalogue, options: argparse.Namespace, locale: Language) -> Catalogue:
     """Return the catalogue with the ``--set`` values applied."""
-    from wizard.flow.prices.edits import edited
+    from wizard.flow.prices.edits import edit_part
     from wizard.model.faults import InputFault
     from wizard.model.text import Text
 
-    for place, said in options.set:
-        id, _, field = place.rpartition(".")
-        if id not in catalogue.parts:
-            raise InputFault(Text("the catalogue has no part “{part}”", part=id or place))
-        needs, value = catalogue.parts[id].needs, said
-        wrong = Text("--set {place}: choose from {known}", place=place)
-        if field not in _OF_ARTICLES:
-            raise InputFault(wrong.filled(known=", ".join(_OF_ARTICLES)))
+    for target, text in options.set:
+        part_id, _, field = target.rpartition(".")
+        if part_id not in catalogue.parts:
+            raise InputFault(Text("the catalogue has no part “{part}”", part=part_id or target))
+        needs, value = catalogue.parts[part_id].needs, text
+        error = Text("--set {place}: choose from {known}", place=target)
+        if field not in _ARTICLE_FIELDS:
+            raise InputFault(error.filled(known=", ".join(_ARTICLE_FIELDS)))
         if field == "includes":
-            value = needs if said == "all" else tuple(dict.fromkeys(map(str.strip, said.split(","))))
+            value = needs if text == "all" else tuple(dict.fromkeys(map(str.strip, text.split(","))))
             if not set(value) <= set(needs):
-                raise InputFault(wrong.filled(known=", ".join(("all", *needs))))
-        catalogue = edited(catalogue, id, field, value, options.on, chosen)
+                raise InputFault(error.filled(known=", ".join(("all", *needs))))
+        catalogue = edit_part(catalogue, part_id, field, value, options.on, locale)
     return catalogue
 
 
-def _add_tender(commands: Any, common: Common) -> None:
+def _add_tender_parser(commands: Any, add_common: AddCommonArguments) -> None:
     from wizard.model.tender import RequirementField
 
     tender = commands.add_parser(
@@ -148,36 +153,39 @@ def _add_tender(commands: Any, common: Common) -> None:
     tender.add_argument("--draft", action="store_true", help="write the files even where the bid may not go out yet")
     tender.add_argument(
         "--map",
-        type=_column,
+        type=_parse_column_mapping,
         action="append",
         default=[],
         metavar="FIELD=HEADING",
         help=f"which column of the list holds what, none where HEADING is empty; fields are {fields} "
         "(default: as last said for these headings)",
     )
-    common(tender, default_language=None, branded=True)
+    add_common(tender, default_language=None, branded=True)
 
 
-def _tender(options: argparse.Namespace) -> int:
+def _run_tender(options: argparse.Namespace) -> int:
     from wizard.flow.ordering import Order
     from wizard.flow.project.opening import open_project
     from wizard.flow.sizing import bundled_sizer
-    from wizard.flow.tender.service import TenderDesk
+    from wizard.flow.tender.service import TenderService
     from wizard.persistence.languages import language
 
     project = open_project(options.project)
-    chosen = language(options.language or project.customer.language)
-    desk = TenderDesk(bundled_sizer(options.catalogue).size)
-    opened = desk.open_named(options.requirements, dict(options.map))
-    look = Order(brand=options.brand, plain=options.plain)
-    bundle = desk.bundle(project, opened, options.on, chosen, look=look)
-    with naming_kept(options.out, chosen):
-        paths = desk.write(bundle, options.out, chosen, draft=options.draft)
+    locale = language(options.language or project.customer.language)
+    service = TenderService(bundled_sizer(options.catalogue).size)
+    opened = service.open_with_overrides(options.requirements, dict(options.map))
+    order = Order(brand=options.brand, plain=options.plain)
+    bundle = service.build_bundle(project, opened, options.on, locale, order=order)
+    with report_kept_files(options.out, locale):
+        paths = service.write_bundle(bundle, options.out, locale, draft=options.draft)
     for path in paths:
         print(path)
     for blocker in bundle.blockers:
-        print(f"{options.project}: {blocker.render(chosen)}", file=sys.stderr)
+        print(f"{options.project}: {blocker.render(locale)}", file=sys.stderr)
     return 0 if bundle.releasable else 2
 
 
-COMMANDS = {"prices": Command(_add_prices, _prices), "tender": Command(_add_tender, _tender)}
+COMMANDS = {
+    "prices": CliCommand(_add_prices_parser, _run_prices),
+    "tender": CliCommand(_add_tender_parser, _run_tender),
+}

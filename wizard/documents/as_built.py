@@ -5,104 +5,114 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator
 
 from wizard.documents.blocks import (
-    BOX,
+    CHECKBOX,
     Block,
     Column,
     Document,
     Fact,
-    Facts,
+    FactList,
     Heading,
-    Note,
+    NoteBlock,
     Paragraph,
     Row,
-    Signature,
+    SignatureBlock,
     Table,
-    cut,
+    truncate_line,
 )
-from wizard.model.as_built import RESULTS, Protocol
+from wizard.model.as_built import RESULT_LABELS, AsBuiltReport
 from wizard.model.text import Language, Text
 
-_Say = Callable[[Text], str]
+_Render = Callable[[Text], str]
 _TITLE = Text("Acceptance report")
-_NAME, _CELL = 120, 900
+_MAX_NAME_LENGTH, _MAX_CELL_LENGTH = 120, 900
 
 
-def protocol_document(protocol: Protocol, language: Language) -> Document:
+def build_protocol_document(protocol: AsBuiltReport, language: Language) -> Document:
     """Build the acceptance protocol in the reader's language."""
 
-    def say(text: Text) -> str:
-        return cut(text.render(language), _CELL)
+    def render(text: Text) -> str:
+        return truncate_line(text.render(language), _MAX_CELL_LENGTH)
 
     facts = (
         (Text("Customer"), protocol.customer),
         (Text("Project"), protocol.title),
         (Text("Site"), protocol.site),
         (Text("Contractor"), protocol.vendor),
-        (Text("Compared with"), say(protocol.basis)),
+        (Text("Compared with"), render(protocol.basis)),
         (Text("Date"), language.day(protocol.date)),
     )
     return Document(
-        title=say(_TITLE),
-        author=cut(protocol.vendor, _NAME) or "Rackwright",
-        subject=say(protocol.basis),
-        running_title=cut(" · ".join(filter(None, (protocol.title, protocol.customer, protocol.site))), _NAME),
-        footer=f"{say(_TITLE)} · {language.day(protocol.date)}",
-        page_template=say(Text("Page {page} of {pages}", page="{page}", pages="{pages}")),
+        title=render(_TITLE),
+        author=truncate_line(protocol.vendor, _MAX_NAME_LENGTH) or "Rackwright",
+        subject=render(protocol.basis),
+        running_title=truncate_line(
+            " · ".join(filter(None, (protocol.title, protocol.customer, protocol.site))), _MAX_NAME_LENGTH
+        ),
+        footer=f"{render(_TITLE)} · {language.day(protocol.date)}",
+        page_template=render(Text("Page {page} of {pages}", page="{page}", pages="{pages}")),
         date=protocol.date,
         language=language,
         blocks=(
-            Heading(1, say(_TITLE), "protocol", front=True),
-            Facts(tuple(Fact(say(label), cut(value, _NAME)) for label, value in facts if value)),
-            *_compared(protocol, say),
-            *_on_site(protocol, say),
-            *_signed(protocol, say),
+            Heading(1, render(_TITLE), "protocol", front_matter=True),
+            FactList(
+                tuple(Fact(render(label), truncate_line(value, _MAX_NAME_LENGTH)) for label, value in facts if value)
+            ),
+            *_comparison_blocks(protocol, render),
+            *_on_site_blocks(protocol, render),
+            *_signature_blocks(protocol, render),
         ),
     )
 
 
-def _compared(protocol: Protocol, say: _Say) -> Iterator[Block]:
-    yield Heading(2, say(Text("As-built versus as-sold")), "compared", front=True)
-    yield Paragraph(say(protocol.summary), "strong")
-    yield from (Note("warning", say(Text("Note")), say(one)) for one in protocol.notes)
+def _comparison_blocks(protocol: AsBuiltReport, render: _Render) -> Iterator[Block]:
+    yield Heading(2, render(Text("As-built versus as-sold")), "compared", front_matter=True)
+    yield Paragraph(render(protocol.summary), "strong")
+    yield from (NoteBlock("warning", render(Text("Note")), render(note)) for note in protocol.notes)
     rows: list[Row] = []
-    for result, words in RESULTS.items():
-        if found := [one for one in protocol.points if one.result == result]:
-            title = say(words)
+    for result, label in RESULT_LABELS.items():
+        if points := [point for point in protocol.points if point.result == result]:
+            title = render(label)
             rows.append(Row((title[:1].upper() + title[1:], "", ""), "group"))
-            rows += (Row((say(one.title), say(one.sold), say(one.found))) for one in found)
+            rows += (Row((render(point.title), render(point.sold), render(point.found))) for point in points)
     titles = (Text("Check item"), 1.2), (Text("As sold"), 1), (Text("As built"), 1.4)
-    yield Table(tuple(Column(say(title), weight=weight) for title, weight in titles), tuple(rows))
-    yield Paragraph(say(protocol.tolerances), "small")
+    yield Table(tuple(Column(render(title), weight=weight) for title, weight in titles), tuple(rows))
+    yield Paragraph(render(protocol.tolerances), "small")
 
 
-def _on_site(protocol: Protocol, say: _Say) -> Iterator[Block]:
+def _on_site_blocks(protocol: AsBuiltReport, render: _Render) -> Iterator[Block]:
     if not protocol.goods:
         return
-    yield Heading(2, say(Text("On-site checks")), "on-site", front=True)
-    words = Text(
+    yield Heading(2, render(Text("On-site checks")), "on-site", front_matter=True)
+    introduction = Text(
         "The files do not show non-Ceph drives, network cards, switches, cables, a QDevice or backup servers. This "
         "list covers all hardware in the offer."
     )
-    yield Paragraph(say(words))
+    yield Paragraph(render(introduction))
     columns = (
-        Column(say(Text("No.")), quiet=True),
-        Column(say(Text("Description")), weight=7),
-        Column(say(Text("Quantity")), "number"),
-        Column(say(Text("Checked"))),
+        Column(render(Text("No.")), muted=True),
+        Column(render(Text("Description")), weight=7),
+        Column(render(Text("Quantity")), "number"),
+        Column(render(Text("Checked"))),
     )
-    yield Table(columns, tuple(Row((one.number, say(one.text), one.quantity, BOX)) for one in protocol.goods))
+    yield Table(
+        columns, tuple(Row((item.number, render(item.text), item.quantity, CHECKBOX)) for item in protocol.goods)
+    )
 
 
-def _signed(protocol: Protocol, say: _Say) -> Iterator[Block]:
-    yield Heading(2, say(Text("Files compared")), "files", front=True)
-    columns = Column(say(Text("File"))), Column("SHA-256", weight=3.5, quiet=True)
-    yield Table(columns, tuple(Row((cut(name, _NAME), digest)) for name, digest in protocol.files), heading_column=0)
-    yield Heading(2, say(Text("Declaration")), "declaration", front=True)
+def _signature_blocks(protocol: AsBuiltReport, render: _Render) -> Iterator[Block]:
+    yield Heading(2, render(Text("Files compared")), "files", front_matter=True)
+    columns = Column(render(Text("File"))), Column("SHA-256", weight=3.5, muted=True)
+    yield Table(
+        columns,
+        tuple(Row((truncate_line(name, _MAX_NAME_LENGTH), digest)) for name, digest in protocol.files),
+        heading_column=0,
+    )
+    yield Heading(2, render(Text("Declaration")), "declaration", front_matter=True)
     choices = Text("accepted as built"), Text("accepted with the following reservations"), Text("not accepted")
-    yield Signature(
-        " · ".join(f"{BOX} {say(one)}" for one in choices),
-        (say(Text("Reservations and deadline for fixing them")),),
+    yield SignatureBlock(
+        " · ".join(f"{CHECKBOX} {render(choice)}" for choice in choices),
+        (render(Text("Reservations and deadline for fixing them")),),
         "",
     )
     labels = Text("Place, date"), Text("For the customer"), Text("For the contractor")
-    yield Signature(say(protocol.summary), tuple(map(say, labels)), "")
+    yield SignatureBlock(render(protocol.summary), tuple(map(render, labels)), "")

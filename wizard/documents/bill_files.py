@@ -12,28 +12,28 @@ from collections.abc import Iterator
 from decimal import Decimal
 from typing import Any
 
-from wizard.documents.blocks import cut
-from wizard.documents.offer.bill import article_words, usual_heading
-from wizard.documents.offer.source import Source
-from wizard.documents.package import packaged
-from wizard.documents.words import NAME, Voice
+from wizard.documents.blocks import truncate_line
+from wizard.documents.offer.bill import article_texts, default_group_title
+from wizard.documents.offer.source import DocumentSource
+from wizard.documents.package import apply_package_price
+from wizard.documents.words import MAX_NAME_LENGTH, Formatter
 from wizard.model.bill_file import (
     BILL_FORMAT,
     BILL_SCHEMA,
     BillDiscount,
     BillFile,
     BillHeading,
+    BillingPeriod,
     BillParty,
     BillPosition,
     BillRow,
     BillTax,
-    Per,
 )
 from wizard.model.offer import BillGroup, Discount, Offer, OfferLine
 from wizard.model.text import ENGLISH, Language, Text
 
-_FORMULA = ("=", "+", "-", "@", "\t", "\r")
-_TITLES: dict[str, Text] = {
+_FORMULA_PREFIXES = ("=", "+", "-", "@", "\t", "\r")
+_COLUMN_TITLES: dict[str, Text] = {
     "kind": Text("Kind"),
     "position": Text("Position"),
     "heading": Text("Heading"),
@@ -66,90 +66,98 @@ def bill_csv(offer: Offer, language: Language) -> bytes:
     target = io.StringIO(newline="")
     writer = csv.writer(target, delimiter=language.usage.csv[0], lineterminator="\r\n")
     names = tuple(BillRow.model_fields)
-    writer.writerow([source.voice.say(_TITLES[name]) for name in names])
-    for row in _rows(source):
-        writer.writerow([_cell(getattr(row, name), language) for name in names])
+    writer.writerow([source.formatter.render(_COLUMN_TITLES[name]) for name in names])
+    for row in _bill_rows(source):
+        writer.writerow([_format_csv_cell(getattr(row, name), language) for name in names])
     return b"\xef\xbb\xbf" + target.getvalue().encode("utf-8", "replace")
 
 
 def csv_schema(german: Language) -> dict[str, Any]:
     """Return the CSV columns as a Table Schema, with the CSV dialect of each language."""
-    known = BillRow.model_json_schema()["properties"]
+    properties = BillRow.model_json_schema()["properties"]
     fields = [
         {
             "name": name,
             "type": "number" if field.annotation == Decimal | None else "string",
-            "title": {"en": str(_TITLES[name]), "de": _TITLES[name].render(german)},
-            **{key: known[name][key] for key in ("description",) if key in known[name]},
-            "constraints": {"required": field.is_required(), **_choices(known[name])},
+            "title": {"en": str(_COLUMN_TITLES[name]), "de": _COLUMN_TITLES[name].render(german)},
+            **{key: properties[name][key] for key in ("description",) if key in properties[name]},
+            "constraints": {"required": field.is_required(), **_enum_constraint(properties[name])},
         }
         for name, field in BillRow.model_fields.items()
     ]
     dialects = {
-        each.code: {"delimiter": each.usage.csv[0], "decimalChar": each.usage.csv[1], "lineTerminator": "\r\n"}
-        for each in (ENGLISH, german)
+        language.code: {
+            "delimiter": language.usage.csv[0],
+            "decimalChar": language.usage.csv[1],
+            "lineTerminator": "\r\n",
+        }
+        for language in (ENGLISH, german)
     }
     return {"name": BILL_FORMAT, "encoding": "utf-8-sig", "fields": fields, "dialects": dialects, "missingValues": [""]}
 
 
-def _choices(said: dict[str, Any]) -> dict[str, list[str]]:
+def _enum_constraint(schema: dict[str, Any]) -> dict[str, list[str]]:
     """Return the ``enum`` constraint of a column, if it has one."""
-    found = [word for one in said.get("anyOf", [said]) for word in one.get("enum", ())]
-    return {"enum": found} if found else {}
+    values = [value for option in schema.get("anyOf", [schema]) for value in option.get("enum", ())]
+    return {"enum": values} if values else {}
 
 
 def bill_schema() -> dict[str, Any]:
     """Return the JSON Schema of :func:`bill_json`."""
-    made = BillFile.model_json_schema(mode="serialization")
-    return {"$id": BILL_SCHEMA, **made, "required": ["$schema", "format", *made["required"]]}
+    schema = BillFile.model_json_schema(mode="serialization")
+    return {"$id": BILL_SCHEMA, **schema, "required": ["$schema", "format", *schema["required"]]}
 
 
-def bill_source(offer: Offer, language: Language) -> Source:
+def bill_source(offer: Offer, language: Language) -> DocumentSource:
     """Return the document source for a file without drawings."""
-    return Source(packaged(offer), Voice(language, offer.currency), lambda text, size, weight: 0.0)
+    return DocumentSource(
+        apply_package_price(offer), Formatter(language, offer.currency), lambda text, size, weight: 0.0
+    )
 
 
-def _cell(value: object, language: Language) -> str:
+def _format_csv_cell(value: object, language: Language) -> str:
     if value is None:
         return ""
     if isinstance(value, Decimal):
         return f"{value:f}".replace(".", language.usage.csv[1])
-    return csv_text(str(value))
+    return escape_formula(str(value))
 
 
-def csv_text(text: str) -> str:
+def escape_formula(text: str) -> str:
     """Escape a text so that no spreadsheet treats it as a formula."""
     text = text.replace("\x00", "")
-    return f"'{text}" if text.startswith(_FORMULA) else text
+    return f"'{text}" if text.startswith(_FORMULA_PREFIXES) else text
 
 
-def _rows(source: Source) -> Iterator[BillRow]:
-    offer, say, currency = source.offer, source.voice.say, source.offer.currency
+def _bill_rows(source: DocumentSource) -> Iterator[BillRow]:
+    offer, render, currency = source.offer, source.formatter.render, source.offer.currency
     for group in offer.groups:
-        title = group.title or usual_heading(source, group)
+        title = group.title or default_group_title(source, group)
         for line in group.lines:
             yield _line_row(source, line, title)
-        for one in group.discounts:
-            yield from _discount_rows(one, title, currency)
-    for one in offer.discounts:
-        yield from _discount_rows(one, "", currency)
-    yield from _sums(offer)
+        for discount in group.discounts:
+            yield from _discount_rows(discount, title, currency)
+    for discount in offer.discounts:
+        yield from _discount_rows(discount, "", currency)
+    yield from _total_rows(offer)
     for vat in offer.vat_lines:
-        yield BillRow(kind="vat", description=say(Text("VAT")), net=vat.vat, vat_percent=vat.percent, currency=currency)
+        yield BillRow(
+            kind="vat", description=render(Text("VAT")), net=vat.vat, vat_percent=vat.percent, currency=currency
+        )
     yield BillRow(kind="gross", net=offer.vat.gross, currency=currency)
 
 
-def _line_row(source: Source, line: OfferLine, title: str) -> BillRow:
+def _line_row(source: DocumentSource, line: OfferLine, title: str) -> BillRow:
     row = BillRow(
         kind="dropped" if line.dropped else line.kind,
         position=line.position,
         heading=title,
         part=line.part,
-        description=source.voice.say(line.text),
+        description=source.formatter.render(line.text),
         note=line.note,
         manufacturer_number=line.article.number,
         ean=line.article.ean,
-        included=" · ".join(article_words(source, line)),
+        included=" · ".join(article_texts(source, line)),
         currency=source.offer.currency,
     )
     if not line.priced:
@@ -169,24 +177,24 @@ def _line_row(source: Source, line: OfferLine, title: str) -> BillRow:
     )
 
 
-def _discount_rows(one: Discount, title: str, currency: str) -> Iterator[BillRow]:
-    pers: tuple[tuple[Per, Decimal], ...] = (("once", one.once_net), ("year", one.per_year_net))
-    for per, amount in pers:
+def _discount_rows(discount: Discount, title: str, currency: str) -> Iterator[BillRow]:
+    amounts: tuple[tuple[BillingPeriod, Decimal], ...] = (("once", discount.once_net), ("year", discount.per_year_net))
+    for per, amount in amounts:
         if amount:
             yield BillRow(
                 kind="discount",
                 position="",
                 heading=title,
                 per=per,
-                discount_percent=one.percent,
+                discount_percent=discount.percent,
                 net=-amount,
-                vat_percent=one.vat_percent,
+                vat_percent=discount.vat_percent,
                 counted="1",
                 currency=currency,
             )
 
 
-def _sums(offer: Offer) -> Iterator[BillRow]:
+def _total_rows(offer: Offer) -> Iterator[BillRow]:
     currency = offer.currency
     yield BillRow(kind="once_net", net=offer.once_net, currency=currency)
     yield BillRow(kind="per_year_net", net=offer.per_year_net, currency=currency)
@@ -200,7 +208,7 @@ def bill_json(offer: Offer, language: Language) -> bytes:
     """Return the bill as JSON; amounts are strings with two decimals, as in all of the program's files."""
     source = bill_source(offer, language)
     offer = source.offer
-    made = BillFile(
+    bill = BillFile(
         number=offer.number,
         revision=offer.revision,
         mode=offer.mode,
@@ -212,8 +220,8 @@ def bill_json(offer: Offer, language: Language) -> bytes:
         valid_until=offer.valid_until,
         currency=offer.currency,
         years=offer.years,
-        groups=tuple(_heading(source, group) for group in offer.groups),
-        discounts=tuple(_discount(one) for one in offer.discounts),
+        groups=tuple(_build_heading(source, group) for group in offer.groups),
+        discounts=tuple(_build_discount(discount) for discount in offer.discounts),
         options_once_net=offer.optional_once_net,
         options_per_year_net=offer.optional_per_year_net,
         once_net=offer.once_net,
@@ -223,43 +231,43 @@ def bill_json(offer: Offer, language: Language) -> bytes:
         total_vat=offer.vat.vat,
         total_gross=offer.vat.gross,
         fingerprint=offer.assessment.fingerprint,
-        **_particulars(offer),
+        **_party_and_terms_fields(offer),
     )
-    data = made.model_dump(mode="json", by_alias=True)
+    data = bill.model_dump(mode="json", by_alias=True)
     return json.dumps(data, ensure_ascii=False, indent=2).encode("utf-8", "replace") + b"\n"
 
 
-def _particulars(offer: Offer) -> dict[str, Any]:
-    customer, said = offer.project.customer, offer.particulars
+def _party_and_terms_fields(offer: Offer) -> dict[str, Any]:
+    customer, particulars = offer.project.customer, offer.particulars
     return {
         "buyer": BillParty(address=customer.address or None, tax_number=customer.tax_number or None),
-        "seller": BillParty(address=said.address or None, tax_number=said.tax_number or None),
+        "seller": BillParty(address=particulars.address or None, tax_number=particulars.tax_number or None),
         "customer_number": customer.number or None,
         "reference": customer.reference or None,
         "delivery_address": customer.delivery_address or None,
-        **{name: getattr(said, name) or None for name in ("delivery", "payment", "warranty")},
+        **{name: getattr(particulars, name) or None for name in ("delivery", "payment", "warranty")},
     }
 
 
-def _heading(source: Source, group: BillGroup) -> BillHeading:
+def _build_heading(source: DocumentSource, group: BillGroup) -> BillHeading:
     return BillHeading(
         number=group.number,
         key=group.key,
-        title=cut(group.title, NAME) or usual_heading(source, group),
-        positions=tuple(_position(source, line) for line in group.lines),
-        discounts=tuple(_discount(one) for one in group.discounts),
+        title=truncate_line(group.title, MAX_NAME_LENGTH) or default_group_title(source, group),
+        positions=tuple(_build_position(source, line) for line in group.lines),
+        discounts=tuple(_build_discount(discount) for discount in group.discounts),
         once_net=group.once_net,
         per_year_net=group.per_year_net,
     )
 
 
-def _position(source: Source, line: OfferLine) -> BillPosition:
+def _build_position(source: DocumentSource, line: OfferLine) -> BillPosition:
     return BillPosition(
         position=line.position,
         kind=line.kind,
         dropped=line.dropped,
         part=line.part or None,
-        text=source.voice.say(line.text),
+        text=source.formatter.render(line.text),
         note=line.note or None,
         quantity=line.quantity,
         unit=line.unit,
@@ -276,7 +284,7 @@ def _position(source: Source, line: OfferLine) -> BillPosition:
         support_years=line.support_years,
         lead_weeks=line.lead_weeks,
         valid_until=line.price_valid_until,
-        because=source.voice.say(line.because) or None,
+        because=source.formatter.render(line.because) or None,
         on_request=line.on_request,
         in_package=line.in_package,
         manufacturer_number=line.article.number or None,
@@ -287,7 +295,10 @@ def _position(source: Source, line: OfferLine) -> BillPosition:
     )
 
 
-def _discount(one: Discount) -> BillDiscount:
+def _build_discount(discount: Discount) -> BillDiscount:
     return BillDiscount(
-        percent=one.percent, vat_percent=one.vat_percent, once_net=one.once_net, per_year_net=one.per_year_net
+        percent=discount.percent,
+        vat_percent=discount.vat_percent,
+        once_net=discount.once_net,
+        per_year_net=discount.per_year_net,
     )

@@ -13,14 +13,14 @@ from fractions import Fraction
 from typing import Literal
 
 from wizard.documents.drawings.scene import Scene
-from wizard.model.calculation import Known
+from wizard.model.calculation import TracedNumber
 from wizard.model.text import Language
 
-Kind = Literal["text", "number", "size", "money"]
-Tone = Literal["plain", "advice", "warning", "blocker"]
+ColumnKind = Literal["text", "number", "size", "money"]
+NoteTone = Literal["plain", "advice", "warning", "blocker"]
 Cell = str | int | Fraction | Decimal | None
-UNKNOWN = "–"
-BOX = "□"
+UNKNOWN_MARK = "–"
+CHECKBOX = "□"
 """An empty checkbox."""
 _SPACES = re.compile(r"[ \t\n\r\f\v\x1c-\x1f\x85\u2028\u2029]+")
 
@@ -32,7 +32,7 @@ class Heading:
     level: Literal[1, 2]
     text: str
     anchor: str
-    front: bool = False
+    front_matter: bool = False
     """Whether it is on the opening decision pages: unnumbered and omitted from the contents."""
 
 
@@ -69,11 +69,11 @@ class Fact:
     label: str
     value: str
     link: str | None = None
-    figure: Known | None = None
+    figure: TracedNumber | None = None
 
 
 @dataclass(frozen=True, slots=True)
-class Facts:
+class FactList:
     """A vertical list of labels and values."""
 
     facts: tuple[Fact, ...]
@@ -84,9 +84,9 @@ class Column:
     """A table column. ``weight`` is its share of the width available to text columns."""
 
     title: str
-    kind: Kind = "text"
+    kind: ColumnKind = "text"
     weight: float = 1.0
-    quiet: bool = False
+    muted: bool = False
     strong: bool = False
 
 
@@ -99,7 +99,7 @@ class Row:
     anchor: str | None = None
     links: tuple[str | None, ...] = ()
     """The link target of each cell, such as the calculation of a figure."""
-    adds: tuple[Decimal, ...] = ()
+    carry_amounts: tuple[Decimal, ...] = ()
     """The row's contribution to each total carried over to the next page."""
     note: str = ""
     """A second line in one cell; in a plain table it takes the link of that cell."""
@@ -115,7 +115,7 @@ class Table:
 
     columns: tuple[Column, ...]
     rows: tuple[Row, ...]
-    keep: bool = False
+    keep_together: bool = False
     heading_column: int | None = None
     """The row header column; by default the first wide text column."""
     carry_labels: tuple[str, ...] = ()
@@ -125,16 +125,20 @@ class Table:
     """Use larger type and no fills, directly below a heading; the weights then apply to all columns."""
 
     @property
-    def naming(self) -> int:
+    def row_header_column(self) -> int:
         """The index of the row header column."""
         if self.heading_column is not None:
             return self.heading_column
         return next((n for n, column in enumerate(self.columns) if column.kind == "text" and column.weight > 1), 0)
 
     @property
-    def noted(self) -> int:
+    def note_column(self) -> int:
         """The column that shows row notes: the row header column, or a plain table's last text column."""
-        return max(n for n, column in enumerate(self.columns) if column.kind == "text") if self.plain else self.naming
+        return (
+            max(n for n, column in enumerate(self.columns) if column.kind == "text")
+            if self.plain
+            else self.row_header_column
+        )
 
 
 @dataclass(frozen=True, slots=True)
@@ -147,10 +151,10 @@ class Figure:
 
 
 @dataclass(frozen=True, slots=True)
-class Note:
+class NoteBlock:
     """A callout with its tone, a label for the tone, its text and its source."""
 
-    tone: Tone
+    tone: NoteTone
     label: str
     text: str
     source: str = ""
@@ -169,7 +173,7 @@ class Derivation:
 
 
 @dataclass(frozen=True, slots=True)
-class Code:
+class CodeBlock:
     """Command lines, under a label that states where to run them."""
 
     label: str
@@ -177,7 +181,7 @@ class Code:
 
 
 @dataclass(frozen=True, slots=True)
-class Contents:
+class ContentsBlock:
     """The table of contents."""
 
     title: str
@@ -191,7 +195,7 @@ class PageBreak:
 
 
 @dataclass(frozen=True, slots=True)
-class Opening:
+class LetterOpening:
     """The head of a business letter. Sender, contact and recipient are lines, starting with the name."""
 
     sender: tuple[str, ...]
@@ -201,23 +205,23 @@ class Opening:
 
 
 @dataclass(frozen=True, slots=True)
-class Lists:
+class SideBySideLists:
     """Lists side by side, each with a title and items."""
 
     lists: tuple[tuple[str, tuple[str, ...]], ...]
 
 
 @dataclass(frozen=True, slots=True)
-class Signature:
+class SignatureBlock:
     """A declaration with a signature line for each label."""
 
-    words: str
+    declaration: str
     labels: tuple[str, ...]
     small_print: str
 
 
 @dataclass(frozen=True, slots=True)
-class Cover:
+class CoverBlock:
     """The cover page of a document that is not used for ordering: a report, an annex or a bid."""
 
     eyebrow: str
@@ -235,18 +239,18 @@ Block = (
     Heading
     | Paragraph
     | KeyFigures
-    | Facts
+    | FactList
     | Table
     | Figure
-    | Note
+    | NoteBlock
     | Derivation
-    | Code
-    | Contents
+    | CodeBlock
+    | ContentsBlock
     | PageBreak
-    | Cover
-    | Opening
-    | Lists
-    | Signature
+    | CoverBlock
+    | LetterOpening
+    | SideBySideLists
+    | SignatureBlock
 )
 
 
@@ -268,10 +272,10 @@ class Document:
     """Text shown on every page next to the running title, such as a “not binding” notice."""
 
 
-def cell_text(cell: Cell, kind: Kind, language: Language) -> str:
+def format_cell(cell: Cell, kind: ColumnKind, language: Language) -> str:
     """Format a cell in the reader's language. An unknown value is a dash, never zero."""
     if cell is None:
-        return UNKNOWN
+        return UNKNOWN_MARK
     if isinstance(cell, str):
         return cell
     match kind:
@@ -284,7 +288,7 @@ def cell_text(cell: Cell, kind: Kind, language: Language) -> str:
     return language.number(cell)
 
 
-def cut(text: str, length: int) -> str:
+def truncate_line(text: str, length: int) -> str:
     """Collapse external text to one line of at most ``length`` characters."""
     text = _SPACES.sub(" ", text).strip()
     return text if len(text) <= length else text[: length - 1].rstrip() + "…"

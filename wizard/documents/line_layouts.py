@@ -14,23 +14,23 @@ from dataclasses import dataclass, fields
 from decimal import Decimal
 from pathlib import Path
 
-from wizard.assets import Assets, folder
-from wizard.documents.bill_files import bill_source, csv_text
-from wizard.documents.offer.bill import article_words, discount_words, number_words
-from wizard.documents.offer.source import Source
-from wizard.model.commercial import KEPT
+from wizard.assets import AssetKind, asset_folder
+from wizard.documents.bill_files import bill_source, escape_formula
+from wizard.documents.offer.bill import article_texts, discount_label, part_number_texts
+from wizard.documents.offer.source import DocumentSource
+from wizard.model.commercial import KEPT_HEADING
 from wizard.model.faults import FileFault
 from wizard.model.money import to_cents
-from wizard.model.names import UNITS_OF_SALE
+from wizard.model.names import SALES_UNIT_LABELS
 from wizard.model.offer import Offer, OfferLine
 from wizard.model.text import Language, Text
 
-_FIELD = re.compile(r"\{([^{}]*?)(:comma)?\}")
-_Values = Mapping[str, str | Decimal]
+_PLACEHOLDER = re.compile(r"\{([^{}]*?)(:comma)?\}")
+_FieldValues = Mapping[str, str | Decimal]
 
 
 @dataclass(frozen=True)
-class _Line:
+class _ExportLine:
     description: str
     details: str
     quantity: Decimal
@@ -43,16 +43,16 @@ class _Line:
     service: str = "1"
 
 
-FIELDS = (
+LAYOUT_FIELDS = (
     *("offer", "revision", "customer", "date", "valid_until", "currency", "product", "net", "vat", "gross"),
     *("base_unit_net", "base_net", "base_vat", "base_gross"),
-    *(field.name for field in fields(_Line)),
+    *(field.name for field in fields(_ExportLine)),
 )
 
 
 def bundled_layouts() -> dict[str, Path]:
     """Return the layouts bundled with the program, by name."""
-    return {path.stem: path for path in sorted((folder(Assets.TEMPLATES) / "columns").glob("*.csv"))}
+    return {path.stem: path for path in sorted((asset_folder(AssetKind.TEMPLATES) / "columns").glob("*.csv"))}
 
 
 def lines_csv(offer: Offer, language: Language, layout: bytes) -> bytes:
@@ -63,51 +63,53 @@ def lines_csv(offer: Offer, language: Language, layout: bytes) -> bytes:
     FileFault
         If the layout is invalid or names a field that does not exist.
     """
-    encoding = _encoding(layout)
-    delimiter, (headings, *rows) = _read(layout.decode(encoding, "replace"))
+    encoding = _detect_encoding(layout)
+    delimiter, (headings, *rows) = _parse_layout(layout.decode(encoding, "replace"))
     source, target = bill_source(offer, language), io.StringIO(newline="")
     writer = csv.writer(target, delimiter=delimiter)
     writer.writerow(headings)
-    for number, line in enumerate(_lines(source)):
-        values = _values(offer, line)
-        writer.writerow(_cell(cell, values) for cell in rows[-1 if number else 0])
+    for number, line in enumerate(_export_lines(source)):
+        values = _field_values(offer, line)
+        writer.writerow(_fill_template(cell, values) for cell in rows[-1 if number else 0])
     return target.getvalue().encode(encoding, "replace")
 
 
-def _encoding(layout: bytes) -> str:
+def _detect_encoding(layout: bytes) -> str:
     try:
         return "utf-8-sig" if layout.decode().startswith("\ufeff") else "utf-8"
     except UnicodeDecodeError:
         return "cp1252"
 
 
-def _read(text: str) -> tuple[str, list[list[str]]]:
+def _parse_layout(text: str) -> tuple[str, list[list[str]]]:
     delimiter = max(";\t|,", key=text.count)
     try:
         rows = [row for row in csv.reader(io.StringIO(text, newline=""), delimiter=delimiter) if any(row)]
     except csv.Error:
         rows = []
-    named = [found[1] for row in rows[1:] for cell in row for found in _FIELD.finditer(cell)]
-    if not named or len(rows) > 3 or len(set(map(len, rows))) > 1:
-        words = Text("needs a header row with a field such as {field} below each heading", field="{quantity}")
-        raise FileFault.inside(words)
-    for name in named:
-        if name not in FIELDS:
-            words = Text("unknown field “{name}”; valid fields are {known}", name=name[:40], known=", ".join(FIELDS))
-            raise FileFault.inside(words)
+    field_names = [match[1] for row in rows[1:] for cell in row for match in _PLACEHOLDER.finditer(cell)]
+    if not field_names or len(rows) > 3 or len(set(map(len, rows))) > 1:
+        message = Text("needs a header row with a field such as {field} below each heading", field="{quantity}")
+        raise FileFault.inside(message)
+    for name in field_names:
+        if name not in LAYOUT_FIELDS:
+            message = Text(
+                "unknown field “{name}”; valid fields are {known}", name=name[:40], known=", ".join(LAYOUT_FIELDS)
+            )
+            raise FileFault.inside(message)
     return delimiter, rows
 
 
-def _cell(pattern: str, values: _Values) -> str:
-    def written(found: re.Match[str]) -> str:
-        value = values[found[1]]
-        return value if isinstance(value, str) else f"{value:f}".replace(".", "," if found[2] else ".")
+def _fill_template(template: str, values: _FieldValues) -> str:
+    def substitute(match: re.Match[str]) -> str:
+        value = values[match[1]]
+        return value if isinstance(value, str) else f"{value:f}".replace(".", "," if match[2] else ".")
 
-    cell = _FIELD.sub(written, pattern)
-    return cell if re.fullmatch(r"-[\d.,]+", cell) else csv_text(cell)
+    cell = _PLACEHOLDER.sub(substitute, template)
+    return cell if re.fullmatch(r"-[\d.,]+", cell) else escape_formula(cell)
 
 
-def _values(offer: Offer, line: _Line) -> _Values:
+def _field_values(offer: Offer, line: _ExportLine) -> _FieldValues:
     net = to_cents(line.quantity * line.unit_net)
     vat = to_cents(net * line.vat_percent / 100)
     rate = 1 if offer.exchange is None else offer.exchange.rate
@@ -132,32 +134,32 @@ def _values(offer: Offer, line: _Line) -> _Values:
     }
 
 
-def _lines(source: Source) -> Iterator[_Line]:
+def _export_lines(source: DocumentSource) -> Iterator[_ExportLine]:
     offer = source.offer
-    yield from (_line(source, line) for line in offer.lines if line.counted and line.group != KEPT)
-    for one in (*(one for group in offer.groups for one in group.discounts), *offer.discounts):
-        if less := one.once_net + offer.years * one.per_year_net:
-            name = source.voice.say(Text("Discount"))
-            yield _Line(name, discount_words(source, one, ""), Decimal(1), -less, one.vat_percent)
+    yield from (_export_line(source, line) for line in offer.lines if line.counted and line.group != KEPT_HEADING)
+    for discount in (*(discount for group in offer.groups for discount in group.discounts), *offer.discounts):
+        if amount := discount.once_net + offer.years * discount.per_year_net:
+            name = source.formatter.render(Text("Discount"))
+            yield _ExportLine(name, discount_label(source, discount, ""), Decimal(1), -amount, discount.vat_percent)
 
 
-def _line(source: Source, line: OfferLine) -> _Line:
-    say, yearly = source.voice.say, line.per == "year"
-    times = source.offer.years if yearly else 1
-    quantity, each, unit = line.quantity * times, line.unit_net, line.unit
-    if to_cents(quantity * each) != line.net * times:  # the offer rounds each year separately
-        quantity, each, unit = Decimal(times), line.net, "year"
-    term = say(Text("{n:number} × {years:year|years}", n=line.quantity, years=times)) if yearly else ""
-    details = (say(line.text), term, line.note, *number_words(source, line), *article_words(source, line))
-    return _Line(
-        description=say(line.text),
-        details=" · ".join(filter(None, (*details, *source.support_words(line)))),
+def _export_line(source: DocumentSource, line: OfferLine) -> _ExportLine:
+    render, yearly = source.formatter.render, line.per == "year"
+    years = source.offer.years if yearly else 1
+    quantity, unit_net, unit = line.quantity * years, line.unit_net, line.unit
+    if to_cents(quantity * unit_net) != line.net * years:  # the offer rounds each year separately
+        quantity, unit_net, unit = Decimal(years), line.net, "year"
+    term = render(Text("{n:number} × {years:year|years}", n=line.quantity, years=years)) if yearly else ""
+    details = (render(line.text), term, line.note, *part_number_texts(source, line), *article_texts(source, line))
+    return _ExportLine(
+        description=render(line.text),
+        details=" · ".join(filter(None, (*details, *source.support_terms(line)))),
         quantity=quantity,
-        unit_net=each,
+        unit_net=unit_net,
         vat_percent=line.vat_percent,
         position=line.position,
         number=line.article.number,
         ean=line.article.ean,
-        unit=source.voice.name(UNITS_OF_SALE, unit),
+        unit=source.formatter.label_for(SALES_UNIT_LABELS, unit),
         service="0" if line.goods else "1",
     )

@@ -13,22 +13,30 @@ from reportlab.lib.pagesizes import A4
 from reportlab.lib.styles import ParagraphStyle
 
 from wizard.documents import fonts
-from wizard.documents.drawings.scene import PALETTE, Measure, Role, Weight
+from wizard.documents.drawings.scene import PALETTE, ColourRole, TextMeasurer, Weight
 
 PAGE_WIDTH, PAGE_HEIGHT = A4
 MARGIN = 56.7
 """Left and right margin, 20 mm."""
-TOP, BOTTOM = 68.0, 62.0
+TOP_MARGIN, BOTTOM_MARGIN = 68.0, 62.0
 TEXT_WIDTH = PAGE_WIDTH - 2 * MARGIN
-TEXT_HEIGHT = PAGE_HEIGHT - TOP - BOTTOM
-PAD = 4.0
+TEXT_HEIGHT = PAGE_HEIGHT - TOP_MARGIN - BOTTOM_MARGIN
+CELL_PADDING = 4.0
 """Space between the text of a cell and its edge."""
 
-SMALL, CELL, BODY, LEAD, FIGURE, CHAPTER, TITLE = 7.0, 8.0, 9.0, 11.0, 14.0, 18.0, 28.0
+SMALL_SIZE, CELL_SIZE, BODY_SIZE, LEAD_SIZE, FIGURE_SIZE, CHAPTER_SIZE, TITLE_SIZE = (
+    7.0,
+    8.0,
+    9.0,
+    11.0,
+    14.0,
+    18.0,
+    28.0,
+)
 """The type scale. No other size is used on a page, except in scaled drawings."""
 
-Font = Literal["regular", "semibold", "tabular", "tabular-semibold"]
-_INTER: Mapping[Font, str] = {
+FontRole = Literal["regular", "semibold", "tabular", "tabular-semibold"]
+_INTER: Mapping[FontRole, str] = {
     "regular": fonts.REGULAR,
     "semibold": fonts.SEMIBOLD,
     "tabular": fonts.TABULAR,
@@ -37,79 +45,79 @@ _INTER: Mapping[Font, str] = {
 
 
 @dataclass(frozen=True)
-class _Style:
+class _TextStyle:
     """The size, line height, font, colour and spacing of a kind of text."""
 
     size: float
     leading: float
-    font: Font = "regular"
-    role: Role = "ink"
-    before: float = 0.0
-    after: float = 0.0
-    right: bool = False
+    font: FontRole = "regular"
+    role: ColourRole = "ink"
+    space_before: float = 0.0
+    space_after: float = 0.0
+    align_right: bool = False
 
 
-_STYLES: Mapping[str, _Style] = {
-    "body": _Style(BODY, 13.5, after=6),
-    "strong": _Style(BODY, 13.5, "semibold", before=4, after=2),
-    "lead": _Style(LEAD, 16, role="quiet", after=8),
-    "small": _Style(SMALL, 10, role="quiet", after=5),
-    "h1": _Style(FIGURE, 18, "semibold", before=18, after=6),
-    "h2": _Style(LEAD, 15, "semibold", before=13, after=5),
-    "cell": _Style(CELL, 11),
-    "cell-quiet": _Style(CELL, 11, role="quiet"),
-    "cell-strong": _Style(CELL, 11, "semibold"),
-    "cell-group": _Style(CELL, 11, "semibold", "accent"),
-    "cell-link": _Style(CELL, 11, role="accent"),
-    "figure-cell": _Style(CELL, 11, "tabular", right=True),
-    "figure-strong": _Style(CELL, 11, "tabular-semibold", right=True),
-    "figure-link": _Style(CELL, 11, "tabular", "accent", right=True),
-    "figure-quiet": _Style(CELL, 11, "tabular", "quiet", right=True),
-    "head": _Style(SMALL, 10, "semibold", "quiet"),
-    "head-right": _Style(SMALL, 10, "semibold", "quiet", right=True),
-    "label": _Style(CELL, 11.5, role="quiet"),
-    "value": _Style(CELL, 11.5, "tabular"),
-    "value-link": _Style(CELL, 11.5, "tabular", "accent"),
-    "key-label": _Style(SMALL, 10, role="quiet"),
-    "key-value": _Style(FIGURE, 18, "tabular-semibold", "accent"),
-    "key-value-small": _Style(LEAD, 18, "tabular-semibold", "accent"),
-    "note-right": _Style(SMALL, 10, role="accent", right=True),
-    "key-note": _Style(SMALL, 10, role="quiet"),
-    "caption": _Style(SMALL, 10, role="quiet", before=4, after=10),
-    "note-label": _Style(CELL, 11, "semibold"),
-    "formula": _Style(CELL, 11, "tabular"),
-    "eyebrow": _Style(BODY, 13, "semibold", "accent", before=20, after=3),
-    "front-long": _Style(FIGURE, 18, "semibold", after=6),
-    "front-1": _Style(CHAPTER, 23, "semibold", after=6),
-    "front-2": _Style(LEAD, 15, "semibold", before=17, after=4),
-    "opening": _Style(LEAD, 16, after=10),
-    "price": _Style(CHAPTER, 24, "semibold", "accent", right=True),
-    "box": _Style(LEAD, 12.5, "tabular"),
-    "plain": _Style(BODY, 12.5),
-    "plain-strong": _Style(BODY, 12.5, "semibold"),
-    "plain-quiet": _Style(BODY, 12.5, role="quiet"),
-    "plain-figure": _Style(BODY, 12.5, "tabular", right=True),
-    "plain-figure-strong": _Style(BODY, 12.5, "tabular-semibold", right=True),
-    "quiet-right": _Style(CELL, 11, role="quiet", right=True),
-    "value-right": _Style(CELL, 11.5, right=True),
-    "cover-title": _Style(TITLE, 34, "semibold", after=10),
-    "cover-customer": _Style(FIGURE, 19, role="quiet"),
-    "contents-title": _Style(CHAPTER, 22, "semibold", after=10),
-    "contents-1": _Style(BODY, 13.5, "semibold", before=6),
-    "contents-2": _Style(BODY, 13.5, role="quiet"),
-    "page-1": _Style(BODY, 13.5, "tabular-semibold", right=True),
-    "page-2": _Style(BODY, 13.5, "tabular", "quiet", right=True),
+_STYLES: Mapping[str, _TextStyle] = {
+    "body": _TextStyle(BODY_SIZE, 13.5, space_after=6),
+    "strong": _TextStyle(BODY_SIZE, 13.5, "semibold", space_before=4, space_after=2),
+    "lead": _TextStyle(LEAD_SIZE, 16, role="quiet", space_after=8),
+    "small": _TextStyle(SMALL_SIZE, 10, role="quiet", space_after=5),
+    "h1": _TextStyle(FIGURE_SIZE, 18, "semibold", space_before=18, space_after=6),
+    "h2": _TextStyle(LEAD_SIZE, 15, "semibold", space_before=13, space_after=5),
+    "cell": _TextStyle(CELL_SIZE, 11),
+    "cell-quiet": _TextStyle(CELL_SIZE, 11, role="quiet"),
+    "cell-strong": _TextStyle(CELL_SIZE, 11, "semibold"),
+    "cell-group": _TextStyle(CELL_SIZE, 11, "semibold", "accent"),
+    "cell-link": _TextStyle(CELL_SIZE, 11, role="accent"),
+    "figure-cell": _TextStyle(CELL_SIZE, 11, "tabular", align_right=True),
+    "figure-strong": _TextStyle(CELL_SIZE, 11, "tabular-semibold", align_right=True),
+    "figure-link": _TextStyle(CELL_SIZE, 11, "tabular", "accent", align_right=True),
+    "figure-quiet": _TextStyle(CELL_SIZE, 11, "tabular", "quiet", align_right=True),
+    "head": _TextStyle(SMALL_SIZE, 10, "semibold", "quiet"),
+    "head-right": _TextStyle(SMALL_SIZE, 10, "semibold", "quiet", align_right=True),
+    "label": _TextStyle(CELL_SIZE, 11.5, role="quiet"),
+    "value": _TextStyle(CELL_SIZE, 11.5, "tabular"),
+    "value-link": _TextStyle(CELL_SIZE, 11.5, "tabular", "accent"),
+    "key-label": _TextStyle(SMALL_SIZE, 10, role="quiet"),
+    "key-value": _TextStyle(FIGURE_SIZE, 18, "tabular-semibold", "accent"),
+    "key-value-small": _TextStyle(LEAD_SIZE, 18, "tabular-semibold", "accent"),
+    "note-right": _TextStyle(SMALL_SIZE, 10, role="accent", align_right=True),
+    "key-note": _TextStyle(SMALL_SIZE, 10, role="quiet"),
+    "caption": _TextStyle(SMALL_SIZE, 10, role="quiet", space_before=4, space_after=10),
+    "note-label": _TextStyle(CELL_SIZE, 11, "semibold"),
+    "formula": _TextStyle(CELL_SIZE, 11, "tabular"),
+    "eyebrow": _TextStyle(BODY_SIZE, 13, "semibold", "accent", space_before=20, space_after=3),
+    "front-long": _TextStyle(FIGURE_SIZE, 18, "semibold", space_after=6),
+    "front-1": _TextStyle(CHAPTER_SIZE, 23, "semibold", space_after=6),
+    "front-2": _TextStyle(LEAD_SIZE, 15, "semibold", space_before=17, space_after=4),
+    "opening": _TextStyle(LEAD_SIZE, 16, space_after=10),
+    "price": _TextStyle(CHAPTER_SIZE, 24, "semibold", "accent", align_right=True),
+    "box": _TextStyle(LEAD_SIZE, 12.5, "tabular"),
+    "plain": _TextStyle(BODY_SIZE, 12.5),
+    "plain-strong": _TextStyle(BODY_SIZE, 12.5, "semibold"),
+    "plain-quiet": _TextStyle(BODY_SIZE, 12.5, role="quiet"),
+    "plain-figure": _TextStyle(BODY_SIZE, 12.5, "tabular", align_right=True),
+    "plain-figure-strong": _TextStyle(BODY_SIZE, 12.5, "tabular-semibold", align_right=True),
+    "quiet-right": _TextStyle(CELL_SIZE, 11, role="quiet", align_right=True),
+    "value-right": _TextStyle(CELL_SIZE, 11.5, align_right=True),
+    "cover-title": _TextStyle(TITLE_SIZE, 34, "semibold", space_after=10),
+    "cover-customer": _TextStyle(FIGURE_SIZE, 19, role="quiet"),
+    "contents-title": _TextStyle(CHAPTER_SIZE, 22, "semibold", space_after=10),
+    "contents-1": _TextStyle(BODY_SIZE, 13.5, "semibold", space_before=6),
+    "contents-2": _TextStyle(BODY_SIZE, 13.5, role="quiet"),
+    "page-1": _TextStyle(BODY_SIZE, 13.5, "tabular-semibold", align_right=True),
+    "page-2": _TextStyle(BODY_SIZE, 13.5, "tabular", "quiet", align_right=True),
 }
 
 
 @dataclass(frozen=True)
-class Look:
+class PageTheme:
     """Colours and fonts. ``faces`` holds font names registered with reportlab."""
 
-    palette: Mapping[Role, str] = field(default_factory=lambda: PALETTE)
-    faces: Mapping[Font, str] = field(default_factory=lambda: _INTER)
+    palette: Mapping[ColourRole, str] = field(default_factory=lambda: PALETTE)
+    faces: Mapping[FontRole, str] = field(default_factory=lambda: _INTER)
 
-    def colour(self, role: Role) -> Color:
+    def colour(self, role: ColourRole) -> Color:
         """Return the print colour of a role."""
         return self._colours[role]
 
@@ -122,35 +130,35 @@ class Look:
         return self.faces[weight]
 
     @cached_property
-    def measure(self) -> Measure:
+    def measure(self) -> TextMeasurer:
         """The function that drawings use to measure the width of a label."""
-        return lambda text, size, weight: fonts.width(fonts.visual(text), self.face(weight), size)
+        return lambda text, size, weight: fonts.text_width(fonts.to_visual_order(text), self.face(weight), size)
 
     @cached_property
-    def _colours(self) -> dict[Role, Color]:
+    def _colours(self) -> dict[ColourRole, Color]:
         return {role: HexColor(value) for role, value in self.palette.items()}
 
     @cached_property
     def _styles(self) -> dict[str, ParagraphStyle]:
-        fonts.register()
-        return {name: self._made(name, style) for name, style in _STYLES.items()}
+        fonts.register_fonts()
+        return {name: self._build_style(name, style) for name, style in _STYLES.items()}
 
-    def _made(self, name: str, style: _Style) -> ParagraphStyle:
+    def _build_style(self, name: str, style: _TextStyle) -> ParagraphStyle:
         return ParagraphStyle(
             name,
             fontName=self.faces[style.font],
             fontSize=style.size,
             leading=style.leading,
             textColor=self.colour(style.role),
-            spaceBefore=style.before,
-            spaceAfter=style.after,
+            spaceBefore=style.space_before,
+            spaceAfter=style.space_after,
             bulletFontName=self.faces["regular"],
             splitLongWords=1,
             allowWidows=0,
             allowOrphans=0,
-            alignment=TA_RIGHT if style.right else TA_LEFT,
+            alignment=TA_RIGHT if style.align_right else TA_LEFT,
         )
 
 
-PLAIN = Look()
+DEFAULT_THEME = PageTheme()
 """The theme without branding."""

@@ -12,19 +12,19 @@ from typing import Any, Final
 
 from wizard.checkpoint import checkpoint
 
-_FREE: Final = Lock()
-_LISTEN_SECONDS: Final = 0.02
+_PDFIUM_LOCK: Final = Lock()
+_POLL_SECONDS: Final = 0.02
 """Interval at which a waiting thread checks for cancellation."""
 
 
 @contextmanager
-def pdfium() -> Iterator[Any]:
+def exclusive_pdfium() -> Iterator[Any]:
     """Give this thread exclusive use of ``pypdfium2``. Close all of its objects before leaving the block."""
-    while not _FREE.acquire(timeout=_LISTEN_SECONDS):
+    while not _PDFIUM_LOCK.acquire(timeout=_POLL_SECONDS):
         checkpoint()
     try:
         import pypdfium2
 
         yield pypdfium2
     finally:
-        _FREE.release()
+        _PDFIUM_LOCK.release()

@@ -6,40 +6,40 @@ from collections.abc import Callable
 
 from wizard.checkpoint import checkpoint
 
-Tell = Callable[[float], None]
+ProgressCallback = Callable[[float], None]
 """Receives the completed fraction, from 0 to 1."""
 
 
-class Progress:
+class StagedProgress:
     """Tracks progress in stages, each weighted by its typical share of the total time."""
 
-    def __init__(self, tell: Tell | None = None) -> None:
-        self._tell = tell
-        self._before = self._share = 0.0
+    def __init__(self, on_progress: ProgressCallback | None = None) -> None:
+        self._on_progress = on_progress
+        self._completed_share = self._stage_share = 0.0
         self._steps, self._done = 1, 0
 
-    def stage(self, share: float, steps: int) -> None:
+    def begin_stage(self, share: float, steps: int) -> None:
         """Begin a stage with the given number of steps; the previous stage counts as complete."""
-        self._before += self._share
-        self._share, self._steps, self._done = share, max(steps, 1), 0
-        self._say()
+        self._completed_share += self._stage_share
+        self._stage_share, self._steps, self._done = share, max(steps, 1), 0
+        self._report()
 
-    def step(self, steps: int = 1) -> None:
+    def advance(self, steps: int = 1) -> None:
         """Advance the current stage by a number of steps."""
         self._done += steps
-        self._say()
+        self._report()
 
-    def at(self, done: int) -> None:
+    def advance_to(self, done: int) -> None:
         """Set the number of completed steps in the current stage; it never decreases."""
         self._done = max(done, self._done)
-        self._say()
+        self._report()
 
-    def _say(self) -> None:
+    def _report(self) -> None:
         checkpoint()
-        if self._tell is not None:
-            self._tell(min(self._before + self._share * min(self._done / self._steps, 1.0), 1.0))
+        if self._on_progress is not None:
+            self._on_progress(min(self._completed_share + self._stage_share * min(self._done / self._steps, 1.0), 1.0))
 
 
-def quiet() -> Progress:
+def silent_progress() -> StagedProgress:
     """Return a progress tracker without a callback."""
-    return Progress()
+    return StagedProgress()

@@ -12,11 +12,11 @@ from importlib.util import find_spec
 from wizard.model.faults import FileFault
 from wizard.model.text import Text
 
-_FIELD = "Signature"
+_SIGNATURE_FIELD = "Signature"
 
 
 @dataclass(frozen=True)
-class Certificate:
+class SigningCertificate:
     """A PKCS#12 certificate and key, with its path and passphrase."""
 
     path: str
@@ -29,7 +29,7 @@ def can_sign() -> bool:
     return find_spec("pyhanko") is not None
 
 
-def signed(pdf: bytes, certificate: Certificate) -> bytes:
+def sign_pdf(pdf: bytes, certificate: SigningCertificate) -> bytes:
     """Return the PDF with a signature that covers its whole content.
 
     Raises
@@ -44,25 +44,25 @@ def signed(pdf: bytes, certificate: Certificate) -> bytes:
         raise FileFault(
             certificate.path, [Text("signing requires pyHanko: install the application with the [sign] extra")]
         ) from error
-    signer = _signer(certificate)
+    signer = _load_signer(certificate)
     writer = IncrementalPdfFileWriter(io.BytesIO(pdf))
     meta = signers.PdfSignatureMetadata(
-        field_name=_FIELD, md_algorithm="sha256", subfilter=fields.SigSeedSubFilter.PADES
+        field_name=_SIGNATURE_FIELD, md_algorithm="sha256", subfilter=fields.SigSeedSubFilter.PADES
     )
     return bytes(signers.sign_pdf(writer, meta, signer=signer).getbuffer())
 
 
-def _signer(certificate: Certificate):  # type: ignore[no-untyped-def]  # its types are known only with the extra
+def _load_signer(certificate: SigningCertificate):  # type: ignore[no-untyped-def]  # its types are known only with the extra
     from cryptography.hazmat.primitives.serialization import pkcs12
     from pyhanko.sign import signers
 
     phrase = certificate.passphrase.encode("utf-8")
     try:
-        key, own, _ = pkcs12.load_key_and_certificates(certificate.content, phrase or None)
+        key, signer_certificate, _ = pkcs12.load_key_and_certificates(certificate.content, phrase or None)
     except (ValueError, TypeError) as error:
         raise FileFault(
             certificate.path, [Text("cannot be opened: not a PKCS#12 file, or wrong passphrase")]
         ) from error
-    if key is None or own is None:
+    if key is None or signer_certificate is None:
         raise FileFault(certificate.path, [Text("contains no key with a matching certificate")])
     return signers.SimpleSigner.load_pkcs12_data(certificate.content, other_certs=[], passphrase=phrase or None)

@@ -30,11 +30,11 @@ class SystemFont:
 
 def font_folders() -> tuple[Path, ...]:
     """Return the folders in which this operating system installs fonts."""
-    home, variable = Path.home(), os.environ.get
+    home, getenv = Path.home(), os.environ.get
     folders = {
         "win32": (
-            Path(variable("WINDIR", "C:/Windows"), "Fonts"),
-            Path(variable("LOCALAPPDATA", home), "Microsoft/Windows/Fonts"),
+            Path(getenv("WINDIR", "C:/Windows"), "Fonts"),
+            Path(getenv("LOCALAPPDATA", home), "Microsoft/Windows/Fonts"),
         ),
         "darwin": (Path("/System/Library/Fonts"), Path("/Library/Fonts"), home / "Library/Fonts"),
     }
@@ -42,7 +42,7 @@ def font_folders() -> tuple[Path, ...]:
     return folders.get(sys.platform, others)
 
 
-def fonts_with(characters: frozenset[str]) -> list[SystemFont]:
+def fonts_covering(characters: frozenset[str]) -> list[SystemFont]:
     """Return the installed fonts that have any of the characters: widest coverage first, then the plainest style."""
     coverage = [(sum(ord(char) in font.characters for char in characters), font) for font in installed_fonts()]
     coverage.sort(key=lambda entry: (-entry[0], entry[1].style_distance))
@@ -54,11 +54,14 @@ def installed_fonts() -> tuple[SystemFont, ...]:
     """Return the installed faces with TrueType outlines, the only kind that reportlab embeds."""
     paths = sorted(path for folder in font_folders() for path in folder.rglob("*.[tT][tT][fFcC]"))
     return tuple(
-        font for path in paths if not path.stem.lower().startswith(_PLACEHOLDER_FONTS) for font in _faces(path)
+        font
+        for path in paths
+        if not path.stem.lower().startswith(_PLACEHOLDER_FONTS)
+        for font in _embeddable_faces(path)
     )
 
 
-def _faces(path: Path) -> Iterator[SystemFont]:
+def _embeddable_faces(path: Path) -> Iterator[SystemFont]:
     try:
         blob = uharfbuzz.Blob.from_file_path(str(path))
     except uharfbuzz.HarfBuzzError:

@@ -15,17 +15,17 @@ from wizard.model.calculation import Calculation
 from wizard.model.text import Language, Text
 from wizard.model.units import HOURS_PER_DAY, MINUTES_PER_HOUR, SECONDS_PER_HOUR
 
-NAME = 120
+MAX_NAME_LENGTH = 120
 """The longest external name that a document prints; longer ones end in an ellipsis."""
-SENTENCE = 700
-NARROW = "\u00a0"
-_DAY = HOURS_PER_DAY * SECONDS_PER_HOUR
-_SYMBOLS = {"gbps": "Gbit/s", "hours": "h", "iops": "IOPS", "minutes": "min", "watts": "W"}
-_PURE = ("", "count", "ratio")
+MAX_SENTENCE_LENGTH = 700
+NBSP = "\u00a0"
+_SECONDS_PER_DAY = HOURS_PER_DAY * SECONDS_PER_HOUR
+_UNIT_SYMBOLS = {"gbps": "Gbit/s", "hours": "h", "iops": "IOPS", "minutes": "min", "watts": "W"}
+_DIMENSIONLESS = ("", "count", "ratio")
 """Units that are not printed, because their numbers are dimensionless."""
-_GROUP = re.compile(r"(.+) \((\d+)\)")
+_LAYOUT_WITH_COUNT = re.compile(r"(.+) \((\d+)\)")
 """A layout with the number of its drives: 1 × raidz2 (8)."""
-COUNTED: Mapping[str, Text] = {
+COUNT_UNITS: Mapping[str, Text] = {
     "backups": Text("backup|backups"),
     "cartridges": Text("cartridge|cartridges"),
     "copies": Text("copy|copies"),
@@ -55,7 +55,7 @@ COUNTED: Mapping[str, Text] = {
 """The singular and plural display names of countable units."""
 
 
-def coarse(amount: Decimal) -> int:
+def round_to_two_digits(amount: Decimal) -> int:
     """Round an amount to two significant digits."""
     whole = int(amount.to_integral_value())
     step = Decimal(10) ** max(len(str(abs(whole))) - 2, 0)
@@ -63,49 +63,49 @@ def coarse(amount: Decimal) -> int:
 
 
 @dataclass(frozen=True)
-class Voice:
+class Formatter:
     """Formats all values of one document in its language and currency."""
 
     language: Language
     currency: str
-    coarse: bool = False
+    approximate: bool = False
     """Whether amounts are rounded to two significant digits, as in a self-assessment."""
 
-    def say(self, text: Text) -> str:
+    def render(self, text: Text) -> str:
         """Render a text in the document's language."""
         return text.render(self.language)
 
-    def part(self, name: str) -> str:
+    def part_name(self, name: str) -> str:
         """Return the name of a catalogue part, translated if a translation exists."""
         return self.language.translate(name)
 
-    def origin(self, source: str) -> str:
+    def rule_source(self, source: str) -> str:
         """Format a rule's source: titles stay as they are, and the program's own wording is translated."""
         return "; ".join(self.language.translate(piece) for piece in source.split("; "))
 
-    def name(self, names: Mapping[str, Text], key: str) -> str:
+    def label_for(self, names: Mapping[str, Text], key: str) -> str:
         """Return the label for a key; an unknown key is returned unchanged."""
         text = names.get(key)
-        return key if text is None else self.say(text)
+        return key if text is None else self.render(text)
 
     def money(self, amount: Decimal, *, signed: bool = False) -> str:
         """Format an amount with its currency; ``signed`` also shows a plus sign."""
-        if self.coarse:
-            return f"≈{NARROW}{self.with_currency(self.language.number(coarse(amount), signed=signed))}"
+        if self.approximate:
+            return f"≈{NBSP}{self.with_currency(self.language.number(round_to_two_digits(amount), signed=signed))}"
         return self.with_currency(self.language.money(amount, signed=signed))
 
-    def exactly(self, amount: Decimal, currency: str = "") -> str:
+    def exact_money(self, amount: Decimal, currency: str = "") -> str:
         """Format an amount to the cent even in an approximate document, such as one that the user entered."""
         return self.with_currency(self.language.money(amount), currency)
 
     def with_currency(self, number: str, currency: str = "") -> str:
         """Place the currency before or after the number, following the locale."""
-        money = self.language.usage.money.replace(" ", NARROW)
+        money = self.language.usage.money.replace(" ", NBSP)
         return money.format(amount=number, currency=currency or self.currency)
 
     def size(self, value: int) -> str:
         """Format a size with a non-breaking space before its unit."""
-        return self.language.size(value).replace(" ", NARROW)
+        return self.language.size(value).replace(" ", NBSP)
 
     def number(self, value: int | Fraction | Decimal) -> str:
         """Format a number."""
@@ -113,25 +113,25 @@ class Voice:
 
     def month(self, day: date) -> str:
         """Format a date as its month, since no forecast is more precise."""
-        return self.say(Text("{day:month}", day=day))
+        return self.render(Text("{day:month}", day=day))
 
     def heat(self, watts: int, btu_per_hour: int) -> str:
         """Format a heat load in watts and in BTU/h, for planning the cooling."""
-        return self.say(Text("{watts:number} W ({btu:number} BTU/h)", watts=watts, btu=btu_per_hour))
+        return self.render(Text("{watts:number} W ({btu:number} BTU/h)", watts=watts, btu=btu_per_hour))
 
-    def layout(self, layout: str) -> str:
+    def drive_layout(self, drive_layout: str) -> str:
         """Format a drive layout, spelling out the drive count given in brackets."""
-        if " + " in layout:  # several pools
-            return " + ".join(map(self.layout, layout.split(" + ")))
-        found = _GROUP.fullmatch(layout)
-        if found is None:
-            return layout
-        kind = found[1].replace("mirror", self.say(Text("mirror"))).replace("raidz", "RAIDZ")
-        return self.say(Text("{layout} of {n:drive|drives}", layout=kind, n=int(found[2])))
+        if " + " in drive_layout:  # several pools
+            return " + ".join(map(self.drive_layout, drive_layout.split(" + ")))
+        match = _LAYOUT_WITH_COUNT.fullmatch(drive_layout)
+        if match is None:
+            return drive_layout
+        kind = match[1].replace("mirror", self.render(Text("mirror"))).replace("raidz", "RAIDZ")
+        return self.render(Text("{layout} of {n:drive|drives}", layout=kind, n=int(match[2])))
 
-    def yes(self, value: bool) -> str:
+    def yes_no(self, value: bool) -> str:
         """Format a boolean as yes or no."""
-        return self.say(Text("yes") if value else Text("no"))
+        return self.render(Text("yes") if value else Text("no"))
 
     def minutes(self, value: int | Fraction | None) -> str:
         """Format a duration given in minutes; an unknown one is a dash."""
@@ -139,17 +139,19 @@ class Voice:
 
     def seconds(self, value: int | Fraction) -> str:
         """Format a duration: 14 min 21 s, 2 h 50 min, or from three days upwards 3.5 days."""
-        if round(value) >= 3 * _DAY:
-            return self.counted(round(Fraction(round(value), _DAY), 1), "days")
-        return self.language.duration(value).replace(" ", NARROW)
+        if round(value) >= 3 * _SECONDS_PER_DAY:
+            return self.quantity(round(Fraction(round(value), _SECONDS_PER_DAY), 1), "days")
+        return self.language.duration(value).replace(" ", NBSP)
 
-    def figure(self, value: Any, unit: str) -> str:
+    def value_with_unit(self, value: Any, unit: str) -> str:
         """Format a value from a calculation in its unit."""
         if value is None:
             return "–"
         if isinstance(value, list | tuple):
-            runs = [(len(list(same)), each) for each, same in groupby(value)]
-            shown = [("" if n == 1 else f"{n}{NARROW}×{NARROW}") + self.figure(each, unit) for n, each in runs[:12]]
+            runs = [(len(list(repeats)), item) for item, repeats in groupby(value)]
+            shown = [
+                ("" if n == 1 else f"{n}{NBSP}×{NBSP}") + self.value_with_unit(item, unit) for n, item in runs[:12]
+            ]
             return "; ".join([*shown, "…"] if len(runs) > 12 else shown)
         if isinstance(value, bool) or not isinstance(value, int | Fraction | Decimal):
             return str(value)
@@ -160,38 +162,38 @@ class Voice:
                 Decimal(value.numerator) / value.denominator if isinstance(value, Fraction) else Decimal(value)
             )
         if unit == "share":
-            return self.say(Text("{share:percent}", share=value))
+            return self.render(Text("{share:percent}", share=value))
         if unit.startswith("bytes/"):
             return f"{self.size(int(value))}{unit.removeprefix('bytes')}"
         if unit in ("minutes", "hours"):
             return self.minutes(Fraction(value) * (MINUTES_PER_HOUR if unit == "hours" else 1))
-        return self.counted(value, unit)
+        return self.quantity(value, unit)
 
-    def inputs(self, calculation: Calculation) -> Iterator[tuple[str, str]]:
+    def calculation_inputs(self, calculation: Calculation) -> Iterator[tuple[str, str]]:
         """Yield a calculation's formatted inputs, each with its unit unless its name already states it."""
         for name, value in calculation.inputs.items():
             unit = calculation.units.get(name, "")
-            if unit not in COUNTED:
-                yield name, self.figure(value, unit).replace(" %", f"{NARROW}%")
+            if unit not in COUNT_UNITS:
+                yield name, self.value_with_unit(value, unit).replace(" %", f"{NBSP}%")
             elif isinstance(value, list | tuple):
-                yield name, f"{self.figure(value, '')}{NARROW}{self.unit(unit)}"
+                yield name, f"{self.value_with_unit(value, '')}{NBSP}{self.unit_label(unit)}"
             else:
-                yield name, self.figure(value, "" if name == unit else unit)
+                yield name, self.value_with_unit(value, "" if name == unit else unit)
 
-    def unit(self, unit: str) -> str:
+    def unit_label(self, unit_label: str) -> str:
         """Return the label of a unit for use in a separate column."""
-        if unit in _PURE:
+        if unit_label in _DIMENSIONLESS:
             return ""
-        if unit == "share":
-            return self.say(Text("share"))
-        names = COUNTED.get(unit)
-        return _SYMBOLS.get(unit, unit) if names is None else self.say(names).split("|")[-1]
+        if unit_label == "share":
+            return self.render(Text("share"))
+        names = COUNT_UNITS.get(unit_label)
+        return _UNIT_SYMBOLS.get(unit_label, unit_label) if names is None else self.render(names).split("|")[-1]
 
-    def counted(self, value: int | Fraction | Decimal, unit: str) -> str:
+    def quantity(self, value: int | Fraction | Decimal, unit: str) -> str:
         """Format a number with its unit in the singular or plural."""
         number = self.language.number(value, 4)
-        if unit in _PURE:
+        if unit in _DIMENSIONLESS:
             return number
-        names = COUNTED.get(unit)
-        named = _SYMBOLS.get(unit, unit) if names is None else self.language.usage.form(number, self.say(names))
-        return f"{number}{NARROW}{named}"
+        names = COUNT_UNITS.get(unit)
+        label = _UNIT_SYMBOLS.get(unit, unit) if names is None else self.language.usage.form(number, self.render(names))
+        return f"{number}{NBSP}{label}"

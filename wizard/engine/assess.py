@@ -11,30 +11,37 @@ from typing import TYPE_CHECKING
 
 from pydantic import TypeAdapter
 
-from wizard.checkpoint import some_at_once
-from wizard.engine.backup.extras import backup_plan
-from wizard.engine.choice.pins import refuse_unknown
-from wizard.engine.choice.ranking import Total, explained, paid_from, parts_alone, rank, recommend
-from wizard.engine.choice.stock import Stock, stock_of
-from wizard.engine.choice.workshop import Workshop
-from wizard.engine.default_savings import Milder, decisive, milder
+from wizard.checkpoint import batches_with_checkpoints
+from wizard.engine.backup.extras import plan_backup
+from wizard.engine.choice.pins import validate_pinned_parts
+from wizard.engine.choice.ranking import (
+    TotalPriceFunction,
+    apply_budget,
+    design_net_total,
+    explain_ranking,
+    rank_by_price,
+    recommend_topology,
+)
+from wizard.engine.choice.stock import CatalogueCache, catalogue_cache_for
+from wizard.engine.choice.workshop import SearchCache
+from wizard.engine.default_savings import RelaxedDefault, annotate_savings, find_relaxed_defaults
 from wizard.engine.demand.answers import Answers
 from wizard.engine.demand.context import Context
-from wizard.engine.demand.defaults import resolve
-from wizard.engine.demand.horizon import demand
+from wizard.engine.demand.defaults import resolve_answers
+from wizard.engine.demand.horizon import project_demand
 from wizard.engine.demand.ledger import Ledger
-from wizard.engine.demand.remembered import Remembered
+from wizard.engine.demand.remembered import EqualityCache
 from wizard.engine.fleet.sites import size_fleet
-from wizard.engine.pricing import OfferPrices, compared
-from wizard.engine.sizing import size
-from wizard.engine.topologies import ALL
-from wizard.engine.witness_hint import third_place, with_witness
+from wizard.engine.pricing import OfferPrices, catalogue_at_selling_prices
+from wizard.engine.sizing import size_topology
+from wizard.engine.topologies import TOPOLOGY_SPECS
+from wizard.engine.witness_hint import append_witness_hint, size_with_witness
 from wizard.model.assessment import Assessment, Assumption, DemandSummary, JudgedTopology
 from wizard.model.calculation import Calculation
 from wizard.model.catalogue import Catalogue
-from wizard.model.existing import Standing
+from wizard.model.existing import ExistingAssessment
 from wizard.model.faults import InputFault
-from wizard.model.money import cents
+from wizard.model.money import integer_cents
 from wizard.model.project import GuestGroup, Project
 from wizard.model.rulebook import Rulebook
 from wizard.model.text import Text
@@ -48,7 +55,7 @@ def assess(
     catalogue: Catalogue,
     rulebook: Rulebook,
     on: date,
-    total: Total = parts_alone,
+    total: TotalPriceFunction = design_net_total,
     hardware: Hardware | None = None,
 ) -> Assessment:
     """Size, price and rank every topology for a project.
@@ -81,46 +88,53 @@ def assess(
     """
     rules = rulebook.with_changes(project.rules)
     prices = OfferPrices(project.offer, catalogue.currency, catalogue)
-    _refuse(project, (catalogue.currency, prices.code))
-    refuse_unknown(project.preferences, catalogue)
-    answers = resolve(project, rules)
-    priced = compared(stock_of(catalogue, rules), project.offer)
-    chosen = frozenset(one for one in (answers.platform, answers.cpu, answers.drive) if one is not None)
-    sized = _sized(answers, stock_of(priced, rules).useful(chosen), rules, on)
+    _validate_project(project, (catalogue.currency, prices.offer_currency))
+    validate_pinned_parts(project.preferences, catalogue)
+    answers = resolve_answers(project, rules)
+    priced = catalogue_at_selling_prices(catalogue_cache_for(catalogue, rules), project.offer)
+    pinned_parts = frozenset(
+        part_id for part_id in (answers.platform, answers.cpu, answers.drive) if part_id is not None
+    )
+    sized = _size_topologies(answers, catalogue_cache_for(priced, rules).without_dominated(pinned_parts), rules, on)
     # Manual edits to a bill line change the totals but never the design.
-    usual = rank(map(replace(prices, by_hand=False).judged, sized.judged))
-    ranked = explained(map(prices.judged, usual), answers)
-    judged = tuple(paid_from(one, answers.budget_net, total) for one in ranked)
-    recommended, why = recommend(judged, answers)
-    choice = recommend(ranked, replace(answers, budget_net=None))[1]
-    why, choice = (third_place(one, sized.with_witness, prices) for one in (why, choice))
+    ranked_without_edits = rank_by_price(map(replace(prices, apply_edits=False).reprice_topology, sized.judged))
+    ranked = explain_ranking(map(prices.reprice_topology, ranked_without_edits), answers)
+    judged = tuple(apply_budget(topology, answers.budget_net, total) for topology in ranked)
+    recommended, recommendation = recommend_topology(judged, answers)
+    choice = recommend_topology(ranked, replace(answers, budget_net=None))[1]
+    recommendation, choice = (
+        append_witness_hint(text, sized.with_witness, prices) for text in (recommendation, choice)
+    )
     existing = None
     if project.existing.servers or project.existing.keep_nodes:
-        existing = _existing(project, hardware, sized, priced, prices)
+        existing = _assess_existing_servers(project, hardware, sized, priced, prices)
         if not project.existing.servers:
-            recommended, why, choice = None, existing.because, existing.because
-    best = next((one for one in judged if one.id is recommended), None)
+            recommended, recommendation, choice = None, existing.because, existing.because
+    best = next((topology for topology in judged if topology.id is recommended), None)
     return Assessment(
         recommended=recommended,
-        recommendation=why,
+        recommendation=recommendation,
         choice=choice,
-        assumptions=(*decisive(answers.assumptions, sized.milder, best, prices, rules), *_standing(answers)),
+        assumptions=(
+            *annotate_savings(answers.assumptions, sized.relaxed_defaults, best, prices, rules),
+            *_general_assumptions(answers),
+        ),
         demand=sized.demand,
         topologies=judged,
         calculations=sized.calculations,
-        currency=prices.code,
+        currency=prices.offer_currency,
         budget_net=answers.budget_net,
         priced_on=on,
         catalogue_label=catalogue.label,
         catalogue_indicative=catalogue.indicative,
-        rule_sources=_sources(judged, (*sized.calculations, *_calculations(existing)), rules),
+        rule_sources=_collect_rule_sources(judged, (*sized.calculations, *_existing_calculations(existing)), rules),
         existing=existing,
-        rules_changed=tuple(_changed(rules)),
+        rules_changed=tuple(_describe_rule_overrides(rules)),
         fingerprint=fingerprint(project, catalogue, rules),
     )
 
 
-def _refuse(project: Project, currencies: tuple[str, str]) -> None:
+def _validate_project(project: Project, currencies: tuple[str, str]) -> None:
     """Raise InputFault if the project cannot be sized; ``currencies`` are the catalogue's and the offer's."""
     if not project.workload.groups:
         raise InputFault(Text("workload.groups: there are no VMs to size"))
@@ -144,83 +158,88 @@ def _refuse(project: Project, currencies: tuple[str, str]) -> None:
 
 
 @dataclass(frozen=True, slots=True)
-class _Sized:
+class _SizingResult:
     """Sizing results that depend neither on the budget nor on display-only input."""
 
     context: Context
     judged: tuple[JudgedTopology, ...]
     demand: DemandSummary
     calculations: tuple[Calculation, ...]
-    milder: tuple[Milder, ...]
+    relaxed_defaults: tuple[RelaxedDefault, ...]
     with_witness: JudgedTopology | None
     """The stretch cluster that would be feasible if the two sites had a witness site."""
 
 
-_REMEMBERED = Remembered[tuple[Answers, Stock, date], _Sized](maxsize=16)
+_SIZING_CACHE = EqualityCache[tuple[Answers, CatalogueCache, date], _SizingResult](maxsize=16)
 
 
-def _sized(answers: Answers, catalogue: Catalogue, rules: Rulebook, on: date) -> _Sized:
+def _size_topologies(answers: Answers, catalogue: Catalogue, rules: Rulebook, on: date) -> _SizingResult:
     """Size every topology. Cached, so that editing a name or an amount, or undoing, responds at once."""
-    asked = replace(answers, budget_net=None, currency="", assumptions=())
+    sizing_answers = replace(answers, budget_net=None, currency="", assumptions=())
 
-    def work_out() -> _Sized:
+    def compute() -> _SizingResult:
         ledger = Ledger(rules)
-        context = Context(asked, demand(asked, ledger), catalogue, rules, on)
-        workshop = Workshop(context)
-        backup = backup_plan(workshop)
-        judged = (*(size(kind, workshop, backup) for kind in ALL), size_fleet(context, backup))
-        return _Sized(
+        context = Context(sizing_answers, project_demand(sizing_answers, ledger), catalogue, rules, on)
+        cache = SearchCache(context)
+        backup = plan_backup(cache)
+        judged = (*(size_topology(kind, cache, backup) for kind in TOPOLOGY_SPECS), size_fleet(context, backup))
+        return _SizingResult(
             context,
             judged,
             context.demand.summary,
             tuple(ledger.calculations),
-            milder(context, backup),
-            with_witness(context, backup),
+            find_relaxed_defaults(context, backup),
+            size_with_witness(context, backup),
         )
 
-    return _REMEMBERED.answer((asked, stock_of(catalogue, rules), on), work_out)
+    return _SIZING_CACHE.get_or_compute((sizing_answers, catalogue_cache_for(catalogue, rules), on), compute)
 
 
-_JUDGED = Remembered[tuple[object, ...], Standing](maxsize=16)
+_EXISTING_CACHE = EqualityCache[tuple[object, ...], ExistingAssessment](maxsize=16)
 
 
-def _existing(
-    project: Project, hardware: Hardware | None, sized: _Sized, parts: Catalogue, prices: OfferPrices
-) -> Standing:
+def _assess_existing_servers(
+    project: Project, hardware: Hardware | None, sized: _SizingResult, parts: Catalogue, prices: OfferPrices
+) -> ExistingAssessment:
     """Assess the existing servers. Cached, so that selecting another extension option responds at once."""
-    from wizard.engine.existing.verdict import Owned, decided, standing
+    from wizard.engine.existing.verdict import ExistingInputs, assess_existing, select_extension
     from wizard.model.hardware import Hardware
 
-    context, usual = sized.context, replace(prices, by_hand=False)
-    stated = project.existing.model_copy(update={"keep_nodes": False, "way": None})
+    context, unedited_prices = sized.context, replace(prices, apply_edits=False)
+    existing = project.existing.model_copy(update={"keep_nodes": False, "way": None})
     backup = project.backup is not None and bool(project.backup.wanted)
-    owned = Owned(stated, hardware or Hardware(), backup, project.preferences.subscription)
-    fitting = (
-        one.design
-        for one in sized.judged
-        if one.design and not one.reasons and context.answers.pinned in (None, one.id)
+    owned = ExistingInputs(existing, hardware or Hardware(), backup, project.preferences.subscription)
+    feasible_designs = (
+        topology.design
+        for topology in sized.judged
+        if topology.design and not topology.reasons and context.answers.pinned in (None, topology.id)
     )
-    new = min(fitting, key=lambda design: design.price.total_net, default=None)
-    found = _JUDGED.answer(
-        (owned, context.answers, stock_of(parts, context.rules), context.on),
-        lambda: standing(owned, context, parts, cents(new.price.total_net) if new else None),
+    cheapest_new = min(feasible_designs, key=lambda design: design.price.total_net, default=None)
+    assessment = _EXISTING_CACHE.get_or_compute(
+        (owned, context.answers, catalogue_cache_for(parts, context.rules), context.on),
+        lambda: assess_existing(
+            owned, context, parts, integer_cents(cheapest_new.price.total_net) if cheapest_new else None
+        ),
     )
     # Manual edits to a bill line change the totals but never the verdict.
-    found = decided(
-        usual.standing(found), project.existing, usual.design(new).price.total_net if new else None, context.rules
+    assessment = select_extension(
+        unedited_prices.reprice_existing(assessment),
+        project.existing,
+        unedited_prices.reprice_design(cheapest_new).price.total_net if cheapest_new else None,
+        context.rules,
     )
-    return replace(prices, currency=prices.code, catalogue=None).standing(found)
+    return replace(prices, currency=prices.offer_currency, catalogue=None).reprice_existing(assessment)
 
 
-def _calculations(existing: Standing | None) -> list[Calculation]:
+def _existing_calculations(existing: ExistingAssessment | None) -> list[Calculation]:
     return (
         []
         if existing is None
-        else [*existing.calculations, *(one for way in existing.ways for one in way.calculations)]
+        else [*existing.calculations, *(calculation for option in existing.ways for calculation in option.calculations)]
     )
 
 
-def _standing(answers: Answers) -> Iterable[Assumption]:
+def _general_assumptions(answers: Answers) -> Iterable[Assumption]:
     """Yield the assumptions that apply however complete the project's input is."""
     yield Assumption(
         "existing.switch_gbps",
@@ -247,19 +266,19 @@ def _standing(answers: Answers) -> Iterable[Assumption]:
     )
 
 
-def _sources(
+def _collect_rule_sources(
     judged: tuple[JudgedTopology, ...], calculations: tuple[Calculation, ...], rules: Rulebook
 ) -> dict[str, str]:
-    used = {id for one in calculations for id in one.rules}
+    used = {id for calculation in calculations for id in calculation.rules}
     for topology in judged:
         used |= {reason.rule for reason in topology.reasons}
         if topology.design is not None:
-            used |= {id for one in topology.design.calculations for id in one.rules}
+            used |= {id for calculation in topology.design.calculations for id in calculation.rules}
             used |= {finding.rule for finding in topology.design.findings}
     return {id: rules[id].source for id in sorted(used) if id in rules}
 
 
-def _changed(rules: Rulebook) -> Iterable[Assumption]:
+def _describe_rule_overrides(rules: Rulebook) -> Iterable[Assumption]:
     for rule in rules.changed:
         yield Assumption(
             rule.id,
@@ -267,18 +286,18 @@ def _changed(rules: Rulebook) -> Iterable[Assumption]:
             Text(
                 "{text} Changed for this project from {before} to {now} ({unit}).",
                 text=Text.of(rule.text),
-                before=_amount(rule.changed_from, rule.unit),
-                now=_amount(rule.value, rule.unit),
+                before=_format_rule_value(rule.changed_from, rule.unit),
+                now=_format_rule_value(rule.value, rule.unit),
                 unit=rule.unit,
             ),
         )
 
 
-def _amount(value: Fraction | None, unit: str) -> Text:
+def _format_rule_value(value: Fraction | None, unit: str) -> Text:
     return Text("{value:size}", value=value) if unit == "bytes" else Text("{value:number}", value=value)
 
 
-_WRITTEN = Remembered[tuple[GuestGroup, ...], bytes](maxsize=64)
+_GROUP_JSON_CACHE = EqualityCache[tuple[GuestGroup, ...], bytes](maxsize=64)
 """JSON of the guest groups, cached in chunks so that a keystroke re-serialises only one chunk."""
 
 
@@ -287,23 +306,23 @@ def fingerprint(project: Project, catalogue: Catalogue, rules: Rulebook) -> str:
 
     Offer terms and purchase prices are left out, because guesses could be tested against the digest.
     """
-    parts, values = stock_of(catalogue, rules).texts
+    parts, values = catalogue_cache_for(catalogue, rules).fingerprint_texts
     workload = project.workload
-    rest = project.model_copy(update={"workload": workload.model_copy(update={"groups": ()})})
+    without_groups = project.model_copy(update={"workload": workload.model_copy(update={"groups": ()})})
     # User text cannot match this marker, because JSON escapes its quotation marks.
-    before, place, after = rest.model_dump_json(exclude={"offer", "revisions", "tender", "handover"}).partition(
-        '"groups":[]'
-    )
-    digest = hashlib.sha256(f'{{"catalogue":{parts},"project":{before}{place[:-1]}'.encode())
-    for number, some in enumerate(some_at_once(workload.groups)):
-        digest.update(b"," * (number > 0) + _listed(some))
+    before, marker, after = without_groups.model_dump_json(
+        exclude={"offer", "revisions", "tender", "handover"}
+    ).partition('"groups":[]')
+    digest = hashlib.sha256(f'{{"catalogue":{parts},"project":{before}{marker[:-1]}'.encode())
+    for index, chunk in enumerate(batches_with_checkpoints(workload.groups)):
+        digest.update(b"," * (index > 0) + _serialise_groups(chunk))
     digest.update(f']{after},"rules":{values}}}'.encode())
     return digest.hexdigest()
 
 
-_GROUPS = TypeAdapter(tuple[GuestGroup, ...])
+_GROUPS_ADAPTER = TypeAdapter(tuple[GuestGroup, ...])
 
 
-def _listed(groups: tuple[GuestGroup, ...]) -> bytes:
+def _serialise_groups(groups: tuple[GuestGroup, ...]) -> bytes:
     """Return the JSON of guest groups as it appears in the project, without the enclosing brackets."""
-    return _WRITTEN.answer(groups, lambda: _GROUPS.dump_json(groups)[1:-1])
+    return _GROUP_JSON_CACHE.get_or_compute(groups, lambda: _GROUPS_ADAPTER.dump_json(groups)[1:-1])

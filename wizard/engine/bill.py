@@ -7,57 +7,57 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 from typing import Literal
 
-from wizard.engine.backup.extras import BackupPlan, hosted_units
+from wizard.engine.backup.extras import BackupPlan, required_hosted_units
 from wizard.engine.candidate import Candidate
 from wizard.engine.demand.context import Context
-from wizard.engine.network.cabling import Cabling, quorum_cable
-from wizard.engine.storage.arrays import Filled
-from wizard.engine.storage.pools import Pool
+from wizard.engine.network.cabling import Cabling, qdevice_cable
+from wizard.engine.storage.arrays import PopulatedArray
+from wizard.engine.storage.pools import DrivePool
 from wizard.engine.surplus import surplus_limits
-from wizard.engine.tie_breaker import Machine
+from wizard.engine.tie_breaker import AuxiliaryMachine
 from wizard.engine.topologies.kind import StorageKind
 from wizard.model.assessment import BillLine
 from wizard.model.catalogue import Part, QuorumHost
 from wizard.model.money import to_cents
-from wizard.model.names import NETWORKS, named
+from wizard.model.names import NETWORK_LABELS, join_labels
 from wizard.model.text import Text
 from wizard.model.units import MONTHS_PER_YEAR
 
-GROUPS = ("nodes", "network", "quorum", "backup", "subscriptions")
+BILL_GROUP_ORDER = ("nodes", "network", "quorum", "backup", "subscriptions")
 """Bill headings in order; a position number starts with the number of its heading."""
 
 
 @dataclass(frozen=True, slots=True)
-class Item:
+class BillItem:
     """A quantity of one part for one purpose."""
 
     group: str
     part: Part
     quantity: int
-    because: Text
+    purpose: Text
     per: Literal["once", "year"] = "once"
     installed: bool = True
     surplus_limit: int | None = None
     """Set for parts of existing servers; for new ones it follows from the chassis."""
 
 
-def node_items(candidate: Candidate, context: Context, site: Text) -> list[Item]:
+def node_items(candidate: Candidate, context: Context, site: Text) -> list[BillItem]:
     """Return the items of the compute nodes, including their networks and subscriptions."""
     shape, variant, option = candidate.shape, candidate.variant, candidate.storage
     nodes = shape.nodes
     items = [
-        Item("nodes", variant.platform, nodes, Text("{n:server|servers} for the VMs{site}", n=nodes, site=site)),
-        Item(
+        BillItem("nodes", variant.platform, nodes, Text("{n:server|servers} for the VMs{site}", n=nodes, site=site)),
+        BillItem(
             "nodes",
             candidate.cpu,
             nodes * variant.sockets,
             Text(
                 "{cores:core|cores} per node for VMs, {threads:thread|threads} for the host",
                 cores=candidate.guest_cores,
-                threads=option.threads,
+                threads=option.reserved_threads,
             ),
         ),
-        Item(
+        BillItem(
             "nodes",
             candidate.memory.module,
             nodes * candidate.memory.count,
@@ -69,161 +69,175 @@ def node_items(candidate: Candidate, context: Context, site: Text) -> list[Item]
         ),
     ]
     items += _storage_items(candidate)
-    for card, number in Counter(candidate.network.cards.adapters).items():
-        networks = named(
-            NETWORKS,
+    for card, per_node in Counter(candidate.network.cards.adapters).items():
+        networks = join_labels(
+            NETWORK_LABELS,
             *(
                 need.name
                 for need, kind in candidate.network.ports
                 if (kind.gbps, kind.connector) == (card.ports.gbps, card.ports.connector)
             ),
         )
-        items.append(Item("nodes", card, nodes * number, Text("Ports for: {networks}", networks=networks)))
+        items.append(BillItem("nodes", card, nodes * per_node, Text("Ports for: {networks}", networks=networks)))
     items += array_items(candidate.array)
     items += network_items(candidate.network, context)
-    key = variant.subscription
+    subscription = variant.subscription
     items.append(
-        Item("subscriptions", key, nodes, Text("One key per node, for {n:socket|sockets}", n=variant.sockets), "year")
+        BillItem(
+            "subscriptions",
+            subscription,
+            nodes,
+            Text("One key per node, for {n:socket|sockets}", n=variant.sockets),
+            "year",
+        )
     )
     return items
 
 
-def _storage_items(candidate: Candidate) -> list[Item]:
+def _storage_items(candidate: Candidate) -> list[BillItem]:
     option, nodes = candidate.storage, candidate.shape.nodes
-    items: list[Item] = []
+    items: list[BillItem] = []
     for pool in option.pools:
         items += _pool_items(pool, candidate)
     if option.controller is not None:
-        passes = option.controller.mode == "hba"
-        because = (
+        is_hba = option.controller.mode == "hba"
+        purpose = (
             Text("Connects the drives directly, without hardware RAID")
-            if passes
+            if is_hba
             else Text("Hardware RAID with protected write cache")
         )
-        items.append(Item("nodes", option.controller, nodes, because))
+        items.append(BillItem("nodes", option.controller, nodes, purpose))
     if option.boot is not None:
-        because = Text("Mirrored boot drives, separate from VM data")
-        items.append(Item("nodes", option.boot, nodes * option.boots, because))
+        purpose = Text("Mirrored boot drives, separate from VM data")
+        items.append(BillItem("nodes", option.boot, nodes * option.boot_count, purpose))
     return items
 
 
-def array_items(array: Filled | None) -> Iterable[Item]:
+def array_items(array: PopulatedArray | None) -> Iterable[BillItem]:
     """Yield the items of a new storage system and its drives."""
     if array is None:
         return
-    yield Item("nodes", array.part, 1, Text("Storage system for the VMs of all nodes"))
+    yield BillItem("nodes", array.part, 1, Text("Storage system for the VMs of all nodes"))
     for pool in array.pools:
-        because = Text(
+        purpose = Text(
             "In the storage system: {drives} as {layout}, {usable:size} usable for VM data; hot spares: {spares}",
             drives=pool.drives,
             layout=pool.layout.upper(),
-            usable=pool.usable,
+            usable=pool.usable_bytes,
             spares=array.spares,
         )
-        yield Item("nodes", pool.drive, pool.drives + array.spares, because)
+        yield BillItem("nodes", pool.drive, pool.drives + array.spares, purpose)
 
 
-def _pool_items(pool: Pool, candidate: Candidate) -> Iterable[Item]:
+def _pool_items(pool: DrivePool, candidate: Candidate) -> Iterable[BillItem]:
     nodes = candidate.shape.nodes
     text = Text("{drives} per node; {usable:size} usable in total for VM data")
     if candidate.shape.storage is StorageKind.ZFS and nodes > 1:
         text = Text("{drives} per node; {usable:size} usable in total for VM data and replicas")
-    yield Item("nodes", pool.drive, nodes * pool.drives, text.filled(drives=pool.drives, usable=pool.usable))
+    yield BillItem("nodes", pool.drive, nodes * pool.drives, text.filled(drives=pool.drives, usable=pool.usable_bytes))
     if pool.special is not None:
-        because = Text("Metadata and log mirror for the hard disks")
+        purpose = Text("Metadata and log mirror for the hard disks")
         if candidate.shape.storage is StorageKind.CEPH:
-            because = Text("DB/WAL for the hard disks")
-        yield Item("nodes", pool.special, nodes * pool.specials, because)
+            purpose = Text("DB/WAL for the hard disks")
+        yield BillItem("nodes", pool.special, nodes * pool.special_count, purpose)
 
 
-def network_items(network: Cabling, context: Context) -> list[Item]:
+def network_items(network: Cabling, context: Context) -> list[BillItem]:
     """Return the switch and cable items."""
     parts = context.catalogue.parts
     items = []
     for switch in network.switches:
-        because = Text("Ports for: {networks}", networks=named(NETWORKS, *switch.networks))
-        items.append(Item("network", parts[switch.part], switch.count, because))
+        purpose = Text("Ports for: {networks}", networks=join_labels(NETWORK_LABELS, *switch.networks))
+        items.append(BillItem("network", parts[switch.part], switch.count, purpose))
     for cable in network.cables:
-        because = Text("Cables for: {networks}", networks=named(NETWORKS, *cable.networks))
-        items.append(Item("network", parts[cable.part], cable.count, because))
+        purpose = Text("Cables for: {networks}", networks=join_labels(NETWORK_LABELS, *cable.networks))
+        items.append(BillItem("network", parts[cable.part], cable.count, purpose))
     return items
 
 
-def quorum_host_items(host: QuorumHost, context: Context) -> list[Item]:
+def quorum_host_items(host: QuorumHost, context: Context) -> list[BillItem]:
     """Return the items of the QDevice host and its cable."""
-    because = Text("Extra vote (QDevice) outside the cluster; no existing machine was specified")
-    cable = quorum_cable(context)
-    return [Item("quorum", one, 1, because) for one in (host, cable) if one is not None]
+    purpose = Text("Extra vote (QDevice) outside the cluster; no existing machine was specified")
+    cable = qdevice_cable(context)
+    return [BillItem("quorum", part, 1, purpose) for part in (host, cable) if part is not None]
 
 
-def tie_breaker_items(machine: Machine, *, far: bool) -> list[Item]:
+def tie_breaker_items(machine: AuxiliaryMachine, *, far: bool) -> list[BillItem]:
     """Return the items of a stretch cluster's tie-breaker, which runs Proxmox VE and needs a subscription."""
-    because = Text("Tie-breaker node at the third location: a vote and a monitor, no VMs")
+    purpose = Text("Tie-breaker node at the third location: a vote and a monitor, no VMs")
     if far:
-        because = Text("Machine at the third location, outside the cluster: QDevice and Ceph monitor, no VMs")
-    return [*_machine_items("quorum", machine, 1, because)]
+        purpose = Text("Machine at the third location, outside the cluster: QDevice and Ceph monitor, no VMs")
+    return [*_machine_items("quorum", machine, 1, purpose)]
 
 
-def _machine_items(group: str, machine: Machine, count: int, because: Text) -> Iterable[Item]:
+def _machine_items(group: str, machine: AuxiliaryMachine, count: int, purpose: Text) -> Iterable[BillItem]:
     variant = machine.variant
-    yield Item(group, variant.platform, count, because)
-    yield Item(group, machine.cpu, count * variant.sockets, because)
-    yield Item(group, machine.memory.module, count * machine.memory.count, because)
-    yield Item(group, machine.boot, count * machine.boots, because)
-    for card, number in Counter(machine.network.cards.adapters).items():
-        yield Item(group, card, count * number, because)
+    yield BillItem(group, variant.platform, count, purpose)
+    yield BillItem(group, machine.cpu, count * variant.sockets, purpose)
+    yield BillItem(group, machine.memory.module, count * machine.memory.count, purpose)
+    yield BillItem(group, machine.boot, count * machine.boot_count, purpose)
+    for card, per_machine in Counter(machine.network.cards.adapters).items():
+        yield BillItem(group, card, count * per_machine, purpose)
     for cable in machine.network.cables:
-        yield Item(group, machine.parts[cable.part], count * cable.count, because)
-    yield Item("subscriptions", variant.subscription, count, because, "year")
+        yield BillItem(group, machine.parts[cable.part], count * cable.count, purpose)
+    yield BillItem("subscriptions", variant.subscription, count, purpose, "year")
 
 
-def backup_items(plan: BackupPlan, context: Context) -> list[Item]:
+def backup_items(plan: BackupPlan, context: Context) -> list[BillItem]:
     """Return the items of the backup servers, hosted backup and backup media."""
-    server, count = plan.server, plan.servers
+    server, count = plan.server, plan.server_count
     if server is None:
         return []
-    because = Text("Backup server with {usable:size} of backup capacity", usable=server.usable)
-    machine = Machine(
-        server.variant, server.cpu, server.memory, server.boot, server.boots, server.network, context.catalogue.parts
+    purpose = Text("Backup server with {usable:size} of backup capacity", usable=server.usable_bytes)
+    machine = AuxiliaryMachine(
+        server.variant,
+        server.cpu,
+        server.memory,
+        server.boot,
+        server.boot_count,
+        server.network,
+        context.catalogue.parts,
     )
-    items = list(_machine_items("backup", machine, count, because))
-    data = Text("Datastore, {layout} of {width}", layout=server.store.layout, width=server.store.width)
-    items.append(Item("backup", server.store.drive, count * server.store.drives, data))
+    items = list(_machine_items("backup", machine, count, purpose))
+    datastore_purpose = Text("Datastore, {layout} of {width}", layout=server.store.layout, width=server.store.width)
+    items.append(BillItem("backup", server.store.drive, count * server.store.drive_count, datastore_purpose))
     if server.store.special is not None:
-        special = Text("Metadata mirror for the hard disks")
-        items.append(Item("backup", server.store.special, count * server.store.specials, special))
+        special_purpose = Text("Metadata mirror for the hard disks")
+        items.append(BillItem("backup", server.store.special, count * server.store.special_count, special_purpose))
     if server.controller is not None:
-        through = Text("Connects the drives directly, without hardware RAID")
-        items.append(Item("backup", server.controller, count, through))
+        controller_purpose = Text("Connects the drives directly, without hardware RAID")
+        items.append(BillItem("backup", server.controller, count, controller_purpose))
     if plan.hosted is not None:
-        units = hosted_units(plan.stored.typical_bytes, plan.hosted).value(context.rules)
-        because = Text("Backup copy at a provider: {size:sold} for 12 months", size=units * plan.hosted.bytes)
-        items.append(Item("backup", plan.hosted, units * MONTHS_PER_YEAR, because, "year"))
+        units = required_hosted_units(plan.stored.typical_bytes, plan.hosted).value(context.rules)
+        purpose = Text("Backup copy at a provider: {size:sold} for 12 months", size=units * plan.hosted.bytes)
+        items.append(BillItem("backup", plan.hosted, units * MONTHS_PER_YEAR, purpose, "year"))
     return [*items, *_media_items(plan)]
 
 
-def _media_items(plan: BackupPlan) -> Iterable[Item]:
+def _media_items(plan: BackupPlan) -> Iterable[BillItem]:
     """Yield the tape and removable-disk items, for each backup server at the first site."""
-    tape, removable, each = plan.media.tape, plan.media.removable, plan.each
+    tape, removable, servers = plan.media.tape, plan.media.removable, plan.servers_per_location
     if tape is not None:
-        yield Item("backup", tape.device, each, Text("Tape copies"))
-        yield Item("backup", tape.adapter, each * tape.adapters, Text("Connects the tape drives"))
-        because = Text(
+        yield BillItem("backup", tape.device, servers, Text("Tape copies"))
+        yield BillItem("backup", tape.adapter, servers * tape.adapter_count, Text("Connects the tape drives"))
+        purpose = Text(
             "Tape sets: {sets}, with {n:cartridge|cartridges} each, uncompressed",
-            sets=each * tape.sets,
+            sets=servers * tape.sets,
             n=tape.per_set,
         )
-        yield Item("backup", tape.media, each * tape.cartridges, because)
+        yield BillItem("backup", tape.media, servers * tape.cartridge_count, purpose)
         if tape.cleaning is not None:
-            yield Item("backup", tape.cleaning, each, Text("Cleans the tape drives"))
+            yield BillItem("backup", tape.cleaning, servers, Text("Cleans the tape drives"))
     if removable is not None:
-        because = Text(
-            "Removable disk sets: {sets}, disks per set: {n}", sets=each * removable.sets, n=removable.per_set
+        purpose = Text(
+            "Removable disk sets: {sets}, disks per set: {n}", sets=servers * removable.sets, n=removable.per_set
         )
-        yield Item("backup", removable.drive, each * removable.sets * removable.per_set, because, installed=False)
+        yield BillItem(
+            "backup", removable.drive, servers * removable.sets * removable.per_set, purpose, installed=False
+        )
 
 
-def bill(items: Iterable[Item], context: Context) -> tuple[BillLine, ...]:
+def build_bill(items: Iterable[BillItem], context: Context) -> tuple[BillLine, ...]:
     """Number and price the items of a design.
 
     Items with the same part and purpose are merged into one line. A position number consists of the heading number and
@@ -232,26 +246,26 @@ def bill(items: Iterable[Item], context: Context) -> tuple[BillLine, ...]:
     Returns
     -------
     tuple of BillLine
-        In the order of :data:`GROUPS`.
+        In the order of :data:`BILL_GROUP_ORDER`.
     """
-    merged: dict[tuple[str, str, str, Text], Item] = {}
+    merged: dict[tuple[str, str, str, Text], BillItem] = {}
     items = list(items)
     for item, limit in zip(items, surplus_limits(items), strict=True):
-        key = (item.group, item.part.id, item.per, item.because)
-        known = merged.get(key)
-        quantity = item.quantity + (0 if known is None else known.quantity)
-        if known is not None and limit is not None:
-            limit += known.surplus_limit or 0
-        merged[key] = Item(item.group, item.part, quantity, item.because, item.per, surplus_limit=limit)
+        key = (item.group, item.part.id, item.per, item.purpose)
+        previous = merged.get(key)
+        quantity = item.quantity + (0 if previous is None else previous.quantity)
+        if previous is not None and limit is not None:
+            limit += previous.surplus_limit or 0
+        merged[key] = BillItem(item.group, item.part, quantity, item.purpose, item.per, surplus_limit=limit)
     lines = []
-    for number, group in enumerate(GROUPS, start=1):
+    for group_number, group in enumerate(BILL_GROUP_ORDER, start=1):
         members = [item for item in merged.values() if item.group == group and item.quantity]
-        for place, item in enumerate(members, start=1):
-            lines.append(_line(f"{number:02}.{place:03}0", item, context))
+        for line_number, item in enumerate(members, start=1):
+            lines.append(_build_line(f"{group_number:02}.{line_number:03}0", item, context))
     return tuple(lines)
 
 
-def _line(position: str, item: Item, context: Context) -> BillLine:
+def _build_line(position: str, item: BillItem, context: Context) -> BillLine:
     part, price = item.part, item.part.price
     return BillLine(
         position=position,
@@ -262,7 +276,7 @@ def _line(position: str, item: Item, context: Context) -> BillLine:
         net=to_cents(item.quantity * price.net),
         per=item.per,
         rack_units=part.rack_units,
-        because=item.because,
+        because=item.purpose,
         group=item.group,
         price_date=price.date,
         price_valid_until=price.valid_until,

@@ -6,10 +6,10 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 if TYPE_CHECKING:  # lets other modules import Candidate without importing the search
-    from wizard.engine.choice.platforms import Variant
+    from wizard.engine.choice.platforms import PlatformVariant
     from wizard.engine.compute.memory import MemorySet
     from wizard.engine.network.cabling import Cabling
-    from wizard.engine.storage.arrays import Filled
+    from wizard.engine.storage.arrays import PopulatedArray
     from wizard.engine.storage.options import StorageOption
     from wizard.engine.topologies.kind import Shape
     from wizard.model.catalogue import Cpu
@@ -20,13 +20,13 @@ class Candidate:
     """A shape with every part chosen. ``cents`` covers nodes, storage, networks and subscriptions over the years."""
 
     shape: Shape
-    variant: Variant
+    variant: PlatformVariant
     cpu: Cpu
     memory: MemorySet
     storage: StorageOption
     network: Cabling
     cents: int
-    array: Filled | None = None
+    array: PopulatedArray | None = None
 
     @property
     def guest_cores(self) -> int:

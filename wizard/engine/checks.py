@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Iterator
 
 from wizard.engine.backup import findings as backup
-from wizard.engine.backup.extras import Extras
+from wizard.engine.backup.extras import AuxiliaryMachines
 from wizard.engine.candidate import Candidate
 from wizard.engine.choice import findings as choice
 from wizard.engine.compute import findings as compute
@@ -16,47 +16,47 @@ from wizard.engine.storage import findings as storage
 from wizard.engine.topologies import findings as topologies
 from wizard.model.assessment import Finding, Level
 
-Check = Callable[[Candidate, Extras, Context], Iterator[Finding]]
+DesignCheck = Callable[[Candidate, AuxiliaryMachines, Context], Iterator[Finding]]
 
 
-def check(candidate: Candidate, extras: Extras, context: Context) -> tuple[Finding, ...]:
+def check_design(candidate: Candidate, extras: AuxiliaryMachines, context: Context) -> tuple[Finding, ...]:
     """Return all findings of a design, most severe first."""
-    return by_gravity(finding for one in _CHECKS for finding in one(candidate, extras, context))
+    return sort_by_severity(finding for check in _CHECKS for finding in check(candidate, extras, context))
 
 
-def by_gravity(findings: Iterable[Finding]) -> tuple[Finding, ...]:
+def sort_by_severity(findings: Iterable[Finding]) -> tuple[Finding, ...]:
     """Return the findings sorted most severe first."""
     order = list(Level)
     return tuple(sorted(findings, key=lambda finding: order.index(finding.level)))
 
 
-_CHECKS: tuple[Check, ...] = (
-    topologies.redundancy,
-    topologies.racks,
-    topologies.empty_sites,
-    topologies.latency,
-    storage.replication,
-    storage.ceph,
-    storage.one_busy_guest,
-    storage.system_drives,
-    storage.device_classes,
-    storage.trays,
-    topologies.mesh,
-    storage.existing_storage,
-    storage.new_array,
-    storage.onboard,
-    network.slow_production,
-    network.corosync,
-    topologies.qdevice,
-    topologies.monitors,
-    topologies.stretch,
-    topologies.size,
-    compute.guests,
-    choice.chassis,
-    choice.supplies,
-    choice.room,
-    licences.licences,
-    choice.processors,
-    network.uplinks,
-    backup.missing_backup,
+_CHECKS: tuple[DesignCheck, ...] = (
+    topologies.check_redundancy,
+    topologies.check_rack_layout,
+    topologies.check_empty_sites,
+    topologies.check_site_latency,
+    storage.check_replication,
+    storage.check_osd_count,
+    storage.check_ceph_write_latency,
+    storage.check_boot_mirror_cache,
+    storage.check_device_classes,
+    storage.check_drive_trays,
+    topologies.check_mesh_size,
+    storage.check_existing_storage,
+    storage.check_new_array,
+    storage.check_onboard_sata,
+    network.check_production_speed,
+    network.check_corosync_link,
+    topologies.check_qdevice_host,
+    topologies.check_ceph_monitors,
+    topologies.check_stretch_cluster,
+    topologies.check_cluster_size,
+    compute.check_guest_mobility,
+    choice.check_chassis,
+    choice.check_power_supplies,
+    choice.check_expansion_room,
+    licences.check_windows_licences,
+    choice.check_core_performance,
+    network.check_uplinks,
+    backup.check_missing_backup,
 )

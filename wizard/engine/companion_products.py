@@ -4,31 +4,31 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from wizard.engine.bill import Item
+from wizard.engine.bill import BillItem
 from wizard.engine.choice.workshop import cheapest_subscription
 from wizard.engine.demand.context import Context
 from wizard.model.assessment import Finding, Level
 from wizard.model.text import Text
 
 
-def companion_items(context: Context) -> list[Item]:
+def companion_items(context: Context) -> list[BillItem]:
     """Return the mail gateway subscriptions, if the catalogue has a price for the subscription level."""
-    hosts, key = context.answers.mail_gateways, cheapest_subscription(context, "pmg")
-    if not hosts or key is None:
+    hosts, subscription = context.answers.mail_gateways, cheapest_subscription(context, "pmg")
+    if not hosts or subscription is None:
         return []
-    return [Item("subscriptions", key, hosts, Text("One subscription per mail gateway"), "year")]
+    return [BillItem("subscriptions", subscription, hosts, Text("One subscription per mail gateway"), "year")]
 
 
-def companion_findings(context: Context) -> tuple[Finding, ...]:
+def check_companion_products(context: Context) -> tuple[Finding, ...]:
     """Return findings on the air gap and mail gateways. Unknown prices are reported, never estimated."""
-    return (*_offline_mirror(context), *_mail_gateway(context))
+    return (*_check_offline_mirror(context), *_check_mail_gateway(context))
 
 
 OFFLINE_LEVELS = ("standard", "premium")
 """Subscription levels with an offline key."""
 
 
-def _offline_mirror(context: Context) -> Iterator[Finding]:
+def _check_offline_mirror(context: Context) -> Iterator[Finding]:
     answers, rules = context.answers, context.rules
     if not answers.air_gapped:
         return
@@ -53,7 +53,7 @@ def _offline_mirror(context: Context) -> Iterator[Finding]:
         yield context.finding(Level.WARNING, "mirror.levels", text)
 
 
-def _mail_gateway(context: Context) -> Iterator[Finding]:
+def _check_mail_gateway(context: Context) -> Iterator[Finding]:
     hosts, rules = context.answers.mail_gateways, context.rules
     if not hosts:
         return

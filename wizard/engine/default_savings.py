@@ -8,22 +8,22 @@ from decimal import Decimal
 from fractions import Fraction
 
 from wizard.engine.backup.extras import BackupPlan
-from wizard.engine.choice.workshop import Workshop
+from wizard.engine.choice.workshop import SearchCache
 from wizard.engine.demand.answers import Answers
 from wizard.engine.demand.context import Context
-from wizard.engine.demand.horizon import demand
+from wizard.engine.demand.horizon import project_demand
 from wizard.engine.demand.ledger import Ledger
 from wizard.engine.pricing import OfferPrices
-from wizard.engine.sizing import size
+from wizard.engine.sizing import size_topology
 from wizard.engine.topologies import replicated, single
-from wizard.engine.topologies.kind import Kind
+from wizard.engine.topologies.kind import TopologySpec
 from wizard.model.assessment import Assumption, JudgedTopology
 from wizard.model.rulebook import Rulebook
 from wizard.model.text import Text
 
 
 @dataclass(frozen=True, slots=True)
-class Milder:
+class RelaxedDefault:
     """The smallest additional topology that becomes feasible when a default answer is relaxed."""
 
     key: str
@@ -33,71 +33,71 @@ class Milder:
     judged: JudgedTopology
 
 
-def milder(context: Context, backup: BackupPlan | None) -> tuple[Milder, ...]:
+def find_relaxed_defaults(context: Context, backup: BackupPlan | None) -> tuple[RelaxedDefault, ...]:
     """Return the topologies that become feasible if some data loss is allowed or HA is dropped."""
-    return tuple(_milder(context, backup))
+    return tuple(_iter_relaxed_defaults(context, backup))
 
 
-def _milder(context: Context, backup: BackupPlan | None) -> Iterator[Milder]:
+def _iter_relaxed_defaults(context: Context, backup: BackupPlan | None) -> Iterator[RelaxedDefault]:
     answers, rules = context.answers, context.rules
     if not answers.ha or len(answers.sites) > 1:
         return
     if answers.rpo_stated is None:
         minutes = rules("replication.interval_default")
-        found = _first(
+        topology = _first_feasible_topology(
             (replicated.TWO_NODES, replicated.CLUSTER), replace(answers, rpo_minutes=minutes), context, backup
         )
-        if found is not None:
+        if topology is not None:
             text = Text(
                 "Acceptable data loss was not specified: allowing {minutes:minute|minutes} saves {less:money} "
                 "{currency}.",
                 minutes=minutes,
             )
-            yield Milder("availability.rpo_minutes", text, found)
+            yield RelaxedDefault("availability.rpo_minutes", text, topology)
     if answers.ha_assumed:
-        alone = replace(answers, ha=False, ha_unset=False, node_failures=0, rpo_minutes=answers.rpo_stated)
-        found = _first((single.RAID, single.ZFS), alone, context, backup)
-        if found is not None:
+        without_ha = replace(answers, ha=False, ha_unset=False, node_failures=0, rpo_minutes=answers.rpo_stated)
+        topology = _first_feasible_topology((single.SINGLE_RAID, single.SINGLE_ZFS), without_ha, context, backup)
+        if topology is not None:
             text = Text(
                 "The need for HA was not specified: a single server without HA costs {less:money} {currency} less."
             )
-            yield Milder("availability.ha", text, found)
+            yield RelaxedDefault("availability.ha", text, topology)
 
 
-def _first(
-    kinds: Iterable[Kind], answers: Answers, context: Context, backup: BackupPlan | None
+def _first_feasible_topology(
+    kinds: Iterable[TopologySpec], answers: Answers, context: Context, backup: BackupPlan | None
 ) -> JudgedTopology | None:
     """Return the first topology that can be sized with the modified answers."""
-    eased = replace(context, answers=answers, demand=demand(answers, Ledger(context.rules)))
-    workshop = Workshop(eased)
-    sized = (size(kind, workshop, backup) for kind in kinds)
-    return next((one for one in sized if one.design is not None), None)
+    relaxed_context = replace(context, answers=answers, demand=project_demand(answers, Ledger(context.rules)))
+    cache = SearchCache(relaxed_context)
+    sized = (size_topology(kind, cache, backup) for kind in kinds)
+    return next((topology for topology in sized if topology.design is not None), None)
 
 
-def decisive(
+def annotate_savings(
     assumptions: Iterable[Assumption],
-    found: Iterable[Milder],
+    relaxed_defaults: Iterable[RelaxedDefault],
     best: JudgedTopology | None,
     prices: OfferPrices,
     rules: Rulebook,
 ) -> Iterator[Assumption]:
     """Yield the assumptions, adding to the price-relevant ones the saving from a less strict answer."""
-    known = {one.key: one for one in found}
+    by_key = {default.key: default for default in relaxed_defaults}
     for assumption in assumptions:
-        one = known.get(assumption.key)
-        less = None if one is None else _saved(best, prices.judged(one.judged), rules)
-        if one is None or less is None:
+        relaxed = by_key.get(assumption.key)
+        saving = None if relaxed is None else _significant_saving(best, prices.reprice_topology(relaxed.judged), rules)
+        if relaxed is None or saving is None:
             yield assumption
             continue
-        yield replace(assumption, saves=one.text.filled(less=less, currency=prices.code))
+        yield replace(assumption, saves=relaxed.text.filled(less=saving, currency=prices.offer_currency))
 
 
-def _saved(best: JudgedTopology | None, other: JudgedTopology, rules: Rulebook) -> Decimal | None:
+def _significant_saving(best: JudgedTopology | None, other: JudgedTopology, rules: Rulebook) -> Decimal | None:
     """Return the saving of ``other`` over ``best``; None if it is minor or would reveal a purchase price."""
     if best is None or best.design is None or other.design is None:
         return None
     if any(line.at_cost for design in (best.design, other.design) for line in design.bill):
         return None
     price = best.design.price.total_net
-    less = price - other.design.price.total_net
-    return less if less > 0 and Fraction(less) >= rules("choice.decisive_share") * Fraction(price) else None
+    saving = price - other.design.price.total_net
+    return saving if saving > 0 and Fraction(saving) >= rules("choice.decisive_share") * Fraction(price) else None

@@ -11,11 +11,11 @@ from wizard.model.assessment import BillLine, Power
 from wizard.model.catalogue import Catalogue, Cpu, Platform
 from wizard.model.text import Text
 
-WALL = "ceil((tdp * cpu_share + board * board_share + parts) / efficiency)"
+WALL_POWER_FORMULA = "ceil((tdp * cpu_share + board * board_share + parts) / efficiency)"
 
 
 @dataclass(frozen=True, slots=True)
-class Load:
+class PowerLoad:
     """Total power draw of the parts, before power supply losses [watts]."""
 
     tdp: Fraction
@@ -25,7 +25,7 @@ class Load:
     rack_units: int
 
 
-def load(lines: Iterable[BillLine], catalogue: Catalogue) -> Load:
+def sum_power_load(lines: Iterable[BillLine], catalogue: Catalogue) -> PowerLoad:
     """Add up the power draw and rack units of the parts in a bill."""
     tdp = board = typical = maximum = Fraction(0)
     units = 0
@@ -39,10 +39,10 @@ def load(lines: Iterable[BillLine], catalogue: Catalogue) -> Load:
         else:
             typical += quantity * part.typical_watts
             maximum += quantity * part.maximum_watts
-    return Load(tdp, board, typical, maximum, units)
+    return PowerLoad(tdp, board, typical, maximum, units)
 
 
-def power(lines: Iterable[BillLine], catalogue: Catalogue, ledger: Ledger) -> Power:
+def estimate_power(lines: Iterable[BillLine], catalogue: Catalogue, ledger: Ledger) -> Power:
     """Return power at the wall, heat and rack units of everything in a bill.
 
     References
@@ -50,29 +50,29 @@ def power(lines: Iterable[BillLine], catalogue: Catalogue, ledger: Ledger) -> Po
     A planning model: a share of the processors' TDP and of the boards' draw, plus memory, drives, cards and switches,
     divided by the power supply efficiency. The vendor's own tool gives binding values.
     """
-    total = load(lines, catalogue)
-    given = {"tdp": (total.tdp, "watts"), "board": (total.board, "watts")}
-    typical = ledger.figure(
+    total = sum_power_load(lines, catalogue)
+    inputs = {"tdp": (total.tdp, "watts"), "board": (total.board, "watts")}
+    typical = ledger.record_figure(
         "power.typical_watts",
         Text("Power draw, typical"),
-        WALL,
+        WALL_POWER_FORMULA,
         "watts",
-        {**given, "parts": (total.typical, "watts")},
+        {**inputs, "parts": (total.typical, "watts")},
         cpu_share="power.cpu_typical",
         board_share="power.board_typical",
         efficiency="power.supply_efficiency",
     )
-    maximum = ledger.figure(
+    maximum = ledger.record_figure(
         "power.maximum_watts",
         Text("Power draw, maximum"),
-        WALL,
+        WALL_POWER_FORMULA,
         "watts",
-        {**given, "parts": (total.maximum, "watts")},
+        {**inputs, "parts": (total.maximum, "watts")},
         cpu_share="power.cpu_maximum",
         board_share="power.board_maximum",
         efficiency="power.supply_efficiency",
     )
-    heat = ledger.figure(
+    heat = ledger.record_figure(
         "power.heat_btu_per_hour",
         Text("Heat output, maximum"),
         "ceil(maximum * btu)",
@@ -80,5 +80,7 @@ def power(lines: Iterable[BillLine], catalogue: Catalogue, ledger: Ledger) -> Po
         {"maximum": maximum},
         btu="power.btu_per_watt_hour",
     )
-    height = ledger.figure("power.rack_units", Text("Rack space"), "units", "U", {"units": (total.rack_units, "U")})
+    height = ledger.record_figure(
+        "power.rack_units", Text("Rack space"), "units", "U", {"units": (total.rack_units, "U")}
+    )
     return Power(typical, maximum, heat, height)

@@ -11,18 +11,18 @@ from dataclasses import dataclass, replace
 from decimal import Decimal
 from fractions import Fraction
 
-from wizard.engine.choice.stock import Stock
-from wizard.engine.demand.ledger import Ledger, calculated
+from wizard.engine.choice.stock import CatalogueCache
+from wizard.engine.demand.ledger import Ledger, build_calculation
 from wizard.model.assessment import BillLine, Design, DesignPrice, JudgedTopology
-from wizard.model.calculation import Calculation, Given, known
+from wizard.model.calculation import Calculation, FormulaInputs, with_provenance
 from wizard.model.catalogue import Catalogue, Part, Price
 from wizard.model.commercial import OfferTerms, SizedEdit
-from wizard.model.existing import Extension, Standing
+from wizard.model.existing import ExistingAssessment, Extension
 from wizard.model.money import to_cents
-from wizard.model.selling import NO_EDIT, line_keys, markup, selling_price
+from wizard.model.selling import NO_EDIT, line_keys, markup_ratio, selling_price
 from wizard.model.text import Text
 
-_HEADINGS = {
+_BILL_GROUP_BY_PART_LIST = {
     "switches": "network",
     "cables": "network",
     "quorum_hosts": "quorum",
@@ -34,7 +34,7 @@ _HEADINGS = {
 """The bill heading of each catalogue list whose parts do not belong under the nodes."""
 
 
-def price(lines: Iterable[BillLine], currency: str, years: int, ledger: Ledger) -> DesignPrice:
+def total_bill(lines: Iterable[BillLine], currency: str, years: int, ledger: Ledger) -> DesignPrice:
     """Add up a bill.
 
     Parameters
@@ -53,50 +53,56 @@ def price(lines: Iterable[BillLine], currency: str, years: int, ledger: Ledger) 
     DesignPrice
         Totals net of VAT, summed from amounts rounded per line.
     """
-    made, calculations = _added(tuple(lines), currency, years)
-    ledger.add(calculations)
-    return made
+    totals, calculations = _calculate_totals(tuple(lines), currency, years)
+    ledger.add_calculations(calculations)
+    return totals
 
 
-def _added(lines: tuple[BillLine, ...], currency: str, years: int) -> tuple[DesignPrice, tuple[Calculation, ...]]:
-    def paid(per: str) -> Given:
+def _calculate_totals(
+    lines: tuple[BillLine, ...], currency: str, years: int
+) -> tuple[DesignPrice, tuple[Calculation, ...]]:
+    def line_amounts(per: str) -> FormulaInputs:
         return {"lines": ([line.net for line in lines if line.per == per], currency)}
 
-    once = calculated("price.once_net", Text("One-off cost"), "sum(lines)", currency, paid("once"))
-    yearly = calculated("price.per_year_net", Text("Annual cost"), "sum(lines)", currency, paid("year"))
-    total = calculated(
+    once = build_calculation("price.once_net", Text("One-off cost"), "sum(lines)", currency, line_amounts("once"))
+    yearly = build_calculation("price.per_year_net", Text("Annual cost"), "sum(lines)", currency, line_amounts("year"))
+    total = build_calculation(
         "price.total_net",
         Text("Full-term total"),
         "once + years * per_year",
         currency,
         {"once": once.figure, "years": (years, "years"), "per_year": yearly.figure},
     )
-    return DesignPrice(currency, _net(once), _net(yearly), years, _net(total)), (once, yearly, total)
+    return DesignPrice(currency, _net_amount(once), _net_amount(yearly), years, _net_amount(total)), (
+        once,
+        yearly,
+        total,
+    )
 
 
-def _net(calculation: Calculation) -> Decimal:
+def _net_amount(calculation: Calculation) -> Decimal:
     assert isinstance(calculation.result, int | Fraction)
-    net: Decimal = known(to_cents(calculation.result), calculation.unit, calculation.key)
+    net: Decimal = with_provenance(to_cents(calculation.result), calculation.unit, calculation.key)
     return net
 
 
-def compared(stock: Stock, terms: OfferTerms) -> Catalogue:
+def catalogue_at_selling_prices(stock: CatalogueCache, terms: OfferTerms) -> Catalogue:
     """Return the catalogue at the offer's selling prices, as the search compares them.
 
     The offer-wide markup is divided out because it affects no choice. If every part has a purchase price, changing that
     markup therefore needs no new search.
     """
-    if markup(terms) is None and all(markup(one) is None for one in terms.groups):
+    if markup_ratio(terms) is None and all(markup_ratio(group) is None for group in terms.groups):
         return stock.catalogue
-    above, below = markup(terms) or (Decimal(1), Decimal(1))
+    numerator, denominator = markup_ratio(terms) or (Decimal(1), Decimal(1))
     nets = (
         selling_price(
-            NO_EDIT, terms, _HEADINGS.get(name, "nodes"), None, part.price.purchase_net, part.price.net
+            NO_EDIT, terms, _BILL_GROUP_BY_PART_LIST.get(name, "nodes"), None, part.price.purchase_net, part.price.net
         ).unit_net
         for name, parts in stock.catalogue.groups.items()
         for part in parts
     )
-    return stock.priced(tuple(to_cents((net or Decimal(0)) * below / above) for net in nets))
+    return stock.with_net_prices(tuple(to_cents((net or Decimal(0)) * denominator / numerator) for net in nets))
 
 
 @dataclass(frozen=True, slots=True)
@@ -108,92 +114,104 @@ class OfferPrices:
     """The currency of the bills before conversion."""
     catalogue: Catalogue | None = None
     """The source of the prices; if None, the catalogue prices recorded in the bills are used."""
-    by_hand: bool = True
+    apply_edits: bool = True
     """Whether manual price edits of individual lines apply."""
 
     @property
-    def code(self) -> str:
+    def offer_currency(self) -> str:
         return self.currency if self.terms.currency is None else self.terms.currency.code
 
-    def converted(self, amount: Decimal | None) -> Decimal | None:
+    def convert(self, amount: Decimal | None) -> Decimal | None:
         """Convert an amount from the currency of the bills to that of the offer."""
-        if amount is None or self.terms.currency is None or self.code == self.currency:
+        if amount is None or self.terms.currency is None or self.offer_currency == self.currency:
             return amount
         return to_cents(amount * self.terms.currency.rate)
 
-    def part(self, one: Part) -> Part:
+    def reprice_part(self, part: Part) -> Part:
         """Return a node part at its selling price."""
-        price = one.price
-        nets = (self.converted(net) for net in (price.list_net, price.purchase_net, price.net))
-        return one.at(to_cents(selling_price(NO_EDIT, self.terms, "nodes", *nets).unit_net or Decimal(0)))
+        price = part.price
+        nets = (self.convert(net) for net in (price.list_net, price.purchase_net, price.net))
+        return part.at(to_cents(selling_price(NO_EDIT, self.terms, "nodes", *nets).unit_net or Decimal(0)))
 
-    def judged(self, one: JudgedTopology) -> JudgedTopology:
+    def reprice_topology(self, topology: JudgedTopology) -> JudgedTopology:
         """Return a sized topology at these prices; the same object if nothing changes."""
-        if one.design is None:
-            return one
-        design = self.design(one.design)
-        return one if design is one.design else replace(one, design=design)
+        if topology.design is None:
+            return topology
+        design = self.reprice_design(topology.design)
+        return topology if design is topology.design else replace(topology, design=design)
 
-    def design(self, design: Design) -> Design:
+    def reprice_design(self, reprice_design: Design) -> Design:
         """Return a design at these prices, with updated totals and calculations."""
-        lines = self._lines(design.bill)
-        if all(new is old for new, old in zip(lines, design.bill, strict=True)) and self.code == design.price.currency:
-            return design
-        sites = tuple(replace(site, design=self.design(site.design)) for site in design.per_site)
-        made, sums = _added(lines, self.code, design.price.years)
-        fresh = {one.key: one for one in sums}
+        lines = self._reprice_lines(reprice_design.bill)
+        if (
+            all(new is old for new, old in zip(lines, reprice_design.bill, strict=True))
+            and self.offer_currency == reprice_design.price.currency
+        ):
+            return reprice_design
+        sites = tuple(replace(site, design=self.reprice_design(site.design)) for site in reprice_design.per_site)
+        totals, total_calculations = _calculate_totals(lines, self.offer_currency, reprice_design.price.years)
+        updated = {calculation.key: calculation for calculation in total_calculations}
         # A fleet also holds the calculations of its sites, each key prefixed with the site number.
-        theirs = {
-            f"{number}.{one.key}": replace(one, key=f"{number}.{one.key}")
+        site_calculations = {
+            f"{number}.{calculation.key}": replace(calculation, key=f"{number}.{calculation.key}")
             for number, site in enumerate(sites, start=1)
-            for one in site.design.calculations
-            if one.key in fresh
+            for calculation in site.design.calculations
+            if calculation.key in updated
         }
-        calculations = tuple(fresh.get(one.key) or theirs.get(one.key, one) for one in design.calculations)
-        return replace(design, price=made, bill=lines, per_site=sites, calculations=calculations)
+        calculations = tuple(
+            updated.get(calculation.key) or site_calculations.get(calculation.key, calculation)
+            for calculation in reprice_design.calculations
+        )
+        return replace(reprice_design, price=totals, bill=lines, per_site=sites, calculations=calculations)
 
-    def standing(self, found: Standing) -> Standing:
+    def reprice_existing(self, assessment: ExistingAssessment) -> ExistingAssessment:
         """Return an assessment of existing servers with its extensions at these prices."""
-        cheapest = found.extension and self._extension(found.extension)
-        return replace(found, extension=cheapest, others=tuple(map(self._extension, found.others)))
+        cheapest = assessment.extension and self._reprice_extension(assessment.extension)
+        return replace(assessment, extension=cheapest, others=tuple(map(self._reprice_extension, assessment.others)))
 
-    def _extension(self, one: Extension) -> Extension:
-        lines = self._lines(one.bill)
-        made, sums = _added(lines, self.code, one.price.years)
-        fresh = {each.key: each for each in sums}
-        calculations = tuple(fresh.get(each.key, each) for each in one.calculations)
+    def _reprice_extension(self, extension: Extension) -> Extension:
+        lines = self._reprice_lines(extension.bill)
+        totals, total_calculations = _calculate_totals(lines, self.offer_currency, extension.price.years)
+        updated = {calculation.key: calculation for calculation in total_calculations}
+        calculations = tuple(updated.get(calculation.key, calculation) for calculation in extension.calculations)
         return replace(
-            one,
+            extension,
             bill=lines,
-            price=made,
-            once_net=made.once_net,
-            per_year_net=made.per_year_net,
+            price=totals,
+            once_net=totals.once_net,
+            per_year_net=totals.per_year_net,
             calculations=calculations,
         )
 
-    def _lines(self, bill: tuple[BillLine, ...]) -> tuple[BillLine, ...]:
-        edits = {edit.key: edit for edit in self.terms.edits} if self.by_hand else {}
-        return tuple(self._line(line, edits.get(key, NO_EDIT)) for key, line in zip(line_keys(bill), bill, strict=True))
+    def _reprice_lines(self, bill: tuple[BillLine, ...]) -> tuple[BillLine, ...]:
+        edits = {edit.key: edit for edit in self.terms.edits} if self.apply_edits else {}
+        return tuple(
+            self._reprice_line(line, edits.get(key, NO_EDIT)) for key, line in zip(line_keys(bill), bill, strict=True)
+        )
 
-    def _line(self, line: BillLine, edit: SizedEdit) -> BillLine:
+    def _reprice_line(self, line: BillLine, edit: SizedEdit) -> BillLine:
         part = None if self.catalogue is None else self.catalogue.parts.get(line.part)
-        known: Price | None = None if part is None else part.price
-        net = self.converted(line.usual_net if known is None else known.net)
-        list_net, purchase = self.converted(line.list_net), self.converted(line.purchase_net)
-        found = selling_price(edit, self.terms, line.group, list_net, purchase, net)
-        unit = to_cents(found.unit_net or Decimal(0))
-        listed = edit.discount_percent is not None and edit.list_net is not None
-        said = found.from_purchase or edit.unit_net is not None or listed
-        at_cost = (line.at_cost if known is None else known.at_cost) and not said
-        if (unit, net, at_cost) == (line.unit_net, line.usual_net, line.at_cost) and self.code == self.currency:
+        catalogue_price: Price | None = None if part is None else part.price
+        net = self.convert(line.usual_net if catalogue_price is None else catalogue_price.net)
+        list_net, purchase = self.convert(line.list_net), self.convert(line.purchase_net)
+        selling = selling_price(edit, self.terms, line.group, list_net, purchase, net)
+        unit_net = to_cents(selling.unit_net or Decimal(0))
+        has_list_discount = edit.discount_percent is not None and edit.list_net is not None
+        has_selling_price = selling.from_purchase or edit.unit_net is not None or has_list_discount
+        at_cost = (line.at_cost if catalogue_price is None else catalogue_price.at_cost) and not has_selling_price
+        if (unit_net, net, at_cost) == (
+            line.unit_net,
+            line.usual_net,
+            line.at_cost,
+        ) and self.offer_currency == self.currency:
             return line
         return replace(
             line,
-            unit_net=unit,
-            net=to_cents(line.quantity * unit),
+            unit_net=unit_net,
+            net=to_cents(line.quantity * unit_net),
             list_net=list_net,
             purchase_net=purchase,
-            catalogue_net=None if net == unit else net,
+            catalogue_net=None if net == unit_net else net,
             at_cost=at_cost,
-            on_request=line.on_request and not unit,
+            on_request=line.on_request and not unit_net,
         )

@@ -9,16 +9,18 @@ from typing import Any
 from wizard.engine.demand.context import Context
 from wizard.engine.demand.ledger import Ledger
 from wizard.engine.topologies.kind import Shape, StorageKind
-from wizard.engine.topologies.replication import interval_minutes, transfer
-from wizard.engine.topologies.restart import STARTS, lost_guests, restart_minutes
+from wizard.engine.topologies.replication import replication_interval_minutes, replication_transfer
+from wizard.engine.topologies.restart import GUEST_STARTS_FORMULA, guest_start_inputs, ha_restart_minutes
 from wizard.model.assessment import Reason, Recovery, RecoveryPart
 from wizard.model.text import Text
 from wizard.model.units import BITS_PER_BYTE, GB, MB, SECONDS_PER_MINUTE
 
-RESTORE = "ceil(repair + data / min(gbps * giga / bits * link_share, rate, drives * chunks) / minute)"
-RESTORE_ONTO = "ceil(repair + data / min(gbps * giga / bits * link_share, rate, drives * chunks, target) / minute)"
+RESTORE_FORMULA = "ceil(repair + data / min(gbps * giga / bits * link_share, rate, drives * chunks) / minute)"
+RESTORE_WITH_TARGET_FORMULA = (
+    "ceil(repair + data / min(gbps * giga / bits * link_share, rate, drives * chunks, target) / minute)"
+)
 """Restore time when the write rate of the target drives is known."""
-RESTORE_LINE = "ceil(repair + data / compression * bits / (mbps * mega * link_share) / minute)"
+REMOTE_RESTORE_FORMULA = "ceil(repair + data / compression * bits / (mbps * mega * link_share) / minute)"
 
 
 @dataclass(frozen=True, slots=True)
@@ -31,40 +33,40 @@ class RestoreSource:
     remote: bool = False
     mbps: Fraction | None = None
     """Bandwidth to a remote datastore, if known."""
-    target: int | None = None
+    target_rate: int | None = None
     """Write rate of the target drives [bytes/s], if known."""
 
 
-def restarts(shape: Shape, context: Context) -> bool:
+def ha_restarts_guests(shape: Shape, context: Context) -> bool:
     """Return whether HA restarts a failed node's guests: there are HA guests and spare capacity for them."""
     return context.answers.ha and shape.failures > 0 and context.demand.surviving_guests > 0
 
 
-def in_time(shape: Shape, context: Context) -> bool:
+def meets_rto(shape: Shape, context: Context) -> bool:
     """Return whether a shape's HA restart meets the RTO; shapes without one are checked on their design."""
-    asked = context.answers.rto_minutes
-    if asked is None or not restarts(shape, context):
+    required = context.answers.rto_minutes
+    if required is None or not ha_restarts_guests(shape, context):
         return True
-    return bool(restart_minutes(shape, context).value(context.rules) <= asked)
+    return bool(ha_restart_minutes(shape, context).value(context.rules) <= required)
 
 
-def too_late(found: Recovery, context: Context) -> Reason | None:
+def rto_violation(result: Recovery, context: Context) -> Reason | None:
     """Return the reason for excluding a design whose recovery time exceeds the requirement, if it does."""
-    asked = context.answers.rto_minutes
-    if asked is None or found.rto_minutes is None or found.rto_minutes <= asked:
+    required = context.answers.rto_minutes
+    if required is None or result.rto_minutes is None or result.rto_minutes <= required:
         return None
     return context.reason(
         "recovery.repair_minutes",
         Text(
             "VMs must recover within {asked:minutes}; after a node failure, recovery takes {minutes:minutes}. {how}",
-            asked=asked,
-            minutes=found.rto_minutes,
-            how=found.text,
+            asked=required,
+            minutes=result.rto_minutes,
+            how=result.text,
         ),
     )
 
 
-def recovery(shape: Shape, source: RestoreSource | None, context: Context, ledger: Ledger) -> Recovery:
+def compute_recovery(shape: Shape, source: RestoreSource | None, context: Context, ledger: Ledger) -> Recovery:
     """Calculate the data loss and recovery time of a design.
 
     Parameters
@@ -75,51 +77,51 @@ def recovery(shape: Shape, source: RestoreSource | None, context: Context, ledge
         The location of the backups; None without a backup server.
     """
     if shape.nodes == 1:
-        return _single(shape, source, context, ledger)
-    if not restarts(shape, context):
-        return _by_hand(shape, context, ledger)
-    minutes = ledger.amount(
+        return _single_node_recovery(shape, source, context, ledger)
+    if not ha_restarts_guests(shape, context):
+        return _recovery_without_ha(shape, context, ledger)
+    minutes = ledger.record_amount(
         "recovery.rto_minutes",
         Text("Time until a failed node’s VMs are running again"),
-        restart_minutes(shape, context),
+        ha_restart_minutes(shape, context),
         "minutes",
     )
     parts = _restart_parts(shape, context, ledger)
     if shape.storage is StorageKind.ZFS:
         loss = _replication_loss(context, ledger)
-        parts = (*_loss_parts(loss, context), *parts)
+        parts = (*_replication_loss_parts(loss, context), *parts)
         text = Text("HA restarts the VMs; changes since the last replication are lost.")
     else:
-        loss = ledger.exact("recovery.rpo_minutes", Text("Data loss"), "0", "minutes")
+        loss = ledger.record_fraction("recovery.rpo_minutes", Text("Data loss"), "0", "minutes")
         text = Text("HA restarts the VMs; no written data is lost.")
     return Recovery(loss, minutes, shape.sites > 1, text, parts)
 
 
 def _restart_parts(shape: Shape, context: Context, ledger: Ledger) -> tuple[RecoveryPart, ...]:
     """Return the phases of an HA restart in chronological order."""
-    release = ledger.exact(
+    release = ledger.record_fraction(
         "recovery.release_seconds",
         Text("Until the failed node’s VMs are released"),
         "release",
         "s",
         release="recovery.release_s",
     )
-    master = ledger.exact(
+    master = ledger.record_fraction(
         "recovery.master_seconds",
         Text("Extra wait if the failed node was the HA master"),
         "master",
         "s",
         master="recovery.master_s",
     )
-    rounds = ledger.exact(
+    rounds = ledger.record_fraction(
         "recovery.rounds_seconds", Text("HA manager cycles"), "rounds", "s", rounds="recovery.rounds_s"
     )
-    starts = ledger.exact(
+    starts = ledger.record_fraction(
         "recovery.start_seconds",
         Text("Starting the VMs, a limited number at a time per node"),
-        STARTS,
+        GUEST_STARTS_FORMULA,
         "s",
-        lost_guests(shape, context),
+        guest_start_inputs(shape, context),
         start="recovery.guest_start_s",
         workers="recovery.workers",
     )
@@ -131,23 +133,23 @@ def _restart_parts(shape: Shape, context: Context, ledger: Ledger) -> tuple[Reco
     )
 
 
-def _loss_parts(loss: Fraction, context: Context) -> tuple[RecoveryPart, ...]:
-    interval = interval_minutes(context) or Fraction(0)
+def _replication_loss_parts(loss: Fraction, context: Context) -> tuple[RecoveryPart, ...]:
+    interval = replication_interval_minutes(context) or Fraction(0)
     return (
         RecoveryPart("rpo", Text("Replication interval"), interval * SECONDS_PER_MINUTE),
         RecoveryPart("rpo", Text("Transfer time of one replication run"), (loss - interval) * SECONDS_PER_MINUTE),
     )
 
 
-def _by_hand(shape: Shape, context: Context, ledger: Ledger) -> Recovery:
+def _recovery_without_ha(shape: Shape, context: Context, ledger: Ledger) -> Recovery:
     """Return the recovery of a cluster whose guests wait for the repair of their node."""
-    minutes = _repair(ledger)
+    minutes = _record_repair_time(ledger)
     parts: tuple[RecoveryPart, ...] = (_repair_part(minutes),)
     if shape.storage is StorageKind.ZFS:
         loss = _replication_loss(context, ledger)
-        parts = (*_loss_parts(loss, context), *parts)
+        parts = (*_replication_loss_parts(loss, context), *parts)
     else:
-        loss = ledger.exact("recovery.rpo_minutes", Text("Data loss"), "0", "minutes")
+        loss = ledger.record_fraction("recovery.rpo_minutes", Text("Data loss"), "0", "minutes")
     text = Text(
         "Without HA, a failed node’s VMs stay down until it is repaired, or are started manually where there is "
         "capacity."
@@ -166,8 +168,8 @@ def _repair_part(minutes: int) -> RecoveryPart:
     return RecoveryPart("rto", Text("Server repair"), Fraction(minutes * SECONDS_PER_MINUTE))
 
 
-def _repair(ledger: Ledger) -> int:
-    return ledger.figure(
+def _record_repair_time(ledger: Ledger) -> int:
+    return ledger.record_figure(
         "recovery.rto_minutes",
         Text("Server repair"),
         "ceil(repair)",
@@ -177,16 +179,16 @@ def _repair(ledger: Ledger) -> int:
 
 
 def _replication_loss(context: Context, ledger: Ledger) -> Fraction:
-    interval = interval_minutes(context)
+    interval = replication_interval_minutes(context)
     if interval is None:
         raise ValueError("replication cannot keep the data loss that was asked for")
-    minutes = ledger.amount(
+    minutes = ledger.record_amount(
         "recovery.transfer_minutes",
         Text("Transfer time of one replication run"),
-        transfer(context, interval),
+        replication_transfer(context, interval),
         "minutes",
     )
-    return ledger.exact(
+    return ledger.record_fraction(
         "recovery.rpo_minutes",
         Text("Data loss: interval plus transfer time"),
         "interval + transfer",
@@ -195,18 +197,18 @@ def _replication_loss(context: Context, ledger: Ledger) -> Fraction:
     )
 
 
-def _single(shape: Shape, source: RestoreSource | None, context: Context, ledger: Ledger) -> Recovery:
+def _single_node_recovery(shape: Shape, source: RestoreSource | None, context: Context, ledger: Ledger) -> Recovery:
     if shape.storage is StorageKind.EXTERNAL:
-        loss = ledger.exact("recovery.rpo_minutes", Text("Data loss"), "0", "minutes")
+        loss = ledger.record_fraction("recovery.rpo_minutes", Text("Data loss"), "0", "minutes")
         text = Text(
             "The data remains on the storage system; the VMs stay down until the repair is complete, or are started "
             "manually on another server."
         )
-        minutes = _repair(ledger)
+        minutes = _record_repair_time(ledger)
         return Recovery(loss, minutes, False, text, (_repair_part(minutes),))
     if source is None:
         return Recovery(None, None, False, Text("Without a backup, nothing can be restored if the node is lost."))
-    loss = ledger.exact(
+    loss = ledger.record_fraction(
         "recovery.rpo_minutes",
         Text("Data loss: since the last backup"),
         "interval",
@@ -238,10 +240,10 @@ def _restore_minutes(source: RestoreSource, context: Context, ledger: Ledger) ->
     }
     title = Text("Server repair and restore of all VMs")
     if source.remote:
-        return ledger.figure(
+        return ledger.record_figure(
             "recovery.rto_minutes",
             title,
-            RESTORE_LINE,
+            REMOTE_RESTORE_FORMULA,
             "minutes",
             {**inputs, "mbps": (source.mbps, "Mbit/s"), "mega": (MB, "")},
             repair="recovery.repair_minutes",
@@ -249,12 +251,12 @@ def _restore_minutes(source: RestoreSource, context: Context, ledger: Ledger) ->
             link_share="offsite.link_share",
         )
     inputs |= {"drives": (source.drives, "drives"), "gbps": (source.gbps, "gbps"), "giga": (GB, "")}
-    if source.target is not None:
-        inputs["target"] = (source.target, "bytes/s")
-    return ledger.figure(
+    if source.target_rate is not None:
+        inputs["target"] = (source.target_rate, "bytes/s")
+    return ledger.record_figure(
         "recovery.rto_minutes",
         title,
-        RESTORE if source.target is None else RESTORE_ONTO,
+        RESTORE_FORMULA if source.target_rate is None else RESTORE_WITH_TARGET_FORMULA,
         "minutes",
         inputs,
         repair="recovery.repair_minutes",

@@ -5,48 +5,48 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import NamedTuple
 
-from wizard.engine.backup.extras import BackupPlan, Extras, quorum_host, with_own_networks
+from wizard.engine.backup.extras import AuxiliaryMachines, BackupPlan, choose_quorum_host, with_separate_networks
 from wizard.engine.candidate import Candidate
-from wizard.engine.choice.adding import added
-from wizard.engine.choice.cheapest import cheapest
-from wizard.engine.choice.obstacles import too_slow, why_not
-from wizard.engine.choice.pins import against as against_pins
-from wizard.engine.choice.pins import obstacle, pinned_shapes
-from wizard.engine.choice.ranking import judge
-from wizard.engine.choice.workshop import Workshop
-from wizard.engine.compute.apart import kept_apart, too_close
+from wizard.engine.choice.adding import cheapest_expansion
+from wizard.engine.choice.cheapest import find_cheapest_design
+from wizard.engine.choice.obstacles import no_design_reason, slow_restart_reason
+from wizard.engine.choice.pins import pin_exclusion_reasons as against_pins
+from wizard.engine.choice.pins import pinned_parts_reason, pinned_shapes
+from wizard.engine.choice.ranking import judge_topology
+from wizard.engine.choice.workshop import SearchCache
+from wizard.engine.compute.apart import anti_affinity_reason, filter_by_anti_affinity
 from wizard.engine.demand.context import Context
-from wizard.engine.design import build
-from wizard.engine.recovery import in_time, too_late
-from wizard.engine.stages import Stage, becomes, in_stages, stages
-from wizard.engine.storage.adding import array_added
-from wizard.engine.storage.arrays import attached, none_serves
-from wizard.engine.tie_breaker import Machine, tie_breaker
-from wizard.engine.topologies import ALL
-from wizard.engine.topologies.kind import Kind, Shape, StorageKind
-from wizard.engine.topologies.racks import in_one_rack, over_racks
+from wizard.engine.design import build_design
+from wizard.engine.recovery import meets_rto, rto_violation
+from wizard.engine.stages import ExpansionStage, expansion_topologies, is_staged, plan_stages
+from wizard.engine.storage.adding import expand_array
+from wizard.engine.storage.arrays import attach_external_storage, no_external_storage_reasons
+from wizard.engine.tie_breaker import AuxiliaryMachine, cheapest_tie_breaker
+from wizard.engine.topologies import TOPOLOGY_SPECS
+from wizard.engine.topologies.kind import Shape, StorageKind, TopologySpec
+from wizard.engine.topologies.racks import distribute_over_racks, rack_loss_reason
 from wizard.model.assessment import JudgedTopology, Reason, Verdict
 from wizard.model.project import Topology
 from wizard.model.text import Text
 
-_KINDS = {kind.id: kind for kind in ALL}
+_KINDS_BY_ID = {kind.id: kind for kind in TOPOLOGY_SPECS}
 
 
-class Sized(NamedTuple):
+class SizedTopology(NamedTuple):
     """A judged topology, and the candidate behind its design if it has one."""
 
     judged: JudgedTopology
     candidate: Candidate | None = None
 
 
-def size(kind: Kind, workshop: Workshop, backup: BackupPlan | None) -> JudgedTopology:
+def size_topology(kind: TopologySpec, cache: SearchCache, backup: BackupPlan | None) -> JudgedTopology:
     """Size one topology and return its verdict.
 
     Parameters
     ----------
     kind
         The topology.
-    workshop
+    cache
         The search cache, which holds the parts, demand and rules.
     backup
         The project's backup servers, if any.
@@ -56,104 +56,118 @@ def size(kind: Kind, workshop: Workshop, backup: BackupPlan | None) -> JudgedTop
     JudgedTopology
         Either excluded with reasons, or with the cheapest complete design, built in stages if the project requires it.
     """
-    context = workshop.context
+    context = cache.context
     pinned = context.answers.pinned
-    if pinned is None or kind.id not in becomes(pinned) or not in_stages(context.rules):
-        return anew(kind, workshop, backup).judged
-    planned = stages(context)
+    if pinned is None or kind.id not in expansion_topologies(pinned) or not is_staged(context.rules):
+        return size_new_cluster(kind, cache, backup).judged
+    planned = plan_stages(context)
     if isinstance(planned, Reason):
-        return _excluded(kind.id, planned).judged
-    first, *between, last = planned
-    found = anew(_KINDS[pinned], Workshop(first.context), first.backup)
-    for stage in between:
-        found = expanded(found, (pinned,), stage)
-    return expanded(found, (kind.id,), last).judged
+        return _excluded_result(kind.id, planned).judged
+    first, *intermediate, last = planned
+    sized = size_new_cluster(_KINDS_BY_ID[pinned], SearchCache(first.context), first.backup)
+    for stage in intermediate:
+        sized = size_expansion(sized, (pinned,), stage)
+    return size_expansion(sized, (kind.id,), last).judged
 
 
-def anew(kind: Kind, workshop: Workshop, backup: BackupPlan | None) -> Sized:
+def size_new_cluster(kind: TopologySpec, cache: SearchCache, backup: BackupPlan | None) -> SizedTopology:
     """Size a topology from scratch."""
-    context: Context = workshop.context
-    roomy, reasons = possible_shapes(kind, workshop)
+    context: Context = cache.context
+    allowed, reasons = possible_shapes(kind, cache)
     if reasons:
-        return _excluded(kind.id, *reasons)
-    shapes = with_own_networks([shape for shape in roomy if in_time(shape, context)], backup, context)
-    witness = _witness(shapes, workshop)
-    found = cheapest(shapes, workshop, 0 if witness is None else witness.cents)
-    if found.candidate is None:
+        return _excluded_result(kind.id, *reasons)
+    shapes = with_separate_networks([shape for shape in allowed if meets_rto(shape, context)], backup, context)
+    witness = _tie_breaker_if_needed(shapes, cache)
+    search_result = find_cheapest_design(shapes, cache, 0 if witness is None else witness.cents)
+    if search_result.candidate is None:
         reason = (
-            obstacle(shapes[-1], workshop) or why_not(found, shapes[-1], workshop)
+            pinned_parts_reason(shapes[-1], cache) or no_design_reason(search_result, shapes[-1], cache)
             if shapes
-            else too_slow(roomy, context)
+            else slow_restart_reason(allowed, context)
         )
-        return _excluded(kind.id, reason, candidates=found.judged)
-    return _built(found.candidate, Extras(backup, quorum_host(context), witness), workshop, found.judged)
+        return _excluded_result(kind.id, reason, candidates=search_result.evaluated)
+    return _build_and_judge(
+        search_result.candidate,
+        AuxiliaryMachines(backup, choose_quorum_host(context), witness),
+        cache,
+        search_result.evaluated,
+    )
 
 
-def expanded(sold: Sized, topologies: Sequence[Topology], stage: Stage) -> Sized:
+def size_expansion(base: SizedTopology, topologies: Sequence[Topology], stage: ExpansionStage) -> SizedTopology:
     """Return the cheapest expansion of a design into one of these topologies, or the reason there is none."""
-    if sold.candidate is None:
-        return _excluded(topologies[0], *sold.judged.reasons)
-    found = [_expanded(sold.candidate, _KINDS[one], stage) for one in topologies]
-    priced = [(one.candidate.cents, one) for one in found if one.candidate is not None]
-    return min(priced, key=lambda pair: pair[0])[1] if priced else found[0]
+    if base.candidate is None:
+        return _excluded_result(topologies[0], *base.judged.reasons)
+    results = [_expand_to_topology(base.candidate, _KINDS_BY_ID[topology], stage) for topology in topologies]
+    priced = [(result.candidate.cents, result) for result in results if result.candidate is not None]
+    return min(priced, key=lambda pair: pair[0])[1] if priced else results[0]
 
 
-def _expanded(sold: Candidate, kind: Kind, stage: Stage) -> Sized:
-    context, workshop = stage.context, Workshop(stage.context)
+def _expand_to_topology(base: Candidate, kind: TopologySpec, stage: ExpansionStage) -> SizedTopology:
+    context, cache = stage.context, SearchCache(stage.context)
 
-    def cannot(text: Text) -> Sized:
-        return _excluded(kind.id, context.reason("expansion.first_years", text))
+    def exclude(text: Text) -> SizedTopology:
+        return _excluded_result(kind.id, context.reason("expansion.first_years", text))
 
-    if sold.array is not None:
-        array = array_added(sold.array, context)
+    if base.array is not None:
+        array = expand_array(base.array, context)
         if array is None:
-            return cannot(Text("The storage system is too small or too slow, even with more drives of the same type."))
-        workshop.arrays = (array,)
-    every, reasons = possible_shapes(kind, workshop)
+            return exclude(Text("The storage system is too small or too slow, even with more drives of the same type."))
+        cache.arrays = (array,)
+    allowed, reasons = possible_shapes(kind, cache)
     if reasons:
-        return _excluded(kind.id, *reasons)
-    roomy = [shape for shape in every if shape.nodes >= sold.shape.nodes + stage.more_nodes * shape.sites]
-    if not roomy:
-        return cannot(Text("No node can be added."))
-    shapes = with_own_networks([shape for shape in roomy if in_time(shape, context)], stage.backup, context)
+        return _excluded_result(kind.id, *reasons)
+    large_enough = [shape for shape in allowed if shape.nodes >= base.shape.nodes + stage.more_nodes * shape.sites]
+    if not large_enough:
+        return exclude(Text("No node can be added."))
+    shapes = with_separate_networks(
+        [shape for shape in large_enough if meets_rto(shape, context)], stage.backup, context
+    )
     if not shapes:
-        return _excluded(kind.id, too_slow(roomy, context))
-    found = added(sold, shapes, workshop)
-    if isinstance(found, Text):
-        return cannot(found)
-    return _built(found, Extras(stage.backup, quorum_host(context), _witness(shapes, workshop)), workshop, len(shapes))
+        return _excluded_result(kind.id, slow_restart_reason(large_enough, context))
+    expansion = cheapest_expansion(base, shapes, cache)
+    if isinstance(expansion, Text):
+        return exclude(expansion)
+    return _build_and_judge(
+        expansion,
+        AuxiliaryMachines(stage.backup, choose_quorum_host(context), _tie_breaker_if_needed(shapes, cache)),
+        cache,
+        len(shapes),
+    )
 
 
-def _witness(shapes: Sequence[Shape], workshop: Workshop) -> Machine | None:
-    return tie_breaker(workshop) if any(shape.tie_breaker for shape in shapes) else None
+def _tie_breaker_if_needed(shapes: Sequence[Shape], cache: SearchCache) -> AuxiliaryMachine | None:
+    return cheapest_tie_breaker(cache) if any(shape.tie_breaker for shape in shapes) else None
 
 
-def _built(candidate: Candidate, extras: Extras, workshop: Workshop, candidates: int) -> Sized:
-    topology, design = candidate.shape.topology, build(candidate, extras, workshop)
-    late = too_late(design.recovery, workshop.context)
-    if late is not None:
-        return _excluded(topology, late, candidates=candidates)
-    judged = judge(topology, design, candidates)
-    return Sized(judged, None if judged.design is None else candidate)
+def _build_and_judge(
+    candidate: Candidate, extras: AuxiliaryMachines, cache: SearchCache, candidates: int
+) -> SizedTopology:
+    topology, design = candidate.shape.topology, build_design(candidate, extras, cache)
+    violation = rto_violation(design.recovery, cache.context)
+    if violation is not None:
+        return _excluded_result(topology, violation, candidates=candidates)
+    judged = judge_topology(topology, design, candidates)
+    return SizedTopology(judged, None if judged.design is None else candidate)
 
 
-def _excluded(topology: Topology, *reasons: Reason, candidates: int = 0) -> Sized:
-    return Sized(JudgedTopology(topology, Verdict.EXCLUDED, reasons, None, candidates=candidates))
+def _excluded_result(topology: Topology, *reasons: Reason, candidates: int = 0) -> SizedTopology:
+    return SizedTopology(JudgedTopology(topology, Verdict.EXCLUDED, reasons, None, candidates=candidates))
 
 
-def possible_shapes(kind: Kind, workshop: Workshop) -> tuple[list[Shape], tuple[Reason, ...]]:
+def possible_shapes(kind: TopologySpec, cache: SearchCache) -> tuple[list[Shape], tuple[Reason, ...]]:
     """Return the shapes of a topology that the requirements allow, with storage, or the reasons for none."""
-    context = workshop.context
-    if reasons := kind.against(context) or against_pins(kind, context):
+    context = cache.context
+    if reasons := kind.exclusion_reasons(context) or against_pins(kind, context):
         return [], reasons
-    every = list(pinned_shapes(kind, context))
-    spread = list(over_racks(every, context))
-    if every and not spread:
-        return [], (in_one_rack(every[-1], context),)
-    roomy = kept_apart(spread, context)
-    if spread and not roomy:
-        return [], (too_close(spread, context),)
-    if not roomy or roomy[0].storage is not StorageKind.EXTERNAL:
-        return roomy, ()
-    served = list(attached(roomy, workshop.arrays, context))
-    return served, () if served else none_serves(roomy[0], context)
+    all_shapes = list(pinned_shapes(kind, context))
+    rack_shapes = list(distribute_over_racks(all_shapes, context))
+    if all_shapes and not rack_shapes:
+        return [], (rack_loss_reason(all_shapes[-1], context),)
+    allowed = filter_by_anti_affinity(rack_shapes, context)
+    if rack_shapes and not allowed:
+        return [], (anti_affinity_reason(rack_shapes, context),)
+    if not allowed or allowed[0].storage is not StorageKind.EXTERNAL:
+        return allowed, ()
+    with_storage = list(attach_external_storage(allowed, cache.arrays, context))
+    return with_storage, () if with_storage else no_external_storage_reasons(allowed[0], context)

@@ -9,21 +9,21 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import dataclass, replace
 
-from wizard.engine.backup.adding import backup_added, backup_full
-from wizard.engine.backup.extras import BackupPlan, backup_plan
-from wizard.engine.choice.workshop import Workshop
+from wizard.engine.backup.adding import backup_full_reason, expand_backup
+from wizard.engine.backup.extras import BackupPlan, plan_backup
+from wizard.engine.choice.workshop import SearchCache
 from wizard.engine.demand.context import Context
-from wizard.engine.demand.horizon import demand
+from wizard.engine.demand.horizon import project_demand
 from wizard.engine.demand.ledger import Ledger
 from wizard.model.assessment import Reason
 from wizard.model.project import Topology
 from wizard.model.rulebook import Rulebook
-from wizard.model.units import count
+from wizard.model.units import ceil_exact
 
 FIRST_YEARS, FIRST_NODES, SECOND_YEARS = "expansion.first_years", "expansion.first_nodes", "expansion.second_years"
-RULES = (FIRST_YEARS, FIRST_NODES, SECOND_YEARS)
+EXPANSION_RULES = (FIRST_YEARS, FIRST_NODES, SECOND_YEARS)
 
-_LARGER: Mapping[Topology, Topology] = {
+_LARGER_TOPOLOGY: Mapping[Topology, Topology] = {
     Topology.TWO_NODE_SHARED: Topology.CLUSTER_SHARED,
     Topology.TWO_NODE_REPLICATED: Topology.CLUSTER_REPLICATED,
     Topology.HCI_CEPH_MESH: Topology.HCI_CEPH,
@@ -31,7 +31,7 @@ _LARGER: Mapping[Topology, Topology] = {
 
 
 @dataclass(frozen=True, slots=True)
-class Stage:
+class ExpansionStage:
     """One stage of a design: its demand, its backup servers and the minimum number of nodes added per site."""
 
     context: Context
@@ -39,35 +39,35 @@ class Stage:
     more_nodes: int = 0
 
 
-def becomes(topology: Topology) -> tuple[Topology, ...]:
+def expansion_topologies(topology: Topology) -> tuple[Topology, ...]:
     """Return the topologies possible after an expansion: the same one, and a larger one on the same storage."""
-    return (topology, _LARGER[topology]) if topology in _LARGER else (topology,)
+    return (topology, _LARGER_TOPOLOGY[topology]) if topology in _LARGER_TOPOLOGY else (topology,)
 
 
-def in_stages(rules: Rulebook) -> bool:
+def is_staged(rules: Rulebook) -> bool:
     """Return whether the rules request a design with an expansion."""
-    return any(rules(one) > 0 for one in RULES)
+    return any(rules(rule) > 0 for rule in EXPANSION_RULES)
 
 
-def stages(context: Context) -> list[Stage] | Reason:
+def plan_stages(context: Context) -> list[ExpansionStage] | Reason:
     """Return the stages up to the planning horizon, or the reason the backup servers cannot grow that far."""
-    first, nodes, second = (max(0, count(context.rules(one))) for one in RULES)
-    start = _earlier(context, first + second)
-    found = [Stage(start, backup_plan(Workshop(start)))]
+    first, nodes, second = (max(0, ceil_exact(context.rules(rule))) for rule in EXPANSION_RULES)
+    start = _shorten_horizon(context, first + second)
+    planned = [ExpansionStage(start, plan_backup(SearchCache(start)))]
     # A pinned node count applies only to the first stage.
-    free = replace(context, answers=replace(context.answers, nodes_per_site=None))
-    for wanted, left, more in ((first or nodes, second, nodes), (second, 0, 0)):
-        if not wanted:
+    unpinned = replace(context, answers=replace(context.answers, nodes_per_site=None))
+    for requested, years_left, more_nodes in ((first or nodes, second, nodes), (second, 0, 0)):
+        if not requested:
             continue
-        later, plan = _earlier(free, left), found[-1].backup
-        if plan is not None and (plan := backup_added(plan, Workshop(later))) is None:
-            return backup_full(later)
-        found.append(Stage(later, plan, more))
-    return found
+        later, plan = _shorten_horizon(unpinned, years_left), planned[-1].backup
+        if plan is not None and (plan := expand_backup(plan, SearchCache(later))) is None:
+            return backup_full_reason(later)
+        planned.append(ExpansionStage(later, plan, more_nodes))
+    return planned
 
 
-def _earlier(context: Context, years: int) -> Context:
+def _shorten_horizon(context: Context, years: int) -> Context:
     if not years:
         return context
     answers = replace(context.answers, years=max(0, context.answers.years - years))
-    return replace(context, answers=answers, demand=demand(answers, Ledger(context.rules)))
+    return replace(context, answers=answers, demand=project_demand(answers, Ledger(context.rules)))

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 from wizard.model.catalogue import Adapter, Array, ArrayDrive, Controller, Cpu, Drive, MemoryModule, Platform
 
 if TYPE_CHECKING:
-    from wizard.engine.bill import Item
+    from wizard.engine.bill import BillItem
 
 
 def surplus_limit(free_slots: int, machines: int) -> int:
@@ -16,17 +16,17 @@ def surplus_limit(free_slots: int, machines: int) -> int:
     return max(free_slots, machines - 1, 1)
 
 
-def surplus_limits(items: Sequence[Item]) -> list[int | None]:
+def surplus_limits(items: Sequence[BillItem]) -> list[int | None]:
     """Return the allowed surplus of each item; None for parts that occupy no slot, such as cables."""
     limits = [item.surplus_limit for item in items]
-    for chassis, indexes in _contents(items):
+    for chassis, indexes in _items_by_chassis(items):
         contents = [items[index] for index in indexes]
         for index in indexes:
-            limits[index] = _limit(items[index], chassis, contents)
+            limits[index] = _item_surplus_limit(items[index], chassis, contents)
     return limits
 
 
-def _contents(items: Sequence[Item]) -> Iterator[tuple[Item, list[int]]]:
+def _items_by_chassis(items: Sequence[BillItem]) -> Iterator[tuple[BillItem, list[int]]]:
     """Yield each chassis with the indexes of its items: those after it in its group, or before the group's first."""
     groups: dict[tuple[str, bool], list[int]] = {}
     for index, item in enumerate(items):
@@ -45,8 +45,8 @@ def _contents(items: Sequence[Item]) -> Iterator[tuple[Item, list[int]]]:
             yield chassis, contents
 
 
-def _limit(item: Item, chassis: Item, contents: Sequence[Item]) -> int | None:
-    def used(*kinds: type) -> int:
+def _item_surplus_limit(item: BillItem, chassis: BillItem, contents: Sequence[BillItem]) -> int | None:
+    def count_installed(*kinds: type) -> int:
         return sum(other.quantity for other in contents if isinstance(other.part, kinds))
 
     machines = chassis.quantity
@@ -56,15 +56,15 @@ def _limit(item: Item, chassis: Item, contents: Sequence[Item]) -> int | None:
         case _, Cpu():
             return machines - 1
         case Array() as array, _:
-            free = machines * array.bays - used(Drive)
+            free = machines * array.bays - count_installed(Drive)
         case Platform() as platform, MemoryModule():
-            free = used(Cpu) * platform.dimm_slots // platform.sockets - used(MemoryModule)
+            free = count_installed(Cpu) * platform.dimm_slots // platform.sockets - count_installed(MemoryModule)
         case Platform() as platform, Drive() as drive:
             bays = sum(bay.count for bay in platform.bays)
             suitable = sum(bay.count for bay in platform.bays if drive.interface in bay.interfaces)
-            free = min(machines * bays - used(Drive), machines * suitable - item.quantity)
+            free = min(machines * bays - count_installed(Drive), machines * suitable - item.quantity)
         case Platform() as platform, Adapter() | Controller():
-            free = machines * (platform.pcie_slots + platform.ocp_slots) - used(Adapter, Controller)
+            free = machines * (platform.pcie_slots + platform.ocp_slots) - count_installed(Adapter, Controller)
         case _:
             return None
     return surplus_limit(free, machines)

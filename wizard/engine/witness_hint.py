@@ -5,41 +5,41 @@ from __future__ import annotations
 from dataclasses import replace
 
 from wizard.engine.backup.extras import BackupPlan
-from wizard.engine.choice.workshop import Workshop
+from wizard.engine.choice.workshop import SearchCache
 from wizard.engine.demand.context import Context
 from wizard.engine.pricing import OfferPrices
-from wizard.engine.sizing import size
+from wizard.engine.sizing import size_topology
 from wizard.engine.topologies.stretch import STRETCH
 from wizard.model.assessment import JudgedTopology
 from wizard.model.project import Site
 from wizard.model.text import Text
 
 
-def with_witness(context: Context, backup: BackupPlan | None) -> JudgedTopology | None:
+def size_with_witness(context: Context, backup: BackupPlan | None) -> JudgedTopology | None:
     """Return the stretch cluster that a witness site would enable, if the project needs but lacks one."""
     answers = context.answers
     if answers.witnesses or not answers.survive_site_loss or len(answers.sites) < 2:
         return None
-    there = replace(answers, witnesses=(Site(name="", role="witness"),))
-    found = size(STRETCH, Workshop(replace(context, answers=there)), backup)
-    return None if found.design is None else found
+    witness_answers = replace(answers, witnesses=(Site(name="", role="witness"),))
+    stretch = size_topology(STRETCH, SearchCache(replace(context, answers=witness_answers)), backup)
+    return None if stretch.design is None else stretch
 
 
-def third_place(why: Text, found: JudgedTopology | None, prices: OfferPrices) -> Text:
+def append_witness_hint(recommendation: Text, stretch: JudgedTopology | None, prices: OfferPrices) -> Text:
     """Append the benefit and price of a witness to the recommendation, if a witness would help."""
-    if found is None or found.design is None:
-        return why
-    design = prices.design(found.design)
+    if stretch is None or stretch.design is None:
+        return recommendation
+    design = prices.reprice_design(stretch.design)
     if any(line.at_cost for line in design.bill):  # never reveal purchase prices
         return Text(
             "{why} Adding a third location with one small machine as the witness creates a stretch cluster: if a site "
             "is lost, its VMs then restart automatically at the other site.",
-            why=why,
+            why=recommendation,
         )
     return Text(
         "{why} Adding a third location with one small machine as the witness creates a stretch cluster for "
         "{price:money} {currency}: if a site is lost, its VMs then restart automatically at the other site.",
-        why=why,
+        why=recommendation,
         price=design.price.total_net,
-        currency=prices.code,
+        currency=prices.offer_currency,
     )

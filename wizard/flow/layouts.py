@@ -2,12 +2,12 @@
 
 from __future__ import annotations
 
-from wizard.engine.capacity.layout import answer
+from wizard.engine.capacity.layout import calculate_layout_capacity
 from wizard.model.layout import CephCapacity, CephLayout, ZfsCapacity, ZfsLayout
 from wizard.persistence.rulebook import bundled_rulebook
 
 
-def capacity_of(layout: CephLayout | ZfsLayout) -> CephCapacity | ZfsCapacity:
+def layout_capacity(layout: CephLayout | ZfsLayout) -> CephCapacity | ZfsCapacity:
     """Calculate a layout's capacity with the bundled rules.
 
     Raises
@@ -15,4 +15,4 @@ def capacity_of(layout: CephLayout | ZfsLayout) -> CephCapacity | ZfsCapacity:
     InputFault
         If the layout is impossible.
     """
-    return answer(layout, bundled_rulebook())
+    return calculate_layout_capacity(layout, bundled_rulebook())

@@ -10,49 +10,49 @@ from decimal import Decimal
 from functools import cache
 
 from wizard import __version__
-from wizard.assets import Assets, folder
-from wizard.engine.demand.remembered import Remembered
-from wizard.flow.offer.accepted_warnings import accepted
+from wizard.assets import AssetKind, asset_folder
+from wizard.engine.demand.remembered import EqualityCache
+from wizard.flow.offer.accepted_warnings import accepted_warnings
 from wizard.flow.offer.customer_view import (
     at_offer_prices,
+    check_omitted_comparisons,
     customer_assessment,
     customer_line,
     customer_project,
-    left_out,
 )
 from wizard.flow.offer.hardware_edits import check_hardware_edits
-from wizard.flow.offer.lines import Priced, Setting, priced_lines
+from wizard.flow.offer.lines import PricedLine, PricingContext, price_lines
 from wizard.flow.offer.missing_glyphs import check_glyphs
-from wizard.flow.offer.offer_number import automatic_number
-from wizard.flow.offer.options import Choices
+from wizard.flow.offer.offer_number import automatic_offer_number
+from wizard.flow.offer.options import OptionCalculator
 from wizard.flow.offer.remarks import (
-    Validity,
-    cost_remarks,
-    customer_remarks,
-    in_silence,
-    paper_remarks,
-    sizing_remarks,
-    validity,
+    OfferValidity,
+    check_costs,
+    check_customer_prices,
+    check_edits_against_sizing,
+    check_vendor_and_terms,
+    offer_validity,
+    redact_cost_blockers,
 )
-from wizard.flow.offer.remedy_options import option_remarks
-from wizard.flow.offer.revision_labels import revision_of, was_sent
+from wizard.flow.offer.remedy_options import check_remedy_options
+from wizard.flow.offer.revision_labels import is_last_sent_offer, offer_revision_letter
 from wizard.flow.offer.sums import (
-    costing,
-    discounts_on,
-    groups_of,
-    less,
+    build_bill_groups,
+    build_vat_lines,
+    calculate_costing,
+    calculate_discounts,
+    subtract_discounts,
     sums_by_rate,
-    vat_lines,
-    vat_together,
+    total_vat,
 )
-from wizard.flow.offer.survey_remarks import survey_remarks
-from wizard.flow.offer.yearly_costs import yearly_costs
+from wizard.flow.offer.survey_remarks import check_survey_answers
+from wizard.flow.offer.yearly_costs import calculate_yearly_costs
 from wizard.model.assessment import Assessment, Design
-from wizard.model.commercial import UNSAID, OfferTerms, Particulars
+from wizard.model.commercial import EMPTY_PARTICULARS, OfferTerms, Particulars
 from wizard.model.existing import Extension
 from wizard.model.faults import InputFault
 from wizard.model.money import ZERO, to_cents
-from wizard.model.offer import EXTENSION, Offer, Solution, View, sized_as, usual_solution
+from wizard.model.offer import EXTENSION_SOLUTION, Offer, OfferView, Solution, default_solution, sizing_result_for
 from wizard.model.project import Project, Topology
 from wizard.model.selling import line_keys
 from wizard.model.text import Text
@@ -61,8 +61,8 @@ from wizard.model.text import Text
 @cache
 def offer_defaults() -> Mapping[str, object]:
     """Return the default offer terms and VAT rates."""
-    terms = tomllib.loads((folder(Assets.TEMPLATES) / "offer" / "terms.toml").read_text(encoding="utf-8"))
-    rates = tomllib.loads((folder(Assets.RESOURCES) / "vat.toml").read_text(encoding="utf-8"))
+    terms = tomllib.loads((asset_folder(AssetKind.TEMPLATES) / "offer" / "terms.toml").read_text(encoding="utf-8"))
+    rates = tomllib.loads((asset_folder(AssetKind.RESOURCES) / "vat.toml").read_text(encoding="utf-8"))
     return {**terms, "vat_percent": rates}
 
 
@@ -71,9 +71,9 @@ def make_offer(
     assessment: Assessment,
     *,
     on: date,
-    view: View = "customer",
+    view: OfferView = "customer",
     topology: Topology | None = None,
-    usual: Particulars = UNSAID,
+    usual: Particulars = EMPTY_PARTICULARS,
     words: tuple[str, ...] = (),
 ) -> Offer:
     """Build an offer for the chosen extension, else the recommended topology, or for another sized topology.
@@ -99,79 +99,84 @@ def make_offer(
         If there is nothing to offer, or a tender bid is requested for an extension.
     """
     # Cached, because every tab and view requests the offer again.
-    return _OFFERS.answer(
+    return _OFFER_CACHE.get_or_compute(
         (project, assessment, on, view, topology, usual, words),
-        lambda: _made(project, assessment, on, view, topology, usual, words),
+        lambda: _build_offer(project, assessment, on, view, topology, usual, words),
     )
 
 
-_OFFERS = Remembered[tuple[Project, Assessment, date, View, Topology | None, Particulars, tuple[str, ...]], Offer](
-    maxsize=16
-)
+_OFFER_CACHE = EqualityCache[
+    tuple[Project, Assessment, date, OfferView, Topology | None, Particulars, tuple[str, ...]], Offer
+](maxsize=16)
 
 
-def _made(
+def _build_offer(
     project: Project,
     assessment: Assessment,
     on: date,
-    view: View,
+    view: OfferView,
     topology: Topology | None,
-    usual: Particulars,
-    words: tuple[str, ...],
+    defaults: Particulars,
+    brand_texts: tuple[str, ...],
 ) -> Offer:
     assessment = at_offer_prices(assessment, project.offer)
-    plain = _plain(project, assessment, topology, on)
-    country, vat = _country(project)
-    setting = Setting(project.offer, vat, on)
-    lines = priced_lines(project, plain.sized.bill, setting)
-    offer = _summed(plain, lines, country, setting)
-    offer = replace(offer, revision=revision_of(project, offer))
-    sent = project.revisions[-1].particulars if was_sent(project, offer) else None
-    offer = made_by(offer, sent or usual)
-    offer = replace(offer, number=offer.number or automatic_number(offer))
+    skeleton = _offer_skeleton(project, assessment, topology, on)
+    country, vat = _country_and_vat(project)
+    pricing = PricingContext(project.offer, vat, on)
+    lines = price_lines(project, skeleton.sized.bill, pricing)
+    offer = _with_totals(skeleton, lines, country, pricing)
+    offer = replace(offer, revision=offer_revision_letter(project, offer))
+    sent = project.revisions[-1].particulars if is_last_sent_offer(project, offer) else None
+    offer = made_by(offer, sent or defaults)
+    offer = replace(offer, number=offer.number or automatic_offer_number(offer))
     terms = project.offer.model_copy(update=dict(offer.particulars))
-    offer = replace(offer, costs=yearly_costs(offer, terms.costs, running_defaults()))
-    holds = validity(terms, lines, _wanted(terms, on))
-    costs = costing(lines, offer.total_net, offer.years, terms)
-    ours = (*cost_remarks(terms, lines, costs, holds), *left_out(assessment, plain.sized))
-    at_cost = any(one.at_cost and one.line.priced for one in lines)
-    keys = line_keys(plain.sized.bill)
-    conflicts = tuple(check_hardware_edits(plain.sized.bill, terms))
-    theirs = (
+    offer = replace(offer, costs=calculate_yearly_costs(offer, terms.costs, running_defaults()))
+    valid = offer_validity(terms, lines, _requested_valid_until(terms, on))
+    costs = calculate_costing(lines, offer.total_net, offer.years, terms)
+    internal_remarks = (
+        *check_costs(terms, lines, costs, valid),
+        *check_omitted_comparisons(assessment, skeleton.sized),
+    )
+    at_cost = any(priced.at_cost and priced.line.priced for priced in lines)
+    keys = line_keys(skeleton.sized.bill)
+    conflicts = tuple(check_hardware_edits(skeleton.sized.bill, terms))
+    public_remarks = (
         *conflicts,
-        *paper_remarks(terms, lines, words),
-        *customer_remarks(terms, assessment, lines, holds),
-        *sizing_remarks(terms, keys, lines),
-        *option_remarks(offer),
+        *check_vendor_and_terms(terms, lines, brand_texts),
+        *check_customer_prices(terms, assessment, lines, valid),
+        *check_edits_against_sizing(terms, keys, lines),
+        *check_remedy_options(offer),
         *check_glyphs(offer),
-        *survey_remarks(project, plain.licensable_cores, lines),
+        *check_survey_answers(project, skeleton.licensable_cores, lines),
     )
     offer = replace(
         offer,
-        valid_until=holds.until,
-        validity_limited_by=_limit(holds),
-        remarks=(*theirs, *ours),
-        sendable=all(remark.level != "blocker" for remark in (*theirs, *ours)),
+        valid_until=valid.until,
+        validity_limited_by=_limiting_part(valid),
+        remarks=(*public_remarks, *internal_remarks),
+        sendable=all(remark.level != "blocker" for remark in (*public_remarks, *internal_remarks)),
         at_cost=at_cost,
         matches_design=not conflicts,
     )
     if view == "internal":
         return replace(offer, view=view, costing=costs)
-    return _for_customer(replace(offer, remarks=(*theirs, *in_silence(ours, at_cost=at_cost))), lines)
+    return _to_customer_view(
+        replace(offer, remarks=(*public_remarks, *redact_cost_blockers(internal_remarks, at_cost=at_cost))), lines
+    )
 
 
 def made_by(offer: Offer, usual: Particulars) -> Offer:
     """Return the offer with the partner's details filled in where its project has none."""
-    said = offer.project.offer.over(usual)
-    return replace(offer, vendor=said.vendor, contact=said.contact, particulars=said)
+    particulars = offer.project.offer.over(usual)
+    return replace(offer, vendor=particulars.vendor, contact=particulars.contact, particulars=particulars)
 
 
 def offered_total(project: Project, on: date, design: Design | Extension) -> Decimal:
     """Return the net total of a design's offer over its term, with custom positions and after all discounts."""
-    setting = Setting(project.offer, _country(project, known=False)[1], on)
-    lines = [one.line for one in priced_lines(project, design.bill, setting)]
-    sums = sums_by_rate(groups_of(lines, project.offer))
-    sums = less(sums, discounts_on(sums, project.offer.discount_percent))
+    pricing = PricingContext(project.offer, _country_and_vat(project, require_rate=False)[1], on)
+    lines = [priced.line for priced in price_lines(project, design.bill, pricing)]
+    sums = sums_by_rate(build_bill_groups(lines, project.offer))
+    sums = subtract_discounts(sums, calculate_discounts(sums, project.offer.discount_percent))
     return sum((once + design.price.years * year for once, year in sums.values()), ZERO)
 
 
@@ -194,14 +199,14 @@ def running_defaults() -> Mapping[str, object]:
     return running
 
 
-def _solution(
+def _select_solution(
     terms: OfferTerms, assessment: Assessment, topology: Topology | None
 ) -> tuple[Solution, Design | Extension]:
-    solution = topology or usual_solution(assessment)
-    sized = None if solution is None else sized_as(assessment, solution)
+    solution = topology or default_solution(assessment)
+    sized = None if solution is None else sizing_result_for(assessment, solution)
     if solution is None or sized is None:
         raise InputFault(Text("there is no design to offer: {reason}", reason=assessment.recommendation))
-    if solution == EXTENSION and terms.mode == "tender":
+    if solution == EXTENSION_SOLUTION and terms.mode == "tender":
         raise InputFault(
             Text(
                 "A tender bid guarantees the figures for a complete design, which is not possible for the customer’s "
@@ -211,16 +216,16 @@ def _solution(
     return solution, sized
 
 
-def _plain(project: Project, assessment: Assessment, topology: Topology | None, on: date) -> Offer:
+def _offer_skeleton(project: Project, assessment: Assessment, topology: Topology | None, on: date) -> Offer:
     """Return an offer without positions or sums."""
     terms = project.offer
-    solution, sized = _solution(terms, assessment, topology)
+    solution, sized = _select_solution(terms, assessment, topology)
     return Offer(
         number=terms.number or "",
         vendor="",
         project=project,
         # Variants apply only to a new design.
-        assessment=replace(assessment, exploration=None) if solution == EXTENSION else assessment,
+        assessment=replace(assessment, exploration=None) if solution == EXTENSION_SOLUTION else assessment,
         topology=solution,
         sized=sized,
         view="customer",
@@ -232,7 +237,7 @@ def _plain(project: Project, assessment: Assessment, topology: Topology | None, 
         per_year_net=ZERO,
         years=sized.price.years,
         total_net=ZERO,
-        vat=vat_together((), "", ZERO),
+        vat=total_vat((), "", ZERO),
         stale=False,
         estimated=False,
         program_version=__version__,
@@ -242,31 +247,31 @@ def _plain(project: Project, assessment: Assessment, topology: Topology | None, 
         revision="",
         self_assessment=terms.self_assessment,
         reverse_charge=terms.reverse_charge,
-        accepted=accepted(terms, sized.findings),
+        accepted=accepted_warnings(terms, sized.findings),
     )
 
 
-def _summed(offer: Offer, lines: Sequence[Priced], country: str, setting: Setting) -> Offer:
-    choices = Choices([one.line for one in lines], setting.terms)
-    plain = [choices.shown(one.line, offer.years) for one in lines]
-    groups = groups_of(plain, setting.terms)
+def _with_totals(offer: Offer, lines: Sequence[PricedLine], country: str, pricing: PricingContext) -> Offer:
+    calculator = OptionCalculator([priced.line for priced in lines], pricing.terms)
+    offer_lines = [calculator.with_difference(priced.line, offer.years) for priced in lines]
+    groups = build_bill_groups(offer_lines, pricing.terms)
     sums = sums_by_rate(groups)
-    discounts = discounts_on(sums, setting.terms.discount_percent)
-    sums = less(sums, discounts)
+    discounts = calculate_discounts(sums, pricing.terms.discount_percent)
+    sums = subtract_discounts(sums, discounts)
     once = sum((pair[0] for pair in sums.values()), ZERO)
     year = sum((pair[1] for pair in sums.values()), ZERO)
-    taxed = vat_lines(sums, offer.years, country)
-    usual = ZERO if setting.terms.reverse_charge else _usual(setting)
-    options = choices.options()
-    priced = [line for line in plain if line.priced]
+    vat_by_rate = build_vat_lines(sums, offer.years, country)
+    default_vat = ZERO if pricing.terms.reverse_charge else _default_vat_rate(pricing)
+    options = calculator.all_options_difference()
+    priced = [line for line in offer_lines if line.priced]
     return replace(
         offer,
         groups=groups,
         once_net=to_cents(once),
         per_year_net=to_cents(year),
         total_net=to_cents(once + offer.years * year),
-        vat=vat_together(taxed, country, usual),
-        vat_lines=taxed,
+        vat=total_vat(vat_by_rate, country, default_vat),
+        vat_lines=vat_by_rate,
         as_sized=(to_cents(once), to_cents(year)) == (offer.sized.price.once_net, offer.sized.price.per_year_net),
         discounts=discounts,
         optional_once_net=options[0],
@@ -276,40 +281,40 @@ def _summed(offer: Offer, lines: Sequence[Priced], country: str, setting: Settin
     )
 
 
-def _usual(setting: Setting) -> Decimal:
-    own = setting.terms.vat_percent
-    return setting.vat_percent if own is None else own
+def _default_vat_rate(pricing: PricingContext) -> Decimal:
+    override = pricing.terms.vat_percent
+    return pricing.vat_percent if override is None else override
 
 
-def _for_customer(offer: Offer, lines: Sequence[Priced]) -> Offer:
+def _to_customer_view(offer: Offer, lines: Sequence[PricedLine]) -> Offer:
     """Return the offer without any vendor-only data."""
     terms = offer.project.offer
-    budget = terms.mode != "tender" and (terms.show_budget or terms.self_assessment)
-    assessment = customer_assessment(offer.assessment, offer.topology, budget=budget)
+    show_budget = terms.mode != "tender" and (terms.show_budget or terms.self_assessment)
+    assessment = customer_assessment(offer.assessment, offer.topology, show_budget=show_budget)
     return replace(
         offer,
         project=customer_project(offer.project, lines),
         assessment=assessment,
-        sized=sized_as(assessment, offer.topology) or offer.sized,
+        sized=sizing_result_for(assessment, offer.topology) or offer.sized,
         groups=tuple(
             replace(group, lines=tuple(customer_line(line) for line in group.lines)) for group in offer.groups
         ),
     )
 
 
-def _wanted(terms: OfferTerms, on: date) -> date:
+def _requested_valid_until(terms: OfferTerms, on: date) -> date:
     if terms.mode == "tender" and terms.binding_until is not None:
         return max(terms.binding_until, on)
     return on + timedelta(days=terms.valid_days or int(str(offer_defaults()["valid_days"])))
 
 
-def _limit(holds: Validity) -> str | None:
-    if holds.first is None or holds.until == holds.wanted:
+def _limiting_part(valid: OfferValidity) -> str | None:
+    if valid.first_expiring is None or valid.until == valid.requested:
         return None
-    return holds.first.line.part or holds.first.line.key
+    return valid.first_expiring.line.part or valid.first_expiring.line.key
 
 
-def _country(project: Project, *, known: bool = True) -> tuple[str, Decimal]:
+def _country_and_vat(project: Project, *, require_rate: bool = True) -> tuple[str, Decimal]:
     """Return the customer's country and its standard VAT rate, which is optional if the offer sets its own.
 
     Net sums need no rate; pass ``require_rate=False`` to accept an unknown one.
@@ -319,7 +324,7 @@ def _country(project: Project, *, known: bool = True) -> tuple[str, Decimal]:
     assert isinstance(rates, dict)
     if country in rates:
         return country, Decimal(str(rates[country]))
-    if known and terms.vat_percent is None and not terms.reverse_charge:
+    if require_rate and terms.vat_percent is None and not terms.reverse_charge:
         raise InputFault(
             Text(
                 "customer.country: no VAT rate is known for {country}; enter it under “Other VAT rate”",

@@ -47,6 +47,6 @@ class Order:
         return mode != "tender" if self.attach is None else self.attach
 
 
-USUAL = Order()
-REPORT = Order(kinds=("pdf",), edition="self-assessment", plain=True, columns="")
+DEFAULT_ORDER = Order()
+SELF_ASSESSMENT_ORDER = Order(kinds=("pdf",), edition="self-assessment", plain=True, columns="")
 """The report that customers create themselves. No partner has reviewed it, so it is unbranded."""

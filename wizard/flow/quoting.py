@@ -7,24 +7,24 @@ from dataclasses import dataclass, replace
 from pathlib import Path
 
 from wizard.documents.bill_files import bill_csv, bill_json
-from wizard.documents.files import file_name
-from wizard.documents.offer.branding import dress
+from wizard.documents.files import offer_file_name
+from wizard.documents.offer.branding import load_brand_style
 from wizard.documents.offer.document import offer_document, offer_source
 from wizard.documents.offer.editions import Edition
-from wizard.documents.package import packaged
-from wizard.documents.pdf.attachment import PROJECT, Attachment
+from wizard.documents.package import apply_package_price
+from wizard.documents.pdf.attachment import PROJECT_FILE_NAME, Attachment
 from wizard.documents.pdf.document import pdf
-from wizard.documents.progress import Tell
-from wizard.documents.signing import Certificate, signed
+from wizard.documents.progress import ProgressCallback
+from wizard.documents.signing import SigningCertificate, sign_pdf
 from wizard.documents.workbook.document import workbook
 from wizard.flow.ordering import FileKind, Order
-from wizard.flow.readers import chosen, chosen_columns
-from wizard.flow.results.drill import drilled_offer
+from wizard.flow.readers import resolve_column_layout, resolve_edition
+from wizard.flow.results.drill import offer_with_drill_results
 from wizard.model.brand import Brand
-from wizard.model.faults import naming
+from wizard.model.faults import with_fault_source
 from wizard.model.offer import Offer
 from wizard.model.text import Language, Text
-from wizard.persistence.brands import own_brand, read_brand
+from wizard.persistence.brands import configured_brand, read_brand
 from wizard.persistence.files import read_bytes
 from wizard.persistence.languages import language as language_of
 from wizard.persistence.projects import project_text
@@ -37,17 +37,17 @@ class Paper:
 
     edition: Edition = "complete"
     brand: Brand | None = None
-    certificate: Certificate | None = None
+    certificate: SigningCertificate | None = None
     chapters: frozenset[str] | None = None
 
 
 PLAIN_PAPER = Paper()
-_WEIGHTS: Mapping[FileKind, int] = {"pdf": 10, "xlsx": 5, "csv": 1, "json": 1, "docx": 5}
+_PROGRESS_WEIGHTS: Mapping[FileKind, int] = {"pdf": 10, "xlsx": 5, "csv": 1, "json": 1, "docx": 5}
 """Relative time needed to render each kind of file."""
-_NEARLY = 99
+_RENDERED_PERCENT = 99
 """Progress once all files are rendered but not yet written."""
 
-Contents = dict[str, bytes]
+FileContents = dict[str, bytes]
 """File contents by file name."""
 
 
@@ -65,12 +65,12 @@ def write_order(
     SaveFault
         If a file cannot be written.
     """
-    return _written(order_contents(offer, language, order, progress), directory, progress)
+    return _write_contents(order_contents(offer, language, order, progress), directory, progress)
 
 
 def order_contents(
     offer: Offer, language: Language, order: Order, progress: Callable[[int], None] | None = None, *, sent: bool = False
-) -> Contents:
+) -> FileContents:
     """Render all files requested by ``order``; with ``sent``, the file names include the revision.
 
     Raises
@@ -80,20 +80,22 @@ def order_contents(
     InputFault
         If a customer would see the vendor's purchase prices.
     """
-    own = None if order.template is None else _filled(offer, order.template, language)
+    filled_template = None if order.template is None else _render_template(offer, order.template, language)
     tender = not order.attaches(offer.mode)
-    made = _contents(offer, language, order.kinds, progress, tender=tender, paper=_paper(order, offer), sent=sent)
-    if own is not None:
-        made[file_name(offer, "xlsx", language=language, sent=sent, own=True)] = own
-    if columns := chosen_columns(order):
-        name = file_name(offer, "csv", language=language, sent=sent, layout=Path(columns).stem)
-        made[name] = _lines(offer, columns, language)
-    return made
+    contents = _render_files(
+        offer, language, order.kinds, progress, tender=tender, paper=_paper_for_order(order, offer), sent=sent
+    )
+    if filled_template is not None:
+        contents[offer_file_name(offer, "xlsx", language=language, sent=sent, partner_workbook=True)] = filled_template
+    if columns := resolve_column_layout(order):
+        name = offer_file_name(offer, "csv", language=language, sent=sent, layout=Path(columns).stem)
+        contents[name] = _render_lines_csv(offer, columns, language)
+    return contents
 
 
 def order_pdf(offer: Offer, language: Language, order: Order) -> bytes:
     """Render the requested PDF unsigned, for a preview."""
-    paper = _paper(replace(order, certificate=None), offer)
+    paper = _paper_for_order(replace(order, certificate=None), offer)
     return file_content(offer, "pdf", language, tender=not order.attaches(offer.mode), paper=paper)
 
 
@@ -105,13 +107,13 @@ def brand_of(order: Order) -> Brand | None:
     FileFault
         If it cannot be read.
     """
-    return None if order.plain else own_brand() if order.brand is None else read_brand(order.brand)
+    return None if order.plain else configured_brand() if order.brand is None else read_brand(order.brand)
 
 
-def _paper(order: Order, offer: Offer) -> Paper:
-    edition, chapters = chosen(order, offer.mode)
+def _paper_for_order(order: Order, offer: Offer) -> Paper:
+    edition, chapters = resolve_edition(order, offer.mode)
     brand, path = brand_of(order), order.certificate
-    certificate = None if path is None else Certificate(str(path), read_bytes(path), order.passphrase)
+    certificate = None if path is None else SigningCertificate(str(path), read_bytes(path), order.passphrase)
     return Paper(edition, brand, certificate, chapters)
 
 
@@ -173,19 +175,21 @@ def write_files(
     InputFault
         If a customer would see the vendor's purchase prices.
     """
-    made = _contents(offer, language, kinds, progress, tender=tender, paper=paper)
-    return _written(made, directory, progress)
+    contents = _render_files(offer, language, kinds, progress, tender=tender, paper=paper)
+    return _write_contents(contents, directory, progress)
 
 
-def _written(contents: Contents, directory: Path, progress: Callable[[int], None] | None) -> tuple[Path, ...]:
-    places = {directory / name: content for name, content in contents.items()}
-    write_reproducible(places, directory)
+def _write_contents(
+    contents: FileContents, directory: Path, progress: Callable[[int], None] | None
+) -> tuple[Path, ...]:
+    files = {directory / name: content for name, content in contents.items()}
+    write_reproducible(files, directory)
     if progress is not None:
         progress(100)
-    return tuple(places)
+    return tuple(files)
 
 
-def _contents(
+def _render_files(
     offer: Offer,
     language: Language,
     kinds: Sequence[FileKind],
@@ -194,29 +198,29 @@ def _contents(
     tender: bool,
     paper: Paper,
     sent: bool = False,
-) -> Contents:
+) -> FileContents:
     report = progress or (lambda percent: None)
     report(0)
-    made = {}
-    for kind, tell in zip(kinds, _tells(kinds, report), strict=True):
-        name = file_name(offer, kind, paper.edition if kind in ("pdf", "docx") else "short", language, sent=sent)
-        made[name] = file_content(offer, kind, language, tender=tender, paper=paper, tell=tell)
-        tell(1.0)
-    return made
+    contents = {}
+    for kind, on_progress in zip(kinds, _progress_callbacks(kinds, report), strict=True):
+        name = offer_file_name(offer, kind, paper.edition if kind in ("pdf", "docx") else "short", language, sent=sent)
+        contents[name] = file_content(offer, kind, language, tender=tender, paper=paper, tell=on_progress)
+        on_progress(1.0)
+    return contents
 
 
-def _tells(kinds: Sequence[FileKind], report: Callable[[int], None]) -> Iterator[Tell]:
+def _progress_callbacks(kinds: Sequence[FileKind], report: Callable[[int], None]) -> Iterator[ProgressCallback]:
     """Yield a callback per file that converts its progress into an overall percentage."""
-    whole = sum(_WEIGHTS[kind] for kind in kinds)
-    before = 0
+    total = sum(_PROGRESS_WEIGHTS[kind] for kind in kinds)
+    offset = 0
     for kind in kinds:
-        yield _telling(before, _WEIGHTS[kind], whole, report)
-        before += _WEIGHTS[kind]
+        yield _scaled_progress(offset, _PROGRESS_WEIGHTS[kind], total, report)
+        offset += _PROGRESS_WEIGHTS[kind]
 
 
-def _telling(before: int, weight: int, whole: int, report: Callable[[int], None]) -> Tell:
+def _scaled_progress(offset: int, weight: int, total: int, report: Callable[[int], None]) -> ProgressCallback:
     """Return a callback that reports one file's completed fraction as an overall percentage."""
-    return lambda share: report(int((before + share * weight) * _NEARLY / whole))
+    return lambda share: report(int((offset + share * weight) * _RENDERED_PERCENT / total))
 
 
 def file_content(
@@ -226,7 +230,7 @@ def file_content(
     *,
     tender: bool = False,
     paper: Paper = PLAIN_PAPER,
-    tell: Tell | None = None,
+    tell: ProgressCallback | None = None,
 ) -> bytes:
     """Render one file, using the number and date formats of the customer's country.
 
@@ -238,10 +242,10 @@ def file_content(
         If the branding cannot be used.
     """
     if kind not in ("csv", "json"):
-        offer = drilled_offer(offer)
+        offer = offer_with_drill_results(offer)
     match kind:
         case "pdf":
-            return _document(offer, regional(offer, language), paper, tender=tender, tell=tell)
+            return _render_pdf(offer, regional(offer, language), paper, tender=tender, on_progress=tell)
         case "xlsx":
             return workbook(offer, regional(offer, language), tell)
         case "csv":
@@ -249,7 +253,7 @@ def file_content(
         case "json":
             return bill_json(offer, language)
         case "docx":
-            return _word(offer, regional(offer, language), paper)
+            return _render_docx(offer, regional(offer, language), paper)
 
 
 def regional(offer: Offer, speech: Language) -> Language:
@@ -257,38 +261,40 @@ def regional(offer: Offer, speech: Language) -> Language:
     return language_of(speech.code, offer.project.customer.country or "")
 
 
-def _document(offer: Offer, speech: Language, paper: Paper, *, tender: bool, tell: Tell | None) -> bytes:
-    attachment = None if tender else project_attachment(offer, speech)
-    content = pdf(offer, speech, attachment, paper.edition, paper.brand, tell, paper.chapters)
-    return content if paper.certificate is None else signed(content, paper.certificate)
+def _render_pdf(
+    offer: Offer, language: Language, paper: Paper, *, tender: bool, on_progress: ProgressCallback | None
+) -> bytes:
+    attachment = None if tender else project_attachment(offer, language)
+    content = pdf(offer, language, attachment, paper.edition, paper.brand, on_progress, paper.chapters)
+    return content if paper.certificate is None else sign_pdf(content, paper.certificate)
 
 
-def _word(offer: Offer, speech: Language, paper: Paper) -> bytes:
-    from wizard.documents.word.document import document_word
+def _render_docx(offer: Offer, language: Language, paper: Paper) -> bytes:
+    from wizard.documents.word.document import render_docx
 
-    dressed = dress(paper.brand)
-    document = offer_document(offer, speech, dressed.look.measure, paper.edition, paper.brand, paper.chapters)
-    return document_word(document, dressed)
+    style = load_brand_style(paper.brand)
+    document = offer_document(offer, language, style.look.measure, paper.edition, paper.brand, paper.chapters)
+    return render_docx(document, style)
 
 
-def _lines(offer: Offer, columns: str, language: Language) -> bytes:
+def _render_lines_csv(offer: Offer, columns: str, language: Language) -> bytes:
     from wizard.documents.line_layouts import bundled_layouts, lines_csv
 
     path = bundled_layouts().get(columns, Path(columns))
-    with naming(path):
+    with with_fault_source(path):
         return lines_csv(offer, language, read_bytes(path))
 
 
-def _filled(offer: Offer, template: Path, language: Language) -> bytes:
+def _render_template(offer: Offer, template: Path, language: Language) -> bytes:
     """Fill a partner's workbook template."""
     from wizard.documents.workbook.own_template import fill_template
 
     source = offer_source(offer, regional(offer, language))
-    with naming(template):
+    with with_fault_source(template):
         return fill_template(read_bytes(template), source)
 
 
 def project_attachment(offer: Offer, language: Language) -> Attachment:
     """Return the offer's project as a PDF attachment; a customer's offer holds only the customer view of it."""
-    words = Text("The source project for this document; open it with Rackwright").render(language)
-    return Attachment(PROJECT, words, project_text(packaged(offer).project).encode("utf-8"))
+    description = Text("The source project for this document; open it with Rackwright").render(language)
+    return Attachment(PROJECT_FILE_NAME, description, project_text(apply_package_price(offer).project).encode("utf-8"))

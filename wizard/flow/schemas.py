@@ -12,14 +12,14 @@ from wizard.persistence import projects
 from wizard.persistence.files import write_file
 from wizard.persistence.languages import language
 
-_OF_THE_BILL: Mapping[str, Callable[[], dict[str, Any]]] = {
-    "bill": lambda: {"$schema": projects.DIALECT, **bill_schema()},
+_BILL_SCHEMAS: Mapping[str, Callable[[], dict[str, Any]]] = {
+    "bill": lambda: {"$schema": projects.SCHEMA_DIALECT, **bill_schema()},
     "bill-csv": lambda: csv_schema(language("de")),
 }
-SCHEMAS = (*projects.SCHEMAS, *_OF_THE_BILL)
+SCHEMA_NAMES = (*projects.SCHEMAS, *_BILL_SCHEMAS)
 
 
-def schema(name: str) -> dict[str, Any]:
+def build_schema(name: str) -> dict[str, Any]:
     """Return a format's JSON Schema or, for the CSV format, its Table Schema.
 
     Raises
@@ -27,15 +27,15 @@ def schema(name: str) -> dict[str, Any]:
     KeyError
         If there is no such format.
     """
-    return _OF_THE_BILL[name]() if name in _OF_THE_BILL else projects.schema(name)
+    return _BILL_SCHEMAS[name]() if name in _BILL_SCHEMAS else projects.schema(name)
 
 
 def schema_text(name: str) -> str:
     """Return a schema as formatted JSON, as published."""
-    return json.dumps(schema(name), ensure_ascii=False, indent=2) + "\n"
+    return json.dumps(build_schema(name), ensure_ascii=False, indent=2) + "\n"
 
 
-def publish(name: str, directory: Path) -> Path:
+def publish_schema(name: str, directory: Path) -> Path:
     """Write a schema to a folder, named after the format and its version, and return its path.
 
     Raises
@@ -44,10 +44,10 @@ def publish(name: str, directory: Path) -> Path:
         If it cannot be written.
     """
     directory.mkdir(parents=True, exist_ok=True)
-    path = directory / schema_file(name)
+    path = directory / schema_file_name(name)
     write_file(path, schema_text(name).encode("utf-8"), keep_previous=False)
     return path
 
 
-def schema_file(name: str) -> str:
+def schema_file_name(name: str) -> str:
     return f"rackwright-{name}-1.schema.json"

@@ -19,7 +19,7 @@ from wizard.model.rulebook import Rulebook
 from wizard.model.text import Text
 from wizard.persistence.catalogues import catalogue_of
 from wizard.persistence.rulebook import bundled_rulebook
-from wizard.persistence.settings import lost_catalogue, read_settings
+from wizard.persistence.settings import missing_catalogue_path, read_settings
 
 if TYPE_CHECKING:
     from wizard.engine.explore.fitting import PartKind
@@ -49,34 +49,34 @@ class Sizer:
 
     def parts(self) -> dict[str, dict[str, str]]:
         """Return the display name of each platform, processor and drive that a project can pin, by kind and id."""
-        found = {"platform": self.catalogue.platforms, "cpu": self.catalogue.cpus, "drive": self.catalogue.drives}
-        return {kind: {part.id: f"{part.vendor} {part.name}" for part in parts} for kind, parts in found.items()}
+        by_kind = {"platform": self.catalogue.platforms, "cpu": self.catalogue.cpus, "drive": self.catalogue.drives}
+        return {kind: {part.id: f"{part.vendor} {part.name}" for part in parts} for kind, parts in by_kind.items()}
 
     def offered(self, project: Project, kind: PartKind) -> tuple[Part, ...]:
         """Return the parts of a kind that a project can pin, priced with its offer terms."""
-        from wizard.engine.explore.fitting import parts_of
+        from wizard.engine.explore.fitting import pinnable_parts
 
         prices = OfferPrices(project.offer, self.catalogue.currency)
-        return tuple(map(prices.part, parts_of(self.catalogue, kind)))
+        return tuple(map(prices.reprice_part, pinnable_parts(self.catalogue, kind)))
 
     def unfit(self, project: Project, on: date, kind: PartKind) -> Iterator[tuple[str, Text | None]]:
         """Yield each part of a kind with the reason why no design of the project can use it, or None."""
-        from wizard.engine.explore.fitting import unfit
+        from wizard.engine.explore.fitting import evaluate_parts
 
-        return unfit(project, self.catalogue, self.rulebook, on, kind)
+        return evaluate_parts(project, self.catalogue, self.rulebook, on, kind)
 
     def explore(self, project: Project, assessment: Assessment, tell: Callable[[], None] = lambda: None) -> Assessment:
         """Add an exploration of alternative answers to an assessment; this runs about thirty assessments.
 
         ``tell`` is called before each of them.
         """
-        from wizard.engine.explore.around import explore
+        from wizard.engine.explore.around import explore_alternatives
 
         on = assessment.priced_on
-        found = explore(
+        exploration = explore_alternatives(
             project, self.catalogue, self.rulebook, on, assessment, tell, partial(offered_total, project, on)
         )
-        return replace(assessment, exploration=found)
+        return replace(assessment, exploration=exploration)
 
 
 def bundled_sizer(catalogue: Path | None = None) -> Sizer:
@@ -92,5 +92,5 @@ def own_sizer() -> Sizer:
     FileFault
         If that catalogue exists but cannot be used; falling back would silently give wrong prices.
     """
-    named = read_settings().catalogue
-    return bundled_sizer(None if named is None or lost_catalogue() else Path(named))
+    configured = read_settings().catalogue
+    return bundled_sizer(None if configured is None or missing_catalogue_path() else Path(configured))

@@ -17,8 +17,8 @@ ACCESSORIES: Final[Mapping[Accessory, Text]] = {
     "management": Text("remote management licence"),
     "sas-cable": Text("SAS cable"),
 }
-EAN: Final = r"[0-9]{8}|[0-9]{12,14}"
-_RESPONSES: Final = {
+EAN_PATTERN: Final = r"[0-9]{8}|[0-9]{12,14}"
+_RESPONSE_TEXTS: Final = {
     "forum only": Text("Community forum support only, no response time"),
     "1 business day": Text("Support responds within one business day"),
     "4 h": Text("Support responds within 4 hours during its business hours"),
@@ -48,19 +48,19 @@ class Article:
     def promise(self) -> Text | None:
         """The support response time or, failing that, the warranty, as text."""
         if self.response:
-            return _RESPONSES.get(self.response) or Text("Response time: {time}", time=self.response)
+            return _RESPONSE_TEXTS.get(self.response) or Text("Response time: {time}", time=self.response)
         return Text("Warranty: {warranty}", warranty=self.warranty) if self.warranty else None
 
 
 NO_ARTICLE: Final = Article()
 
 
-def checks_out(ean: str) -> bool:
+def is_valid_ean(ean: str) -> bool:
     """Return whether an EAN has the correct check digit.
 
     Examples
     --------
-    >>> checks_out("4006381333931"), checks_out("4006381333932")
+    >>> is_valid_ean("4006381333931"), is_valid_ean("4006381333932")
     (True, False)
     """
-    return sum(int(digit) * (3 if place % 2 else 1) for place, digit in enumerate(reversed(ean))) % 10 == 0
+    return sum(int(digit) * (3 if index % 2 else 1) for index, digit in enumerate(reversed(ean))) % 10 == 0

@@ -11,28 +11,28 @@ from typing import Final, Literal
 
 from wizard.model.text import Text
 
-Result = Literal["differs", "unseen", "agrees"]
-RESULTS: Final[Mapping[Result, Text]] = {
+ComparisonResult = Literal["differs", "unseen", "agrees"]
+RESULT_LABELS: Final[Mapping[ComparisonResult, Text]] = {
     "differs": Text("differs"),
     "unseen": Text("not shown in these files"),
     "agrees": Text("matches"),
 }
 """Result labels in display order."""
-RESOURCES: Final = "pvesh get /cluster/resources --output-format json"
-STATUS: Final = "pvesh get /nodes/NAME/status --output-format json"
-OSDS: Final = "ceph osd df tree -f json"
-POOLS: Final = "ceph osd pool ls detail -f json"
-HEALTH: Final = "ceph status -f json"
+RESOURCES_COMMAND: Final = "pvesh get /cluster/resources --output-format json"
+STATUS_COMMAND: Final = "pvesh get /nodes/NAME/status --output-format json"
+OSDS_COMMAND: Final = "ceph osd df tree -f json"
+POOLS_COMMAND: Final = "ceph osd pool ls detail -f json"
+HEALTH_COMMAND: Final = "ceph status -f json"
 
 
 @dataclass(frozen=True, slots=True)
-class Point:
+class ComparisonPoint:
     """One property as sold and as found. If the result is ``unseen``, ``found`` states how to verify it."""
 
     subject: Text
     sold: Text
     found: Text
-    result: Result
+    result: ComparisonResult
     nodes: tuple[str, ...] = ()
 
     @property
@@ -49,7 +49,7 @@ class Point:
 
 
 @dataclass(frozen=True, slots=True)
-class Delivered:
+class DeliveredItem:
     """A hardware position that was sold."""
 
     number: str
@@ -58,7 +58,7 @@ class Delivered:
 
 
 @dataclass(frozen=True, slots=True)
-class Protocol:
+class AsBuiltReport:
     """The as-built comparison of one cluster. It contains no prices."""
 
     title: str
@@ -67,25 +67,32 @@ class Protocol:
     site: str | None
     date: date
     basis: Text
-    points: tuple[Point, ...]
+    points: tuple[ComparisonPoint, ...]
     notes: tuple[Text, ...]
     tolerances: Text
-    goods: tuple[Delivered, ...]
+    goods: tuple[DeliveredItem, ...]
     files: tuple[tuple[str, str], ...]
     """The name and SHA-256 digest of each input file."""
 
     @property
-    def differences(self) -> tuple[Point, ...]:
+    def differences(self) -> tuple[ComparisonPoint, ...]:
         """The points that differ from the design sold."""
-        return tuple(one for one in self.points if one.result == "differs")
+        return tuple(point for point in self.points if point.result == "differs")
 
     @property
     def summary(self) -> Text:
         """A sentence with the number of points for each result."""
-        counted = Counter(one.result for one in self.points)
+        counts = Counter(point.result for point in self.points)
         return Text(
             "{differs:item differs|items differ}, {agrees:matches|match}, {unseen:is|are} not shown in these files.",
-            differs=counted["differs"],
-            agrees=counted["agrees"],
-            unseen=counted["unseen"],
+            differs=counts["differs"],
+            agrees=counts["agrees"],
+            unseen=counts["unseen"],
         )
+
+
+Point = ComparisonPoint  # the name in 0.1.0
+
+Delivered = DeliveredItem  # the name in 0.1.0
+
+Protocol = AsBuiltReport  # the name in 0.1.0

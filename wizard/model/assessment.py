@@ -18,9 +18,9 @@ from wizard.model.bought import DriveSet as DriveSet
 from wizard.model.bought import NodeSet as NodeSet
 from wizard.model.bought import PortSet as PortSet
 from wizard.model.bought import Power as Power
-from wizard.model.cabling import CableRun, Contention, DiagramLink, Fallback
+from wizard.model.cabling import CableRun, Contention, DiagramLink, LinkFallback
 from wizard.model.calculation import Calculation
-from wizard.model.existing import Extension, Standing
+from wizard.model.existing import ExistingAssessment, Extension
 from wizard.model.exploration import Exploration
 from wizard.model.failures import Downtime, DriveGroups, Failure
 from wizard.model.findings import Finding as Finding
@@ -152,7 +152,7 @@ class Network:
     redundancy: Text
     connector: str
     because: Text
-    fallback: Fallback | None = None
+    fallback: LinkFallback | None = None
     """Machine-readable form of ``redundancy``."""
 
 
@@ -293,7 +293,7 @@ class Assessment:
     """Results of the what-if analysis; null unless requested."""
     choice: Text | None = None
     """Reason for the recommended topology, without reference to the budget."""
-    existing: Standing | None = None
+    existing: ExistingAssessment | None = None
     """Assessment of the existing servers; null if the project neither lists nor keeps any."""
     format: Literal["rackwright-assessment/1"] = field(default="rackwright-assessment/1")
 
@@ -304,8 +304,8 @@ class Assessment:
     @property
     def extension(self) -> Extension | None:
         """The extension offered instead of a new design, if the project keeps its servers."""
-        ways = () if self.existing is None else self.existing.ways
-        return next((way for way in ways if way.chosen), None)
+        options = () if self.existing is None else self.existing.ways
+        return next((option for option in options if option.chosen), None)
 
     @property
     def best(self) -> JudgedTopology | None:
@@ -313,4 +313,4 @@ class Assessment:
         return None if self.recommended is None else self.judged(self.recommended)
 
 
-ASSESSMENT: TypeAdapter[Assessment] = TypeAdapter(Assessment)
+ASSESSMENT_ADAPTER: TypeAdapter[Assessment] = TypeAdapter(Assessment)

@@ -132,5 +132,5 @@ class BackupDesign:
     def central(self) -> bool:
         """Whether several sites back up to one site, which has no off-site server for its own data."""
         copy = self.offsite_copy
-        gathers = copy is not None and copy.mode == "many-to-one" and copy.namespaces > 1
-        return gathers and self.servers == self.side_by_side
+        collects_sites = copy is not None and copy.mode == "many-to-one" and copy.namespaces > 1
+        return collects_sites and self.servers == self.side_by_side

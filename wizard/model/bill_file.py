@@ -13,19 +13,19 @@ from typing import Annotated, Literal
 from pydantic import BaseModel, ConfigDict, Field, PlainSerializer, WithJsonSchema
 
 from wizard.model.article import Accessory
-from wizard.model.commercial import OfferMode, PositionKind, UnitWord
+from wizard.model.commercial import OfferMode, PositionKind, SalesUnit
 
 BILL_FORMAT: Literal["rackwright-bill/1"] = "rackwright-bill/1"
 BILL_SCHEMA: Literal["urn:rackwright:schema:bill:1"] = "urn:rackwright:schema:bill:1"
 
 _TWO_PLACES = r"^-?\d+\.\d{2}$"
-Amount = Annotated[
+DecimalString = Annotated[
     Decimal,
     PlainSerializer(lambda amount: f"{amount:.2f}", return_type=str),
     WithJsonSchema({"type": "string", "pattern": _TWO_PLACES, "examples": ["1234.50"]}),
 ]
 """An amount, quantity or percentage as a string with two decimals, so that no program rounds it."""
-Per = Literal["once", "year"]
+BillingPeriod = Literal["once", "year"]
 RowKind = (
     PositionKind
     | Literal[
@@ -42,22 +42,22 @@ RowKind = (
 )
 
 
-class _Record(BaseModel):
+class _BillRecord(BaseModel):
     model_config = ConfigDict(frozen=True, use_attribute_docstrings=True)
 
 
-class BillDiscount(_Record):
+class BillDiscount(_BillRecord):
     """A discount on the positions that share one VAT rate."""
 
-    percent: Amount
-    vat_percent: Amount | None
-    once_net: Amount
+    percent: DecimalString
+    vat_percent: DecimalString | None
+    once_net: DecimalString
     """Reduction of the one-off total."""
-    per_year_net: Amount
+    per_year_net: DecimalString
     """Reduction of the yearly total."""
 
 
-class BillPosition(_Record):
+class BillPosition(_BillRecord):
     """One position. ``net`` is ``quantity`` times ``unit_net``, rounded to the cent, halves away from zero."""
 
     position: str
@@ -69,20 +69,20 @@ class BillPosition(_Record):
     """The vendor's part ID; null if there is none."""
     text: str
     note: str | None
-    quantity: Amount
-    unit: UnitWord
-    per: Per
-    list_net: Amount | None
+    quantity: DecimalString
+    unit: SalesUnit
+    per: BillingPeriod
+    list_net: DecimalString | None
     """Price before the discount, if one is shown."""
-    discount_percent: Amount | None
-    unit_net: Amount
-    net: Amount
-    vat_percent: Amount
+    discount_percent: DecimalString | None
+    unit_net: DecimalString
+    net: DecimalString
+    vat_percent: DecimalString
     counted: bool
     """Whether the totals include the position; options, alternatives and on-demand positions are excluded."""
     base: str | None
     """Number of the position that this alternative replaces."""
-    difference_net: Amount | None
+    difference_net: DecimalString | None
     """Change in ``total_net`` if this option or alternative is chosen, after all discounts."""
     support: str | None
     support_years: int | None
@@ -104,7 +104,7 @@ class BillPosition(_Record):
     """Response time of a subscription."""
 
 
-class BillHeading(_Record):
+class BillHeading(_BillRecord):
     """A heading with its positions; the totals are after its discounts."""
 
     number: str
@@ -112,26 +112,26 @@ class BillHeading(_Record):
     title: str
     positions: tuple[BillPosition, ...]
     discounts: tuple[BillDiscount, ...]
-    once_net: Amount
-    per_year_net: Amount
+    once_net: DecimalString
+    per_year_net: DecimalString
 
 
-class BillTax(_Record):
+class BillTax(_BillRecord):
     """VAT at one rate, on the net total over all years."""
 
-    percent: Amount | None
-    net: Amount
-    vat: Amount
+    percent: DecimalString | None
+    net: DecimalString
+    vat: DecimalString
 
 
-class BillParty(_Record):
+class BillParty(_BillRecord):
     """Customer or vendor."""
 
     address: str | None
     tax_number: str | None
 
 
-class BillFile(_Record):
+class BillFile(_BillRecord):
     """A bill with the offer's totals: headings less discounts, over all years, with VAT for each rate."""
 
     dialect: Annotated[Literal["urn:rackwright:schema:bill:1"], Field(alias="$schema")] = BILL_SCHEMA
@@ -153,15 +153,15 @@ class BillFile(_Record):
     groups: tuple[BillHeading, ...]
     discounts: tuple[BillDiscount, ...]
     """Discounts on the whole offer."""
-    options_once_net: Amount
-    options_per_year_net: Amount
-    once_net: Amount
-    per_year_net: Amount
-    total_net: Amount
+    options_once_net: DecimalString
+    options_per_year_net: DecimalString
+    once_net: DecimalString
+    per_year_net: DecimalString
+    total_net: DecimalString
     """``once_net`` plus ``years`` times ``per_year_net``."""
     vat: tuple[BillTax, ...]
-    total_vat: Amount
-    total_gross: Amount
+    total_vat: DecimalString
+    total_gross: DecimalString
     fingerprint: str
     """Fingerprint of the assessment that the bill is based on."""
     buyer: BillParty | None = None
@@ -175,7 +175,7 @@ class BillFile(_Record):
     warranty: str | None = None
 
 
-class BillRow(_Record):
+class BillRow(_BillRecord):
     """One CSV row, with fields in column order. Columns that do not apply to the kind of row are empty."""
 
     kind: RowKind
@@ -186,8 +186,8 @@ class BillRow(_Record):
     description: str | None = None
     note: str | None = None
     quantity: Decimal | None = None
-    unit: UnitWord | None = None
-    per: Per | None = None
+    unit: SalesUnit | None = None
+    per: BillingPeriod | None = None
     list_net: Decimal | None = None
     discount_percent: Decimal | None = None
     unit_net: Decimal | None = None

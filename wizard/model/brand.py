@@ -6,13 +6,13 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import Literal, get_args
 
-from wizard.model.commercial import UNSAID, Particulars, VendorContact
+from wizard.model.commercial import EMPTY_PARTICULARS, Particulars, VendorContact
 
-Words = Literal["letter", "introduction", "software", "terms", "closing"]
-WORDS: tuple[Words, ...] = get_args(Words)
+BrandTextKind = Literal["letter", "introduction", "software", "terms", "closing"]
+BRAND_TEXT_KINDS: tuple[BrandTextKind, ...] = get_args(BrandTextKind)
 """Texts a partner can supply: cover letter, introduction, note on free software, terms and closing page."""
-Condition = Literal["delivery", "payment", "warranty"]
-CONDITIONS: tuple[Condition, ...] = get_args(Condition)
+CommercialTermKind = Literal["delivery", "payment", "warranty"]
+COMMERCIAL_TERM_KINDS: tuple[CommercialTermKind, ...] = get_args(CommercialTermKind)
 
 
 @dataclass(frozen=True)
@@ -41,21 +41,26 @@ class Brand:
     semibold: BrandFile | None = None
     letterhead: tuple[str, ...] = ()
     """Lines at the foot of the first page: address, register, bank."""
-    texts: Mapping[tuple[str, Words], BrandFile] = field(default_factory=dict)
+    texts: Mapping[tuple[str, BrandTextKind], BrandFile] = field(default_factory=dict)
     """Text templates by language and kind."""
     address: str = ""
     tax_number: str = ""
     contact: VendorContact = field(default_factory=VendorContact)
-    conditions: Mapping[tuple[str, Condition], str] = field(default_factory=dict)
+    conditions: Mapping[tuple[str, CommercialTermKind], str] = field(default_factory=dict)
     """Delivery, payment and warranty terms by language and kind."""
 
     def particulars(self, language: str) -> Particulars:
         """Return the default offer details for a language; a project may override them."""
-        said = {"vendor": self.name, "contact": self.contact, "address": self.address, "tax_number": self.tax_number}
+        defaults = {
+            "vendor": self.name,
+            "contact": self.contact,
+            "address": self.address,
+            "tax_number": self.tax_number,
+        }
         # Fall back on terms in other languages; those in the requested language are applied last and win.
         for code, name in sorted(self.conditions, key=lambda key: (key[0] == language, key)):
-            said[name] = self.conditions[code, name]
-        return UNSAID.model_copy(update=said)
+            defaults[name] = self.conditions[code, name]
+        return EMPTY_PARTICULARS.model_copy(update=defaults)
 
     def words(self, language: str) -> tuple[str, ...]:
         """Return the source text of all templates for a language."""

@@ -8,7 +8,7 @@ from typing import Literal
 from wizard.model.text import Text
 from wizard.model.units import Exact
 
-Fallback = Literal["bond", "multipath", "routed", "second-link", "by-hand"]
+LinkFallback = Literal["bond", "multipath", "routed", "second-link", "by-hand"]
 """The fallback when a link fails.
 
 It is the other port of its bond, the other path, a route through a third node, the second Corosync link on the

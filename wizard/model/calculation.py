@@ -17,29 +17,29 @@ from pydantic import PlainSerializer, WithJsonSchema
 from wizard.model.text import Text
 
 
-def _plain(value: Any) -> Any:
+def _to_json_value(value: Any) -> Any:
     if isinstance(value, Fraction):
         return int(value) if value.denominator == 1 else float(value)
     if isinstance(value, Decimal):
         return f"{value:.2f}"
     if isinstance(value, tuple | list):
-        return [_plain(item) for item in value]
+        return [_to_json_value(item) for item in value]
     return value
 
 
-Figure = Annotated[
+FigureValue = Annotated[
     int | Fraction | Decimal | str | None,
-    PlainSerializer(_plain),
+    PlainSerializer(_to_json_value),
     WithJsonSchema({"anyOf": [{"type": "number"}, {"type": "string"}, {"type": "null"}]}),
 ]
-Inputs = Annotated[
+InputValues = Annotated[
     dict[str, Any],
-    PlainSerializer(lambda inputs: {name: _plain(value) for name, value in inputs.items()}),
+    PlainSerializer(lambda inputs: {name: _to_json_value(value) for name, value in inputs.items()}),
     WithJsonSchema({"type": "object"}),
 ]
 
 
-class Known:
+class TracedNumber:
     """A number with provenance: the result of a calculation, or an input that calculations start from.
 
     Arithmetic on it returns a plain number.
@@ -51,64 +51,71 @@ class Known:
     """Key of the calculation or, for an input, ``given.`` followed by its name."""
 
     def __reduce__(self) -> tuple[Any, ...]:
-        return known, (plain(self), self.unit, self.key)
+        return with_provenance, (without_provenance(self), self.unit, self.key)
 
 
-class WholeFigure(Known, int):
+class WholeFigure(TracedNumber, int):
     """A count or a size in bytes."""
 
 
-class ExactFigure(Known, Fraction):
+class ExactFigure(TracedNumber, Fraction):
     """An exact rational number."""
 
 
-class DecimalFigure(Known, Decimal):
+class DecimalFigure(TracedNumber, Decimal):
     """An amount of money, or another decimal number entered by the user."""
 
 
-_PLAIN: Final[dict[type, Callable[[Any], Any]]] = {WholeFigure: int, ExactFigure: Fraction, DecimalFigure: Decimal}
-_KNOWN: Final[dict[type, Callable[[Any], Any]]] = {plain: kind for kind, plain in _PLAIN.items()}  # type: ignore[misc]
+_PLAIN_TYPES: Final[dict[type, Callable[[Any], Any]]] = {
+    WholeFigure: int,
+    ExactFigure: Fraction,
+    DecimalFigure: Decimal,
+}
+_TRACED_TYPES: Final[dict[type, Callable[[Any], Any]]] = {
+    plain_type: traced_type  # type: ignore[misc]
+    for traced_type, plain_type in _PLAIN_TYPES.items()
+}
 
 
-def known(value: Any, unit: str, key: str) -> Any:
+def with_provenance(value: Any, unit: str, key: str) -> Any:
     """Attach a unit and calculation key to a number; return any other value unchanged.
 
     Examples
     --------
-    >>> votes = known(5, "votes", "quorum.votes")
+    >>> votes = with_provenance(5, "votes", "quorum.votes")
     >>> votes, votes.unit, votes.key, type(votes + 1) is int
     (5, 'votes', 'quorum.votes', True)
     """
-    kind = _KNOWN.get(type(value))
-    if kind is None:
+    traced_type = _TRACED_TYPES.get(type(value))
+    if traced_type is None:
         return value
-    made = kind(value)
-    made.unit, made.key = unit, key
-    return made
+    traced = traced_type(value)
+    traced.unit, traced.key = unit, key
+    return traced
 
 
-def given(value: Any, unit: str, name: str) -> Any:
+def traced_input(value: Any, unit: str, name: str) -> Any:
     """Mark a number as a named input of calculations, such as the yearly growth."""
-    return known(plain(value), unit, f"given.{name}")
+    return with_provenance(without_provenance(value), unit, f"given.{name}")
 
 
-def plain(value: Any) -> Any:
+def without_provenance(value: Any) -> Any:
     """Return a number without its unit and calculation key."""
-    return _PLAIN[type(value)](value) if isinstance(value, Known) else value
+    return _PLAIN_TYPES[type(value)](value) if isinstance(value, TracedNumber) else value
 
 
-def renamed(value: Any, rename: Callable[[str], str]) -> Any:
+def rename_provenance(value: Any, rename: Callable[[str], str]) -> Any:
     """Rename the calculation key of a number, or of each number in a list; return other values unchanged."""
     if isinstance(value, list):
-        return [renamed(one, rename) for one in value]
-    if not isinstance(value, Known):
+        return [rename_provenance(item, rename) for item in value]
+    if not isinstance(value, TracedNumber):
         return value
-    return known(plain(value), value.unit, rename(value.key))
+    return with_provenance(without_provenance(value), value.unit, rename(value.key))
 
 
-def at_site(value: Any, number: int) -> Any:
+def with_site_prefix(value: Any, number: int) -> Any:
     """Prefix a number's calculation key with a fleet site's number; return other values unchanged."""
-    return renamed(value, f"{number}.{{}}".format)
+    return rename_provenance(value, f"{number}.{{}}".format)
 
 
 @dataclass(frozen=True, slots=True)
@@ -121,8 +128,8 @@ class Calculation:
     key: str
     title: Text
     formula: str
-    inputs: Inputs
-    result: Figure
+    inputs: InputValues
+    result: FigureValue
     unit: str
     rules: tuple[str, ...] = ()
     units: dict[str, str] = field(default_factory=dict)
@@ -130,16 +137,16 @@ class Calculation:
 
     def renamed(self, rename: Callable[[str], str]) -> Calculation:
         """Return a copy in which its key and the keys of its inputs are renamed."""
-        inputs = {name: renamed(value, rename) for name, value in self.inputs.items()}
+        inputs = {name: rename_provenance(value, rename) for name, value in self.inputs.items()}
         return replace(self, key=rename(self.key), inputs=inputs)
 
     @property
     def figure(self) -> Any:
         """The result, carrying its unit and this calculation's key."""
-        return known(self.result, self.unit, self.key)
+        return with_provenance(self.result, self.unit, self.key)
 
 
-Given = Mapping[str, Known | tuple[Any, str]]
+FormulaInputs = Mapping[str, TracedNumber | tuple[Any, str]]
 """The inputs of a calculation, by formula variable.
 
 Each is the result of another calculation, or a value with its unit, as in ``(3, "nodes")``. A dimensionless number has
@@ -147,23 +154,39 @@ an empty unit.
 """
 
 
-def recorded(
-    key: str, title: Text, formula: str, given: Given, result: Figure, unit: str, rules: tuple[str, ...] = ()
+def record_calculation(
+    key: str,
+    title: Text,
+    formula: str,
+    inputs: FormulaInputs,
+    result: FigureValue,
+    unit: str,
+    rules: tuple[str, ...] = (),
 ) -> Calculation:
     """Build the calculation record for a result that has already been computed."""
-    return Calculation(key, title, formula, values(given), result, unit, rules, units(given))
+    return Calculation(key, title, formula, input_values(inputs), result, unit, rules, input_units(inputs))
 
 
-def values(given: Given) -> dict[str, Any]:
+def input_values(inputs: FormulaInputs) -> dict[str, Any]:
     """Return the inputs of a calculation without their units."""
-    return {name: one[0] if isinstance(one, tuple) else one for name, one in given.items()}
+    return {name: entry[0] if isinstance(entry, tuple) else entry for name, entry in inputs.items()}
 
 
-def units(given: Given) -> dict[str, str]:
+def input_units(inputs: FormulaInputs) -> dict[str, str]:
     """Return the unit of each input of a calculation."""
-    return {name: one[1] if isinstance(one, tuple) else one.unit for name, one in given.items()}
+    return {name: entry[1] if isinstance(entry, tuple) else entry.unit for name, entry in inputs.items()}
 
 
-def behind(figure: object, calculations: Iterable[Calculation]) -> Calculation | None:
+def calculation_of(figure: object, calculations: Iterable[Calculation]) -> Calculation | None:
     """Return the calculation that produced a figure, if any."""
-    return next((one for one in calculations if isinstance(figure, Known) and one.key == figure.key), None)
+    return next(
+        (
+            calculation
+            for calculation in calculations
+            if isinstance(figure, TracedNumber) and calculation.key == figure.key
+        ),
+        None,
+    )
+
+
+Known = TracedNumber  # the name in 0.1.0

@@ -16,12 +16,12 @@ from typing import Annotated, Any, Literal, Self
 
 from pydantic import BaseModel, ConfigDict, Field
 
-from wizard.model.article import ACCESSORIES, EAN, Accessory, Article
-from wizard.model.money import Hundredths, Money, cents
+from wizard.model.article import ACCESSORIES, EAN_PATTERN, Accessory, Article
+from wizard.model.money import Money, TwoPlaceDecimal, integer_cents
 from wizard.model.units import Exact, Size
 
 CATALOGUE_FORMAT = "rackwright-catalogue/1"
-CLASS = re.compile(r"\bclass\b")
+PRODUCT_CLASS_PATTERN = re.compile(r"\bclass\b")
 
 Connector = Literal["RJ45", "SFP+", "SFP28", "QSFP28", "FC", "SAS"]
 Interface = Literal["nvme", "sata", "sas"]
@@ -32,11 +32,11 @@ Slot = Literal["pcie", "ocp"]
 Confidence = Literal["A", "B", "C"]
 
 
-class _Frozen(BaseModel):
+class _FrozenModel(BaseModel):
     model_config = ConfigDict(frozen=True, extra="forbid")
 
 
-class Price(_Frozen):
+class Price(_FrozenModel):
     """A net unit price and its source. Confidence: A seen at a seller, B secondary source, C estimate.
 
     ``net`` is the default selling price and the basis for choosing a design. List price and purchase price are stored
@@ -49,7 +49,7 @@ class Price(_Frozen):
     valid_until: datetime.date
     confidence: Confidence
     list_net: Annotated[Money, Field(ge=Decimal(0))] | None = None
-    discount_percent: Annotated[Hundredths, Field(ge=0, le=100)] | None = None
+    discount_percent: Annotated[TwoPlaceDecimal, Field(ge=0, le=100)] | None = None
     """The supplier's discount on the list price."""
     purchase_net: Annotated[Money, Field(ge=Decimal(0))] | None = None
     indicative: bool = False
@@ -70,7 +70,7 @@ class Price(_Frozen):
         return on > self.valid_until
 
 
-class Part(_Frozen):
+class Part(_FrozenModel):
     """Fields common to all parts. Power is in watts, measured at the wall only if a platform states so."""
 
     id: str
@@ -83,7 +83,7 @@ class Part(_Frozen):
     note: str = ""
     number: str = ""
     """Manufacturer part number."""
-    ean: Annotated[str, Field(pattern=f"^({EAN})?$")] = ""
+    ean: Annotated[str, Field(pattern=f"^({EAN_PATTERN})?$")] = ""
     sold_as: str = ""
     """Manufacturer and name of the actual product, if ``name`` denotes a product class."""
     includes: tuple[Accessory, ...] = ()
@@ -96,13 +96,13 @@ class Part(_Frozen):
     @property
     def full_name(self) -> str:
         """The name prefixed with the vendor, unless the part is generic or the name already includes it."""
-        said = self.vendor == "generic" or self.name.split()[0] == self.vendor.split()[0]
-        return self.sold_as or (self.name if said else f"{self.vendor} {self.name}")
+        omit_vendor = self.vendor == "generic" or self.name.split()[0] == self.vendor.split()[0]
+        return self.sold_as or (self.name if omit_vendor else f"{self.vendor} {self.name}")
 
     @property
     def generic(self) -> bool:
         """Whether the name describes a class of products rather than a specific one."""
-        return self.vendor == "generic" or "/" in self.vendor or bool(CLASS.search(self.name))
+        return self.vendor == "generic" or "/" in self.vendor or bool(PRODUCT_CLASS_PATTERN.search(self.name))
 
     @property
     def needs(self) -> tuple[Accessory, ...]:
@@ -112,30 +112,36 @@ class Part(_Frozen):
         tape = isinstance(self, TapeDrive)
         if not (server or mounted or tape or isinstance(self, Switch | QuorumHost | Array)):
             return ()
-        only = {"rails": mounted, "heat-sinks": server, "management": server, "sas-cable": tape}
-        return tuple(one for one in ACCESSORIES if only.get(one, True))
+        applies = {"rails": mounted, "heat-sinks": server, "management": server, "sas-cable": tape}
+        return tuple(accessory for accessory in ACCESSORIES if applies.get(accessory, True))
 
     @property
     def article(self) -> Article:
         """The part's ordering data. A generic name, such as a cable's, is made specific by a part number."""
-        real = self.sold_as or not self.generic or ((self.number or self.ean) and not CLASS.search(self.name))
-        lacks = tuple(one for one in self.needs if one not in self.includes)
+        is_specific = (
+            self.sold_as
+            or not self.generic
+            or ((self.number or self.ean) and not PRODUCT_CLASS_PATTERN.search(self.name))
+        )
+        lacks = tuple(accessory for accessory in self.needs if accessory not in self.includes)
         response = self.response if isinstance(self, Subscription) else ""
-        return Article(self.number, self.ean, not real, self.includes, lacks, bool(self.needs), self.warranty, response)
+        return Article(
+            self.number, self.ean, not is_specific, self.includes, lacks, bool(self.needs), self.warranty, response
+        )
 
     @cached_property
     def cents(self) -> int:
         """The net unit price in cents."""
-        return cents(self.price.net)
+        return integer_cents(self.price.net)
 
     def at(self, net: Decimal) -> Self:
         """Return a copy of the part with another net price."""
-        other = self.model_copy(update={"price": self.price.model_copy(update={"net": net})})
-        other.__dict__.pop("cents", None)  # model_copy also copies cached properties
-        return other
+        repriced = self.model_copy(update={"price": self.price.model_copy(update={"net": net})})
+        repriced.__dict__.pop("cents", None)  # model_copy also copies cached properties
+        return repriced
 
 
-class Bay(_Frozen):
+class Bay(_FrozenModel):
     """Drive bays of one form factor, and the interfaces they accept."""
 
     form: DriveForm
@@ -143,7 +149,7 @@ class Bay(_Frozen):
     interfaces: tuple[Interface, ...]
 
 
-class Ports(_Frozen):
+class Ports(_FrozenModel):
     """Identical ports of a card or a switch."""
 
     count: int
@@ -342,7 +348,7 @@ class Subscription(Part):
     response: str = ""
 
 
-class Catalogue(_Frozen):
+class Catalogue(_FrozenModel):
     """A labelled list of parts. The bundled catalogue is indicative, which every output states."""
 
     format: Literal["rackwright-catalogue/1"]
@@ -371,7 +377,7 @@ class Catalogue(_Frozen):
     @cached_property
     def groups(self) -> Mapping[str, tuple[Part, ...]]:
         """The parts, grouped by the name of their list."""
-        return {name: found for name in type(self).model_fields if isinstance(found := getattr(self, name), tuple)}
+        return {name: parts for name in type(self).model_fields if isinstance(parts := getattr(self, name), tuple)}
 
     @cached_property
     def parts(self) -> Mapping[str, Part]:

@@ -91,4 +91,4 @@ class Cluster:
     health: tuple[Health, ...] = ()
 
     def __add__(self, other: Cluster) -> Cluster:
-        return Cluster(*(getattr(self, one.name) + getattr(other, one.name) for one in fields(self)))
+        return Cluster(*(getattr(self, attribute.name) + getattr(other, attribute.name) for attribute in fields(self)))

@@ -11,14 +11,14 @@ from wizard.model.bought import BillLine, DesignPrice, NodeSet, Power
 from wizard.model.calculation import Calculation
 from wizard.model.findings import Finding, Reason
 from wizard.model.money import Money
-from wizard.model.project import Server, Topology, Way
+from wizard.model.project import ExtensionKind, Server, Topology
 from wizard.model.text import Text
 
 Resource = Literal["cores", "memory", "storage"]
 
 
 @dataclass(frozen=True, slots=True)
-class Missing:
+class Shortfall:
     """The resources lacking at the end of the planning period, after the planned failure."""
 
     cores: int = 0
@@ -27,7 +27,7 @@ class Missing:
 
 
 @dataclass(frozen=True, slots=True)
-class Lasting:
+class ResourceRunway:
     """How long one resource suffices while ``failures`` nodes are down. Amounts are in cores or bytes."""
 
     resource: Resource
@@ -53,7 +53,7 @@ class Extension:
     Fields shared with a design have the same meaning.
     """
 
-    way: Way
+    way: ExtensionKind
     title: Text
     work: Text
     """The work required, and whether VMs must be stopped for it."""
@@ -73,7 +73,7 @@ class Extension:
     backup: BackupDesign | None
     power: Power
     """Power of the purchased parts only. For retained servers, see their ``typical_watts``."""
-    lasting: tuple[Lasting, ...]
+    lasting: tuple[ResourceRunway, ...]
     findings: tuple[Finding, ...]
     calculations: tuple[Calculation, ...]
     chosen: bool = False
@@ -81,7 +81,7 @@ class Extension:
 
 
 @dataclass(frozen=True, slots=True)
-class Tried:
+class TopologyTrial:
     """A topology assessed on the unchanged servers. It is sufficient if ``reasons`` is empty."""
 
     id: Topology
@@ -89,7 +89,7 @@ class Tried:
 
 
 @dataclass(frozen=True, slots=True)
-class Standing:
+class ExistingAssessment:
     """The verdict on the existing servers. ``topology`` is null if no servers are listed or none fits them."""
 
     verdict: Literal["enough", "extend", "replace"]
@@ -100,12 +100,12 @@ class Standing:
     failures_tolerated: int | None
     lasts_until: date | None
     """Date until which the servers suffice; null if they are short today or, with ``enough``, never run out."""
-    missing: Missing
-    lasting: tuple[Lasting, ...]
+    missing: Shortfall
+    lasting: tuple[ResourceRunway, ...]
     extension: Extension | None
     """The cheapest extension; null if the verdict is ``replace``."""
     others: tuple[Extension, ...]
-    tried: tuple[Tried, ...]
+    tried: tuple[TopologyTrial, ...]
     findings: tuple[Finding, ...]
     calculations: tuple[Calculation, ...]
 
@@ -113,3 +113,12 @@ class Standing:
     def ways(self) -> tuple[Extension, ...]:
         """All extensions, cheapest first."""
         return () if self.extension is None else (self.extension, *self.others)
+
+
+Missing = Shortfall  # the name in 0.1.0
+
+Lasting = ResourceRunway  # the name in 0.1.0
+
+Tried = TopologyTrial  # the name in 0.1.0
+
+Standing = ExistingAssessment  # the name in 0.1.0

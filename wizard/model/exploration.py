@@ -17,12 +17,12 @@ from wizard.model.project import Topology
 from wizard.model.text import Text
 from wizard.model.units import Exact
 
-Asks = Annotated[tuple[tuple[str, Any], ...], Field(exclude=True)]
+ProjectChanges = Annotated[tuple[tuple[str, Any], ...], Field(exclude=True)]
 """The changed project sections, by name, that lead to this design. They are not written to any file."""
 
 
 @dataclass(frozen=True, slots=True)
-class Figures:
+class DesignSummary:
     """Key figures of a recommended design: its compute nodes, their cores and memory, and the price."""
 
     topology: Topology
@@ -54,7 +54,7 @@ class Variant:
     title: Text
     given_up: tuple[Text, ...]
     gained: tuple[Text, ...]
-    figures: Figures
+    figures: DesignSummary
     difference: Difference | None
     """Difference from the recommended design; null if no design is recommended."""
     missing_net: Money | None
@@ -62,7 +62,7 @@ class Variant:
     lasts_years: int | None
     """Years until growing demand reaches the design's capacity; null if demand does not grow."""
     lasts_until: date | None
-    asks: Asks = ()
+    asks: ProjectChanges = ()
 
 
 @dataclass(frozen=True, slots=True)
@@ -72,13 +72,13 @@ class Relaxation:
     requirement: str
     """Path of the project field, such as ``availability.node_failures``."""
     text: Text
-    figures: Figures | None
+    figures: DesignSummary | None
     difference_net: Money | None
     missing_net: Money | None
     lasts_years: int | None
     consequences: tuple[Text, ...] = ()
     """Other properties that are worse than in the recommended design: RPO, RTO or surviving a site loss."""
-    asks: Asks = ()
+    asks: ProjectChanges = ()
 
 
 @dataclass(frozen=True, slots=True)
@@ -99,7 +99,7 @@ class Sensitivity:
 class Exploration:
     """The what-if analysis of the recommended design."""
 
-    recommended: Figures | None
+    recommended: DesignSummary | None
     lasts_years: int | None
     """Years for which the recommended design's total capacity suffices; at least the planning period."""
     lasts_until: date | None
@@ -120,5 +120,10 @@ class Exploration:
     @property
     def moving(self) -> tuple[Sensitivity, ...]:
         """The inputs that change the price or make a design impossible; empty without a recommended design."""
-        found = self.sensitivities if self.recommended is not None else ()
-        return tuple(one for one in found if one.less_net != 0 or one.more_net != 0)
+        candidates = self.sensitivities if self.recommended is not None else ()
+        return tuple(
+            sensitivity for sensitivity in candidates if sensitivity.less_net != 0 or sensitivity.more_net != 0
+        )
+
+
+Figures = DesignSummary  # the name in 0.1.0

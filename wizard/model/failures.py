@@ -16,9 +16,9 @@ from wizard.model.calculation import Calculation
 from wizard.model.text import Text
 from wizard.model.units import Exact
 
-What = Literal["node", "drive", "switch", "link", "site-link", "site", "witness", "power-feed", "backup-server"]
-State = Literal["runs", "returns", "manual", "stops"]
-STATES: dict[State, Text] = {
+DeviceKind = Literal["node", "drive", "switch", "link", "site-link", "site", "witness", "power-feed", "backup-server"]
+ServiceState = Literal["runs", "returns", "manual", "stops"]
+SERVICE_STATE_LABELS: dict[ServiceState, Text] = {
     "runs": Text("Keeps running"),
     "returns": Text("Recovers automatically"),
     "manual": Text("Needs an administrator"),
@@ -32,7 +32,7 @@ class Device:
     """A device that can fail. A rack counts as a ``power-feed``, a storage system or controller as a ``link``."""
 
     key: str
-    what: What
+    what: DeviceKind
     title: Text
 
 
@@ -91,7 +91,7 @@ class Failure:
     count: int
     devices: tuple[str, ...]
     title: Text
-    state: State
+    state: ServiceState
     quorum: bool
     storage: Literal["writes", "read-only", "stopped"]
     """Storage state. An inactive Ceph pool serves no reads either and is therefore ``stopped``."""
@@ -160,4 +160,4 @@ class Downtime:
     calculations: tuple[Calculation, ...]
 
 
-NO_DRILL = Text("Failures are not simulated for existing servers because their cabling is unknown.")
+NO_DRILL_NOTICE = Text("Failures are not simulated for existing servers because their cabling is unknown.")

@@ -11,7 +11,7 @@ from typing import Final, Self
 
 from wizard.model.text import ENGLISH, Language, Text
 
-_SYSTEM: Final = {
+_OS_ERROR_TEXTS: Final = {
     errno.EACCES: Text("Permission denied"),
     errno.EDQUOT: Text("Disk quota exceeded"),
     errno.EIO: Text("Input/output error"),
@@ -26,10 +26,10 @@ _SYSTEM: Final = {
 """Translatable versions of the operating system's file error messages."""
 
 
-def system_reason(error: OSError) -> Text:
+def describe_os_error(error: OSError) -> Text:
     """Return the message of an OS error, translatable if the error is a common one."""
-    known = _SYSTEM.get(error.errno or 0)
-    return Text("{words}", words=" ".join((error.strerror or str(error)).split())) if known is None else known
+    text = _OS_ERROR_TEXTS.get(error.errno or 0)
+    return Text("{words}", words=" ".join((error.strerror or str(error)).split())) if text is None else text
 
 
 class Fault(Exception):  # noqa: N818 - the fault is in the input, not in the program
@@ -62,9 +62,9 @@ class Fault(Exception):  # noqa: N818 - the fault is in the input, not in the pr
         said
             Replaces the field path in a reason with a user-friendly description.
         """
-        known = not self.source or self.path.name in heading
-        front = "" if known else f"{cleaned(self.source)}: "
-        return tuple(front + said(fault.render(language)) for fault in self.faults)
+        omit_source = not self.source or self.path.name in heading
+        prefix = "" if omit_source else f"{sanitise_line(self.source)}: "
+        return tuple(prefix + said(fault.render(language)) for fault in self.faults)
 
     @property
     def lines(self) -> tuple[str, ...]:
@@ -102,7 +102,7 @@ class FileFault(Fault):
 
 
 @contextmanager
-def naming(source: Path | str) -> Iterator[None]:
+def with_fault_source(source: Path | str) -> Iterator[None]:
     """Set ``source`` on any fault raised in the block that does not have a source yet."""
     try:
         yield
@@ -111,20 +111,20 @@ def naming(source: Path | str) -> Iterator[None]:
         raise
 
 
-def system_fault(error: OSError, source: str = "") -> Fault:
+def fault_from_os_error(error: OSError, source: str = "") -> Fault:
     """Convert an OS error to a fault of the file it names, or else of ``source``."""
-    return Fault(error.filename or source, [system_reason(error)])
+    return Fault(error.filename or source, [describe_os_error(error)])
 
 
-def cleaned(text: str, length: int | None = None) -> str:
+def sanitise_line(text: str, length: int | None = None) -> str:
     """Return ``text`` on one line, without control or bidirectional characters, cut to ``length``."""
-    kept = "".join(letter for letter in text if not _disturbs(letter))
+    kept = "".join(char for char in text if not _is_unsafe_char(char))
     return kept if length is None or len(kept) <= length else f"{kept[:length]}…"
 
 
-def _disturbs(letter: str) -> bool:
+def _is_unsafe_char(char: str) -> bool:
     # Bidirectional controls would reverse the rest of the line; a joiner inside an emoji is harmless.
     return (
-        unicodedata.category(letter) in {"Cc", "Cs", "Zl", "Zp"}
-        or letter in "\u202a\u202b\u202c\u202d\u202e\u2066\u2067\u2068\u2069"
+        unicodedata.category(char) in {"Cc", "Cs", "Zl", "Zp"}
+        or char in "\u202a\u202b\u202c\u202d\u202e\u2066\u2067\u2068\u2069"
     )

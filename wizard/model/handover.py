@@ -15,8 +15,8 @@ from wizard.model.project import GuestGroup, Keep
 from wizard.model.rulebook import Rulebook
 from wizard.model.text import Text
 
-Role = Literal["compute", "tie-breaker", "backup", "qdevice", "manager"]
-Kind = Literal[
+MachineRole = Literal["compute", "tie-breaker", "backup", "qdevice", "manager"]
+EntryKind = Literal[
     "word", "name", "domain", "mail", "prefix", "address", "vlan", "mtu", "bond", "country", "keyboard", "zone",
     "realm", "id",
 ]  # fmt: skip
@@ -30,7 +30,7 @@ class Entry:
     key: str
     group: Text
     label: Text
-    kind: Kind
+    kind: EntryKind
     value: str
     proposed: str
     own: bool
@@ -62,7 +62,7 @@ class Port:
 
 
 @dataclass(frozen=True, slots=True)
-class Leg:
+class SubnetInterface:
     """A machine's interface in a subnet; without ports, a VLAN on the bridge. ``portals`` are for iSCSI."""
 
     subnet: Subnet
@@ -88,15 +88,15 @@ class Machine:
 
     device: str
     name: str
-    role: Role
+    role: MachineRole
     site: str | None
     rack: int | None
     bought: NodeSet | None
     ports: tuple[Port, ...]
-    legs: tuple[Leg, ...]
+    legs: tuple[SubnetInterface, ...]
     """The machine's interfaces. The first has the host name's address and the ``gateway``."""
     gateway: str
-    bmc: Leg | None
+    bmc: SubnetInterface | None
 
     @property
     def address(self) -> str:
@@ -108,7 +108,7 @@ class Machine:
         """The installed drives."""
         return () if self.bought is None else self.bought.drives
 
-    def leg(self, network: str) -> Leg:
+    def leg(self, network: str) -> SubnetInterface:
         """Return the machine's interface in a network."""
         return next(leg for leg in self.legs if leg.subnet.network == network)
 
@@ -182,7 +182,7 @@ class Installation:
 
 
 @dataclass(frozen=True, slots=True)
-class Plan:
+class HandoverPlan:
     """All data from which the hand-over files are generated."""
 
     offer: Offer
@@ -202,13 +202,20 @@ class Plan:
     def faults(self) -> tuple[Text, ...]:
         """The validation errors that prevent writing the files."""
         return tuple(
-            Text("{key}: {reason}", key=one.key, reason=one.fault) for one in self.entries if one.fault is not None
+            Text("{key}: {reason}", key=entry.key, reason=entry.fault)
+            for entry in self.entries
+            if entry.fault is not None
         )
 
-    def having(self, *roles: Role) -> tuple[Machine, ...]:
+    def having(self, *roles: MachineRole) -> tuple[Machine, ...]:
         """Return the machines that have one of the given roles."""
-        return tuple(one for one in self.machines if one.role in roles)
+        return tuple(machine for machine in self.machines if machine.role in roles)
 
     def fqdn(self, machine: Machine) -> str:
         """Return the fully qualified domain name of a machine."""
         return f"{machine.name}.{self.values['domain']}"
+
+
+Leg = SubnetInterface  # the name in 0.1.0
+
+Plan = HandoverPlan  # the name in 0.1.0

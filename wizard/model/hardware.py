@@ -12,8 +12,8 @@ from typing import Literal
 from wizard.model.catalogue import Cpu
 from wizard.model.project import Server
 
-Vendor = Literal["AMD", "Intel"]
-CPU_TYPE = "x86-64-v"
+CpuVendor = Literal["AMD", "Intel"]
+CPU_TYPE_PREFIX = "x86-64-v"
 """Prefix of the generic CPU types; the level follows it."""
 
 
@@ -23,7 +23,7 @@ class Generation:
 
     name: str
     pattern: str
-    vendor: Vendor
+    vendor: CpuVendor
     year: int
     cpu_type: str
     """Generic CPU type, such as ``x86-64-v3``. Of two types, the one that sorts first runs on both."""
@@ -39,7 +39,7 @@ class Model:
 
     maker: str
     names: tuple[str, ...]
-    vendor: Vendor
+    vendor: CpuVendor
     year: int
     memory_type: str
     sockets: int
@@ -54,7 +54,7 @@ class Hardware:
 
     generations: tuple[Generation, ...] = ()
     models: tuple[Model, ...] = ()
-    vendors: tuple[tuple[Vendor, str], ...] = ()
+    vendors: tuple[tuple[CpuVendor, str], ...] = ()
     unthreaded: str = ""
     modules: tuple[int, ...] = ()
     pcie_slots_taken: int = 0
@@ -65,109 +65,115 @@ class Hardware:
 
     def generation(self, server: Server) -> Generation | None:
         """Return the generation of a server's processors."""
-        return _generation(self, server.cpu or "")
+        return _find_generation(self, server.cpu or "")
 
     def model_name(self, name: str) -> str:
         """Return only the known model name contained in ``name``."""
-        return _model(self, name)[0]
+        return _find_model(self, name)[0]
 
-    def vendor(self, server: Server) -> Vendor | None:
+    def vendor(self, server: Server) -> CpuVendor | None:
         """Return the vendor of a server's processors."""
         if generation := self.generation(server):
             return generation.vendor
-        model, cpu = _model(self, server.name)[1], _plain(server.cpu or "")
-        return next((one for one, words in self.vendors if re.search(words, cpu)), model.vendor if model else None)
+        model, cpu = _find_model(self, server.name)[1], _normalise_name(server.cpu or "")
+        return next(
+            (vendor for vendor, pattern in self.vendors if re.search(pattern, cpu)), model.vendor if model else None
+        )
 
     def model(self, server: Server) -> Model | None:
         """Return a server's model, unless its specified data contradicts it: a host name may match by chance."""
-        model, generation = _model(self, server.name)[1], self.generation(server)
+        model, generation = _find_model(self, server.name)[1], self.generation(server)
         if model is None or model.vendor != self.vendor(server) or (server.sockets or 1) > model.sockets:
             return None
         return model if generation is None or generation.memory_type == model.memory_type else None
 
     def completed(self, server: Server) -> Server:
         """Return the server with unset fields filled in from its model and processor names."""
-        known = [one for one in (self.model(server), self.generation(server)) if one is not None]
-        if not known:
+        matches = [match for match in (self.model(server), self.generation(server)) if match is not None]
+        if not matches:
             return server
         slots = self.free_memory(server)
-        found = {
-            "threads": self._threads(server),
-            "sockets": self._sockets(server),
-            "memory_type": known[0].memory_type,
-            "year": max(one.year for one in known),
+        derived = {
+            "threads": self._infer_threads(server),
+            "sockets": self._infer_sockets(server),
+            "memory_type": matches[0].memory_type,
+            "year": max(match.year for match in matches),
             "free_memory_slots": slots and slots[0],
-            "free_pcie_slots": self._free_pcie(server),
+            "free_pcie_slots": self._infer_free_pcie_slots(server),
         }
-        unset = {name: value for name, value in found.items() if value is not None and getattr(server, name) is None}
+        unset = {name: value for name, value in derived.items() if value is not None and getattr(server, name) is None}
         return server.model_copy(update=unset)
 
     def core_share(self, server: Server, cpus: Sequence[Cpu]) -> Fraction | None:
         """Return ``Cpu.core_share`` for a server: that of its processor, else the lowest of its generation."""
         if server.core_share is not None:
             return server.core_share
-        name, generation = f" {_plain(server.cpu or '')} ", self.generation(server)
-        if same := [cpu.core_share for cpu in cpus if f" {_plain(cpu.name)} " in name]:
-            return min(same)
+        name, generation = f" {_normalise_name(server.cpu or '')} ", self.generation(server)
+        if matching_shares := [cpu.core_share for cpu in cpus if f" {_normalise_name(cpu.name)} " in name]:
+            return min(matching_shares)
         if generation is None:
             return None
-        return min((cpu.core_share for cpu in cpus if _generation(self, cpu.name) is generation), default=Fraction(1))
+        return min(
+            (cpu.core_share for cpu in cpus if _find_generation(self, cpu.name) is generation), default=Fraction(1)
+        )
 
     def free_memory(self, server: Server) -> tuple[int, int] | None:
         """Return the fewest memory slots left free by any set of identical modules, and that module size."""
-        model, sockets = self.model(server), self._sockets(server)
+        model, sockets = self.model(server), self._infer_sockets(server)
         if model is None or model.memory_slots is None:
             return None
-        ways = (
-            (model.memory_slots * fitted // model.sockets - server.memory // size, size)
-            for fitted in ([sockets] if sockets else range(1, model.sockets + 1))
+        layouts = (
+            (model.memory_slots * cpu_count // model.sockets - server.memory // size, size)
+            for cpu_count in ([sockets] if sockets else range(1, model.sockets + 1))
             for size in self.modules
             if server.memory % size == 0
         )
-        return min((way for way in ways if way[0] >= 0), default=None)
+        return min((layout for layout in layouts if layout[0] >= 0), default=None)
 
-    def _free_pcie(self, server: Server) -> int | None:
+    def _infer_free_pcie_slots(self, server: Server) -> int | None:
         model = self.model(server)
-        served = model.pcie_slots * (self._sockets(server) or 1) // model.sockets if model else 0
-        return 1 if served > self.pcie_slots_taken else None
+        usable_slots = model.pcie_slots * (self._infer_sockets(server) or 1) // model.sockets if model else 0
+        return 1 if usable_slots > self.pcie_slots_taken else None
 
-    def _threads(self, server: Server) -> int | None:
-        if self.unthreaded and re.search(self.unthreaded, _plain(server.cpu or "")):
+    def _infer_threads(self, server: Server) -> int | None:
+        if self.unthreaded and re.search(self.unthreaded, _normalise_name(server.cpu or "")):
             return server.cores
         generation = self.generation(server)
         return server.cores * generation.threads_per_core if generation and generation.threads_per_core else None
 
-    def _sockets(self, server: Server) -> int | None:
+    def _infer_sockets(self, server: Server) -> int | None:
         if server.sockets:
             return server.sockets
         model, generation = self.model(server), self.generation(server)
-        each = re.search(r"\b([1-9]\d{0,2}) core\b", _plain(server.cpu or ""))
-        if each and server.cores / int(each[1]) in (1, 2):
-            return server.cores // int(each[1])
-        most = (generation.most_cores if generation else None) or server.cores
-        return model.sockets if model and server.cores > most * (model.sockets - 1) else None
+        per_cpu = re.search(r"\b([1-9]\d{0,2}) core\b", _normalise_name(server.cpu or ""))
+        if per_cpu and server.cores / int(per_cpu[1]) in (1, 2):
+            return server.cores // int(per_cpu[1])
+        max_cores = (generation.most_cores if generation else None) or server.cores
+        return model.sockets if model and server.cores > max_cores * (model.sockets - 1) else None
 
 
 @lru_cache(maxsize=1024)
-def _plain(name: str) -> str:
+def _normalise_name(name: str) -> str:
     """Return a name in lower case without trademark signs and punctuation; HPE's G10 becomes gen10."""
     words = re.findall(r"[a-z0-9]+", re.sub(r"\((r|tm)\)|\bcpu\b", " ", name.casefold().replace("+", " plus")))
     return re.sub(r"(?<![a-z])g(?:en)? ?(?=\d)", "gen", " ".join(words))
 
 
 @lru_cache(maxsize=1024)
-def _generation(hardware: Hardware, cpu: str) -> Generation | None:
-    return next((one for one in hardware.generations if re.search(one.pattern, _plain(cpu))), None)
+def _find_generation(hardware: Hardware, cpu: str) -> Generation | None:
+    return next(
+        (generation for generation in hardware.generations if re.search(generation.pattern, _normalise_name(cpu))), None
+    )
 
 
 @lru_cache(maxsize=1024)
-def _model(hardware: Hardware, name: str) -> tuple[str, Model | None]:
-    plain = _plain(name)
+def _find_model(hardware: Hardware, name: str) -> tuple[str, Model | None]:
+    normalised = _normalise_name(name)
     for model in hardware.models:
-        for known in model.names:
-            words = known.casefold().split()
+        for model_name in model.names:
+            words = model_name.casefold().split()
             # Letters after Cisco's M5 denote the drive cage; a version suffix denotes a different model.
-            end = r"(?:(?<=m\d)[a-z]+)?\b(?! (?:v\d|plus|xs|xd2)\b)"
-            if words[0] in plain and re.search(rf"\b{' ?'.join(words)}{end}", plain):
-                return known, model
+            suffix = r"(?:(?<=m\d)[a-z]+)?\b(?! (?:v\d|plus|xs|xd2)\b)"
+            if words[0] in normalised and re.search(rf"\b{' ?'.join(words)}{suffix}", normalised):
+                return model_name, model
     return "", None

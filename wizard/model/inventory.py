@@ -10,18 +10,18 @@ from pydantic.json_schema import SkipJsonSchema
 from wizard.model.cluster import Cluster
 from wizard.model.measured import MeasuredUse
 from wizard.model.project import ObstacleKind, Server
-from wizard.model.understood import Understood
+from wizard.model.understood import TableInterpretation
 from wizard.model.units import TIB, Exact
 
-LARGEST_PLAUSIBLE = 100 * TIB
+MAX_PLAUSIBLE_GUEST_BYTES = 100 * TIB
 """A guest with more storage is more likely a data error than real; some files list petabytes per guest."""
 
 
-class _Frozen(BaseModel):
+class _FrozenModel(BaseModel):
     model_config = ConfigDict(frozen=True, extra="forbid")
 
 
-class Guest(_Frozen):
+class Guest(_FrozenModel):
     """One virtual machine or container of the inventory. Unknown values are null, never zero."""
 
     name: str
@@ -46,7 +46,7 @@ class Guest(_Frozen):
     """Obstacles to migrating the guest unchanged."""
 
 
-class Totals(_Frozen):
+class Totals(_FrozenModel):
     """Totals of the rows that are sized, including powered-off guests but not excluded rows."""
 
     rows: int
@@ -61,7 +61,7 @@ class Totals(_Frozen):
     measured: MeasuredUse | None = None
 
 
-class Excluded(_Frozen):
+class Excluded(_FrozenModel):
     """Numbers of excluded rows, by reason."""
 
     template: int = 0
@@ -71,7 +71,7 @@ class Excluded(_Frozen):
     unnamed: int = 0
 
 
-class Hosts(_Frozen):
+class Hosts(_FrozenModel):
     """Totals of the inventory's physical hosts."""
 
     count: int | None = None
@@ -80,7 +80,7 @@ class Hosts(_Frozen):
     memory_bytes: int | None = None
 
 
-class AuditEntry(_Frozen):
+class AuditEntry(_FrozenModel):
     """A note on the import: data that was omitted, filled in or looks doubtful."""
 
     level: Literal["info", "warning", "error"]
@@ -88,7 +88,7 @@ class AuditEntry(_Frozen):
     where: str
 
 
-class SourceFile(_Frozen):
+class SourceFile(_FrozenModel):
     """An imported file."""
 
     name: str
@@ -96,7 +96,7 @@ class SourceFile(_Frozen):
     version: str | None = None
 
 
-class Inventory(_Frozen):
+class Inventory(_FrozenModel):
     """The complete result of one import."""
 
     format: Literal["rackwright-import/1"] = "rackwright-import/1"
@@ -111,5 +111,5 @@ class Inventory(_Frozen):
     """Data from Proxmox VE and Ceph files other than the guests."""
     guests: tuple[Guest, ...] = Field(default=(), exclude=True)
     """The individual rows; the JSON of ``import --json`` contains only the totals."""
-    tables: SkipJsonSchema[tuple[Understood, ...]] = Field(default=(), exclude=True)
+    tables: SkipJsonSchema[tuple[TableInterpretation, ...]] = Field(default=(), exclude=True)
     """The interpretation of each table's columns, for the user to review and correct."""

@@ -10,12 +10,12 @@ from wizard.model.assessment import Finding
 from wizard.model.calculation import Calculation
 from wizard.model.input_model import InputModel
 from wizard.model.text import Text
-from wizard.model.units import Room, Size
+from wizard.model.units import CapacitySize, Size
 
 LAYOUT_FORMAT = "rackwright-layout/1"
 
 
-class _Frozen(BaseModel):
+class _FrozenModel(BaseModel):
     model_config = ConfigDict(frozen=True, extra="forbid")
 
 
@@ -24,7 +24,7 @@ class CephHost(InputModel):
 
     name: str
     site: str | None = None
-    osds: tuple[Annotated[Room, Field(gt=0)], ...] = Field(max_length=1000)
+    osds: tuple[Annotated[CapacitySize, Field(gt=0)], ...] = Field(max_length=1000)
 
 
 class ReplicatedPool(InputModel):
@@ -44,7 +44,7 @@ class ErasurePool(InputModel):
     coding: Annotated[int, Field(ge=1, le=32)]
 
 
-class Lost(InputModel):
+class FailedDevices(InputModel):
     """The failed devices: hosts by name, OSDs as (host name, position in the host's list)."""
 
     hosts: tuple[str, ...] = ()
@@ -58,7 +58,7 @@ class CephLayout(InputModel):
     storage: Literal["ceph"]
     hosts: tuple[CephHost, ...] = Field(min_length=1, max_length=2000)
     pool: Annotated[ReplicatedPool | ErasurePool, Field(discriminator="kind")] = ReplicatedPool()
-    lost: Lost = Lost()
+    lost: FailedDevices = FailedDevices()
     host_failures: Annotated[int, Field(ge=1, le=100)] = 1
     """Host failures to plan for: the usable capacity still holds after Ceph has recovered as far as it can."""
 
@@ -71,16 +71,16 @@ class ZfsLayout(InputModel):
     layout: str
     disks: Annotated[int, Field(ge=1, le=255)]
     vdevs: Annotated[int, Field(ge=1, le=255)] = 1
-    disk: Annotated[Room, Field(gt=0)]
+    disk: Annotated[CapacitySize, Field(gt=0)]
     volblocksize_kib: Literal[4, 8, 16, 32, 64, 128] = 16
     boot_reserve: Size = 0
 
 
-Layout = Annotated[CephLayout | ZfsLayout, Field(discriminator="storage")]
-LAYOUT: TypeAdapter[CephLayout | ZfsLayout] = TypeAdapter(Layout)
+StorageLayout = Annotated[CephLayout | ZfsLayout, Field(discriminator="storage")]
+LAYOUT_ADAPTER: TypeAdapter[CephLayout | ZfsLayout] = TypeAdapter(StorageLayout)
 
 
-class CephCapacity(_Frozen):
+class CephCapacity(_FrozenModel):
     """The capacity of a Ceph layout, in bytes of guest data except for ``raw_bytes``."""
 
     format: Literal["rackwright-capacity/1"] = "rackwright-capacity/1"
@@ -95,7 +95,7 @@ class CephCapacity(_Frozen):
     calculations: tuple[Calculation, ...] = ()
 
 
-class ZfsCapacity(_Frozen):
+class ZfsCapacity(_FrozenModel):
     """The capacity of a ZFS pool, in bytes."""
 
     format: Literal["rackwright-capacity/1"] = "rackwright-capacity/1"
@@ -106,3 +106,6 @@ class ZfsCapacity(_Frozen):
     limited_by: Text
     findings: tuple[Finding, ...] = ()
     calculations: tuple[Calculation, ...] = ()
+
+
+Lost = FailedDevices  # the name in 0.1.0

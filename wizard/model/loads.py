@@ -7,7 +7,7 @@ from fractions import Fraction
 from typing import Literal
 
 from wizard.model.assessment import Assessment, Design
-from wizard.model.calculation import at_site, behind
+from wizard.model.calculation import calculation_of, with_site_prefix
 
 Resource = Literal["cores", "memory", "storage"]
 
@@ -21,47 +21,52 @@ class Load:
     after_failure: bool = False
 
 
-def loads(design: Design) -> dict[Resource, Load]:
+def resource_loads(design: Design) -> dict[Resource, Load]:
     """Return the load on cores, memory and storage, after the planned failure if that load is higher.
 
     Sites of a fleet do not share resources, so the most heavily used site counts for each resource.
     """
     if not design.per_site:
-        return _of(design)
-    sites = [_at(number, _of(site.design)) for number, site in enumerate(design.per_site, start=1)]
-    return {key: max((site[key] for site in sites), key=_share) for key in sites[0]}
+        return _cluster_loads(design)
+    sites = [
+        _with_site_provenance(number, _cluster_loads(site.design))
+        for number, site in enumerate(design.per_site, start=1)
+    ]
+    return {key: max((site[key] for site in sites), key=_utilisation) for key in sites[0]}
 
 
-def _at(number: int, found: dict[Resource, Load]) -> dict[Resource, Load]:
+def _with_site_provenance(number: int, site_loads: dict[Resource, Load]) -> dict[Resource, Load]:
     """Return the loads with the site number prefixed to the calculation key of each figure."""
     return {
-        key: Load(at_site(load.needed, number), at_site(load.there, number), load.after_failure)
-        for key, load in found.items()
+        key: Load(with_site_prefix(load.needed, number), with_site_prefix(load.there, number), load.after_failure)
+        for key, load in site_loads.items()
     }
 
 
-def _share(load: Load) -> Fraction:
+def _utilisation(load: Load) -> Fraction:
     return Fraction(load.needed, load.there) if load.there else Fraction(0)
 
 
-def _of(design: Design) -> dict[Resource, Load]:
+def _cluster_loads(design: Design) -> dict[Resource, Load]:
     compute, storage = design.compute, design.storage
     cores = Load(compute.cores_needed, compute.cores_available)
     memory = Load(compute.memory_needed_bytes, compute.memory_available_bytes)
     if compute.plans_failure:
         # VMs without HA need nothing after a failure, but use the nodes before it.
-        cores = max(Load(compute.cores_needed_after_failure, compute.cores_after_failure, True), cores, key=_share)
-        left = Load(compute.memory_needed_after_failure_bytes, compute.memory_after_failure_bytes, True)
-        memory = max(left, memory, key=_share)
+        cores = max(
+            Load(compute.cores_needed_after_failure, compute.cores_after_failure, True), cores, key=_utilisation
+        )
+        degraded_memory = Load(compute.memory_needed_after_failure_bytes, compute.memory_after_failure_bytes, True)
+        memory = max(degraded_memory, memory, key=_utilisation)
     # Pools do not share capacity, so the most heavily used one counts.
-    pools = [Load(one.needed_bytes, one.usable_bytes) for one in storage.pools or (storage,)]
-    return {"cores": cores, "memory": memory, "storage": max(pools, key=_share)}
+    pools = [Load(pool.needed_bytes, pool.usable_bytes) for pool in storage.pools or (storage,)]
+    return {"cores": cores, "memory": memory, "storage": max(pools, key=_utilisation)}
 
 
-def growth_of(assessment: Assessment) -> tuple[Fraction, int]:
+def growth_parameters(assessment: Assessment) -> tuple[Fraction, int]:
     """Return the yearly growth and the planning years that the demand was calculated with."""
-    made = behind(assessment.demand.memory_bytes, assessment.calculations)
-    return (Fraction(0), 0) if made is None else (made.inputs["growth"], made.inputs["years"])
+    calculation = calculation_of(assessment.demand.memory_bytes, assessment.calculations)
+    return (Fraction(0), 0) if calculation is None else (calculation.inputs["growth"], calculation.inputs["years"])
 
 
 def used_share(needed: int | Fraction, available: int | Fraction) -> Fraction | None:

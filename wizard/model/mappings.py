@@ -29,15 +29,15 @@ PriceField = Literal[
 ``purchase`` is the net price that the vendor pays, and ``price_unit`` the number of pieces a price applies to. ``part``
 is the supplier's number or the catalogue ID; ``number`` is the manufacturer's.
 """
-NAMING: frozenset[PriceField] = frozenset(("part", "number", "ean"))
+PART_ID_FIELDS: frozenset[PriceField] = frozenset(("part", "number", "ean"))
 """Any one of these fields identifies a part."""
 
 
-class _Mapping(BaseModel):
+class _MappingModel(BaseModel):
     model_config = ConfigDict(frozen=True, extra="forbid")
 
 
-class PriceMapping(_Mapping):
+class PriceMapping(_MappingModel):
     """The import settings for price lists with these headings, saved for the supplier's next list."""
 
     headings: tuple[str, ...] = ()
@@ -54,14 +54,14 @@ class PriceMapping(_Mapping):
     """Catalogue part ID for each of the supplier's part numbers."""
 
 
-class RequirementMapping(_Mapping):
+class RequirementMapping(_MappingModel):
     """The column mapping of a buyer's requirement list, saved for the next list with the same headings."""
 
     headings: tuple[str, ...]
     columns: dict[RequirementField, str]
 
 
-class MachineMapping(_Mapping):
+class MachineMapping(_MappingModel):
     """The column mapping of a machine list, saved for the next list with the same headings."""
 
     headings: tuple[str, ...]

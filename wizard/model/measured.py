@@ -7,9 +7,9 @@ from dataclasses import dataclass
 from fractions import Fraction
 from typing import TYPE_CHECKING, NamedTuple
 
-from wizard.model.names import joined
+from wizard.model.names import join_texts
 from wizard.model.text import Text
-from wizard.model.units import Exact, share
+from wizard.model.units import Exact, percent_to_share
 
 if TYPE_CHECKING:
     from wizard.model.project import GuestGroup
@@ -35,9 +35,9 @@ class MeasuredUse:
             percent = round(100 * self.vcpus_busy / self.vcpus)
             parts.append(Text("{percent} % of {vcpus:vCPU|vCPUs}", percent=percent, vcpus=self.vcpus))
         if self.memory_bytes:
-            used, given = self.memory_used_bytes, self.memory_bytes
-            parts.append(Text("{used:size} of {given:size} memory", used=used, given=given))
-        return Text("In use: {what}; {period}", what=joined(parts), period=self.period)
+            used, allocated = self.memory_used_bytes, self.memory_bytes
+            parts.append(Text("{used:size} of {given:size} memory", used=used, given=allocated))
+        return Text("In use: {what}; {period}", what=join_texts(parts), period=self.period)
 
     @property
     def period(self) -> Text:
@@ -49,12 +49,19 @@ class MeasuredUse:
         )
 
 
-def measured_use(groups: Iterable[GuestGroup]) -> MeasuredUse | None:
+def total_measured_use(groups: Iterable[GuestGroup]) -> MeasuredUse | None:
     """Return the measured usage of the guest groups, or None if none was measured."""
-    return sum_of(
-        Sample(one.count, one.vcpus, one.memory, one.measured.cpu_percent, one.measured.memory, one.measured.days)
-        for one in groups
-        if one.measured is not None
+    return sum_samples(
+        Sample(
+            group.count,
+            group.vcpus,
+            group.memory,
+            group.measured.cpu_percent,
+            group.measured.memory,
+            group.measured.days,
+        )
+        for group in groups
+        if group.measured is not None
     )
 
 
@@ -69,17 +76,17 @@ class Sample(NamedTuple):
     days: int | None
 
 
-def sum_of(samples: Iterable[Sample]) -> MeasuredUse | None:
+def sum_samples(samples: Iterable[Sample]) -> MeasuredUse | None:
     """Add up the samples; return None if there are none."""
     busy, vcpus, used, memory = Fraction(0), 0, 0, 0
     days: list[int | None] = []
-    for one in samples:
-        days.append(one.days)
-        if one.cpu_percent is not None and one.vcpus:
-            vcpus += one.number * one.vcpus
-            busy += one.number * one.vcpus * share(one.cpu_percent)
-        if one.memory_used is not None and one.memory:
-            memory += one.number * one.memory
-            used += one.number * min(one.memory_used, one.memory)
-    stated = [one for one in days if one is not None]
+    for sample in samples:
+        days.append(sample.days)
+        if sample.cpu_percent is not None and sample.vcpus:
+            vcpus += sample.number * sample.vcpus
+            busy += sample.number * sample.vcpus * percent_to_share(sample.cpu_percent)
+        if sample.memory_used is not None and sample.memory:
+            memory += sample.number * sample.memory
+            used += sample.number * min(sample.memory_used, sample.memory)
+    stated = [period for period in days if period is not None]
     return MeasuredUse(busy, vcpus, used, memory, min(stated, default=None)) if days else None

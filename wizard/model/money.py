@@ -6,7 +6,7 @@ from typing import Annotated, Any
 
 from pydantic import AfterValidator, BeforeValidator, PlainSerializer, WithJsonSchema
 
-from wizard.model.numerals import readings
+from wizard.model.numerals import parse_numbers
 
 CENT = Decimal("0.01")
 ZERO = Decimal("0.00")
@@ -19,55 +19,55 @@ def to_cents(amount: Decimal | int | Fraction) -> Decimal:
     return Decimal(amount).quantize(CENT, rounding=ROUND_HALF_UP)
 
 
-def cents(amount: Decimal) -> int:
+def integer_cents(amount: Decimal) -> int:
     """Return ``amount`` as an integer number of cents, for arithmetic in the search."""
     return int(to_cents(amount) * 100)
 
 
-def _certain(value: Any) -> Any:
+def _reject_ambiguous_number(value: Any) -> Any:
     """Reject a text that could mean thousands or a fraction, so that 150,000 is never read as 150."""
-    if isinstance(value, str) and len(found := readings(value)) > 1:
-        first, second = (f"{float(one):.2f}" for one in found)
+    if isinstance(value, str) and len(numbers := parse_numbers(value)) > 1:
+        first, second = (f"{float(number):.2f}" for number in numbers)
         raise ValueError(f'"{value[:40]}" can be {first} or {second}: write one of them')
     return value
 
 
-def _decimal(value: Any) -> Any:
+def _parse_money(value: Any) -> Any:
     if isinstance(value, float):
         raise ValueError('money is a text with two decimals such as "1234.50", not a floating-point number')
-    _certain(value)
+    _reject_ambiguous_number(value)
     return Decimal(value) if isinstance(value, int) and not isinstance(value, bool) else value
 
 
 Money = Annotated[
     Decimal,
-    BeforeValidator(_decimal),
+    BeforeValidator(_parse_money),
     PlainSerializer(lambda amount: f"{amount:.2f}", return_type=str),
     WithJsonSchema({"type": "string", "pattern": r"^-?\d+\.\d{2}$", "examples": ["1234.50"]}),
 ]
 """An amount of money; in JSON, a string with two decimals."""
 
 
-def _exact_decimal(value: Any) -> Any:
+def _to_exact_decimal(value: Any) -> Any:
     if isinstance(value, float):
         return Decimal(str(value))
     return Decimal(value) if isinstance(value, int) and not isinstance(value, bool) else value
 
 
-def _two_places(value: Decimal) -> Decimal:
+def _require_two_places(value: Decimal) -> Decimal:
     if value != to_cents(value):
         raise ValueError("no more than two decimals")
     return value
 
 
-Hundredths = Annotated[
+TwoPlaceDecimal = Annotated[
     Decimal,
-    BeforeValidator(_exact_decimal),
-    AfterValidator(_two_places),
+    BeforeValidator(_to_exact_decimal),
+    AfterValidator(_require_two_places),
     PlainSerializer(lambda value: f"{value:.2f}", return_type=str),
     WithJsonSchema({"type": ["string", "number"], "examples": ["12.50", 3]}),
 ]
 """A quantity or percentage with at most two decimals; a JSON number is taken exactly as written."""
 
-Pieces = Annotated[Hundredths, BeforeValidator(_certain)]
+SalesQuantity = Annotated[TwoPlaceDecimal, BeforeValidator(_reject_ambiguous_number)]
 """A quantity sold. It may be fractional (half a day) or in the thousands (metres)."""

@@ -12,7 +12,7 @@ from wizard.model.text import Text
 if TYPE_CHECKING:
     from wizard.model.catalogue import Part
 
-TOPOLOGIES: Mapping[str, Text] = {
+TOPOLOGY_LABELS: Mapping[str, Text] = {
     Topology.SINGLE_DISK: Text("Single node, single drive"),
     Topology.SINGLE_RAID: Text("Single node, hardware RAID"),
     Topology.SINGLE_ZFS: Text("Single node, ZFS"),
@@ -26,18 +26,18 @@ TOPOLOGIES: Mapping[str, Text] = {
     Topology.STRETCH_CEPH: Text("Ceph stretched across two sites"),
     Topology.FLEET: Text("Fleet of independent sites"),
 }
-SOLUTIONS: Mapping[str, Text] = {**TOPOLOGIES, "extension": Text("Extension of the existing servers")}
-VERDICTS: Mapping[str, Text] = {
+SOLUTION_LABELS: Mapping[str, Text] = {**TOPOLOGY_LABELS, "extension": Text("Extension of the existing servers")}
+VERDICT_LABELS: Mapping[str, Text] = {
     Verdict.FITS: Text("suitable"),
     Verdict.OVER_BUDGET: Text("over budget"),
     Verdict.EXCLUDED: Text("excluded"),
 }
-LEVELS: Mapping[str, Text] = {
+LEVEL_LABELS: Mapping[str, Text] = {
     Level.BLOCKER: Text("Blocker"),
     Level.WARNING: Text("Warning"),
     Level.ADVICE: Text("Advice"),
 }
-ROLES: Mapping[str, Text] = {
+ROLE_LABELS: Mapping[str, Text] = {
     "compute": Text("Node"),
     "tie-breaker": Text("Tie-breaker"),
     "backup": Text("Backup server"),
@@ -46,7 +46,7 @@ ROLES: Mapping[str, Text] = {
     "witness": Text("witness"),
     "branch": Text("branch"),
 }
-USES: Mapping[str, Text] = {
+DRIVE_USE_LABELS: Mapping[str, Text] = {
     "boot": Text("boot"),
     "osd": Text("OSD"),
     "zfs": Text("ZFS"),
@@ -55,12 +55,12 @@ USES: Mapping[str, Text] = {
     "special": Text("metadata"),
     "backup": Text("backup"),
 }
-POOLS: Mapping[str, Text] = {
+POOL_LABELS: Mapping[str, Text] = {
     "flash": Text("VMs that need flash"),
     "disk": Text("Files, archives and video"),
 }
 """Labels of the guest data pools, named after the guests they serve."""
-BILL_GROUPS: Mapping[str, Text] = {
+BILL_GROUP_LABELS: Mapping[str, Text] = {
     "nodes": Text("Nodes"),
     "network": Text("Network"),
     "quorum": Text("Quorum"),
@@ -73,7 +73,7 @@ BILL_GROUPS: Mapping[str, Text] = {
     "other": Text("Other"),
     "kept": Text("Retained hardware"),
 }
-POSITION_KINDS: Mapping[str, Text] = {
+POSITION_KIND_LABELS: Mapping[str, Text] = {
     "normal": Text("Standard item"),
     "optional": Text("Option"),
     "alternative": Text("Alternative"),
@@ -82,12 +82,12 @@ POSITION_KINDS: Mapping[str, Text] = {
     "text": Text("Free text"),
     "subtotal": Text("Subtotal"),
 }
-SHORT_KINDS: Mapping[str, Text] = {
+SHORT_POSITION_KIND_LABELS: Mapping[str, Text] = {
     "optional": Text("optional"),
     "alternative": Text("alternative"),
     "on-demand": Text("on demand"),
 }
-UNITS_OF_SALE: Mapping[str, Text] = {
+SALES_UNIT_LABELS: Mapping[str, Text] = {
     "piece": Text("each"),
     "day": Text("day"),
     "hour": Text("hour"),
@@ -96,12 +96,12 @@ UNITS_OF_SALE: Mapping[str, Text] = {
     "metre": Text("metre"),
     "lump": Text("lump sum"),
 }
-OFFER_MODES: Mapping[str, Text] = {
+OFFER_MODE_LABELS: Mapping[str, Text] = {
     "indication": Text("Budgetary quote, non-binding"),
     "binding": Text("Binding offer"),
     "tender": Text("Tender bid"),
 }
-NETWORKS: Mapping[str, Text] = {
+NETWORK_LABELS: Mapping[str, Text] = {
     "ceph": Text("Ceph"),
     "ceph-public": Text("Ceph public network"),
     "ceph-cluster": Text("Ceph cluster network"),
@@ -119,7 +119,7 @@ NETWORKS: Mapping[str, Text] = {
     "peer": Text("Switch to switch"),
     "uplink": Text("Uplink"),
 }
-TRAFFIC: Mapping[str, Text] = {
+TRAFFIC_LABELS: Mapping[str, Text] = {
     "backup": Text("Daily backup"),
     "restore": Text("Restore of all VMs"),
     "migration": Text("Live migration"),
@@ -131,13 +131,13 @@ TRAFFIC: Mapping[str, Text] = {
     "replication": Text("Replication"),
 }
 """Labels of the kinds of traffic that share a network's ports."""
-PLACES: Mapping[str, Text] = {
+ENDPOINT_LABELS: Mapping[str, Text] = {
     "lan": Text("Existing network"),
     "array": Text("Storage system"),
     "site": Text("Other site"),
     "pool": Text("Existing Ceph cluster"),
 }
-STORAGES: Mapping[str, Text] = {
+STORAGE_LABELS: Mapping[str, Text] = {
     "ceph-replicated": Text("Ceph, replicated"),
     "zfs": Text("ZFS"),
     "lvm-thin": Text("LVM-thin on hardware RAID"),
@@ -152,13 +152,13 @@ STORAGES: Mapping[str, Text] = {
     "plugin": Text("manufacturer’s plugin"),
     "sas-enclosure": Text("SAS enclosure without controllers"),
 }
-MEDIA: Mapping[str, Text] = {
+BACKUP_MEDIA_LABELS: Mapping[str, Text] = {
     "disk": Text("disk"),
     "tape": Text("tape"),
     "removable": Text("removable disk"),
     "object": Text("object storage"),
 }
-OFFSITE: Mapping[str, Text] = {
+OFFSITE_LABELS: Mapping[str, Text] = {
     "none": Text("none"),
     "one-way": Text("one-way to a second server"),
     "two-way": Text("two-way between two sites"),
@@ -167,26 +167,26 @@ OFFSITE: Mapping[str, Text] = {
 }
 
 
-def called(part: Part) -> str:
+def short_part_name(part: Part) -> str:
     """Return a part's short name; for a product class, the name of the product chosen for it."""
     return part.sold_as or part.name
 
 
-def joined(texts: Iterable[Text], between: str = ", ") -> Text:
+def join_texts(texts: Iterable[Text], separator: str = ", ") -> Text:
     """Join several texts into one."""
-    values = {f"name{number}": text for number, text in enumerate(texts)}
-    return Text.of(between.join(f"{{{name}}}" for name in values), **values)
+    values = {f"name{index}": text for index, text in enumerate(texts)}
+    return Text.of(separator.join(f"{{{name}}}" for name in values), **values)
 
 
-def named(names: Mapping[str, Text], *keys: str) -> Text:
+def join_labels(labels: Mapping[str, Text], *keys: str) -> Text:
     """Return the comma-separated labels of the keys; an unknown key is shown unchanged."""
-    return joined(names.get(key, Text("{key}", key=key)) for key in keys)
+    return join_texts(labels.get(key, Text("{key}", key=key)) for key in keys)
 
 
-def listed(names: Sequence[str]) -> Text:
+def abbreviate_names(names: Sequence[str]) -> Text:
     """Return the first two names and the number of remaining ones."""
-    most = 2
-    first = ", ".join(name or "?" for name in names[:most])
-    if len(names) <= most:
-        return Text("{text}", text=first)
-    return Text("{text} and {n} more", text=first, n=len(names) - most)
+    max_shown = 2
+    shown = ", ".join(name or "?" for name in names[:max_shown])
+    if len(names) <= max_shown:
+        return Text("{text}", text=shown)
+    return Text("{text} and {n} more", text=shown, n=len(names) - max_shown)

@@ -15,44 +15,44 @@ from wizard.model.article import NO_ARTICLE, Article
 from wizard.model.assessment import Assessment, Design
 from wizard.model.catalogue import Confidence
 from wizard.model.commercial import (
-    COUNTED,
-    KEPT,
-    UNSAID,
+    COUNTED_KINDS,
+    EMPTY_PARTICULARS,
+    KEPT_HEADING,
     OfferCurrency,
     OfferMode,
     Particulars,
     PositionKind,
-    UnitWord,
+    SalesUnit,
     VendorContact,
 )
 from wizard.model.existing import Extension
 from wizard.model.findings import Finding
 from wizard.model.money import ZERO, to_cents
-from wizard.model.names import TOPOLOGIES, joined
+from wizard.model.names import TOPOLOGY_LABELS, join_texts
 from wizard.model.project import Project, Topology
-from wizard.model.remedy import Accepted, Remedy
+from wizard.model.remedy import AcceptedWarning, Remedy
 from wizard.model.running import Expansion, YearlyCosts
 from wizard.model.survey_answers import cores_to_license
 from wizard.model.text import Text
 
-View = Literal["customer", "internal"]
-_NOBODY = VendorContact()
+OfferView = Literal["customer", "internal"]
+_NO_CONTACT = VendorContact()
 RemarkLevel = Literal["blocker", "note"]
-EXTENSION: Final = "extension"
-PACKAGE: Final = "package"
+EXTENSION_SOLUTION: Final = "extension"
+PACKAGE_HEADING: Final = "package"
 """Heading of a package price."""
 Solution = Topology | Literal["extension"]
 """The offered solution: a new design of a topology, or an extension of the existing servers."""
 
 
-def usual_solution(assessment: Assessment) -> Solution | None:
+def default_solution(assessment: Assessment) -> Solution | None:
     """Return the solution offered when no topology is specified, or None if there is none."""
-    return assessment.recommended if assessment.extension is None else EXTENSION
+    return assessment.recommended if assessment.extension is None else EXTENSION_SOLUTION
 
 
-def sized_as(assessment: Assessment, solution: Solution) -> Design | Extension | None:
+def sizing_result_for(assessment: Assessment, solution: Solution) -> Design | Extension | None:
     """Return the design or extension that was sized for a solution."""
-    return assessment.extension if solution == EXTENSION else assessment.judged(Topology(solution)).design
+    return assessment.extension if solution == EXTENSION_SOLUTION else assessment.judged(Topology(solution)).design
 
 
 @dataclass(frozen=True, slots=True)
@@ -67,7 +67,7 @@ class OfferLine:
     part: str
     text: Text
     quantity: Decimal
-    unit: UnitWord
+    unit: SalesUnit
     per: Literal["once", "year"]
     unit_net: Decimal
     net: Decimal
@@ -111,12 +111,12 @@ class OfferLine:
     @property
     def quoted(self) -> bool:
         """Whether the position is sold at a known price."""
-        return self.priced and not self.on_request and self.group != KEPT
+        return self.priced and not self.on_request and self.group != KEPT_HEADING
 
     @property
     def counted(self) -> bool:
         """Whether the total includes the position."""
-        return self.kind in COUNTED and not self.dropped
+        return self.kind in COUNTED_KINDS and not self.dropped
 
     @property
     def priced(self) -> bool:
@@ -233,7 +233,7 @@ class Offer:
     topology: Solution
     sized: Design | Extension
     """The design or extension. Both have a bill, price, nodes, backup, power, findings and calculations."""
-    view: View
+    view: OfferView
     date: datetime.date
     valid_until: datetime.date
     validity_limited_by: str | None
@@ -278,21 +278,21 @@ class Offer:
     at_cost: bool = False
     """Whether any price is only the purchase price because no selling price has been set."""
     costing: Costing | None = None
-    contact: VendorContact = _NOBODY
+    contact: VendorContact = _NO_CONTACT
     """The customer's contact person at the vendor."""
-    particulars: Particulars = UNSAID
+    particulars: Particulars = EMPTY_PARTICULARS
     """Vendor details from the project, else from the branding; for a sent revision, as they were sent."""
     remedies: tuple[Remedy, ...] = ()
     """Priced remedies for warnings, if calculated."""
-    accepted: tuple[Accepted, ...] = ()
+    accepted: tuple[AcceptedWarning, ...] = ()
     matches_design: bool = True
     """False if hardware quantities were edited so that the design's figures no longer apply."""
 
     @property
     def findings(self) -> tuple[Finding, ...]:
         """The findings of the offered solution, excluding accepted warnings."""
-        aside = [one.finding for one in self.accepted]
-        return tuple(one for one in self.sized.findings if one not in aside)
+        waived = [waiver.finding for waiver in self.accepted]
+        return tuple(finding for finding in self.sized.findings if finding not in waived)
 
     @property
     def extension(self) -> Extension | None:
@@ -308,12 +308,12 @@ class Offer:
     @property
     def title(self) -> Text:
         """A short title of the offered solution."""
-        return TOPOLOGIES[self.topology] if self.extension is None else self.extension.title
+        return TOPOLOGY_LABELS[self.topology] if self.extension is None else self.extension.title
 
     @property
     def packaged(self) -> bool:
         """Whether a package price replaces the prices of the individual positions."""
-        return bool(self.groups) and self.groups[0].key == PACKAGE
+        return bool(self.groups) and self.groups[0].key == PACKAGE_HEADING
 
     @property
     def check_only(self) -> bool:
@@ -335,14 +335,14 @@ class Offer:
             "Draft: hardware quantities differ from the design. The capacity and failover figures do not apply to "
             "this bill of materials."
         )
-        return joined(filter(None, (mismatch, self.lacking)), " ")
+        return join_texts(filter(None, (mismatch, self.lacking)), " ")
 
     @property
     def licensable_cores(self) -> int:
         """The physical cores of all machines that run guests, as far as they are known."""
         if self.extension is None:
             return cores_to_license(self.design)
-        return sum(one.count * one.cores for one in (*self.extension.kept, *self.extension.added))
+        return sum(server.count * server.cores for server in (*self.extension.kept, *self.extension.added))
 
     @property
     def lines(self) -> tuple[OfferLine, ...]:
@@ -351,15 +351,15 @@ class Offer:
 
     def shared(self, per: Literal["once", "year"]) -> dict[str, Decimal]:
         """Return the heading totals less their share of the offer discount, summing exactly to the offer total."""
-        sums = {group.key: group.once_net if per == "once" else group.per_year_net for group in self.groups}
+        totals = {group.key: group.once_net if per == "once" else group.per_year_net for group in self.groups}
         target = self.once_net if per == "once" else self.per_year_net
-        before = sum(sums.values(), ZERO)
+        before = sum(totals.values(), ZERO)
         if before == target or not before:
-            return sums
-        shared = {key: to_cents(amount * target / before) for key, amount in sums.items()}
-        largest = max(shared, key=lambda key: abs(shared[key]))
-        shared[largest] += target - sum(shared.values(), ZERO)
-        return shared
+            return totals
+        discounted = {key: to_cents(amount * target / before) for key, amount in totals.items()}
+        largest = max(discounted, key=lambda key: abs(discounted[key]))
+        discounted[largest] += target - sum(discounted.values(), ZERO)
+        return discounted
 
     @property
     def indicative(self) -> bool:

@@ -9,9 +9,16 @@ from typing import Literal
 
 from wizard.model.mappings import PriceMapping
 from wizard.model.text import Text
-from wizard.model.understood import AS_BEFORE, BY_HEADING, ColumnMeaning, Sureness, Understood, as_written
+from wizard.model.understood import (
+    REASON_HEADING,
+    REASON_SAVED_MAPPING,
+    ColumnCertainty,
+    ColumnMeaning,
+    TableInterpretation,
+    cells_as_text,
+)
 
-_SHOWN = 4
+_PREVIEW_ROWS = 4
 
 
 @dataclass(frozen=True, slots=True)
@@ -60,17 +67,19 @@ class PriceTable:
     """Whether the mapping was saved from an earlier list with the same headings."""
     notes: tuple[Text, ...] = ()
 
-    def understood(self, mapping: PriceMapping) -> Understood:
+    def understood(self, mapping: PriceMapping) -> TableInterpretation:
         """Return a preview of the first rows and each column's meaning; of duplicate headings the first is used."""
         fields = {heading: field for field, heading in mapping.columns.items()}
-        reason = AS_BEFORE if self.remembered else BY_HEADING
+        reason = REASON_SAVED_MAPPING if self.remembered else REASON_HEADING
         columns = tuple(
-            ColumnMeaning(heading, fields.pop(heading), reason, Sureness.CERTAIN)
+            ColumnMeaning(heading, fields.pop(heading), reason, ColumnCertainty.CERTAIN)
             if heading in fields
             else ColumnMeaning(heading)
             for heading in self.headings
         )
-        return Understood(self.file, columns, tuple(as_written(cells) for _, cells in self.cells[:_SHOWN]))
+        return TableInterpretation(
+            self.file, columns, tuple(cells_as_text(cells) for _, cells in self.cells[:_PREVIEW_ROWS])
+        )
 
 
 ProblemKind = Literal["unreadable", "unknown-part", "missing-price", "currency", "duplicate", "date", "contradiction"]

@@ -13,7 +13,7 @@ from wizard.model.commercial import OfferTerms, SentOffer
 from wizard.model.input_model import InputModel
 from wizard.model.money import Money
 from wizard.model.tender import TenderAnswer
-from wizard.model.units import Exact, Room
+from wizard.model.units import CapacitySize, Exact
 
 PROJECT_FORMAT = "rackwright-project/1"
 
@@ -60,7 +60,7 @@ class Measured(InputModel):
     """Measured usage per guest, averaged over the group: vCPU utilisation in percent, and memory."""
 
     cpu_percent: Annotated[Exact, Field(ge=0, le=100)] | None = None
-    memory: Annotated[Room, Field(gt=0)] | None = None
+    memory: Annotated[CapacitySize, Field(gt=0)] | None = None
     days: Annotated[int, Field(ge=0, le=10_000)] | None = None
     """Length of the measurement in days; 0 means a single sample."""
 
@@ -90,8 +90,8 @@ class GuestGroup(InputModel):
     vcpus: Annotated[int, Field(ge=1, le=100_000)]
     vcpus_per_core: Annotated[Exact, Field(gt=0, le=100)] | None = None
     """vCPU-to-core ratio of this group, overriding the workload's. Databases often need one core per vCPU."""
-    memory: Annotated[Room, Field(gt=0)]
-    disk: Room
+    memory: Annotated[CapacitySize, Field(gt=0)]
+    disk: CapacitySize
     iops: Count | None = None
     write_percent: Annotated[Exact, Field(ge=0, le=100)] | None = None
     storage: Literal["flash", "disk"] | None = None
@@ -153,11 +153,11 @@ class ExternalStorage(InputModel):
     """
 
     kind: Literal["nfs", "cifs", "iscsi", "fc", "sas", "ceph", "plugin", "sas-enclosure"]
-    usable: Annotated[Room, Field(gt=0)]
+    usable: Annotated[CapacitySize, Field(gt=0)]
     redundant: bool | None = None
     snapshots: bool | None = None
     live_migration: bool | None = None
-    other_data: Room | None = None
+    other_data: CapacitySize | None = None
     """Space used by data other than guest disks."""
 
 
@@ -165,7 +165,7 @@ class ServerDrives(InputModel):
     """Identical drives of a server."""
 
     count: Annotated[int, Field(ge=1, le=1000)]
-    size: Annotated[Room, Field(gt=0)]
+    size: Annotated[CapacitySize, Field(gt=0)]
     kind: Literal["flash", "disk"] | None = None
     assumed: bool = False
     """Whether an import derived these drives from the size of a storage."""
@@ -190,7 +190,7 @@ class Server(InputModel):
     threads: Annotated[int, Field(ge=1, le=100_000)] | None = None
     core_share: Annotated[Exact, Field(gt=0, le=1)] | None = None
     """Throughput of one core relative to a core with two threads. If unset, it is looked up from ``cpu``."""
-    memory: Annotated[Room, Field(gt=0)]
+    memory: Annotated[CapacitySize, Field(gt=0)]
     memory_type: Name | None = None
     free_memory_slots: Annotated[int, Field(ge=0, le=1000)] | None = None
     drives: Annotated[tuple[ServerDrives, ...], Field(max_length=100)] = ()
@@ -211,7 +211,7 @@ class CephPool(InputModel):
     """Fewest copies with which the pool serves I/O."""
 
 
-Way = Literal["parts", "nodes", "both"]
+ExtensionKind = Literal["parts", "nodes", "both"]
 """How servers are extended: with added parts, with more nodes, or with both."""
 
 
@@ -224,7 +224,7 @@ class Existing(InputModel):
     switch_gbps: Annotated[Exact, Field(gt=0)] | None = None
     keep_nodes: bool = False
     """Whether to offer an extension of the servers, and new servers only if an extension is not enough."""
-    way: Way | None = None
+    way: ExtensionKind | None = None
     """The kind of extension to offer; if unset, the cheapest."""
     retire: Annotated[int, Field(ge=0, le=100_000)] = 0
     """Number of servers to retire, oldest first."""
@@ -238,7 +238,7 @@ class Existing(InputModel):
     """Whether guests on local storage have no replicas or assumed ones. If unset, ``topology`` decides."""
     ceph_pools: Annotated[tuple[CephPool, ...], Field(max_length=100)] = ()
     """The distinct settings of the replicated Ceph pools."""
-    storage_used: Room | None = None
+    storage_used: CapacitySize | None = None
     """Space currently used by guest disks, excluding Ceph's copies."""
     storage_fill_percent: Percent | None = None
     """Fill level of the fullest storage that holds guest disks."""
@@ -351,17 +351,17 @@ class Project(InputModel):
     """The sent revisions, oldest first. Only their outcome changes after sending."""
 
     @model_validator(mode="after")
-    def _sites_are_known(self) -> Project:
+    def _validate_site_names(self) -> Project:
         names = [site.name for site in self.sites]
         if len(set(names)) != len(names):
             raise ValueError("sites: two sites have the same name")
-        for number, group in enumerate(self.workload.groups):
+        for index, group in enumerate(self.workload.groups):
             if group.site is not None and group.site not in names:
-                raise ValueError(f'workload.groups.{number}.site: "{group.site[:40]}" is not one of the sites')
-        for number, link in enumerate(self.site_links):
+                raise ValueError(f'workload.groups.{index}.site: "{group.site[:40]}" is not one of the sites')
+        for index, link in enumerate(self.site_links):
             for end in link.between:
                 if end not in names:
-                    raise ValueError(f'site_links.{number}.between: "{end[:40]}" is not one of the sites')
+                    raise ValueError(f'site_links.{index}.between: "{end[:40]}" is not one of the sites')
         return self
 
 
@@ -371,7 +371,7 @@ class Revision(SentOffer):
     asked: Project
 
     @model_validator(mode="after")
-    def _no_nesting(self) -> Revision:
+    def _reject_nested_revisions(self) -> Revision:
         if self.asked.revisions:
             raise ValueError("asked: the project of a revision holds no revisions")
         return self

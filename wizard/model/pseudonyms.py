@@ -8,12 +8,12 @@ from pydantic import Field
 
 from wizard.model.input_model import InputModel
 
-KEY_FORMAT: Final = "rackwright-names/1"
-_Text = Annotated[str, Field(max_length=10_000)]
+NAME_KEY_FORMAT: Final = "rackwright-names/1"
+_BoundedString = Annotated[str, Field(max_length=10_000)]
 
 
 class NameKey(InputModel):
     """The original name for each pseudonym."""
 
-    format: Literal["rackwright-names/1"] = KEY_FORMAT
-    names: Annotated[dict[_Text, _Text], Field(max_length=1_000_000)]
+    format: Literal["rackwright-names/1"] = NAME_KEY_FORMAT
+    names: Annotated[dict[_BoundedString, _BoundedString], Field(max_length=1_000_000)]

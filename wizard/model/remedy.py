@@ -32,8 +32,11 @@ class Remedy:
 
 
 @dataclass(frozen=True, slots=True)
-class Accepted:
+class AcceptedWarning:
     """A warning that was knowingly accepted. The reason is shown to the customer."""
 
     finding: Finding
     reason: str
+
+
+Accepted = AcceptedWarning  # the name in 0.1.0

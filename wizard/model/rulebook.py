@@ -16,7 +16,7 @@ from wizard.model.faults import InputFault
 from wizard.model.text import Text
 from wizard.model.units import parse_size
 
-_MOST_CHANGED = 8
+_MAX_CACHED_OVERRIDES = 8
 """Maximum number of cached rulebooks with overrides."""
 
 
@@ -66,8 +66,8 @@ class Rulebook(Mapping[str, Rule]):
         self._rules = {rule.id: rule for rule in rules}
         self._values: dict[str, Fraction] = {rule.id: rule.value for rule in self._rules.values()}
         self._numbers = {id: int(value) if value.denominator == 1 else value for id, value in self._values.items()}
-        self._measured = {rule.id: (rule.value, rule.unit) for rule in self._rules.values()}
-        self._changed_ones: dict[tuple[tuple[str, object], ...], Rulebook] = {}
+        self._values_with_units = {rule.id: (rule.value, rule.unit) for rule in self._rules.values()}
+        self._override_cache: dict[tuple[tuple[str, object], ...], Rulebook] = {}
 
     def __getitem__(self, id: str) -> Rule:
         return self._rules[id]
@@ -91,7 +91,7 @@ class Rulebook(Mapping[str, Rule]):
 
     def measured(self, id: str) -> tuple[Fraction, str]:
         """Return the exact value of a rule with its unit."""
-        return self._measured[id]
+        return self._values_with_units[id]
 
     def number(self, id: str) -> int | Fraction:
         """Return the exact value of a rule, as an ``int`` if it is whole, which is faster to calculate with."""
@@ -123,31 +123,33 @@ class Rulebook(Mapping[str, Rule]):
         # A project is resized on every keystroke. Equal overrides return the same rulebook object, so results cached
         # for it stay valid.
         key = tuple(sorted((id, repr(value)) for id, value in changes.items()))
-        if key not in self._changed_ones:
-            if len(self._changed_ones) >= _MOST_CHANGED:
-                self._changed_ones.clear()
-            self._changed_ones[key] = self._with(changes)
-        return self._changed_ones[key]
+        if key not in self._override_cache:
+            if len(self._override_cache) >= _MAX_CACHED_OVERRIDES:
+                self._override_cache.clear()
+            self._override_cache[key] = self._apply_overrides(changes)
+        return self._override_cache[key]
 
-    def _with(self, changes: Mapping[str, object]) -> Rulebook:
-        if against := [fault for id, value in changes.items() if (fault := self._against(id, value)) is not None]:
-            raise InputFault(*against)
+    def _apply_overrides(self, changes: Mapping[str, object]) -> Rulebook:
+        if faults := [fault for id, value in changes.items() if (fault := self._override_error(id, value)) is not None]:
+            raise InputFault(*faults)
         changed = [
-            replace(self._rules[id], value=rule_value(value), changed_from=self._values[id])
+            replace(self._rules[id], value=parse_rule_value(value), changed_from=self._values[id])
             for id, value in changes.items()
         ]
         return Rulebook((*self._rules.values(), *changed))
 
-    def _against(self, id: str, value: object) -> Text | None:
+    def _override_error(self, id: str, value: object) -> Text | None:
         """Return the reason why a project cannot set a rule to ``value``, or None if it can."""
         rule = self._rules.get(id)
         if rule is None:
             return Text("rules.{id}: no such rule", id=id)
         if rule.kind is not RuleKind.PRACTICE:
-            words = Text("rule {id} is fixed by its source ({source}) and cannot be changed", id=id, source=rule.source)
-            return Text("rules: {fault}", fault=words)
+            message = Text(
+                "rule {id} is fixed by its source ({source}) and cannot be changed", id=id, source=rule.source
+            )
+            return Text("rules: {fault}", fault=message)
         try:
-            rule_value(value)
+            parse_rule_value(value)
         except ValueError as error:
             return Text("{place}: {message}", place=f"rules.{id}", message=str(error))
         return None
@@ -158,7 +160,7 @@ class Rulebook(Mapping[str, Rule]):
         return tuple(rule for rule in self._rules.values() if rule.changed_from is not None)
 
 
-def rule_value(value: object) -> Fraction:
+def parse_rule_value(value: object) -> Fraction:
     """Parse a rule's exact value from TOML or JSON: a number, or a size with a unit."""
     if isinstance(value, str):
         return Fraction(parse_size(value))

@@ -8,17 +8,17 @@ from datetime import date
 from decimal import Decimal
 from typing import Literal
 
-from wizard.model.calculation import Calculation, known
+from wizard.model.calculation import Calculation, with_provenance
 from wizard.model.text import Text
 
 CostKey = Literal["hardware", "services", "subscriptions", "support", "energy", "replacement", "expansion", "today"]
-BOUGHT: Mapping[CostKey, tuple[str, ...]] = {
+ONE_OFF_COST_HEADINGS: Mapping[CostKey, tuple[str, ...]] = {
     "hardware": ("nodes", "network", "quorum", "backup", "other"),
     "services": ("services", "training", "support"),
     "subscriptions": ("subscriptions",),
 }
 """The bill headings whose one-off positions go into each cost row."""
-RECURRING: Mapping[CostKey, tuple[str, ...]] = {
+RECURRING_COST_HEADINGS: Mapping[CostKey, tuple[str, ...]] = {
     "subscriptions": ("subscriptions",),
     "support": ("nodes", "network", "quorum", "backup", "services", "training", "support", "other"),
 }
@@ -38,8 +38,8 @@ class CostRow:
     @property
     def total(self) -> Decimal:
         """The total over all years."""
-        total, made = sum(self.amounts, Decimal("0.00")), self.calculation
-        return total if made is None else known(total, made.unit, made.key)
+        total, calculation = sum(self.amounts, Decimal("0.00")), self.calculation
+        return total if calculation is None else with_provenance(total, calculation.unit, calculation.key)
 
 
 @dataclass(frozen=True, slots=True)
@@ -125,7 +125,7 @@ class Expansion:
     @property
     def calculations(self) -> tuple[Calculation, ...]:
         """The runway calculation of each resource."""
-        return tuple(one.calculation for one in self.runways if one.calculation is not None)
+        return tuple(runway.calculation for runway in self.runways if runway.calculation is not None)
 
     def sum(self, per: Literal["once", "year"]) -> Decimal:
         """Return the one-off or yearly total of the parts."""

@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from decimal import Decimal
 
 from wizard.model.assessment import BillLine
-from wizard.model.commercial import COUNTED, OfferTerms, PositionTerms, Pricing, SizedEdit
+from wizard.model.commercial import COUNTED_KINDS, OfferTerms, PositionTerms, Pricing, SizedEdit
 from wizard.model.money import to_cents
 
 NO_EDIT = SizedEdit(key="-")
@@ -46,7 +46,7 @@ def edited_lines(bill: Sequence[BillLine], terms: OfferTerms) -> list[tuple[Bill
 
 def sold_quantity(line: BillLine, edit: SizedEdit) -> Decimal:
     """Return how many of a line the total includes: none if it is removed, optional or an alternative."""
-    if edit.removed or edit.kind not in (None, *COUNTED):
+    if edit.removed or edit.kind not in (None, *COUNTED_KINDS):
         return Decimal(0)
     return Decimal(line.quantity) if edit.quantity is None else edit.quantity
 
@@ -72,31 +72,31 @@ def selling_price(
     """
     list_net = list_net if position.list_net is None else position.list_net
     purchase_net = purchase_net if position.purchase_net is None else position.purchase_net
-    usual = _usual(position, offer, group, purchase_net, net)
+    base_price = _undiscounted_price(position, offer, group, purchase_net, net)
     if position.discount_percent is None:
-        return usual
-    before = usual.unit_net if position.unit_net is not None or list_net is None else list_net
+        return base_price
+    before = base_price.unit_net if position.unit_net is not None or list_net is None else list_net
     if before is None:
-        return usual
-    made = usual.from_purchase and before is usual.unit_net
-    less = to_cents(before * (100 - position.discount_percent) / 100)
-    return SellingPrice(less, before, position.discount_percent, made)
+        return base_price
+    from_purchase = base_price.from_purchase and before is base_price.unit_net
+    discounted = to_cents(before * (100 - position.discount_percent) / 100)
+    return SellingPrice(discounted, before, position.discount_percent, from_purchase)
 
 
-def _usual(
+def _undiscounted_price(
     position: PositionTerms, offer: OfferTerms, group: str, purchase: Decimal | None, net: Decimal | None
 ) -> SellingPrice:
     if position.unit_net is not None:
         return SellingPrice(position.unit_net)
-    heading = next((one for one in offer.groups if one.group == group), None)
+    heading = next((terms for terms in offer.groups if terms.group == group), None)
     for pricing in (position, heading, offer):
-        factor = None if pricing is None else markup(pricing)
+        factor = None if pricing is None else markup_ratio(pricing)
         if purchase is not None and factor is not None:
             return SellingPrice(to_cents(purchase * factor[0] / factor[1]), from_purchase=True)
     return SellingPrice(net)
 
 
-def markup(pricing: Pricing) -> tuple[Decimal, Decimal] | None:
+def markup_ratio(pricing: Pricing) -> tuple[Decimal, Decimal] | None:
     """Return the ratio of selling to purchase price as (numerator, denominator), or None if unspecified."""
     if pricing.markup_percent is not None:
         return 100 + pricing.markup_percent, Decimal(100)

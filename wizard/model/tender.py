@@ -18,9 +18,9 @@ ANSWER_FIELDS: tuple[RequirementField, ...] = ("answer", "comment", "value", "ev
 RequirementClass = Literal["exclusion", "evaluated", "information", "unknown"]
 """``unknown`` means that the list's wording was not recognised; it may be an exclusion criterion."""
 AnswerStatus = Literal["fulfilled", "equivalent", "partly", "not", "not-applicable"]
-MET: tuple[AnswerStatus, ...] = ("fulfilled", "equivalent")
+MET_STATUSES: tuple[AnswerStatus, ...] = ("fulfilled", "equivalent")
 """The statuses that satisfy an exclusion criterion."""
-BUYERS_WORDS: Mapping[AnswerStatus, tuple[str, ...]] = {
+STATUS_SYNONYMS: Mapping[AnswerStatus, tuple[str, ...]] = {
     "fulfilled": (
         "erfüllt",
         "voll erfüllt",
@@ -89,17 +89,17 @@ class TenderAnswer(BaseModel):
     evidence: Annotated[str, Field(max_length=1000)] | None = None
 
 
-Unit = Literal["count", "bytes", "seconds", "months", "watts", "btu", "units", "generation"]
-Scope = Literal["each", "total", "failed", "guests"]
+AmountUnit = Literal["count", "bytes", "seconds", "months", "watts", "btu", "units", "generation"]
+AmountScope = Literal["each", "total", "failed", "guests"]
 """The scope of a figure: per server, in total, after a failure, or available to guests."""
-Bound = Literal["exactly", "at least", "at most"]
+AmountBound = Literal["exactly", "at least", "at most"]
 
 
 @dataclass(frozen=True, slots=True)
 class Amount:
     """A number with its unit. Sizes are in bytes and times in seconds; periods of years are in months."""
 
-    unit: Unit
+    unit: AmountUnit
     number: int | Fraction
 
 
@@ -112,9 +112,9 @@ class Proof:
     label: Text
     value: Text
     amount: Amount | None = None
-    bound: Bound = "at least"
+    bound: AmountBound = "at least"
     """The direction of the guarantee: cores are a minimum, a restart time is a maximum."""
-    scopes: tuple[Scope, ...] = ("total",)
+    scopes: tuple[AmountScope, ...] = ("total",)
     kinds: frozenset[str] = frozenset()
     """Additional attributes, such as ``ecc`` or ``encrypted``."""
     speed: int | None = None
@@ -122,7 +122,7 @@ class Proof:
 
 
 @dataclass(frozen=True, slots=True)
-class Written:
+class ManualEntry:
     """The answer that the bidder has entered directly in the list."""
 
     words: Mapping[RequirementField, str]
@@ -156,7 +156,7 @@ class Requirement:
     """The list's own wording of the requirement class."""
     beside: tuple[str, ...] = ()
     """The section headings above it, followed by the texts of ``cells``."""
-    written: Written | None = None
+    written: ManualEntry | None = None
     cells: tuple[RequirementCell, ...] = ()
 
     @property
@@ -211,7 +211,7 @@ class Answer:
     @property
     def blocks(self) -> bool:
         """Whether the answer blocks the bid: an exclusion criterion that is unmet or unanswered."""
-        return self.requirement.klass == "exclusion" and self.status not in MET
+        return self.requirement.klass == "exclusion" and self.status not in MET_STATUSES
 
 
 def __getattr__(name: str) -> object:
@@ -219,3 +219,6 @@ def __getattr__(name: str) -> object:
     if name == "RequirementMapping":
         return getattr(import_module("wizard.model.mappings"), name)
     raise AttributeError(f"module {__name__!r} has no attribute {name!r}")
+
+
+Written = ManualEntry  # the name in 0.1.0

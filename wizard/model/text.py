@@ -20,7 +20,7 @@ from functools import lru_cache
 from string import Formatter
 from typing import TYPE_CHECKING, Any
 
-from wizard.model.usage import Usage
+from wizard.model.usage import LocaleFormats
 
 if TYPE_CHECKING:
     from pydantic import GetCoreSchemaHandler
@@ -41,7 +41,7 @@ class Language:
     code: str = "en"
     messages: Mapping[str, str] = field(default_factory=dict)
     region: str = ""
-    usage: Usage = field(default_factory=Usage)
+    usage: LocaleFormats = field(default_factory=LocaleFormats)
 
     @property
     def tag(self) -> str:
@@ -50,17 +50,17 @@ class Language:
 
     def translate(self, template: str) -> str:
         """Return the template in this language, or in English if there is no translation."""
-        return self.messages.get(template) or _typeset(template)
+        return self.messages.get(template) or _curl_apostrophes(template)
 
     def number(
         self, value: int | Decimal | Fraction, places: int = 2, *, fixed: bool = False, signed: bool = False
     ) -> str:
         """Format a number with this language's separators; ``fixed`` keeps trailing zeros, ``signed`` adds a plus."""
         exact = Decimal(value.numerator) / value.denominator if isinstance(value, Fraction) else Decimal(value)
-        plain = f"{exact:{'+' if signed else ''},.{places}f}"
-        if not fixed and "." in plain:
-            plain = plain.rstrip("0").rstrip(".")
-        return plain.translate({ord(","): self.usage.thousands, ord("."): self.usage.decimal, ord("-"): MINUS})
+        formatted = f"{exact:{'+' if signed else ''},.{places}f}"
+        if not fixed and "." in formatted:
+            formatted = formatted.rstrip("0").rstrip(".")
+        return formatted.translate({ord(","): self.usage.thousands, ord("."): self.usage.decimal, ord("-"): MINUS})
 
     def size(self, value: int, *, signed: bool = False) -> str:
         """Format a size in the largest binary unit that gives a value of at least one."""
@@ -82,11 +82,11 @@ class Language:
         """Format a duration, such as 14 min 21 s; seconds are omitted from two hours upwards."""
         from wizard.model.units import MINUTES_PER_HOUR, SECONDS_PER_HOUR, SECONDS_PER_MINUTE
 
-        whole = round(seconds)
-        if whole < 2 * SECONDS_PER_HOUR:
-            parts = ((whole // SECONDS_PER_MINUTE, "min"), (whole % SECONDS_PER_MINUTE, "s"))
+        whole_seconds = round(seconds)
+        if whole_seconds < 2 * SECONDS_PER_HOUR:
+            parts = ((whole_seconds // SECONDS_PER_MINUTE, "min"), (whole_seconds % SECONDS_PER_MINUTE, "s"))
         else:
-            minutes = round(Fraction(whole, SECONDS_PER_MINUTE))
+            minutes = round(Fraction(whole_seconds, SECONDS_PER_MINUTE))
             parts = ((minutes // MINUTES_PER_HOUR, "h"), (minutes % MINUTES_PER_HOUR, "min"))
         return " ".join(f"{self.number(amount)} {unit}" for amount, unit in parts if amount) or "0 min"
 
@@ -111,7 +111,7 @@ class Language:
 
 
 @lru_cache(maxsize=8192)
-def _typeset(template: str) -> str:
+def _curl_apostrophes(template: str) -> str:
     """Replace the straight apostrophes in an English template with typographic ones."""
     return _APOSTROPHE.sub("’", template)
 
@@ -120,17 +120,17 @@ ENGLISH = Language()
 
 
 @lru_cache(maxsize=8192)
-def _parts(template: str) -> tuple[tuple[str, str | None, str], ...]:
+def _parse_template(template: str) -> tuple[tuple[str, str | None, str], ...]:
     """Split a template into (literal text, field name, format) tuples."""
-    return tuple((words, name, kind or "") for words, name, kind, _ in Formatter().parse(template))
+    return tuple((literal, name, spec or "") for literal, name, spec, _ in Formatter().parse(template))
 
 
-def _written(value: Any, kind: str, language: Language) -> str:
+def _format_value(value: Any, spec: str, language: Language) -> str:
     """Format a field's value by its format spec; a spec that starts with ``+`` always shows the sign."""
     if value is None:
         return "–"
-    signed = kind.startswith("+")
-    match kind.removeprefix("+"):
+    signed = spec.startswith("+")
+    match spec.removeprefix("+"):
         case "size":
             return language.size(value, signed=signed)
         case "sold":
@@ -147,12 +147,12 @@ def _written(value: Any, kind: str, language: Language) -> str:
             return language.duration(Fraction(value) * SECONDS_PER_MINUTE)
         case "part":
             return language.translate(value)
-    if "|" in kind:
-        return language.counted(value, kind.removeprefix("+"), signed=signed)
+    if "|" in spec:
+        return language.counted(value, spec.removeprefix("+"), signed=signed)
     if isinstance(value, Text):
         return value.render(language)
     if isinstance(value, date):
-        return language.usage.day("{name} {year}", value) if kind == "month" else language.day(value)
+        return language.usage.day("{name} {year}", value) if spec == "month" else language.day(value)
     return language.number(value) if isinstance(value, int | Fraction | Decimal) else str(value)
 
 
@@ -188,8 +188,8 @@ class Text:
         """Return the message in ``language``."""
         values = dict(self.values)
         return "".join(
-            words if name is None else words + _written(values[name], kind, language)
-            for words, name, kind in _parts(language.translate(self.template))
+            literal if name is None else literal + _format_value(values[name], spec, language)
+            for literal, name, spec in _parse_template(language.translate(self.template))
         )
 
     def __str__(self) -> str:
@@ -199,7 +199,7 @@ class Text:
     def __get_pydantic_core_schema__(cls, source: Any, handler: GetCoreSchemaHandler) -> CoreSchema:
         from pydantic_core import core_schema
 
-        def write(text: Text, info: core_schema.SerializationInfo) -> str:
+        def serialise(text: Text, info: core_schema.SerializationInfo) -> str:
             language = (info.context or {}).get("language", ENGLISH)
             return text.render(language)
 
@@ -207,6 +207,6 @@ class Text:
             lambda value: value if isinstance(value, Text) else Text("{text}", text=value),
             json_schema_input_schema=core_schema.str_schema(),
             serialization=core_schema.plain_serializer_function_ser_schema(
-                write, info_arg=True, return_schema=core_schema.str_schema()
+                serialise, info_arg=True, return_schema=core_schema.str_schema()
             ),
         )

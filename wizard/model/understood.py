@@ -10,13 +10,13 @@ from typing import Final
 from wizard.model.faults import FileFault
 from wizard.model.text import Text
 
-BY_HEADING: Final = Text("its heading")
-BY_CELLS: Final = Text("its cells")
-AS_SAID: Final = Text("as you specified")
-AS_BEFORE: Final = Text("same as last time")
+REASON_HEADING: Final = Text("its heading")
+REASON_CELLS: Final = Text("its cells")
+REASON_USER_CHOICE: Final = Text("as you specified")
+REASON_SAVED_MAPPING: Final = Text("same as last time")
 
 
-class Sureness(IntEnum):
+class ColumnCertainty(IntEnum):
     """The certainty of a column's detected meaning."""
 
     OPEN = 0
@@ -34,7 +34,7 @@ class ColumnMeaning:
     field: str = ""
     """The field, such as ``memory``; empty if the column is ignored."""
     reason: Text | None = None
-    sure: Sureness = Sureness.OPEN
+    sure: ColumnCertainty = ColumnCertainty.OPEN
     unit: str = ""
     """The unit of numbers that are written without one."""
 
@@ -73,7 +73,7 @@ class SumCompared:
 
 
 @dataclass(frozen=True, slots=True)
-class Understood:
+class TableInterpretation:
     """The interpretation of one imported table."""
 
     name: str
@@ -88,7 +88,7 @@ class Understood:
     """Number of machines in the table, as far as it is known."""
 
 
-def as_written(cells: Iterable[object]) -> tuple[str, ...]:
+def cells_as_text(cells: Iterable[object]) -> tuple[str, ...]:
     """Convert cells to text; a workbook stores 512 as 512.0, so whole floats lose their decimals."""
     return tuple(str(int(cell) if isinstance(cell, float) and cell.is_integer() else cell) for cell in cells)
 
@@ -96,7 +96,7 @@ def as_written(cells: Iterable[object]) -> tuple[str, ...]:
 class OpenQuestions(FileFault):
     """A file that can be imported only after the user has answered some questions."""
 
-    def __init__(self, file: str, tables: tuple[Understood, ...]) -> None:
+    def __init__(self, file: str, tables: tuple[TableInterpretation, ...]) -> None:
         self.tables = tables
         super().__init__(file, [question.text for question in self.questions])
 
@@ -104,3 +104,8 @@ class OpenQuestions(FileFault):
     def questions(self) -> tuple[Question, ...]:
         """The open questions of all tables."""
         return tuple(question for table in self.tables for question in table.questions)
+
+
+Sureness = ColumnCertainty  # the name in 0.1.0
+
+Understood = TableInterpretation  # the name in 0.1.0

@@ -13,7 +13,7 @@ from typing import Annotated, Any
 
 from pydantic import BeforeValidator, PlainSerializer, ValidationInfo, WithJsonSchema
 
-from wizard.model.numerals import readings
+from wizard.model.numerals import parse_numbers
 
 KIB, MIB, GIB, TIB = 2**10, 2**20, 2**30, 2**40
 KB, MB, GB, TB = 10**3, 10**6, 10**9, 10**12
@@ -24,7 +24,7 @@ MILLISECONDS_PER_SECOND = 1000
 BITS_PER_BYTE = 8
 SECTOR_BYTES = 512
 
-UNITS = {
+SIZE_UNITS = {
     "B": 1,
     "kB": KB,
     "KB": KB,
@@ -38,9 +38,9 @@ UNITS = {
     "TiB": TIB,
     "PiB": 2**50,
 }
-_BY_FOLDED_NAME = {name.casefold(): factor for name, factor in UNITS.items()}
-_SIZE = re.compile(r"\s*([.,]?\d(?:.*\d)?)\s*([a-zA-Z]*)\s*", re.ASCII)
-_LETTERS = re.compile(r"(?!k$)(?:([kmgtp])(?:ilo|ega|iga|era|eta)?(i?))?(?:b|o|bytes?)?", re.IGNORECASE)
+_UNITS_BY_FOLDED_NAME = {name.casefold(): factor for name, factor in SIZE_UNITS.items()}
+_SIZE_PATTERN = re.compile(r"\s*([.,]?\d(?:.*\d)?)\s*([a-zA-Z]*)\s*", re.ASCII)
+_UNIT_PATTERN = re.compile(r"(?!k$)(?:([kmgtp])(?:ilo|ega|iga|era|eta)?(i?))?(?:b|o|bytes?)?", re.IGNORECASE)
 """Informal units: ``G``, ``GB``, ``GByte`` and French ``Go`` are the same. A lone ``k`` is a thousand."""
 
 
@@ -63,54 +63,56 @@ def parse_size(value: object) -> int:
         if value < 0:
             raise ValueError("a size is not negative")
         return value
-    match = _SIZE.fullmatch(value)
-    numbers = readings(match[1]) if match is not None else ()
+    match = _SIZE_PATTERN.fullmatch(value)
+    numbers = parse_numbers(match[1]) if match is not None else ()
     if match is None or not match[2] or not numbers:
         raise ValueError(f'"{value[:40]}" is not a size: write a number and a unit, such as "16 GiB" or "3.84 TB"')
-    factor = _BY_FOLDED_NAME.get(match[2].casefold())
+    factor = _UNITS_BY_FOLDED_NAME.get(match[2].casefold())
     if factor is None:
         raise ValueError(f'"{match[2][:20]}" is not a unit of size: use MB, GB, TB or MiB, GiB, TiB')
     # Files use a decimal point, and terabyte values may well have three decimal places.
     if len(numbers) > 1 and ("," in match[1] or factor < TB):
         raise ValueError(
-            f'"{value[:40]}" can be {" or ".join(f"{float(one):g} {match[2]}" for one in numbers)}: write one of them'
+            f'"{value[:40]}" can be '
+            f"{' or '.join(f'{float(number):g} {match[2]}' for number in numbers)}: write one of them"
         )
-    return count(numbers[-1] * factor)
+    return ceil_exact(numbers[-1] * factor)
 
 
-def sizes(text: str, *, binary: bool = False, bare: str = "") -> tuple[int, ...]:
+def parse_size_input(text: str, *, binary: bool = False, default_unit: str = "") -> tuple[int, ...]:
     """Return the possible sizes of user input: none, one, or two with the larger first.
 
     Parameters
     ----------
     binary
         Whether GB means GiB, as it does for memory and virtual disks. Drives and arrays are sold in GB.
-    bare
+    default_unit
         The unit of a number that has none; empty if a unit is required.
 
     Examples
     --------
-    >>> sizes("16GB", binary=True) == sizes("16", binary=True, bare="GB") == sizes("16 GiB") == (16 * GIB,)
+    >>> (parse_size_input("16GB", binary=True) == parse_size_input("16", binary=True, default_unit="GB")
+    ...  == parse_size_input("16 GiB") == (16 * GIB,))
     True
-    >>> sizes("2.000 GB"), sizes("1.234 TB"), sizes("16")
+    >>> parse_size_input("2.000 GB"), parse_size_input("1.234 TB"), parse_size_input("16")
     ((2000000000000,), (1234000000000000, 1234000000000), ())
     """
-    match = _SIZE.fullmatch(text)
-    unit = _LETTERS.fullmatch(match[2] or bare) if match is not None else None
+    match = _SIZE_PATTERN.fullmatch(text)
+    unit = _UNIT_PATTERN.fullmatch(match[2] or default_unit) if match is not None else None
     if match is None or unit is None or not unit[0]:
         return ()
-    prefix, numbers = (unit[1] or "").casefold(), readings(match[1])
+    prefix, numbers = (unit[1] or "").casefold(), parse_numbers(match[1])
     factor = (1024 if binary or unit[2] else 1000) ** " kmgtp".index(prefix or " ")
     # Thousandths of a gigabyte are implausible, but for terabytes both readings are realistic.
-    return tuple(count(number * factor) for number in (numbers if factor >= TB else numbers[:1]))
+    return tuple(ceil_exact(number * factor) for number in (numbers if factor >= TB else numbers[:1]))
 
 
-def count(amount: int | Fraction | Decimal) -> int:
+def ceil_exact(amount: int | Fraction | Decimal) -> int:
     """Round ``amount`` up to a whole number using exact arithmetic.
 
     Examples
     --------
-    >>> count(Fraction(440, 4)), count(Fraction(441, 4))
+    >>> ceil_exact(Fraction(440, 4)), ceil_exact(Fraction(441, 4))
     (110, 111)
     """
     if isinstance(amount, float):
@@ -119,7 +121,7 @@ def count(amount: int | Fraction | Decimal) -> int:
     return -(-exact.numerator // exact.denominator)
 
 
-def whole(amount: int | Fraction | Decimal) -> int:
+def floor_exact(amount: int | Fraction | Decimal) -> int:
     """Round ``amount`` down to a whole number using exact arithmetic, as needed for capacities."""
     if isinstance(amount, float):
         raise TypeError("whole() is exact: give it an int, a Fraction or a Decimal, not a float")
@@ -127,27 +129,27 @@ def whole(amount: int | Fraction | Decimal) -> int:
     return exact.numerator // exact.denominator
 
 
-def smallest(low: int, high: int, serves: Callable[[int], bool]) -> int | None:
+def find_smallest(low: int, high: int, suffices: Callable[[int], bool]) -> int | None:
     """Return the smallest number from ``low`` to ``high`` that satisfies a monotonic predicate, if any.
 
     Examples
     --------
-    >>> smallest(1, 24, lambda drives: drives * 4 >= 33), smallest(1, 8, lambda drives: drives * 4 >= 33)
+    >>> find_smallest(1, 24, lambda drives: drives * 4 >= 33), find_smallest(1, 8, lambda drives: drives * 4 >= 33)
     (9, None)
     """
     step = 1
-    while low <= high and not serves(min(low + step - 1, high)):  # the result is usually close to low
+    while low <= high and not suffices(min(low + step - 1, high)):  # the result is usually close to low
         low, step = low + step, 2 * step
     if low > high:
         return None
     high = min(low + step - 1, high)
     while low < high:
         middle = (low + high) // 2
-        low, high = (low, middle) if serves(middle) else (middle + 1, high)
+        low, high = (low, middle) if suffices(middle) else (middle + 1, high)
     return low
 
 
-def share(percent: int | Fraction | Decimal) -> Fraction:
+def percent_to_share(percent: int | Fraction | Decimal) -> Fraction:
     """Return ``percent`` as a fraction of one."""
     return Fraction(percent) / 100
 
@@ -163,16 +165,16 @@ def drive_bytes(label_tb: Decimal | int | str) -> int:
     3840755982336
     """
     gigabytes = Fraction(str(label_tb)) * 1000
-    return whole(97_696_368 + 1_953_504 * (gigabytes - 50)) * SECTOR_BYTES
+    return floor_exact(97_696_368 + 1_953_504 * (gigabytes - 50)) * SECTOR_BYTES
 
 
-def _size_schema(value: Any) -> int:
+def _validate_size(value: Any) -> int:
     return parse_size(value)
 
 
 Size = Annotated[
     int,
-    BeforeValidator(_size_schema),
+    BeforeValidator(_validate_size),
     WithJsonSchema(
         {"anyOf": [{"type": "integer", "minimum": 0}, {"type": "string", "examples": ["16 GiB", "3.84 TB"]}]},
         mode="validation",
@@ -181,26 +183,26 @@ Size = Annotated[
 """A size in bytes; a project file may give it as a string with a unit."""
 
 
-BY_HAND = {"by hand": True}
+USER_FILE_CONTEXT = {"by hand": True}
 """Validation context for user-written files, in which a size may be missing its unit."""
 
 
-def _with_a_unit(value: Any, info: ValidationInfo) -> Any:
-    if info.context == BY_HAND and type(value) is int and 0 < value < MIB:
+def _reject_missing_unit(value: Any, info: ValidationInfo) -> Any:
+    if info.context == USER_FILE_CONTEXT and type(value) is int and 0 < value < MIB:
         unit = "GiB" if value < 1024 else "MiB"
         raise ValueError(f'can be {value} bytes or {value} {unit}: write it with its unit, such as "{value} {unit}"')
     return value
 
 
-Room = Annotated[Size, BeforeValidator(_with_a_unit)]
+CapacitySize = Annotated[Size, BeforeValidator(_reject_missing_unit)]
 """A memory or disk size. A value below 1 MiB needs a unit in a file, since one was probably forgotten."""
 
 
-def _plain_number(value: Fraction) -> int | float:
+def _to_json_number(value: Fraction) -> int | float:
     return int(value) if value.denominator == 1 else float(value)
 
 
-def _exact(value: Any) -> Any:
+def _to_fraction(value: Any) -> Any:
     if isinstance(value, float):
         return Fraction(str(value))
     if isinstance(value, int | Decimal) and not isinstance(value, bool):
@@ -210,8 +212,8 @@ def _exact(value: Any) -> Any:
 
 Exact = Annotated[
     Fraction,
-    BeforeValidator(_exact),
-    PlainSerializer(_plain_number, return_type=float),
+    BeforeValidator(_to_fraction),
+    PlainSerializer(_to_json_number, return_type=float),
     WithJsonSchema({"type": "number"}),
 ]
 """A number stored as the exact fraction that was entered: 1.1 stays eleven tenths."""

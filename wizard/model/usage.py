@@ -9,7 +9,7 @@ from dataclasses import dataclass, field
 
 
 @dataclass(frozen=True, slots=True)
-class Usage:
+class LocaleFormats:
     """The formatting conventions of a language. The defaults are those of English."""
 
     name: str = "English"
@@ -35,11 +35,16 @@ class Usage:
 
     def form(self, number: str, forms: str) -> str:
         """Select the plural form for a formatted number from the ``|``-separated ``forms``."""
-        each = forms.split("|")
-        rules = self.forms.split()[: len(each) - 1]
-        return next((word for word, rule in zip(each, rules, strict=False) if re.fullmatch(rule, number)), each[-1])
+        options = forms.split("|")
+        rules = self.forms.split()[: len(options) - 1]
+        return next(
+            (word for word, rule in zip(options, rules, strict=False) if re.fullmatch(rule, number)), options[-1]
+        )
 
     def day(self, pattern: str, value: datetime.date) -> str:
         """Format a date with one of this locale's patterns."""
         name = self.months.split()[value.month - 1]
         return pattern.format(day=value.day, month=value.month, name=name, year=value.year)
+
+
+Usage = LocaleFormats  # the name in 0.1.0

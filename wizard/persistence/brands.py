@@ -10,35 +10,42 @@ from typing import Annotated, Any
 
 from pydantic import BaseModel, ConfigDict, Field, TypeAdapter, ValidationError
 
-from wizard.model.brand import CONDITIONS, WORDS, Brand, BrandFile, Condition, Words
-from wizard.model.commercial import UNSAID, Particulars, VendorContact
-from wizard.model.faults import FileFault, cleaned
+from wizard.model.brand import (
+    BRAND_TEXT_KINDS,
+    COMMERCIAL_TERM_KINDS,
+    Brand,
+    BrandFile,
+    BrandTextKind,
+    CommercialTermKind,
+)
+from wizard.model.commercial import EMPTY_PARTICULARS, Particulars, VendorContact
+from wizard.model.faults import FileFault, sanitise_line
 from wizard.model.text import Text
-from wizard.persistence.faults import faults_of, odd_values
+from wizard.persistence.faults import check_lax_values, describe_validation_errors
 from wizard.persistence.files import read_bytes, write_files
 from wizard.persistence.languages import LANGUAGES
-from wizard.persistence.settings import is_private, read_settings
+from wizard.persistence.settings import is_in_config_folder, read_settings
 
 BRAND_FILE = "brand.toml"
 
 
-class _Frozen(BaseModel):
+class _FrozenModel(BaseModel):
     model_config = ConfigDict(frozen=True, extra="forbid")
 
 
 _Name = Annotated[str, Field(min_length=1, max_length=200)]
-_Said = Annotated[str, Field(max_length=10_000)]
+_LongText = Annotated[str, Field(max_length=10_000)]
 
 
 _Colour = Annotated[str, Field(pattern=r"^#[0-9A-Fa-f]{6}$")]
 
 
-class _Fonts(_Frozen):
+class _Fonts(_FrozenModel):
     regular: _Name
     semibold: _Name
 
 
-class _Brand(_Frozen):
+class _BrandConfig(_FrozenModel):
     """The schema of ``brand.toml``; file names are relative to it."""
 
     name: Annotated[str, Field(max_length=200)] = ""
@@ -48,14 +55,14 @@ class _Brand(_Frozen):
     logo: _Name | None = None
     fonts: _Fonts | None = None
     letterhead: Annotated[tuple[Annotated[str, Field(max_length=200)], ...], Field(max_length=6)] = ()
-    texts: dict[str, dict[Words, _Name]] = Field(default_factory=dict)
-    address: _Said = ""
-    tax_number: _Said = ""
+    texts: dict[str, dict[BrandTextKind, _Name]] = Field(default_factory=dict)
+    address: _LongText = ""
+    tax_number: _LongText = ""
     contact: VendorContact = VendorContact()
-    conditions: dict[str, dict[Condition, _Said]] = Field(default_factory=dict)
+    conditions: dict[str, dict[CommercialTermKind, _LongText]] = Field(default_factory=dict)
 
 
-_BRAND = TypeAdapter(_Brand)
+_BRAND_ADAPTER = TypeAdapter(_BrandConfig)
 
 
 def read_brand(folder: Path) -> Brand:
@@ -71,48 +78,52 @@ def read_brand(folder: Path) -> Brand:
     FileFault
         If a file cannot be read, or ``brand.toml`` is invalid.
     """
-    path = _brand_file(folder)
-    given = _checked(path)
-    _refuse_languages(given, path)
-    home = path.parent
-    texts: dict[tuple[str, Words], BrandFile] = {}
-    for code, names in given.texts.items():
-        for place in WORDS:
-            if place in names:
-                texts[code, place] = _file(home, names[place], path, f"texts.{code}.{place}")
+    path = _config_path(folder)
+    config = _load_config(path)
+    _validate_languages(config, path)
+    root = path.parent
+    texts: dict[tuple[str, BrandTextKind], BrandFile] = {}
+    for code, names in config.texts.items():
+        for slot in BRAND_TEXT_KINDS:
+            if slot in names:
+                texts[code, slot] = _read_brand_asset(root, names[slot], path, f"texts.{code}.{slot}")
     return replace(
-        _company(given),
+        _company_details(config),
         path=str(path),
-        accent=given.accent,
-        ink=given.ink,
-        quiet=given.quiet,
-        logo=None if given.logo is None else _file(home, given.logo, path, "logo"),
-        regular=None if given.fonts is None else _file(home, given.fonts.regular, path, "fonts.regular"),
-        semibold=None if given.fonts is None else _file(home, given.fonts.semibold, path, "fonts.semibold"),
-        letterhead=given.letterhead,
+        accent=config.accent,
+        ink=config.ink,
+        quiet=config.quiet,
+        logo=None if config.logo is None else _read_brand_asset(root, config.logo, path, "logo"),
+        regular=None if config.fonts is None else _read_brand_asset(root, config.fonts.regular, path, "fonts.regular"),
+        semibold=None
+        if config.fonts is None
+        else _read_brand_asset(root, config.fonts.semibold, path, "fonts.semibold"),
+        letterhead=config.letterhead,
         texts=texts,
     )
 
 
-def _company(given: _Brand) -> Brand:
+def _company_details(config: _BrandConfig) -> Brand:
     return Brand(
-        name=given.name,
-        address=given.address,
-        tax_number=given.tax_number,
-        contact=given.contact,
-        conditions={(code, name): said for code, each in given.conditions.items() for name, said in each.items()},
+        name=config.name,
+        address=config.address,
+        tax_number=config.tax_number,
+        contact=config.contact,
+        conditions={
+            (code, name): text for code, conditions in config.conditions.items() for name, text in conditions.items()
+        },
     )
 
 
-def _refuse_languages(given: _Brand, path: Path) -> None:
-    for table, codes in (("texts", given.texts), ("conditions", given.conditions)):
+def _validate_languages(config: _BrandConfig, path: Path) -> None:
+    for table, codes in (("texts", config.texts), ("conditions", config.conditions)):
         for code in codes:
             if code not in LANGUAGES:
-                place, known = f"{table}.{cleaned(code, 20)}", ", ".join(sorted(LANGUAGES))
+                place, known = f"{table}.{sanitise_line(code, 20)}", ", ".join(sorted(LANGUAGES))
                 raise FileFault(path, [Text("{place}: must be one of {known}", place=place, known=known)])
 
 
-def own_brand() -> Brand | None:
+def configured_brand() -> Brand | None:
     """Return the branding named in the settings, or None; used by both the GUI and the command line.
 
     Raises
@@ -120,64 +131,64 @@ def own_brand() -> Brand | None:
     FileFault
         If it cannot be read: silently using another branding would produce a wrong offer.
     """
-    named = read_settings().brand
-    return None if named is None else read_brand(Path(named))
+    brand_path = read_settings().brand
+    return None if brand_path is None else read_brand(Path(brand_path))
 
 
-def own_particulars(language: str) -> Particulars:
+def configured_particulars(language: str) -> Particulars:
     """Return the company details and conditions of the configured branding; empty if there is none.
 
     An invalid branding is reported later, when a document is written with it.
     """
-    named = read_settings().brand
-    if named is None:
-        return UNSAID
+    brand_path = read_settings().brand
+    if brand_path is None:
+        return EMPTY_PARTICULARS
     try:
-        return _company(_checked(_brand_file(Path(named)))).particulars(language)
+        return _company_details(_load_config(_config_path(Path(brand_path)))).particulars(language)
     except FileFault:
-        return UNSAID
+        return EMPTY_PARTICULARS
 
 
-def own_words(language: str) -> tuple[str, ...]:
+def configured_brand_texts(language: str) -> tuple[str, ...]:
     """Return the texts of the configured branding in a language; empty if there is none."""
     try:
-        brand = own_brand()
+        brand = configured_brand()
     except FileFault:
         return ()
     return () if brand is None else brand.words(language)
 
 
-def _brand_file(folder: Path) -> Path:
+def _config_path(folder: Path) -> Path:
     return folder if folder.name == BRAND_FILE else folder / BRAND_FILE
 
 
-def _checked(path: Path) -> _Brand:
+def _load_config(path: Path) -> _BrandConfig:
     try:
         data: dict[str, Any] = tomllib.loads(read_bytes(path).decode("utf-8"))
     except UnicodeDecodeError:
         raise FileFault(path, [Text("is not UTF-8 text; save the file as UTF-8")]) from None
     except tomllib.TOMLDecodeError as error:
-        raise FileFault(path, [Text("is not valid TOML: {reason}", reason=cleaned(str(error), 200))]) from None
+        raise FileFault(path, [Text("is not valid TOML: {reason}", reason=sanitise_line(str(error), 200))]) from None
     try:
-        given = _BRAND.validate_python(data)
+        config = _BRAND_ADAPTER.validate_python(data)
     except ValidationError as error:
-        raise FileFault(path, faults_of(error, _Brand, data)) from None
-    if odd := odd_values(data, _Brand):
-        raise FileFault(path, list(odd.values()))
-    return given
+        raise FileFault(path, describe_validation_errors(error, _BrandConfig, data)) from None
+    if suspicious := check_lax_values(data, _BrandConfig):
+        raise FileFault(path, list(suspicious.values()))
+    return config
 
 
-def _file(home: Path, name: str, path: Path, place: str) -> BrandFile:
+def _read_brand_asset(root: Path, name: str, path: Path, key: str) -> BrandFile:
     """Read a file referenced by the branding, which must be inside the branding folder."""
-    target = (home / name).resolve()
-    if not target.is_relative_to(home.resolve()):
+    target = (root / name).resolve()
+    if not target.is_relative_to(root.resolve()):
         raise FileFault(
             path,
             [
                 Text(
                     "{place}: {name} is not in the branding folder; copy it there",
-                    place=place,
-                    name=cleaned(name, 60),
+                    place=key,
+                    name=sanitise_line(name, 60),
                 )
             ],
         )
@@ -195,17 +206,17 @@ def write_brand(brand: Brand, folder: Path) -> Path:
         If a file could not be written; the existing files are unchanged.
     """
     path = folder / BRAND_FILE
-    names, contents = _laid_out(brand, folder)
-    text = _toml(brand, names)
+    names, contents = _plan_files(brand, folder)
+    text = _render_toml(brand, names)
     try:
-        _BRAND.validate_python(data := tomllib.loads(text))
+        _BRAND_ADAPTER.validate_python(data := tomllib.loads(text))
     except ValidationError as error:
-        raise FileFault(path, faults_of(error, _Brand, data)) from None
-    write_files({**contents, path: text.encode("utf-8")}, private=is_private(folder))
+        raise FileFault(path, describe_validation_errors(error, _BrandConfig, data)) from None
+    write_files({**contents, path: text.encode("utf-8")}, private=is_in_config_folder(folder))
     return path
 
 
-def read_file(path: Path) -> BrandFile:
+def read_brand_file(path: Path) -> BrandFile:
     """Read a file for use in a branding, such as a logo.
 
     Raises
@@ -216,7 +227,7 @@ def read_file(path: Path) -> BrandFile:
     return BrandFile(path.name, read_bytes(path))
 
 
-def _laid_out(brand: Brand, folder: Path) -> tuple[dict[str, str], dict[Path, bytes]]:
+def _plan_files(brand: Brand, folder: Path) -> tuple[dict[str, str], dict[Path, bytes]]:
     """Return the file names of a branding by role, and their contents by path."""
     files: dict[str, tuple[str, BrandFile | None]] = {
         "logo": ("logo", brand.logo),
@@ -229,35 +240,41 @@ def _laid_out(brand: Brand, folder: Path) -> tuple[dict[str, str], dict[Path, by
             suffix = Path(file.name).suffix.casefold()
             names[key] = stem + (suffix if suffix[1:].isalnum() and suffix.isascii() else "")
             contents[folder / names[key]] = file.content
-    for (code, place), file in brand.texts.items():
-        names[f"{code}.{place}"] = name = f"texts/{place}.{code}.txt"
+    for (code, slot), file in brand.texts.items():
+        names[f"{code}.{slot}"] = name = f"texts/{slot}.{code}.txt"
         contents[folder / name] = file.content
     return names, contents
 
 
-def _toml(brand: Brand, names: dict[str, str]) -> str:
-    lines = [f"name = {_quoted(brand.name)}"]
-    lines += _said({"address": brand.address, "tax_number": brand.tax_number})
+def _render_toml(brand: Brand, names: dict[str, str]) -> str:
+    lines = [f"name = {_toml_string(brand.name)}"]
+    lines += _toml_entries({"address": brand.address, "tax_number": brand.tax_number})
     colours = {key: getattr(brand, key) for key in ("accent", "ink", "quiet")}
-    lines += [f"{key} = {_quoted(colour)}" for key, colour in colours.items() if colour is not None]
-    lines.append(f"letterhead = [{', '.join(map(_quoted, brand.letterhead))}]")
+    lines += [f"{key} = {_toml_string(colour)}" for key, colour in colours.items() if colour is not None]
+    lines.append(f"letterhead = [{', '.join(map(_toml_string, brand.letterhead))}]")
     if "logo" in names:
-        lines.append(f"logo = {_quoted(names['logo'])}")
+        lines.append(f"logo = {_toml_string(names['logo'])}")
     if "regular" in names and "semibold" in names:
-        lines += ["", "[fonts]", *(f"{key} = {_quoted(names[key])}" for key in ("regular", "semibold"))]
-    lines += _said(brand.contact.model_dump(), "", "[contact]")
+        lines += ["", "[fonts]", *(f"{key} = {_toml_string(names[key])}" for key in ("regular", "semibold"))]
+    lines += _toml_entries(brand.contact.model_dump(), "", "[contact]")
     for code in sorted(LANGUAGES):
-        lines += _said({key: brand.conditions.get((code, key), "") for key in CONDITIONS}, "", f"[conditions.{code}]")
-        texts = [f"{place} = {_quoted(names[f'{code}.{place}'])}" for place in WORDS if f"{code}.{place}" in names]
+        lines += _toml_entries(
+            {key: brand.conditions.get((code, key), "") for key in COMMERCIAL_TERM_KINDS}, "", f"[conditions.{code}]"
+        )
+        texts = [
+            f"{slot} = {_toml_string(names[f'{code}.{slot}'])}"
+            for slot in BRAND_TEXT_KINDS
+            if f"{code}.{slot}" in names
+        ]
         lines += ["", f"[texts.{code}]", *texts] if texts else []
     return "\n".join(lines) + "\n"
 
 
-def _said(values: dict[str, str], *head: str) -> list[str]:
-    lines = [f"{key} = {_quoted(value)}" for key, value in values.items() if value]
-    return [*head, *lines] if lines else []
+def _toml_entries(values: dict[str, str], *header: str) -> list[str]:
+    lines = [f"{key} = {_toml_string(value)}" for key, value in values.items() if value]
+    return [*header, *lines] if lines else []
 
 
-def _quoted(text: str) -> str:
+def _toml_string(text: str) -> str:
     # A JSON string is valid TOML, except for DEL, which JSON leaves unescaped.
     return json.dumps(text, ensure_ascii=False).replace("\x7f", "\\u007f")

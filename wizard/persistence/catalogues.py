@@ -10,17 +10,17 @@ from pathlib import Path
 
 from pydantic import TypeAdapter
 
-from wizard.assets import Assets, folder
+from wizard.assets import AssetKind, asset_folder
 from wizard.model.catalogue import CATALOGUE_FORMAT, Catalogue, Part
 from wizard.model.faults import FileFault
 from wizard.model.text import Text
-from wizard.persistence.faults import at, cut
-from wizard.persistence.files import Kind, read_document, write_file
-from wizard.persistence.settings import is_private
+from wizard.persistence.faults import truncate_faults, with_location
+from wizard.persistence.files import DocumentType, read_document, write_file
+from wizard.persistence.settings import is_in_config_folder
 
-BUNDLED = "indicative-2026-11.json"
+BUNDLED_CATALOGUE_FILE = "indicative-2026-11.json"
 
-_CATALOGUE: Kind[Catalogue] = Kind(CATALOGUE_FORMAT, TypeAdapter(Catalogue), Catalogue)
+_CATALOGUE: DocumentType[Catalogue] = DocumentType(CATALOGUE_FORMAT, TypeAdapter(Catalogue), Catalogue)
 
 
 def read_catalogue(path: Path) -> Catalogue:
@@ -32,15 +32,15 @@ def read_catalogue(path: Path) -> Catalogue:
         If the file is invalid, with one line per error.
     """
     catalogue = read_document(path, _CATALOGUE)
-    if faults := list(_contradictions(catalogue)):
-        raise FileFault(path, cut(faults))
+    if faults := list(_check_consistency(catalogue)):
+        raise FileFault(path, truncate_faults(faults))
     return catalogue
 
 
 @cache
 def bundled_catalogue() -> Catalogue:
     """Return the indicative catalogue bundled with the program."""
-    return read_catalogue(folder(Assets.RESOURCES) / "catalogue" / BUNDLED)
+    return read_catalogue(asset_folder(AssetKind.RESOURCES) / "catalogue" / BUNDLED_CATALOGUE_FILE)
 
 
 def catalogue_of(own: Path | None) -> Catalogue:
@@ -60,18 +60,20 @@ def write_catalogue(catalogue: Catalogue, path: Path) -> None:
     """
     data = catalogue.model_dump(mode="json", exclude_defaults=True)
     text = json.dumps({"format": CATALOGUE_FORMAT, **data}, ensure_ascii=False, indent=1) + "\n"
-    write_file(path, text.encode("utf-8"), private=is_private(path) or not path.exists())
+    write_file(path, text.encode("utf-8"), private=is_in_config_folder(path) or not path.exists())
 
 
-def _contradictions(catalogue: Catalogue) -> Iterator[Text]:
+def _check_consistency(catalogue: Catalogue) -> Iterator[Text]:
     """Yield the cross-field errors: duplicate ids, and prices that expire before their date."""
     groups = [
         (name, entries) for name in Catalogue.model_fields if isinstance(entries := getattr(catalogue, name), tuple)
     ]
-    places: list[tuple[str, int, Part]] = [(name, n, part) for name, parts in groups for n, part in enumerate(parts)]
-    times = Counter(part.id for _, _, part in places)
-    for name, number, part in places:
-        if times[part.id] > 1:
-            yield at((name, number, "id"), Text('"{id}" occurs {n:time|times}', id=part.id, n=times[part.id]))
+    located: list[tuple[str, int, Part]] = [(name, n, part) for name, parts in groups for n, part in enumerate(parts)]
+    id_counts = Counter(part.id for _, _, part in located)
+    for name, number, part in located:
+        if id_counts[part.id] > 1:
+            yield with_location(
+                (name, number, "id"), Text('"{id}" occurs {n:time|times}', id=part.id, n=id_counts[part.id])
+            )
         if part.price.valid_until < part.price.date:
-            yield at((name, number, "price", "valid_until"), Text("is earlier than the price date"))
+            yield with_location((name, number, "price", "valid_until"), Text("is earlier than the price date"))

@@ -15,41 +15,41 @@ from typing import Any, Generic, TypeVar
 from pydantic import TypeAdapter, ValidationError
 
 from wizard.checkpoint import checkpoint
-from wizard.model.faults import FileFault, cleaned, system_reason
+from wizard.model.faults import FileFault, describe_os_error, sanitise_line
 from wizard.model.text import Text
-from wizard.model.units import BY_HAND, MB
+from wizard.model.units import MB, USER_FILE_CONTEXT
 from wizard.persistence.faults import (
     OtherVersionFault,
     SaveFault,
-    at,
-    cut,
-    faults_of,
-    listed,
-    odd_values,
-    overlong,
-    shown,
+    check_lax_values,
+    check_list_lengths,
+    describe_validation_errors,
+    format_json_value,
+    quote_names,
+    truncate_faults,
+    with_location,
 )
-from wizard.persistence.model_fields import Place
-from wizard.persistence.temporary import remove_leftovers, temporary_file
-from wizard.persistence.versions import version, version_of
+from wizard.persistence.model_fields import JsonPath
+from wizard.persistence.temporary import remove_abandoned_files, temporary_file
+from wizard.persistence.versions import content_version, file_version
 
 LARGEST_FILE = 50 * MB
-_ANYBODY_WRITES = 0o222
+_WRITE_BITS = 0o222
 _RETRY_SECONDS = (0.05, 0.1, 0.2, 0.4)
 
 T = TypeVar("T")
 
 
 @dataclass(frozen=True)
-class Kind(Generic[T]):
+class DocumentType(Generic[T]):
     """A file type: its format identifier and the model it is validated against."""
 
     format: str
     adapter: TypeAdapter[T]
-    shape: Any
+    schema: Any
 
 
-def read_document(path: Path, kind: Kind[T], content: bytes | None = None) -> T:
+def read_document(path: Path, kind: DocumentType[T], content: bytes | None = None) -> T:
     """Read and validate a file of the given type; pass ``content`` if it has already been read.
 
     Raises
@@ -59,17 +59,19 @@ def read_document(path: Path, kind: Kind[T], content: bytes | None = None) -> T:
     """
     data = read_json(path, content)
     if not isinstance(data, dict):
-        raise FileFault(path, [Text("contains {value}, not an object with named fields", value=shown(data))])
-    if (format_fault := _format_fault(data, kind.format)) is not None:
+        raise FileFault(
+            path, [Text("contains {value}, not an object with named fields", value=format_json_value(data))]
+        )
+    if (format_fault := _check_format(data, kind.format)) is not None:
         raise FileFault(path, [format_fault])
-    if faults := overlong(data, kind.shape):
+    if faults := check_list_lengths(data, kind.schema):
         raise FileFault(path, faults)
     try:
-        document = kind.adapter.validate_python(data, context=BY_HAND)
+        document = kind.adapter.validate_python(data, context=USER_FILE_CONTEXT)
     except ValidationError as error:
-        raise FileFault(path, faults_of(error, kind.shape, data)) from None
-    if odd := odd_values(data, kind.shape):
-        raise FileFault(path, cut(list(odd.values())))
+        raise FileFault(path, describe_validation_errors(error, kind.schema, data)) from None
+    if suspicious := check_lax_values(data, kind.schema):
+        raise FileFault(path, truncate_faults(list(suspicious.values())))
     return document
 
 
@@ -81,37 +83,45 @@ def read_json(path: Path, content: bytes | None = None) -> Any:
     FileFault
         If it cannot be read, is too large, is not JSON, is nested too deeply or has a duplicate key.
     """
-    text = _text(path, read_bytes(path) if content is None else content)
+    text = _decode_utf8(path, read_bytes(path) if content is None else content)
     if not text.strip():
         raise FileFault(path, [Text("is empty")])
-    repeated: list[_Object] = []
+    repeated: list[_JsonObject] = []
 
     def to_object(pairs: list[tuple[str, Any]]) -> dict[str, Any]:
         checkpoint()
-        result = _Object(pairs)
+        result = _JsonObject(pairs)
         if len(result) < len(pairs):
             seen: set[str] = set()
-            result.twice = tuple(key for key, _ in pairs if key in seen or seen.add(key))  # type: ignore[func-returns-value]
+            result.duplicate_keys = tuple(key for key, _ in pairs if key in seen or seen.add(key))  # type: ignore[func-returns-value]
             repeated.append(result)
         return result
 
     try:
         data = json.loads(text, object_pairs_hook=to_object)
     except json.JSONDecodeError as error:
-        raise FileFault(path, [_not_json(error)]) from None
+        raise FileFault(path, [_describe_syntax_error(error)]) from None
     except RecursionError:
         raise FileFault(path, [Text("is nested too deeply")]) from None
     except ValueError:
         raise FileFault(path, [Text("contains a number with too many digits")]) from None
     if repeated:
-        raise FileFault(path, cut([at(place, _twice(keys)) for place, keys in _repetitions(data)]))
+        raise FileFault(
+            path,
+            truncate_faults(
+                [
+                    with_location(location, _describe_duplicate_keys(keys))
+                    for location, keys in _find_duplicate_keys(data)
+                ]
+            ),
+        )
     return data
 
 
-class _Object(dict[str, Any]):
+class _JsonObject(dict[str, Any]):
     """A JSON object that records its duplicate keys."""
 
-    twice: tuple[str, ...] = ()
+    duplicate_keys: tuple[str, ...] = ()
 
 
 def read_bytes(path: Path) -> bytes:
@@ -128,7 +138,7 @@ def read_bytes(path: Path) -> bytes:
                 raise FileFault(path, [Text("is not a file")])
             content = file.read(LARGEST_FILE + 1)
     except OSError as error:
-        raise FileFault(path, [Text("cannot be read: {reason}", reason=system_reason(error))]) from None
+        raise FileFault(path, [Text("cannot be read: {reason}", reason=describe_os_error(error))]) from None
     except ValueError:  # a null character in the name
         raise FileFault(path, [Text("is not a valid file name")]) from None
     if len(content) > LARGEST_FILE:
@@ -136,7 +146,7 @@ def read_bytes(path: Path) -> bytes:
     return content
 
 
-def _text(path: Path, content: bytes) -> str:
+def _decode_utf8(path: Path, content: bytes) -> str:
     try:
         return content.decode("utf-8-sig")
     except UnicodeDecodeError as error:
@@ -146,52 +156,52 @@ def _text(path: Path, content: bytes) -> str:
         ) from None
 
 
-def _format_fault(data: dict[str, Any], understood: str) -> Text | None:
+def _check_format(data: dict[str, Any], expected: str) -> Text | None:
     """Check the ``format`` field, so that a wrong version or file type gives one error, not a hundred."""
     if "format" not in data:
         return Text(
-            'format: is missing, so this is not a Rackwright file; expected "{understood}"', understood=understood
+            'format: is missing, so this is not a Rackwright file; expected "{understood}"', understood=expected
         )
-    if data["format"] == understood:
+    if data["format"] == expected:
         return None
     name, _, version = str(data["format"]).rpartition("/")
-    known, _, latest = understood.rpartition("/")
+    known, _, latest = expected.rpartition("/")
     if name == known and version.isdecimal() and int(version[:9]) > int(latest):
         return Text(
             'format: is {found}; this version supports "{understood}"; the file was written by a newer version',
-            found=shown(data["format"]),
-            understood=understood,
+            found=format_json_value(data["format"]),
+            understood=expected,
         )
     return Text(
         'format: is {found}; this version supports "{understood}"',
-        found=shown(data["format"]),
-        understood=understood,
+        found=format_json_value(data["format"]),
+        understood=expected,
     )
 
 
-def _not_json(error: json.JSONDecodeError) -> Text:
+def _describe_syntax_error(error: json.JSONDecodeError) -> Text:
     return Text(
         "line {line}, column {column}: is not valid JSON: {reason}",
         line=str(error.lineno),
         column=str(error.colno),
-        reason=cleaned(error.msg),
+        reason=sanitise_line(error.msg),
     )
 
 
-def _twice(keys: tuple[str, ...]) -> Text:
-    return Text("occurs twice: {keys}", keys=listed(cleaned(key, 40) for key in dict.fromkeys(keys)))
+def _describe_duplicate_keys(keys: tuple[str, ...]) -> Text:
+    return Text("occurs twice: {keys}", keys=quote_names(sanitise_line(key, 40) for key in dict.fromkeys(keys)))
 
 
-def _repetitions(data: Any) -> Iterator[tuple[Place, tuple[str, ...]]]:
-    waiting: list[tuple[Place, Any]] = [((), data)]
-    while waiting:
-        place, value = waiting.pop()
-        if isinstance(value, _Object):
-            if value.twice:
-                yield place, value.twice
-            waiting.extend(((*place, key), inner) for key, inner in value.items())
+def _find_duplicate_keys(data: Any) -> Iterator[tuple[JsonPath, tuple[str, ...]]]:
+    stack: list[tuple[JsonPath, Any]] = [((), data)]
+    while stack:
+        location, value = stack.pop()
+        if isinstance(value, _JsonObject):
+            if value.duplicate_keys:
+                yield location, value.duplicate_keys
+            stack.extend(((*location, key), inner) for key, inner in value.items())
         elif isinstance(value, list):
-            waiting.extend(((*place, number), inner) for number, inner in enumerate(value))
+            stack.extend(((*location, number), inner) for number, inner in enumerate(value))
 
 
 def write_file(
@@ -201,7 +211,7 @@ def write_file(
     keep_previous: bool = True,
     flush: bool = True,
     private: bool = False,
-    instead_of: str | None = None,
+    expected_version: str | None = None,
 ) -> None:
     """Write a file atomically; the previous one is kept as ``<name>.bak``.
 
@@ -219,7 +229,7 @@ def write_file(
         Whether to flush to disk. Turn it off for data that may be lost in a power cut.
     private
         Whether only the owner may read the file.
-    instead_of
+    expected_version
         The version of the file that may be replaced; by default any version is.
 
     Raises
@@ -231,27 +241,30 @@ def write_file(
     """
     try:
         target = path.resolve()
-        mode = _mode_of(target, path)
-        with ExitStack() as made:
-            fresh = made.enter_context(temporary_file(target, content, mode, private=private, flush=flush))
-            if mode is not None and (keep_previous or instead_of is not None):
+        mode = _replaceable_mode(target, path)
+        with ExitStack() as cleanup:
+            staged = cleanup.enter_context(temporary_file(target, content, mode, private=private, flush=flush))
+            if mode is not None and (keep_previous or expected_version is not None):
                 previous = target.read_bytes()
                 if keep_previous:
                     backup = target.with_name(f"{target.name}.bak")
-                    copy = made.enter_context(temporary_file(backup, previous, mode, private=private))
+                    copy = cleanup.enter_context(temporary_file(backup, previous, mode, private=private))
                 # Check the version again just before the rename, since the writes above may have been slow.
-                if instead_of is not None and not version(previous) == version_of(target) == instead_of:
+                if (
+                    expected_version is not None
+                    and not content_version(previous) == file_version(target) == expected_version
+                ):
                     raise OtherVersionFault(path)
                 if keep_previous:
                     replace_file(copy, backup)
-            replace_file(fresh, target)
+            replace_file(staged, target)
     except OSError as error:
-        raise SaveFault(path, system_reason(error)) from error
+        raise SaveFault(path, describe_os_error(error)) from error
     except ValueError as error:  # a null character in the name
         raise SaveFault(path, str(error)) from error
     if flush:
         flush_folder(target.parent)
-    remove_leftovers(target.parent)
+    remove_abandoned_files(target.parent)
 
 
 def write_files(contents: Mapping[Path, bytes], *, private: bool = False) -> None:
@@ -264,12 +277,12 @@ def write_files(contents: Mapping[Path, bytes], *, private: bool = False) -> Non
     """
     path = next(iter(contents))
     try:
-        with ExitStack() as made:
+        with ExitStack() as cleanup:
             staged = {}
             for path, content in contents.items():
                 path.parent.mkdir(parents=True, exist_ok=True)
-                previous = _stage_copy(made, path)
-                staged[path] = made.enter_context(temporary_file(path, content, private=private)), previous
+                previous = _stage_copy(cleanup, path)
+                staged[path] = cleanup.enter_context(temporary_file(path, content, private=private)), previous
             with ExitStack() as rollback:
                 for path, (new, previous) in staged.items():
                     replace_file(new, path)
@@ -277,9 +290,9 @@ def write_files(contents: Mapping[Path, bytes], *, private: bool = False) -> Non
                 rollback.pop_all()
         for folder in {path.parent for path in contents}:
             flush_folder(folder)
-            remove_leftovers(folder)
+            remove_abandoned_files(folder)
     except OSError as error:
-        raise SaveFault(path, system_reason(error)) from error
+        raise SaveFault(path, describe_os_error(error)) from error
     except ValueError as error:  # a null character in the name
         raise SaveFault(path, str(error)) from error
 
@@ -303,13 +316,13 @@ def replace_file(new: Path, target: Path) -> None:
         raise SaveFault(target, Text("access was denied; if it is open in another program, close it there")) from error
 
 
-def _stage_copy(made: ExitStack, path: Path) -> Path | None:
+def _stage_copy(cleanup: ExitStack, path: Path) -> Path | None:
     """Return a temporary copy of a file with its mode and times, or None if there is no file."""
-    mode = _mode_of(path, path)
+    mode = _replaceable_mode(path, path)
     if mode is None:
         return None
     status = path.stat()
-    copy = made.enter_context(temporary_file(path, path.read_bytes(), mode, flush=False))
+    copy = cleanup.enter_context(temporary_file(path, path.read_bytes(), mode, flush=False))
     with suppress(OSError):
         os.utime(copy, ns=(status.st_atime_ns, status.st_mtime_ns))
     return copy
@@ -322,7 +335,7 @@ def _restore(path: Path, previous: Path | None) -> None:
         replace_file(previous, path)
 
 
-def _mode_of(target: Path, path: Path) -> int | None:
+def _replaceable_mode(target: Path, path: Path) -> int | None:
     """Return the mode of the file that will be replaced, or None where there is none.
 
     Raises
@@ -335,7 +348,7 @@ def _mode_of(target: Path, path: Path) -> int | None:
     if target.is_dir():
         raise SaveFault(path, Text("it is a folder"))
     mode = stat.S_IMODE(target.stat().st_mode)
-    if not mode & _ANYBODY_WRITES:
+    if not mode & _WRITE_BITS:
         raise SaveFault(path, Text("it is read-only"))
     return mode
 

@@ -3,7 +3,7 @@
 import tomllib
 from functools import cache
 
-from wizard.assets import Assets, folder
+from wizard.assets import AssetKind, asset_folder
 from wizard.model.hardware import Generation, Hardware, Model
 from wizard.model.units import parse_size
 
@@ -11,10 +11,10 @@ from wizard.model.units import parse_size
 @cache
 def bundled_hardware() -> Hardware:
     """Return the server models and processors that the program recognises by name."""
-    data = tomllib.loads((folder(Assets.RESOURCES) / "hardware.toml").read_text(encoding="utf-8"))
+    data = tomllib.loads((asset_folder(AssetKind.RESOURCES) / "hardware.toml").read_text(encoding="utf-8"))
     return Hardware(
-        generations=tuple(Generation(**one) for one in data["generations"]),
-        models=tuple(Model(**{**one, "names": tuple(one["names"])}) for one in data["models"]),
+        generations=tuple(Generation(**entry) for entry in data["generations"]),
+        models=tuple(Model(**{**entry, "names": tuple(entry["names"])}) for entry in data["models"]),
         vendors=tuple(map(tuple, data["vendors"])),
         unthreaded=data["unthreaded"],
         modules=tuple(map(parse_size, data["modules"])),

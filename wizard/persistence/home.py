@@ -15,8 +15,8 @@ RECENT_FILES = 10
 
 def settings_path() -> Path:
     """Return the path of the settings file; ``RACKWRIGHT_CONFIG`` overrides its folder."""
-    own = os.environ.get(FOLDER_VARIABLE)
-    home = Path(own) if own else user_config_path("rackwright", appauthor=False)
+    override = os.environ.get(FOLDER_VARIABLE)
+    home = Path(override) if override else user_config_path("rackwright", appauthor=False)
     return home / "settings.json"
 
 
@@ -25,19 +25,19 @@ def recovery_folder() -> Path:
     return settings_path().parent / "recovery"
 
 
-def remembered(name: str) -> str | None:
+def read_text_setting(name: str) -> str | None:
     """Return a string setting without validation; callers ignore values that they do not recognise."""
-    value = _written(name)
+    value = _read_raw_setting(name)
     return value if isinstance(value, str) else None
 
 
 def recent_files() -> list[Path]:
     """Return the recently opened files, most recent first; some may no longer exist."""
-    names = _written("recent")
+    names = _read_raw_setting("recent")
     return [Path(name) for name in names[:RECENT_FILES] if isinstance(name, str)] if isinstance(names, list) else []
 
 
-def _written(name: str) -> object:
+def _read_raw_setting(name: str) -> object:
     # A corrupt file must not prevent the program from starting.
     with suppress(OSError, ValueError, RecursionError):
         settings = json.loads(settings_path().read_text(encoding="utf-8-sig"))
@@ -46,12 +46,12 @@ def _written(name: str) -> object:
     return None
 
 
-def lost_catalogue() -> Path | None:
+def missing_catalogue_path() -> Path | None:
     """Return the configured catalogue path if the file is missing; the bundled prices then apply."""
-    named = remembered("catalogue")
-    return None if named is None or Path(named).exists() else Path(named)
+    configured = read_text_setting("catalogue")
+    return None if configured is None or Path(configured).exists() else Path(configured)
 
 
-def make_private(folder: Path) -> None:
+def create_private_folder(folder: Path) -> None:
     """Create a folder that only its owner can access; an existing folder is left unchanged."""
     folder.mkdir(mode=0o700, parents=True, exist_ok=True)

@@ -8,9 +8,9 @@ from contextlib import suppress
 from datetime import UTC, datetime
 from pathlib import Path
 
-from wizard.persistence.home import make_private, settings_path
+from wizard.persistence.home import create_private_folder, settings_path
 
-LARGEST = 200_000
+MAX_LOG_BYTES = 200_000
 """The size at which the log is rotated; one previous file is kept."""
 
 
@@ -23,14 +23,14 @@ def write_log(text: str) -> None:
     """Append an entry, ignoring write errors."""
     path = log_path()
     with suppress(OSError):
-        make_private(path.parent)
-        if path.exists() and path.stat().st_size > LARGEST:
+        create_private_folder(path.parent)
+        if path.exists() and path.stat().st_size > MAX_LOG_BYTES:
             path.replace(path.with_suffix(".old.log"))
         with path.open("a", encoding="utf-8", errors="replace") as file:
             file.write(f"{datetime.now(UTC):%Y-%m-%d %H:%M:%S} UTC  {text}\n")
 
 
-def watch_crashes() -> None:
+def enable_crash_log() -> None:
     """Log a traceback if the program crashes in native code, where no exception is raised."""
     with suppress(OSError):
         # The file stays open: a crashing process can no longer open it.

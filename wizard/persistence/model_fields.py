@@ -11,101 +11,107 @@ from typing import Annotated, Any, Literal, Union, get_args, get_origin, get_typ
 from annotated_types import MaxLen
 from pydantic import BaseModel
 
-Place = tuple[int | str, ...]
+JsonPath = tuple[int | str, ...]
 
 
 @cache
-def fields_of(kind: Any) -> Mapping[str, Any] | None:
+def field_annotations(annotation: Any) -> Mapping[str, Any] | None:
     """Return the annotations of a model's or dataclass's fields, or None for any other type."""
-    if isinstance(kind, type) and issubclass(kind, BaseModel):
-        return {field.alias or name: field.annotation for name, field in kind.model_fields.items()}
-    if isinstance(kind, type) and dataclasses.is_dataclass(kind):
-        return get_type_hints(kind, include_extras=True)
+    if isinstance(annotation, type) and issubclass(annotation, BaseModel):
+        return {field.alias or name: field.annotation for name, field in annotation.model_fields.items()}
+    if isinstance(annotation, type) and dataclasses.is_dataclass(annotation):
+        return get_type_hints(annotation, include_extras=True)
     return None
 
 
-def kinds_at(shape: Any, place: Sequence[int | str]) -> list[Any]:
+def types_at(schema: Any, location: Sequence[int | str]) -> list[Any]:
     """Return the types allowed at a location in the data; ``Any`` if the location is unknown."""
-    kinds = _options(shape)
-    for key in place:
-        kinds = [inner for kind in kinds for inner in _options(_inside(kind, key))]
-    return kinds
+    types = _union_members(schema)
+    for key in location:
+        types = [inner for outer in types for inner in _union_members(_child_type(outer, key))]
+    return types
 
 
-def place_of(shape: Any, loc: Sequence[int | str]) -> tuple[Place, bool]:
+def resolve_error_location(schema: Any, loc: Sequence[int | str]) -> tuple[JsonPath, bool]:
     """Convert a pydantic location to a path in the file, and report whether it ends in a plain union.
 
     A pydantic location also names the union member that was tried, which is not a key in the file.
     """
-    place: list[int | str] = []
-    kind, plain = shape, False
+    path: list[int | str] = []
+    current, plain_union = schema, False
     for key in loc:
-        options = _options(kind)
-        plain = False
+        options = _union_members(current)
+        plain_union = False
         if len(options) > 1:
-            kind, plain = _member(options, key)
+            current, plain_union = _member_by_tag(options, key)
             continue
-        kind = _inside(options[0], key)
+        current = _child_type(options[0], key)
         if key != "[key]":
-            place.append(key)
-    return tuple(place), plain
+            path.append(key)
+    return tuple(path), plain_union
 
 
-def paths_of(shape: Any, within: tuple[Any, ...] = ()) -> list[str]:
+def field_paths(schema: Any, ancestors: tuple[Any, ...] = ()) -> list[str]:
     """Return the dotted path of every field, such as ``workload.groups.count``, without list indices.
 
     A model already in ``ancestors`` (the project of a revision) is not entered again.
     """
     paths = []
-    for kind in _options(shape):
-        fields = fields_of(kind)
-        if fields is not None and kind not in within:
+    for member in _union_members(schema):
+        fields = field_annotations(member)
+        if fields is not None and member not in ancestors:
             for name, annotation in fields.items():
-                paths += [name, *(f"{name}.{inner}" for inner in paths_of(annotation, (*within, kind)))]
-        elif get_origin(kind) in (tuple, list):
-            paths += [path for entry in get_args(kind) if entry is not Ellipsis for path in paths_of(entry, within)]
+                paths += [name, *(f"{name}.{inner}" for inner in field_paths(annotation, (*ancestors, member)))]
+        elif get_origin(member) in (tuple, list):
+            paths += [
+                path for entry in get_args(member) if entry is not Ellipsis for path in field_paths(entry, ancestors)
+            ]
     return paths
 
 
-def overlong_lists(data: Any, shape: Any, place: Place = ()) -> Iterator[tuple[Place, int, int]]:
+def find_overlong_lists(data: Any, schema: Any, location: JsonPath = ()) -> Iterator[tuple[JsonPath, int, int]]:
     """Yield the location, length and limit of each list that is too long, including in nested objects."""
     if not isinstance(data, dict):
         return
-    for kind in _options(shape):
-        for name, field in getattr(kind, "model_fields", {}).items():
+    for member in _union_members(schema):
+        for name, field in getattr(member, "model_fields", {}).items():
             value = data.get(field.alias or name)
             if isinstance(value, list):
-                most = next((limit.max_length for limit in field.metadata if isinstance(limit, MaxLen)), len(value))
-                if len(value) > most:
-                    yield (*place, name), len(value), most
+                max_length = next(
+                    (limit.max_length for limit in field.metadata if isinstance(limit, MaxLen)), len(value)
+                )
+                if len(value) > max_length:
+                    yield (*location, name), len(value), max_length
             else:
-                yield from overlong_lists(value, field.annotation, (*place, name))
+                yield from find_overlong_lists(value, field.annotation, (*location, name))
 
 
-def _options(annotation: Any) -> list[Any]:
+def _union_members(annotation: Any) -> list[Any]:
     """Return the members of a union, or the annotation itself, without ``Annotated`` and null."""
     if get_origin(annotation) is Annotated:
-        return _options(get_args(annotation)[0])
+        return _union_members(get_args(annotation)[0])
     if get_origin(annotation) in (Union, UnionType):
-        return [option for member in get_args(annotation) if member is not NoneType for option in _options(member)]
+        return [
+            option for member in get_args(annotation) if member is not NoneType for option in _union_members(member)
+        ]
     return [annotation]
 
 
-def _member(options: Sequence[Any], tag: int | str) -> tuple[Any, bool]:
+def _member_by_tag(options: Sequence[Any], tag: int | str) -> tuple[Any, bool]:
     """Return the member of a union that a tag names, and whether the union has no discriminator."""
     for option in options:
-        for annotation in (fields_of(option) or {}).values():
+        for annotation in (field_annotations(option) or {}).values():
             if get_origin(annotation) is Literal and tag in get_args(annotation):
                 return option, False
     named = [option for option in options if getattr(option, "__name__", None) == tag]
     return (named[0] if named else Any), True
 
 
-def _inside(kind: Any, key: int | str) -> Any:
-    if (fields := fields_of(kind)) is not None:
+def _child_type(parent: Any, key: int | str) -> Any:
+    if (fields := field_annotations(parent)) is not None:
         return fields.get(str(key), Any)
-    arguments = get_args(kind)
-    match get_origin(kind):
+    arguments = get_args(parent)
+    match get_origin(parent):
         case origin if origin is tuple and arguments:
             if arguments[-1] is Ellipsis:
                 return arguments[0]

@@ -16,23 +16,23 @@ from pydantic import BaseModel, TypeAdapter
 
 from wizard.model.project import PROJECT_FORMAT, Project
 from wizard.model.text import Text
-from wizard.model.units import MIB, UNITS, Size
-from wizard.persistence.faults import FileFault, SaveFault, at, listed, shown
-from wizard.persistence.files import Kind, read_document, write_file
+from wizard.model.units import MIB, SIZE_UNITS, Size
+from wizard.persistence.faults import FileFault, SaveFault, format_json_value, quote_names, with_location
+from wizard.persistence.files import DocumentType, read_document, write_file
 from wizard.persistence.languages import LANGUAGES
-from wizard.persistence.versions import version
+from wizard.persistence.versions import content_version
 
 if TYPE_CHECKING:
     from wizard.model.layout import CephLayout, ZfsLayout
 
-_PROJECT: Kind[Project] = Kind(PROJECT_FORMAT, TypeAdapter(Project), Project)
+_PROJECT: DocumentType[Project] = DocumentType(PROJECT_FORMAT, TypeAdapter(Project), Project)
 
 # Binary units first: if two forms are equally short, memory and disks read better in GiB.
 _UNITS_BY_PREFERENCE = ("PiB", "TiB", "GiB", "MiB", "KiB", "PB", "TB", "GB", "MB", "kB")
-_IS_SIZE = get_args(Size)[1]
+_SIZE_MARKER = get_args(Size)[1]
 _PRINTABLE_DIGITS = 100
-_AS_IT_IS = frozenset((str, int, bool, float, type(None)))
-DIALECT = "https://json-schema.org/draft/2020-12/schema"
+_JSON_SCALARS = frozenset((str, int, bool, float, type(None)))
+SCHEMA_DIALECT = "https://json-schema.org/draft/2020-12/schema"
 
 
 def read_project(path: Path, content: bytes | None = None) -> Project:
@@ -45,8 +45,8 @@ def read_project(path: Path, content: bytes | None = None) -> Project:
     """
     project = read_document(path, _PROJECT, content)
     if (code := project.customer.language) not in LANGUAGES:
-        fault = Text("{value} is not one of {allowed}", value=shown(code), allowed=listed(LANGUAGES))
-        raise FileFault(path, [at(("customer", "language"), fault)])
+        fault = Text("{value} is not one of {allowed}", value=format_json_value(code), allowed=quote_names(LANGUAGES))
+        raise FileFault(path, [with_location(("customer", "language"), fault)])
     return project
 
 
@@ -58,9 +58,9 @@ def read_layout(path: Path) -> CephLayout | ZfsLayout:
     FileFault
         If the file is invalid, with one line per error.
     """
-    from wizard.model.layout import LAYOUT, LAYOUT_FORMAT, Layout
+    from wizard.model.layout import LAYOUT_ADAPTER, LAYOUT_FORMAT, StorageLayout
 
-    return read_document(path, Kind(LAYOUT_FORMAT, LAYOUT, Layout))
+    return read_document(path, DocumentType(LAYOUT_FORMAT, LAYOUT_ADAPTER, StorageLayout))
 
 
 def write_project(project: Project, path: Path, instead_of: str | None = None) -> str:
@@ -79,13 +79,13 @@ def write_project(project: Project, path: Path, instead_of: str | None = None) -
         content = project_text(project).encode("utf-8")
     except ValueError as error:  # a number with thousands of digits, or a lone Unicode surrogate
         raise SaveFault(path, str(error)) from error
-    write_file(path, content, instead_of=instead_of)
-    return version(content)
+    write_file(path, content, expected_version=instead_of)
+    return content_version(content)
 
 
 def project_version(project: Project) -> str:
     """Return the version that the project's file would have if it were saved now."""
-    return version(project_text(project).encode("utf-8"))
+    return content_version(project_text(project).encode("utf-8"))
 
 
 def project_text(project: Project) -> str:
@@ -95,58 +95,58 @@ def project_text(project: Project) -> str:
 
 def plain_project(project: Project) -> dict[str, Any]:
     """Return a project as JSON-compatible objects and lists, for embedding in another file."""
-    return _plain_model(project)
+    return _serialise_model(project)
 
 
-def _plain_model(model: BaseModel) -> dict[str, Any]:
+def _serialise_model(model: BaseModel) -> dict[str, Any]:
     """Return the fields that differ from their default, and those that have none."""
     plain = {}
-    for name, default, is_size in _fields(type(model)):
+    for name, default, is_size in _field_specs(type(model)):
         value = getattr(model, name)
-        if not _same(value, default):
-            plain[name] = _size(value) if is_size else _plain(value)
+        if not _is_default(value, default):
+            plain[name] = _serialise_size(value) if is_size else _serialise_value(value)
     return plain
 
 
 @lru_cache(maxsize=256)
-def _fields(model: type[BaseModel]) -> tuple[tuple[str, Any, bool], ...]:
+def _field_specs(model: type[BaseModel]) -> tuple[tuple[str, Any, bool], ...]:
     """Return each field's name, default and whether it is a size; cached, as a project may have 10,000 guests."""
     return tuple(
-        (name, field.get_default(call_default_factory=True), _IS_SIZE in field.metadata)
+        (name, field.get_default(call_default_factory=True), _SIZE_MARKER in field.metadata)
         for name, field in model.model_fields.items()
     )
 
 
-def _same(value: Any, default: Any) -> bool:
+def _is_default(value: Any, default: Any) -> bool:
     # 1 == True and 1 == 1.0: a value of another type is written, so that it is read back with that type.
     return type(value) is type(default) and bool(value == default)
 
 
-def _plain(value: Any) -> Any:
-    if type(value) in _AS_IT_IS:  # the common case
+def _serialise_value(value: Any) -> Any:
+    if type(value) in _JSON_SCALARS:  # the common case
         return value
     match value:
         case BaseModel():
-            return _plain_model(value)
+            return _serialise_model(value)
         case tuple() | list():
-            return [_plain(item) for item in value]
+            return [_serialise_value(item) for item in value]
         case dict():
-            return {key: _plain(item) for key, item in value.items()}
+            return {key: _serialise_value(item) for key, item in value.items()}
         case Enum():
             return value.value
         case Decimal():
-            return _money_text(value)
+            return _serialise_money(value)
         case Fraction():
-            return _number(value)
+            return _serialise_fraction(value)
         case date():
             return value.isoformat()
     return value
 
 
-def _size(size: int) -> int | str:
-    written = size_text(size)
+def _serialise_size(size: int) -> int | str:
+    text = size_text(size)
     # A small bare number would be mistaken for a size with a missing unit.
-    return f"{size} B" if written == size and 0 < size < MIB else written
+    return f"{size} B" if text == size and 0 < size < MIB else text
 
 
 @lru_cache(maxsize=4096)
@@ -158,27 +158,27 @@ def size_text(size: int) -> int | str:
     >>> size_text(16 * 2**30), size_text(3_840_000_000_000), size_text(3_840_755_982_336)
     ('16 GiB', '3.84 TB', 3840755982336)
     """
-    texts = [text for unit in _UNITS_BY_PREFERENCE if (text := _in_unit(size, unit)) is not None]
+    texts = [text for unit in _UNITS_BY_PREFERENCE if (text := _format_in_unit(size, unit)) is not None]
     return min(texts, key=len) if texts else size
 
 
-def _in_unit(size: int, unit: str) -> str | None:
+def _format_in_unit(size: int, unit: str) -> str | None:
     """Format a size in a unit if one to five digits and two decimals represent it exactly."""
-    hundredths, rest = divmod(size * 100, UNITS[unit])
+    hundredths, rest = divmod(size * 100, SIZE_UNITS[unit])
     if rest or not 100 <= hundredths < 100_000 * 100:
         return None
     number = f"{hundredths // 100}.{hundredths % 100:02}".rstrip("0").rstrip(".")
     return f"{number} {unit}"
 
 
-def _money_text(amount: Decimal) -> str:
+def _serialise_money(amount: Decimal) -> str:
     if amount.adjusted() > _PRINTABLE_DIGITS:
         return str(amount)
     two_places = f"{amount:.2f}"
     return two_places if Decimal(two_places) == amount else str(amount)
 
 
-def _number(value: Fraction) -> int | float | str:
+def _serialise_fraction(value: Fraction) -> int | float | str:
     if value.denominator == 1:
         return int(value)
     try:
@@ -190,15 +190,15 @@ def _number(value: Fraction) -> int | float | str:
 
 
 def _assessment_schema() -> dict[str, Any]:
-    from wizard.model.assessment import ASSESSMENT
+    from wizard.model.assessment import ASSESSMENT_ADAPTER
 
-    return ASSESSMENT.json_schema(mode="serialization")
+    return ASSESSMENT_ADAPTER.json_schema(mode="serialization")
 
 
 def _layout_schema() -> dict[str, Any]:
-    from wizard.model.layout import LAYOUT
+    from wizard.model.layout import LAYOUT_ADAPTER
 
-    return LAYOUT.json_schema(mode="validation")
+    return LAYOUT_ADAPTER.json_schema(mode="validation")
 
 
 def _import_schema() -> dict[str, Any]:
@@ -225,8 +225,8 @@ def schema(name: str) -> dict[str, Any]:
     KeyError
         If there is no such schema.
     """
-    made = _SCHEMAS[name]()
-    if "$ref" in made:
+    generated = _SCHEMAS[name]()
+    if "$ref" in generated:
         # A recursive model (the project of a revision) is only referenced at the top level, so inline its fields.
-        made = {**made["$defs"][made["$ref"].rpartition("/")[2]], "$defs": made["$defs"]}
-    return {"$schema": DIALECT, **made}
+        generated = {**generated["$defs"][generated["$ref"].rpartition("/")[2]], "$defs": generated["$defs"]}
+    return {"$schema": SCHEMA_DIALECT, **generated}

@@ -8,13 +8,13 @@ from typing import Final
 
 from pydantic import TypeAdapter
 
-from wizard.model.pseudonyms import KEY_FORMAT, NameKey
-from wizard.persistence.files import Kind, read_document, write_file
+from wizard.model.pseudonyms import NAME_KEY_FORMAT, NameKey
+from wizard.persistence.files import DocumentType, read_document, write_file
 
-_KIND: Final[Kind[NameKey]] = Kind(KEY_FORMAT, TypeAdapter(NameKey), NameKey)
+_KEY_DOCUMENT: Final[DocumentType[NameKey]] = DocumentType(NAME_KEY_FORMAT, TypeAdapter(NameKey), NameKey)
 
 
-def read_key(path: Path) -> NameKey:
+def read_pseudonym_key(path: Path) -> NameKey:
     """Read a pseudonym key.
 
     Raises
@@ -22,10 +22,10 @@ def read_key(path: Path) -> NameKey:
     FileFault
         If the file is not a valid key.
     """
-    return read_document(path, _KIND)
+    return read_document(path, _KEY_DOCUMENT)
 
 
-def write_key(key: NameKey, path: Path) -> None:
+def write_pseudonym_key(key: NameKey, path: Path) -> None:
     """Write a pseudonym key that only its owner can read.
 
     Raises

@@ -11,18 +11,18 @@ from pydantic import BaseModel, ConfigDict, Field, TypeAdapter
 
 from wizard.model.project import Project
 from wizard.persistence.faults import SaveFault
-from wizard.persistence.files import Kind, read_document, write_file
-from wizard.persistence.home import make_private, recovery_folder
+from wizard.persistence.files import DocumentType, read_document, write_file
+from wizard.persistence.home import create_private_folder, recovery_folder
 from wizard.persistence.projects import plain_project
 
 RECOVERY_FORMAT = "rackwright-recovery/1"
 
 
-class _Frozen(BaseModel):
+class _FrozenModel(BaseModel):
     model_config = ConfigDict(frozen=True, extra="forbid")
 
 
-class KeptText(_Frozen):
+class UnparsedInput(_FrozenModel):
     """User input that could not be parsed, kept verbatim."""
 
     text: str
@@ -30,7 +30,7 @@ class KeptText(_Frozen):
     name: str
 
 
-class Recovery(_Frozen):
+class RecoveryCopy(_FrozenModel):
     """A project as it was a few seconds before the program ended, and the path of its file."""
 
     format: Literal["rackwright-recovery/1"] = "rackwright-recovery/1"
@@ -39,20 +39,20 @@ class Recovery(_Frozen):
     version: str | None = None
     """The version of that file on which the work is based; older copies do not record it."""
     project: Project
-    texts: dict[str, KeptText] = Field(default_factory=dict)
+    texts: dict[str, UnparsedInput] = Field(default_factory=dict)
 
 
-_RECOVERY: Kind[Recovery] = Kind(RECOVERY_FORMAT, TypeAdapter(Recovery), Recovery)
+_RECOVERY: DocumentType[RecoveryCopy] = DocumentType(RECOVERY_FORMAT, TypeAdapter(RecoveryCopy), RecoveryCopy)
 
 
-def make_recovery_folder() -> None:
+def create_recovery_folder() -> None:
     """Create the folder with owner-only access, also restricting one left by an earlier version."""
     folder = recovery_folder()
-    make_private(folder)
+    create_private_folder(folder)
     folder.chmod(0o700)
 
 
-def read_recovery(path: Path) -> Recovery:
+def read_recovery(path: Path) -> RecoveryCopy:
     """Read a recovery copy.
 
     Raises
@@ -63,7 +63,7 @@ def read_recovery(path: Path) -> Recovery:
     return read_document(path, _RECOVERY)
 
 
-def write_recovery(recovery: Recovery, path: Path) -> None:
+def write_recovery(recovery: RecoveryCopy, path: Path) -> None:
     """Write a recovery copy atomically.
 
     Raises
@@ -78,5 +78,5 @@ def write_recovery(recovery: Recovery, path: Path) -> None:
         content = json.dumps(plain, ensure_ascii=False, allow_nan=False, indent=0).encode("utf-8")
     except ValueError as error:  # a number with thousands of digits, or a lone Unicode surrogate
         raise SaveFault(path, str(error)) from error
-    make_recovery_folder()
+    create_recovery_folder()
     write_file(path, content, keep_previous=False, private=True)

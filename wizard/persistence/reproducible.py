@@ -8,16 +8,16 @@ from contextlib import suppress
 from pathlib import Path
 from typing import Final
 
-from wizard.model.faults import system_reason
+from wizard.model.faults import describe_os_error
 from wizard.persistence.faults import SaveFault
 from wizard.persistence.files import write_files
-from wizard.persistence.versions import KEPT, set_aside, version
+from wizard.persistence.versions import BACKUP_SUFFIX, back_up_version, content_version
 
-_SECOND: Final = 10**9
-_MICROSECONDS: Final = 10**6
+_NS_PER_SECOND: Final = 10**9
+_MICROSECONDS_PER_SECOND: Final = 10**6
 
 
-def write_reproducible(contents: Mapping[Path, bytes], home: Path | None) -> None:
+def write_reproducible(contents: Mapping[Path, bytes], archive_folder: Path | None) -> None:
     """Write several documents, all or none.
 
     An existing file that was edited is first kept under a new name, in ``archive_folder`` or next to it. An unmodified
@@ -30,25 +30,25 @@ def write_reproducible(contents: Mapping[Path, bytes], home: Path | None) -> Non
     """
     for path, content in contents.items():
         try:
-            if path.is_file() and not _is_as_made(path) and path.read_bytes() != content:
-                set_aside(path, KEPT, home)
+            if path.is_file() and not _is_unmodified(path) and path.read_bytes() != content:
+                back_up_version(path, BACKUP_SUFFIX, archive_folder)
         except OSError as error:
-            raise SaveFault(path, system_reason(error)) from error
+            raise SaveFault(path, describe_os_error(error)) from error
     write_files(contents)
     for path, content in contents.items():
         with suppress(OSError):  # without the marker, the file is merely kept unnecessarily
-            second = path.stat().st_mtime_ns // _SECOND
-            os.utime(path, ns=(second * _SECOND, second * _SECOND + _mark(content)))
+            second = path.stat().st_mtime_ns // _NS_PER_SECOND
+            os.utime(path, ns=(second * _NS_PER_SECOND, second * _NS_PER_SECOND + _mtime_marker(content)))
 
 
-def _is_as_made(path: Path) -> bool:
+def _is_unmodified(path: Path) -> bool:
     """Whether a file is unchanged since this module wrote it.
 
     The sub-second part of its modification time is derived from its content. No list of files is needed, and a file
     saved by another program no longer matches.
     """
-    return path.stat().st_mtime_ns % _SECOND // 1000 == _mark(path.read_bytes()) // 1000
+    return path.stat().st_mtime_ns % _NS_PER_SECOND // 1000 == _mtime_marker(path.read_bytes()) // 1000
 
 
-def _mark(content: bytes) -> int:
-    return int(version(content)[:12], 16) % _MICROSECONDS * 1000
+def _mtime_marker(content: bytes) -> int:
+    return int(content_version(content)[:12], 16) % _MICROSECONDS_PER_SECOND * 1000

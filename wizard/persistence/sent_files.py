@@ -19,35 +19,35 @@ from pathlib import Path
 from threading import Lock
 from typing import Final
 
-from wizard.checkpoint import at_checkpoints
+from wizard.checkpoint import checkpoint_callback
 from wizard.model.commercial import SentFile
-from wizard.model.faults import FileFault, system_reason
+from wizard.model.faults import FileFault, describe_os_error
 from wizard.model.project import Project, Revision
 from wizard.model.text import Text
 from wizard.persistence.faults import SaveFault
 from wizard.persistence.files import flush_folder, read_bytes, replace_file, write_files
 from wizard.persistence.projects import read_project, write_project
-from wizard.persistence.temporary import remove_leftovers, temporary_file
+from wizard.persistence.temporary import remove_abandoned_files, temporary_file
 
-FOLDER: Final = "sent-offers"
-_FINISHING = Lock()
+ARCHIVE_FOLDER: Final = "sent-offers"
+_RECOVERY_LOCK = Lock()
 """Needed because the start page's preview may read a project while it is being opened."""
-_KEPT_FOLDERS: Final = "????-??-??_Rev*_????????"
+_ARCHIVE_GLOB: Final = "????-??-??_Rev*_????????"
 """Matches the names from :func:`revision_archive_folder`; other folders belong to the user."""
-_NOTES: Final = ".rackwright-*.part"
+_JOURNAL_GLOB: Final = ".rackwright-*.part"
 
 
-def kept_folder(path: Path, revision: Revision) -> Path:
+def revision_archive_folder(path: Path, revision: Revision) -> Path:
     """Return a revision's archive folder, given the project file; different files get a different folder."""
-    whole = sha256("".join(file.sha256 for file in revision.files).encode()).hexdigest()
-    return path.resolve().parent / FOLDER / f"{revision.date}_Rev{revision.label}_{whole[:8]}"
+    digest = sha256("".join(file.sha256 for file in revision.files).encode()).hexdigest()
+    return path.resolve().parent / ARCHIVE_FOLDER / f"{revision.date}_Rev{revision.label}_{digest[:8]}"
 
 
 # --- sending ----------------------------------------------------------------------------------------------------------
 
 
-def write_sent(
-    project: Project, contents: Mapping[str, bytes], path: Path, directory: Path, instead_of: str | None = None
+def write_sent_revision(
+    project: Project, contents: Mapping[str, bytes], path: Path, directory: Path, expected_version: str | None = None
 ) -> tuple[Project, Path]:
     """Write the files of the last revision and the project that records it, all or nothing.
 
@@ -61,7 +61,7 @@ def write_sent(
         The project file.
     directory
         The output folder, which is created if necessary.
-    instead_of
+    expected_version
         The version of the project file that may be replaced, as in :func:`wizard.persistence.projects.write_project`.
 
     Returns
@@ -80,67 +80,72 @@ def write_sent(
     files = tuple(SentFile(name=name, sha256=_digest(content)) for name, content in contents.items())
     revision = project.revisions[-1].model_copy(update={"files": files})
     project = project.model_copy(update={"revisions": (*project.revisions[:-1], revision)})
-    places = {directory / name: content for name, content in contents.items()}
-    _refuse_others(places)
+    targets = {directory / name: content for name, content in contents.items()}
+    _reject_conflicting_files(targets)
     # Cancellation is possible before this point, but not halfway through.
-    with at_checkpoints(lambda: None), ExitStack() as made:
-        _keep(made, contents, path, revision, directory)
-        fresh = {place: _staged(made, place, content) for place, content in places.items()}
-        write_project(project, path, instead_of)
+    with checkpoint_callback(lambda: None), ExitStack() as cleanup:
+        _archive_files(cleanup, contents, path, revision, directory)
+        staged = {target: _stage_file(cleanup, target, content) for target, content in targets.items()}
+        write_project(project, path, expected_version)
         try:
-            for place, new in fresh.items():
-                replace_file(new, place)
+            for target, temporary in staged.items():
+                replace_file(temporary, target)
         except (OSError, SaveFault):
-            return project, kept_folder(path, revision)
+            return project, revision_archive_folder(path, revision)
         flush_folder(directory)
     return project, directory
 
 
-def _keep(made: ExitStack, contents: Mapping[str, bytes], path: Path, revision: Revision, directory: Path) -> None:
+def _archive_files(
+    cleanup: ExitStack, contents: Mapping[str, bytes], path: Path, revision: Revision, directory: Path
+) -> None:
     """Archive a revision's files. They are removed if ``cleanup`` exits before the revision is recorded."""
-    folder = kept_folder(path, revision)
+    folder = revision_archive_folder(path, revision)
     if all((folder / name).is_file() for name in contents):
         return  # a copy of this project has already sent identical files
 
-    def take_back(kind: type[BaseException] | None, *_: object) -> None:
-        if kind is not None and not _is_recorded(path, revision):
+    def roll_back(error_type: type[BaseException] | None, *_: object) -> None:
+        if error_type is not None and not _is_recorded(path, revision):
             shutil.rmtree(folder, ignore_errors=True)
 
-    with _said_of(folder):
-        made.callback(_remove_empty, folder, folder.parent)
+    with _as_save_fault(folder):
+        cleanup.callback(_remove_empty_folders, folder, folder.parent)
         folder.mkdir(parents=True, exist_ok=True)
-        note = json.dumps([path.name, str(directory.absolute())]).encode()
-        made.enter_context(temporary_file(folder / "note", note))
-    made.push(take_back)
+        journal = json.dumps([path.name, str(directory.absolute())]).encode()
+        cleanup.enter_context(temporary_file(folder / "note", journal))
+    cleanup.push(roll_back)
     write_files({folder / name: content for name, content in contents.items()})
     flush_folder(folder.parent)
 
 
-def _staged(made: ExitStack, place: Path, content: bytes) -> Path:
-    with _said_of(place):
-        place.parent.mkdir(parents=True, exist_ok=True)
-        return made.enter_context(temporary_file(place, content))
+def _stage_file(cleanup: ExitStack, target: Path, content: bytes) -> Path:
+    with _as_save_fault(target):
+        target.parent.mkdir(parents=True, exist_ok=True)
+        return cleanup.enter_context(temporary_file(target, content))
 
 
 @contextmanager
-def _said_of(path: Path) -> Iterator[None]:
+def _as_save_fault(path: Path) -> Iterator[None]:
     try:
         yield
     except OSError as error:
-        raise SaveFault(path, system_reason(error)) from error
+        raise SaveFault(path, describe_os_error(error)) from error
 
 
 def _is_recorded(path: Path, revision: Revision) -> bool:
     try:
-        return any(one.label == revision.label and one.files == revision.files for one in read_project(path).revisions)
+        return any(
+            recorded.label == revision.label and recorded.files == revision.files
+            for recorded in read_project(path).revisions
+        )
     except FileFault:
         return False
 
 
-def _remove_empty(*folders: Path) -> None:
-    for one in folders:
+def _remove_empty_folders(*folders: Path) -> None:
+    for folder in folders:
         with suppress(OSError):
-            one.rmdir()
+            folder.rmdir()
 
 
 def _digest(content: bytes) -> str:
@@ -150,44 +155,44 @@ def _digest(content: bytes) -> str:
 # --- after a crash ----------------------------------------------------------------------------------------------------
 
 
-def finish_sending(path: Path, project: Project) -> None:
+def recover_interrupted_send(path: Path, project: Project) -> None:
     """Complete an interrupted send if the project records its revision; otherwise roll it back.
 
     Anything that fails now is retried the next time.
     """
-    home = path.resolve().parent / FOLDER
-    recorded = {kept_folder(path, one): one for one in project.revisions}
+    archive = path.resolve().parent / ARCHIVE_FOLDER
+    recorded = {revision_archive_folder(path, revision): revision for revision in project.revisions}
     # A colleague's folders may be unreadable, which must not prevent the project from opening.
-    with _FINISHING, suppress(OSError):
-        for folder in list(home.glob(_KEPT_FOLDERS)):
+    with _RECOVERY_LOCK, suppress(OSError):
+        for folder in list(archive.glob(_ARCHIVE_GLOB)):
             with suppress(OSError):
-                for note in folder.glob(_NOTES):
-                    name, directory = _read_note(note)
+                for journal in folder.glob(_JOURNAL_GLOB):
+                    name, directory = _read_journal(journal)
                     if name in (path.name, ""):  # the others belong to other projects
-                        _settle(path, note, recorded.get(folder), Path(directory))
-            _remove_empty(folder)
-        _remove_empty(home)
+                        _resolve_journal(path, journal, recorded.get(folder), Path(directory))
+            _remove_empty_folders(folder)
+        _remove_empty_folders(archive)
 
 
-def _settle(path: Path, note: Path, revision: Revision | None, directory: Path) -> None:
+def _resolve_journal(path: Path, journal: Path, revision: Revision | None, directory: Path) -> None:
     """Complete or roll back the send described by a journal file, unless it is still in progress."""
     if revision is not None:
         try:
-            write_again(path, revision, directory)
+            restore_sent_files(path, revision, directory)
         except SaveFault:
             return
         except FileFault:
             pass  # reported when the user next restores these files
-    remove_leftovers(note.parent)
-    if revision is None and not note.exists():
-        shutil.rmtree(note.parent, ignore_errors=True)
-    remove_leftovers(directory)
+    remove_abandoned_files(journal.parent)
+    if revision is None and not journal.exists():
+        shutil.rmtree(journal.parent, ignore_errors=True)
+    remove_abandoned_files(directory)
 
 
-def _read_note(note: Path) -> tuple[str, str]:
+def _read_journal(journal: Path) -> tuple[str, str]:
     """Return the project name and output folder from a journal file; empty strings if it is incomplete."""
     try:
-        name, directory = json.loads(note.read_bytes())
+        name, directory = json.loads(journal.read_bytes())
     except (OSError, ValueError):
         return "", ""
     return str(name), str(directory)
@@ -196,22 +201,22 @@ def _read_note(note: Path) -> tuple[str, str]:
 # --- saving in another folder -----------------------------------------------------------------------------------------
 
 
-def take_along(project: Project, old: Path, new: Path) -> None:
+def copy_sent_archive(project: Project, old: Path, new: Path) -> None:
     """Copy the archived files of sent revisions when a project is saved in another folder.
 
     Files that cannot be copied stay where they were; a later restore reports the expected location.
     """
     for revision in project.revisions:
-        there, here = kept_folder(old, revision), kept_folder(new, revision)
-        if revision.files and not here.exists():
+        source, target = revision_archive_folder(old, revision), revision_archive_folder(new, revision)
+        if revision.files and not target.exists():
             with suppress(FileFault, SaveFault):
-                write_files({here / file.name: read_bytes(there / file.name) for file in revision.files})
+                write_files({target / file.name: read_bytes(source / file.name) for file in revision.files})
 
 
 # --- restoring --------------------------------------------------------------------------------------------------------
 
 
-def write_again(path: Path, revision: Revision, directory: Path) -> tuple[Path, ...]:
+def restore_sent_files(path: Path, revision: Revision, directory: Path) -> tuple[Path, ...]:
     """Restore the files of a sent revision exactly as they were sent, and return their paths.
 
     Raises
@@ -223,7 +228,7 @@ def write_again(path: Path, revision: Revision, directory: Path) -> tuple[Path, 
     """
     if not revision.files:
         raise FileFault(path, [Text("revision {label}: no files were kept when it was sent", label=revision.label)])
-    folder = kept_folder(path, revision)
+    folder = revision_archive_folder(path, revision)
     if not folder.is_dir():
         raise FileFault(
             folder,
@@ -234,25 +239,25 @@ def write_again(path: Path, revision: Revision, directory: Path) -> tuple[Path, 
                 )
             ],
         )
-    places = {directory / file.name: _as_sent(folder / file.name, file) for file in revision.files}
-    _refuse_others(places)
-    write_files(places)
-    return tuple(places)
+    targets = {directory / file.name: _read_verified(folder / file.name, file) for file in revision.files}
+    _reject_conflicting_files(targets)
+    write_files(targets)
+    return tuple(targets)
 
 
-def _as_sent(path: Path, file: SentFile) -> bytes:
+def _read_verified(path: Path, file: SentFile) -> bytes:
     content = read_bytes(path)
     if _digest(content) != file.sha256:
         raise FileFault(path, [Text("was changed after it was sent")])
     return content
 
 
-def _refuse_others(places: Mapping[Path, bytes]) -> None:
+def _reject_conflicting_files(targets: Mapping[Path, bytes]) -> None:
     """Raise a ``SaveFault`` rather than overwrite a sent file that has different content."""
-    for place, content in places.items():
-        with _said_of(place):
-            other = place.exists() and (place.is_dir() or place.read_bytes() != content)
-        if other:
+    for target, content in targets.items():
+        with _as_save_fault(target):
+            differs = target.exists() and (target.is_dir() or target.read_bytes() != content)
+        if differs:
             raise SaveFault(
-                place, Text("a different file already exists for this revision, and sent files are never replaced")
+                target, Text("a different file already exists for this revision, and sent files are never replaced")
             )

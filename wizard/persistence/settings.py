@@ -15,19 +15,19 @@ from wizard.model.faults import FileFault
 from wizard.model.mappings import MachineMapping, PriceMapping, RequirementMapping
 from wizard.persistence.files import read_json, write_file
 from wizard.persistence.home import FOLDER_VARIABLE as FOLDER_VARIABLE
-from wizard.persistence.home import RECENT_FILES, make_private
-from wizard.persistence.home import lost_catalogue as lost_catalogue
+from wizard.persistence.home import RECENT_FILES, create_private_folder
+from wizard.persistence.home import missing_catalogue_path as missing_catalogue_path
 from wizard.persistence.home import settings_path as settings_path
 from wizard.persistence.languages import LANGUAGES
 
-MAPPINGS = 50
+MAX_SAVED_MAPPINGS = 50
 
-_CHANGING: Final = Lock()
+_SETTINGS_LOCK: Final = Lock()
 
 Theme = Literal["system", "light", "dark"]
 
 
-def _known(code: str) -> str:
+def _validate_language(code: str) -> str:
     if code not in LANGUAGES:
         raise ValueError("no such language")
     return code
@@ -40,7 +40,7 @@ class Settings(BaseModel):
 
     recent: tuple[str, ...] = Field(default=(), max_length=RECENT_FILES)
     """Recently opened files, most recent first."""
-    language: Annotated[str, AfterValidator(_known)] | None = None
+    language: Annotated[str, AfterValidator(_validate_language)] | None = None
     """If unset, the operating system's language is used."""
     theme: Theme = "system"
     mode: Literal["plain", "expert"] = "expert"
@@ -62,20 +62,20 @@ class Settings(BaseModel):
     columns: str = ""
     """The name or file of the layout for exporting offer lines to the partner's ERP."""
 
-    price_lists: tuple[PriceMapping, ...] = Field(default=(), max_length=MAPPINGS)
+    price_lists: tuple[PriceMapping, ...] = Field(default=(), max_length=MAX_SAVED_MAPPINGS)
     """Saved column mappings for suppliers' price lists, most recent first."""
 
-    requirement_lists: tuple[RequirementMapping, ...] = Field(default=(), max_length=MAPPINGS)
+    requirement_lists: tuple[RequirementMapping, ...] = Field(default=(), max_length=MAX_SAVED_MAPPINGS)
     """Saved column mappings for buyers' requirement lists, most recent first."""
 
-    machine_lists: tuple[MachineMapping, ...] = Field(default=(), max_length=MAPPINGS)
+    machine_lists: tuple[MachineMapping, ...] = Field(default=(), max_length=MAX_SAVED_MAPPINGS)
     """Saved column mappings for customers' machine lists, most recent first."""
 
-    def with_list(self, mapping: PriceMapping | RequirementMapping | MachineMapping) -> Settings:
+    def with_mapping(self, mapping: PriceMapping | RequirementMapping | MachineMapping) -> Settings:
         """Return settings with this mapping saved, replacing one of the same kind with the same headings."""
-        kind = _LISTS[type(mapping)]
-        others = [other for other in getattr(self, kind) if other.headings != mapping.headings]
-        return self.model_copy(update={kind: (mapping, *others)[:MAPPINGS]})
+        field_name = _MAPPING_FIELDS[type(mapping)]
+        others = [other for other in getattr(self, field_name) if other.headings != mapping.headings]
+        return self.model_copy(update={field_name: (mapping, *others)[:MAX_SAVED_MAPPINGS]})
 
     def with_recent(self, path: Path) -> Settings:
         """Return settings with a file at the top of the recent ones."""
@@ -89,7 +89,7 @@ class Settings(BaseModel):
         return self.model_copy(update={"recent": tuple(other for other in self.recent if other != name)})
 
 
-_LISTS: Final = {
+_MAPPING_FIELDS: Final = {
     PriceMapping: "price_lists",
     RequirementMapping: "requirement_lists",
     MachineMapping: "machine_lists",
@@ -104,10 +104,12 @@ def read_settings() -> Settings:
         return Settings()
     if not isinstance(data, dict):
         return Settings()
-    return Settings(**{name: data[name] for name in Settings.model_fields if name in data and _fits(name, data[name])})
+    return Settings(
+        **{name: data[name] for name in Settings.model_fields if name in data and _is_valid_setting(name, data[name])}
+    )
 
 
-def _fits(name: str, value: Any) -> bool:
+def _is_valid_setting(name: str, value: Any) -> bool:
     try:
         Settings.model_validate({name: value})
     except ValidationError:
@@ -127,11 +129,11 @@ def write_settings(settings: Settings) -> None:
     text = json.dumps(settings.model_dump(mode="json"), ensure_ascii=False, indent=2) + "\n"
     # If the folder cannot be created, write_file reports the error.
     with suppress(OSError):
-        make_private(path.parent)
+        create_private_folder(path.parent)
     write_file(path, text.encode("utf-8"), keep_previous=False, private=True)
 
 
-def change_settings(change: Callable[[Settings], Settings]) -> None:
+def update_settings(change: Callable[[Settings], Settings]) -> None:
     """Update the settings under a lock, so that no thread overwrites another's change.
 
     Raises
@@ -139,10 +141,10 @@ def change_settings(change: Callable[[Settings], Settings]) -> None:
     SaveFault
         If it could not be written; the old settings are unchanged.
     """
-    with _CHANGING:
+    with _SETTINGS_LOCK:
         write_settings(change(read_settings()))
 
 
-def is_private(path: Path) -> bool:
+def is_in_config_folder(path: Path) -> bool:
     """Whether a path is inside the configuration folder, whose files only the owner may read."""
     return path.absolute().is_relative_to(settings_path().parent.absolute())

@@ -18,7 +18,7 @@ with suppress(ImportError):
 
 _FILE_MODE: Final = 0o666  # reduced by the user's umask
 _OWNER_ONLY: Final = 0o600
-_OURS: Final = re.compile(r"\.(rackwright-)?[0-9a-f]{16}\.part")
+_TEMPORARY_NAME: Final = re.compile(r"\.(rackwright-)?[0-9a-f]{16}\.part")
 _ABANDONED_SECONDS: Final = 3600
 """Age after which a temporary file is considered abandoned. Used only where there is no lock: on Windows, and for files
 of older versions that did not lock them.
@@ -34,7 +34,7 @@ def temporary_file(
     It stays locked until then, so that other processes know it is in use. ``mode`` is that of the file it replaces;
     ``private`` makes it readable only by its owner.
     """
-    fresh, handle = _claimed(target, _OWNER_ONLY if private else _FILE_MODE)
+    temporary, handle = _create_locked(target, _OWNER_ONLY if private else _FILE_MODE)
     try:
         with os.fdopen(handle, "wb") as file:
             file.write(content)
@@ -42,39 +42,39 @@ def temporary_file(
             if flush:
                 os.fsync(file.fileno())
             if mode is not None:
-                fresh.chmod(mode & _OWNER_ONLY if private else mode)
+                temporary.chmod(mode & _OWNER_ONLY if private else mode)
             if fcntl is not None:
-                yield fresh
+                yield temporary
         if fcntl is None:  # Windows cannot rename an open file
-            yield fresh
+            yield temporary
     finally:
-        fresh.unlink(missing_ok=True)
+        temporary.unlink(missing_ok=True)
 
 
-def _claimed(target: Path, mode: int) -> tuple[Path, int]:
+def _create_locked(target: Path, mode: int) -> tuple[Path, int]:
     while True:
-        fresh = target.with_name(f".rackwright-{secrets.token_hex(8)}.part")
-        handle = os.open(fresh, os.O_WRONLY | os.O_CREAT | os.O_EXCL | getattr(os, "O_BINARY", 0), mode)
+        temporary = target.with_name(f".rackwright-{secrets.token_hex(8)}.part")
+        handle = os.open(temporary, os.O_WRONLY | os.O_CREAT | os.O_EXCL | getattr(os, "O_BINARY", 0), mode)
         if fcntl is None:
-            return fresh, handle
+            return temporary, handle
         # a file system without locks, where no other process can remove it as a leftover either
         with suppress(OSError):
             fcntl.flock(handle, fcntl.LOCK_EX)
         if os.fstat(handle).st_nlink:
-            return fresh, handle
+            return temporary, handle
         os.close(handle)  # removed as a leftover just before it was locked
 
 
-def remove_leftovers(folder: Path) -> None:
+def remove_abandoned_files(folder: Path) -> None:
     """Remove temporary files whose writer was killed, leaving those that are still in use."""
     with suppress(OSError), os.scandir(folder) as entries:
         for entry in entries:
-            if found := _OURS.fullmatch(entry.name):
+            if match := _TEMPORARY_NAME.fullmatch(entry.name):
                 with suppress(OSError):
-                    _remove_if_left(Path(entry.path), locked=found[1] is not None and fcntl is not None)
+                    _remove_if_abandoned(Path(entry.path), locked=match[1] is not None and fcntl is not None)
 
 
-def _remove_if_left(path: Path, *, locked: bool) -> None:
+def _remove_if_abandoned(path: Path, *, locked: bool) -> None:
     if not locked and time.time() - path.stat().st_mtime < _ABANDONED_SECONDS:
         return
     if fcntl is None:

@@ -17,20 +17,20 @@ from PySide6.QtGui import QColor, QFont, QFontDatabase, QIcon, QPalette, QPixmap
 from PySide6.QtWidgets import QApplication, QWidget
 from shiboken6 import isValid
 
-from wizard.assets import Assets, folder
-from wizard.ui.runtime.scheduler import Steps, Turns
+from wizard.assets import AssetKind, asset_folder
+from wizard.ui.runtime.scheduler import StepScheduler, WorkSteps
 
 BASE_PIXELS: Final = 13
 TITLE_PIXELS: Final = 22
 HEADING_PIXELS: Final = 15
-SCROLL_BAR: Final = 10
+SCROLL_BAR_WIDTH: Final = 10
 """Width of a scroll bar [px]."""
 _ICON_SIZE: Final = 'width="16" height="16"'
 _ICON_COLOUR: Final = "#77828F"
 _TOKEN = re.compile(r"@([a-z-]+)")
 
 
-class Mode(StrEnum):
+class ThemeMode(StrEnum):
     """The colour scheme: the system's, light or dark."""
 
     SYSTEM = "system"
@@ -39,7 +39,7 @@ class Mode(StrEnum):
 
 
 _colours: dict[str, str] = {}
-_sheet = [""]
+_current_sheet = [""]
 
 
 def colour(role: str) -> QColor:
@@ -47,16 +47,16 @@ def colour(role: str) -> QColor:
     return QColor(_colours[role])
 
 
-def load_colours(mode: Mode) -> dict[str, str]:
+def load_colours(mode: ThemeMode) -> dict[str, str]:
     """Return the colours of the light or the dark theme, by role."""
-    text = (folder(Assets.RESOURCES) / "styles" / f"{mode}.json").read_text(encoding="utf-8")
+    text = (asset_folder(AssetKind.RESOURCES) / "styles" / f"{mode}.json").read_text(encoding="utf-8")
     colours: dict[str, str] = json.loads(text)
     return colours
 
 
 def load_fonts(app: QApplication) -> None:
     """Register the bundled fonts and make Inter the application font."""
-    for path in sorted((folder(Assets.RESOURCES) / "fonts").glob("*.ttf")):
+    for path in sorted((asset_folder(AssetKind.RESOURCES) / "fonts").glob("*.ttf")):
         QFontDatabase.addApplicationFont(str(path))
     app.setFont(font(BASE_PIXELS))
 
@@ -64,45 +64,45 @@ def load_fonts(app: QApplication) -> None:
 @lru_cache(maxsize=64)
 def font(pixels: int, weight: QFont.Weight = QFont.Weight.Normal, *, tabular: bool = False) -> QFont:
     """Return Inter in a size and weight. ``tabular`` gives digits and hyphens equal widths; not for text."""
-    chosen = QFont("Inter")
-    chosen.setPixelSize(pixels)
-    chosen.setWeight(weight)
-    chosen.setHintingPreference(QFont.HintingPreference.PreferNoHinting)
+    inter = QFont("Inter")
+    inter.setPixelSize(pixels)
+    inter.setWeight(weight)
+    inter.setHintingPreference(QFont.HintingPreference.PreferNoHinting)
     if tabular:
-        chosen.setFeature(QFont.Tag("tnum"), 1)
-    return chosen
+        inter.setFeature(QFont.Tag("tnum"), 1)
+    return inter
 
 
 def icon(name: str) -> QIcon:
     """Load an icon from ``resources/icons``."""
-    return QIcon(str(folder(Assets.RESOURCES) / "icons" / f"{name}.svg"))
+    return QIcon(str(asset_folder(AssetKind.RESOURCES) / "icons" / f"{name}.svg"))
 
 
-def line_icon(name: str) -> QIcon:
+def monochrome_icon(name: str) -> QIcon:
     """Load a single-colour button icon, tinted for the current theme's normal and disabled states."""
-    drawing = (folder(Assets.RESOURCES) / "icons" / f"{name}.svg").read_text(encoding="utf-8")
-    made = QIcon()
-    for mode, shown in ((QIcon.Mode.Normal, "ink"), (QIcon.Mode.Disabled, "line")):
-        large = drawing.replace(_ICON_SIZE, 'width="64" height="64"').replace(_ICON_COLOUR, _colours[shown])
+    svg = (asset_folder(AssetKind.RESOURCES) / "icons" / f"{name}.svg").read_text(encoding="utf-8")
+    result = QIcon()
+    for mode, role in ((QIcon.Mode.Normal, "ink"), (QIcon.Mode.Disabled, "line")):
+        large = svg.replace(_ICON_SIZE, 'width="64" height="64"').replace(_ICON_COLOUR, _colours[role])
         pixmap = QPixmap()
         pixmap.loadFromData(large.encode())
-        made.addPixmap(pixmap, mode)
-    return made
+        result.addPixmap(pixmap, mode)
+    return result
 
 
-def dress(part: QWidget) -> None:
+def apply_style_sheet(widget: QWidget) -> None:
     """Apply the theme to a widget and its children; call this after adding it to its parent."""
-    part.setStyleSheet(_sheet[0])
+    widget.setStyleSheet(_current_sheet[0])
 
 
 class Theme(QObject):
     """Applies a theme to the application and follows the system's colour scheme."""
 
-    def __init__(self, app: QApplication, mode: Mode = Mode.SYSTEM) -> None:
+    def __init__(self, app: QApplication, mode: ThemeMode = ThemeMode.SYSTEM) -> None:
         super().__init__(app)
         self._app = app
         self.mode = mode
-        self._turns = Turns(self)
+        self._scheduler = StepScheduler(self)
         app.setStyle("Fusion")
         app.styleHints().colorSchemeChanged.connect(self._on_system_changed)
         self._apply()
@@ -110,79 +110,83 @@ class Theme(QObject):
     @property
     def busy(self) -> bool:
         """Whether some widgets still have the previous colours."""
-        return self._turns.busy
+        return self._scheduler.busy
 
     @property
-    def shown(self) -> Mode:
+    def effective_mode(self) -> ThemeMode:
         """The mode in effect: light or dark."""
-        if self.mode is not Mode.SYSTEM:
+        if self.mode is not ThemeMode.SYSTEM:
             return self.mode
         dark = self._app.styleHints().colorScheme() is Qt.ColorScheme.Dark
-        return Mode.DARK if dark else Mode.LIGHT
+        return ThemeMode.DARK if dark else ThemeMode.LIGHT
 
-    def choose(self, mode: Mode) -> None:
+    def set_mode(self, mode: ThemeMode) -> None:
         """Switch to light, dark or the system's scheme."""
         self.mode = mode
         self._apply()
 
     def _on_system_changed(self) -> None:
-        if self.mode is Mode.SYSTEM:
+        if self.mode is ThemeMode.SYSTEM:
             self._apply()
 
     def _apply(self) -> None:
-        shown = self.shown
+        mode = self.effective_mode
         _colours.clear()
-        _colours.update(load_colours(shown))
-        _sheet[0] = _style_sheet(shown)
-        self._app.setPalette(_palette())
-        self._turns.run(_dress_anew())
+        _colours.update(load_colours(mode))
+        _current_sheet[0] = _build_style_sheet(mode)
+        self._app.setPalette(_build_palette())
+        self._scheduler.run(_restyle_all())
 
 
-def _dress_anew() -> Steps:
+def _restyle_all() -> WorkSteps:
     """Restyle all widgets, the visible ones first; they repaint together once all are done."""
-    parts = [part for part in QApplication.allWidgets() if part.styleSheet()]
-    seen = [part for part in parts if part.isVisible()]
+    styled = [widget for widget in QApplication.allWidgets() if widget.styleSheet()]
+    visible = [widget for widget in styled if widget.isVisible()]
     # Not the windows themselves: Qt would paint their content twice.
-    inner = [part for window in {part.window() for part in seen} for part in _parts(window)]
+    inner = [child for window in {widget.window() for widget in visible} for child in _direct_children(window)]
     # Disable layouts: colours do not affect sizes, yet each restyled widget would trigger a relayout.
-    around = {around for part in parts if (around := part.parentWidget()) is not None}
-    layouts = [layout for one in around if (layout := one.layout()) is not None]
-    for part in inner:
-        part.setUpdatesEnabled(False)
+    parents = {parents for widget in styled if (parents := widget.parentWidget()) is not None}
+    layouts = [layout for parent in parents if (layout := parent.layout()) is not None]
+    for widget in inner:
+        widget.setUpdatesEnabled(False)
     for layout in layouts:
         layout.setEnabled(False)
     try:
-        yield from _dress_each(seen)
+        yield from _restyle_each(visible)
     finally:
         for layout in filter(isValid, layouts):
             layout.setEnabled(True)
-        for part in filter(isValid, inner):
-            part.setUpdatesEnabled(True)
+        for widget in filter(isValid, inner):
+            widget.setUpdatesEnabled(True)
     # The repaint takes up this event-loop iteration.
     yield
-    yield from _dress_each(parts)
+    yield from _restyle_each(styled)
 
 
-def _parts(window: QWidget) -> list[QWidget]:
+def _direct_children(window: QWidget) -> list[QWidget]:
     """Return a window's direct child widgets."""
-    return [part for part in window.children() if isinstance(part, QWidget) and not part.isWindow()]
+    return [child for child in window.children() if isinstance(child, QWidget) and not child.isWindow()]
 
 
-def _dress_each(parts: list[QWidget]) -> Steps:
-    for part in parts:
-        if isValid(part) and part.styleSheet() != _sheet[0]:
-            dress(part)
+def _restyle_each(widgets: list[QWidget]) -> WorkSteps:
+    for widget in widgets:
+        if isValid(widget) and widget.styleSheet() != _current_sheet[0]:
+            apply_style_sheet(widget)
             yield
 
 
-def _style_sheet(shown: Mode) -> str:
-    resources = folder(Assets.RESOURCES)
-    names = _colours | {"icons": (resources / "icons").as_posix(), "mode": shown.value, "scroll-bar": f"{SCROLL_BAR}px"}
+def _build_style_sheet(mode: ThemeMode) -> str:
+    resources = asset_folder(AssetKind.RESOURCES)
+    tokens = _colours | {
+        "icons": (resources / "icons").as_posix(),
+        "mode": mode.value,
+        "scroll-bar": f"{SCROLL_BAR_WIDTH}px",
+    }
     template = (resources / "styles" / "rackwright.qss").read_text(encoding="utf-8")
-    return _TOKEN.sub(lambda match: names.get(match[1], match[0]), template)
+    return _TOKEN.sub(lambda match: tokens.get(match[1], match[0]), template)
 
 
-def _palette() -> QPalette:
+def _build_palette() -> QPalette:
     palette = QPalette()
     roles = {
         QPalette.ColorRole.Window: "surface",

@@ -12,7 +12,7 @@ import xlsxwriter
 from tests.counting import lines_run
 from tests.documents.helpers import cells
 from tests.documents.office import recalculated
-from wizard.documents.buyers.book import recalculating
+from wizard.documents.buyers.book import with_full_recalculation
 from wizard.documents.buyers.file import fill_workbook
 from wizard.model.faults import FileFault
 
@@ -160,7 +160,7 @@ CALC = b'<calcPr fullCalcOnLoad="1"/>'
     ],
 )
 def test_the_wish_stands_where_the_format_wants_it(given: bytes, expected: bytes) -> None:
-    assert recalculating(given) == expected
+    assert with_full_recalculation(given) == expected
 
 
 def test_a_sheet_that_is_not_there_is_said(book: bytes) -> None:

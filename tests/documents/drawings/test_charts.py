@@ -16,8 +16,8 @@ from tests.documents.offer.test_known_offer import plain, under_headings
 from tests.flow.offer.test_sendable import offered, project
 from wizard.documents import fonts
 from wizard.documents.blocks import Paragraph, Table
-from wizard.documents.drawings.charts import Growth, cost_scene, growth_scene
-from wizard.documents.drawings.costs import costs_scene
+from wizard.documents.drawings.charts import GrowthSeries, cost_breakdown_scene, growth_scene
+from wizard.documents.drawings.costs import cumulative_cost_scene
 from wizard.documents.drawings.scene import Label, Line, Rect, Scene
 from wizard.model.calculation import Calculation
 from wizard.model.running import Expansion, ExpansionPart, Runway
@@ -34,7 +34,7 @@ def label(scene: Scene, words: str) -> Label:
 
 def test_growth_is_drawn_between_nothing_and_what_there_is() -> None:
     """A demand of a half that doubles in two years; the horizon is the year after today."""
-    scene = growth_scene([Growth("Cores", (HALF, Fraction(3, 4), Fraction(1)))], 1, VOICE, fonts.measure)
+    scene = growth_scene([GrowthSeries("Cores", (HALF, Fraction(3, 4), Fraction(1)))], 1, VOICE, fonts.measure_label)
     check(scene)
     lines = [shape for shape in scene.shapes if isinstance(shape, Line)]
     across = {line.points[0][1]: line.role for line in lines if line.points[0][1] == line.points[-1][1]}
@@ -50,7 +50,7 @@ def test_growth_is_drawn_between_nothing_and_what_there_is() -> None:
 
 
 def test_parts_of_the_price_are_as_long_as_they_are_dear() -> None:
-    scene = cost_scene([("Nodes", D(300)), ("Backup", D(100))], VOICE, fonts.measure)
+    scene = cost_breakdown_scene([("Nodes", D(300)), ("Backup", D(100))], VOICE, fonts.measure_label)
     long, short = (shape for shape in scene.shapes if isinstance(shape, Rect))
     assert long.width == pytest.approx(3 * short.width)
     assert label(scene, "300.00 EUR · 75 %").y < label(scene, "100.00 EUR · 25 %").y
@@ -59,7 +59,7 @@ def test_parts_of_the_price_are_as_long_as_they_are_dear() -> None:
 def test_costs_are_added_up_from_year_to_year() -> None:
     costs = offered(project(**TERMS, costs=COSTS)).costs
     assert costs is not None
-    scene = costs_scene(costs, VOICE, fonts.measure)
+    scene = cumulative_cost_scene(costs, VOICE, fonts.measure_label)
     bars = [shape for shape in scene.shapes if isinstance(shape, Rect) and shape.width > 8]
     high: dict[float, float] = {}
     for bar in bars:

@@ -11,7 +11,7 @@ from reportlab.pdfgen.canvas import Canvas
 from tests.documents.pdf.test_tables import made
 from wizard.documents import fonts
 from wizard.documents.drawings.scene import PALETTE, Label, Line, Rect, Scene
-from wizard.documents.look import TEXT_WIDTH, Look
+from wizard.documents.look import TEXT_WIDTH, PageTheme
 from wizard.documents.pdf.scene import draw_scene
 
 SCENE = Scene(
@@ -32,7 +32,7 @@ SCENE = Scene(
 def page() -> pypdfium2.PdfPage:
     target = io.BytesIO()
     canvas = Canvas(target, (SCENE.width, SCENE.height))
-    draw_scene(canvas, SCENE, Look())
+    draw_scene(canvas, SCENE, PageTheme())
     canvas.save()
     return pypdfium2.PdfDocument(target.getvalue())[0]
 
@@ -63,7 +63,7 @@ def test_words_begin_end_or_stand_around_their_place(page: pypdfium2.PdfPage) ->
         left, bottom, _, _ = text.get_charbox(at)
         right = text.get_charbox(at + len(words) - 1)[2]
         assert left + (right - left) * share == pytest.approx(150, abs=0.8)
-        assert right - left == pytest.approx(fonts.measure(words, 8, "regular"), abs=1.2)
+        assert right - left == pytest.approx(fonts.measure_label(words, 8, "regular"), abs=1.2)
         assert SCENE.height - bottom == pytest.approx(down, abs=0.5)
 
 

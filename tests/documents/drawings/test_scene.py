@@ -7,30 +7,30 @@ import pytest
 
 from tests.documents import sample
 from wizard.documents import fonts
-from wizard.documents.drawings.block import UNIT
+from wizard.documents.drawings.block import RACK_UNIT_HEIGHT
 from wizard.documents.drawings.cables import cable_scene
 from wizard.documents.drawings.capacity import capacity_scene, capacity_segments
-from wizard.documents.drawings.charts import Swing, swing_scene
-from wizard.documents.drawings.plan import plan
-from wizard.documents.drawings.rack import MOST_UNITS, rack_scene, racks
-from wizard.documents.drawings.scene import Area, Label, Line, Rect, Scene
-from wizard.documents.drawings.scenes import PAGE, topology_scene
-from wizard.documents.drawings.site_map import site_scene
+from wizard.documents.drawings.charts import PriceSwing, swing_scene
+from wizard.documents.drawings.plan import build_topology_graph
+from wizard.documents.drawings.rack import MAX_RACK_UNITS, build_rack_elevations, rack_scene
+from wizard.documents.drawings.scene import HoverArea, Label, Line, Rect, Scene
+from wizard.documents.drawings.scenes import MAX_SCENE_HEIGHT, topology_scene
+from wizard.documents.drawings.site_map import site_map_scene
 from wizard.documents.drawings.sketch import sketch_scene
-from wizard.documents.drawings.words import topology_words
-from wizard.documents.look import SMALL
-from wizard.documents.words import Voice
+from wizard.documents.drawings.words import topology_alt_text
+from wizard.documents.look import SMALL_SIZE
+from wizard.documents.words import Formatter
 from wizard.model.assessment import Design
 from wizard.model.cabling import CableRun, PortEnd
 from wizard.model.project import Project, SiteLink
 from wizard.model.text import ENGLISH, Text
 from wizard.persistence.languages import language
 
-VOICE = Voice(ENGLISH, "EUR")
+VOICE = Formatter(ENGLISH, "EUR")
 
 
 def extent(label: Label) -> tuple[float, float]:
-    width = fonts.measure(label.text, label.size, label.weight)
+    width = fonts.measure_label(label.text, label.size, label.weight)
     start = {"start": label.x, "middle": label.x - width / 2, "end": label.x - width}[label.anchor]
     return start, start + width
 
@@ -53,7 +53,7 @@ def check(scene: Scene) -> None:
 
 @pytest.mark.parametrize("count", [*range(1, 13), 50])
 def test_any_number_of_nodes_fits(count: int) -> None:
-    check(topology_scene(sample.design(count), VOICE, fonts.measure))
+    check(topology_scene(sample.design(count), VOICE, fonts.measure_label))
 
 
 @pytest.mark.parametrize("width", [150.0, 180.0])
@@ -62,14 +62,14 @@ def test_any_number_of_nodes_fits(count: int) -> None:
     [*map(sample.design, (1, 2, 3, 8, 9, 50)), sample.stretch(), sample.fleet(1), sample.fleet(5), sample.fleet(50)],
 )
 def test_a_sketch_fits_beside_its_figures(design: Design, width: float) -> None:
-    scene = sketch_scene(design, VOICE, fonts.measure, width)
+    scene = sketch_scene(design, VOICE, fonts.measure_label, width)
     check(scene)
     assert scene.height < 100
 
 
 @pytest.mark.parametrize(("count", "drawn"), [(8, 8), (9, 9), (12, 12), (50, 1)])
 def test_a_sketch_shows_every_node_that_has_room_and_counts_the_others(count: int, drawn: int) -> None:
-    scene = sketch_scene(sample.design(count), VOICE, fonts.measure, 180.0)
+    scene = sketch_scene(sample.design(count), VOICE, fonts.measure_label, 180.0)
     nodes = [shape for shape in scene.shapes if isinstance(shape, Rect) and shape.fill == "accent-soft"]
     assert len(nodes) == drawn
     assert all(node.width >= 8 for node in nodes)
@@ -79,7 +79,7 @@ def test_a_sketch_shows_every_node_that_has_room_and_counts_the_others(count: in
 
 @pytest.mark.parametrize("design", [sample.stretch(), sample.fleet(1), sample.fleet(5), sample.fleet(50)])
 def test_sites_fit(design: Design) -> None:
-    check(topology_scene(design, VOICE, fonts.measure))
+    check(topology_scene(design, VOICE, fonts.measure_label))
 
 
 @pytest.mark.parametrize("name", sample.HOSTILE.values(), ids=sample.HOSTILE)
@@ -96,23 +96,23 @@ def test_hostile_names_fit(name: str) -> None:
             for n in base.nodes
         )
         networks = tuple(replace(network, name=f"{name} {i}") for i, network in enumerate(base.networks))
-        scene = topology_scene(replace(base, nodes=nodes, networks=networks), VOICE, fonts.measure)
+        scene = topology_scene(replace(base, nodes=nodes, networks=networks), VOICE, fonts.measure_label)
         check(scene)
 
 
-def plates(scene: Scene, start: str) -> list[Area]:
-    return [area for area in scene.areas if area.words.startswith(start)]
+def plates(scene: Scene, start: str) -> list[HoverArea]:
+    return [area for area in scene.areas if area.description.startswith(start)]
 
 
 @pytest.mark.parametrize("count", [1, 8, 9, 40, 60])
 def test_every_machine_is_drawn_as_high_as_it_is_in_the_rack(count: int) -> None:
-    scene = topology_scene(sample.design(count), VOICE, fonts.measure)
+    scene = topology_scene(sample.design(count), VOICE, fonts.measure_label)
     nodes, switches = plates(scene, "Node"), plates(scene, "Switch")
     assert len(nodes) == count
     assert len(switches) == 2
-    assert {area.height for area in nodes} == {2 * UNIT}
-    assert {area.height for area in switches} == {UNIT}
-    assert {area.height for area in plates(scene, "Backup server")} == {2 * UNIT}
+    assert {area.height for area in nodes} == {2 * RACK_UNIT_HEIGHT}
+    assert {area.height for area in switches} == {RACK_UNIT_HEIGHT}
+    assert {area.height for area in plates(scene, "Backup server")} == {2 * RACK_UNIT_HEIGHT}
     for index, one in enumerate(scene.areas):
         for other in scene.areas[index + 1 :]:
             beside = one.x + one.width <= other.x + 0.1 or other.x + other.width <= one.x + 0.1
@@ -122,23 +122,23 @@ def test_every_machine_is_drawn_as_high_as_it_is_in_the_rack(count: int) -> None
 @pytest.mark.parametrize("count", [4, 21, 60])
 def test_a_site_has_as_many_racks_as_its_machines_fill(count: int) -> None:
     design = sample.design(count)
-    every = racks(design, VOICE)
+    every = build_rack_elevations(design, VOICE)
     mounted = [machine for rack in every for machine in rack.machines]
     assert sum(machine.units for machine in mounted) == 2 * count + 2 + 2
-    assert all(rack.units <= MOST_UNITS for rack in every)
-    assert len(every) == -(-(2 * count + 4) // MOST_UNITS)
-    scene = rack_scene(every, VOICE, fonts.measure, 480, len(every))
+    assert all(rack.units <= MAX_RACK_UNITS for rack in every)
+    assert len(every) == -(-(2 * count + 4) // MAX_RACK_UNITS)
+    scene = rack_scene(every, VOICE, fonts.measure_label, 480, len(every))
     check(scene)
     assert len(scene.areas) == len(mounted)
-    assert min(shape.size for shape in scene.shapes if isinstance(shape, Label)) >= SMALL
+    assert min(shape.size for shape in scene.shapes if isinstance(shape, Label)) >= SMALL_SIZE
 
 
 @pytest.mark.parametrize("count", [3, 12, 40])
 def test_every_port_of_a_node_has_its_square(count: int) -> None:
     design = sample.design(count)
-    scene = topology_scene(design, VOICE, fonts.measure)
+    scene = topology_scene(design, VOICE, fonts.measure_label)
     for area in plates(scene, "Node"):
-        key = f"node-{area.words.split(',')[0].removeprefix('Node ')}"
+        key = f"node-{area.description.split(',')[0].removeprefix('Node ')}"
         cables = sum(link.count for link in design.links if key in link.ends)
         squares = [
             shape
@@ -154,50 +154,50 @@ def test_every_port_of_a_node_has_its_square(count: int) -> None:
 
 @pytest.mark.parametrize("design", [sample.design(40), sample.design(200), sample.stretch(), sample.fleet(50)])
 def test_a_picture_fits_its_page_and_no_text_is_smaller_than_the_smallest(design: Design) -> None:
-    scene = topology_scene(design, VOICE, fonts.measure)
-    assert scene.height <= PAGE
-    assert min(shape.size for shape in scene.shapes if isinstance(shape, Label)) >= SMALL
+    scene = topology_scene(design, VOICE, fonts.measure_label)
+    assert scene.height <= MAX_SCENE_HEIGHT
+    assert min(shape.size for shape in scene.shapes if isinstance(shape, Label)) >= SMALL_SIZE
 
 
 def test_what_has_no_room_is_grouped_and_the_picture_says_so() -> None:
     words = "Identical machines and sites are drawn once, with their quantity."
-    small = topology_scene(sample.design(200), VOICE, fonts.measure)
+    small = topology_scene(sample.design(200), VOICE, fonts.measure_label)
     texts = [shape.text for shape in small.shapes if isinstance(shape, Label)]
     assert {"200 × Node", words} <= set(texts)
-    large = topology_scene(sample.design(200), VOICE, fonts.measure, 480, 5_000)
+    large = topology_scene(sample.design(200), VOICE, fonts.measure_label, 480, 5_000)
     assert len(plates(large, "Node")) == 200
     assert words not in [shape.text for shape in large.shapes if isinstance(shape, Label)]
 
 
 def test_what_has_room_when_it_stands_closer_is_not_grouped() -> None:
-    high = topology_scene(sample.design(8), VOICE, fonts.measure).height
-    closer = topology_scene(sample.design(8), VOICE, fonts.measure, room=high - 1)
+    high = topology_scene(sample.design(8), VOICE, fonts.measure_label).height
+    closer = topology_scene(sample.design(8), VOICE, fonts.measure_label, max_height=high - 1)
     assert closer.height < high
     assert len(plates(closer, "Node")) == 8
     assert not any("Identical machines" in shape.text for shape in closer.shapes if isinstance(shape, Label))
 
 
 def test_a_fleet_shows_its_sites_with_their_nodes() -> None:
-    scene = topology_scene(sample.fleet(5), VOICE, fonts.measure, 480, 5_000)
+    scene = topology_scene(sample.fleet(5), VOICE, fonts.measure_label, 480, 5_000)
     assert len(plates(scene, "Node")) == 10
     texts = [shape.text for shape in scene.shapes if isinstance(shape, Label)]
     assert {f"Branch {n}" for n in range(5)} <= set(texts)
-    grouped = topology_scene(sample.fleet(50), VOICE, fonts.measure)
+    grouped = topology_scene(sample.fleet(50), VOICE, fonts.measure_label)
     assert "50 sites like Branch 0" in [shape.text for shape in grouped.shapes if isinstance(shape, Label)]
 
 
 def test_networks_differ_by_more_than_colour() -> None:
-    scene = topology_scene(sample.design(4), VOICE, fonts.measure)
+    scene = topology_scene(sample.design(4), VOICE, fonts.measure_label)
     drawn = {(shape.role, shape.dash) for shape in scene.shapes if isinstance(shape, Line) and shape.width > 1}
     assert len({dash for _, dash in drawn}) == len(drawn) > 2
 
 
 def test_words_say_what_hangs_on_which_switch() -> None:
-    words = topology_words(plan(sample.design(4), VOICE), VOICE)
+    words = topology_alt_text(build_topology_graph(sample.design(4), VOICE), VOICE)
     assert "Node 1 to Node 4 (1 × AMD EPYC 9355P, 32 cores · 512 GiB, 6 × 7.68 TB NVMe)" in words
     assert "Ceph: 2 × 25 Gbit/s to Switch 1, Switch 2" in words
     assert words.count("Ceph:") == 1
-    sites = topology_words(plan(sample.fleet(7), VOICE), VOICE)
+    sites = topology_alt_text(build_topology_graph(sample.fleet(7), VOICE), VOICE)
     assert sites.startswith("Branch 0 and 6 more sites: Two nodes, ZFS replication.")
 
 
@@ -207,7 +207,7 @@ def test_words_name_twelve_kinds_of_sites(kinds: int, end: str | None) -> None:
     sites = tuple(
         replace(one, design=sample.design(number, one.site)) for number, one in enumerate(fleet.per_site, start=1)
     )
-    words = topology_words(plan(replace(fleet, per_site=sites), VOICE), VOICE)
+    words = topology_alt_text(build_topology_graph(replace(fleet, per_site=sites), VOICE), VOICE)
     assert "Branch 11" in words
     assert words.endswith(end) if end else "more kinds" not in words
 
@@ -216,7 +216,7 @@ def test_cables_between_nodes_are_drawn_without_a_switch() -> None:
     links = tuple(
         sample.DiagramLink((f"node-{a}", f"node-{b}"), "ceph", 1, 25) for a in (1, 2, 3) for b in (1, 2, 3) if a < b
     )
-    scene = topology_scene(replace(sample.design(3), links=links), VOICE, fonts.measure)
+    scene = topology_scene(replace(sample.design(3), links=links), VOICE, fonts.measure_label)
     check(scene)
     arcs = [shape.points for shape in scene.shapes if isinstance(shape, Line) and len(shape.points) > 4]
     dots = {(shape.x + 1.3, shape.y + 1.3) for shape in scene.shapes if isinstance(shape, Rect) and shape.width == 2.6}
@@ -230,8 +230,8 @@ def test_cables_between_nodes_are_drawn_without_a_switch() -> None:
 @pytest.mark.parametrize("code", ["en", "de"])
 def test_the_capacity_bar_is_true_to_scale(code: str) -> None:
     storage = sample.design().storage
-    voice = Voice(language(code), "EUR")
-    scene = capacity_scene(storage, voice, fonts.measure)
+    voice = Formatter(language(code), "EUR")
+    scene = capacity_scene(storage, voice, fonts.measure_label)
     check(scene)
     bars = [s for s in scene.shapes if isinstance(s, Rect) and s.height == 20 and s.fill != "surface"]
     assert [bar.width for bar in bars] == pytest.approx(
@@ -242,33 +242,33 @@ def test_the_capacity_bar_is_true_to_scale(code: str) -> None:
 
 @pytest.mark.parametrize("width", [170.0, 260.0, 480.0])
 def test_the_words_below_the_capacity_bar_keep_within_its_width(width: float) -> None:
-    check(capacity_scene(sample.design().storage, VOICE, fonts.measure, width))
+    check(capacity_scene(sample.design().storage, VOICE, fonts.measure_label, width))
 
 
 def test_storage_of_others_has_no_raw_capacity() -> None:
     storage = replace(sample.design().storage, kind="external", raw_bytes=0, nominal_bytes=0)
-    check(capacity_scene(storage, VOICE, fonts.measure))
-    check(capacity_scene(replace(storage, usable_bytes=0, needed_bytes=0), VOICE, fonts.measure))
+    check(capacity_scene(storage, VOICE, fonts.measure_label))
+    check(capacity_scene(replace(storage, usable_bytes=0, needed_bytes=0), VOICE, fonts.measure_label))
 
 
 def test_each_pool_has_a_bar_of_its_own() -> None:
     one = sample.design().storage
     pools = (replace(one, medium="flash"), replace(one, medium="disk", needed_bytes=one.usable_bytes // 2))
-    scene = capacity_scene(replace(one, pools=pools), VOICE, fonts.measure)
+    scene = capacity_scene(replace(one, pools=pools), VOICE, fonts.measure_label)
     check(scene)
     marks = [shape.points[0][0] for shape in scene.shapes if isinstance(shape, Line)]
     assert marks == [pytest.approx(480 * pool.needed_bytes / one.raw_bytes) for pool in pools]
-    assert scene.height > 2 * capacity_scene(one, VOICE, fonts.measure).height
+    assert scene.height > 2 * capacity_scene(one, VOICE, fonts.measure_label).height
 
 
 def test_sites_are_drawn_with_their_links() -> None:
     project = sample.project()
-    scene = site_scene(project, ENGLISH, fonts.measure, 480)
+    scene = site_map_scene(project, ENGLISH, fonts.measure_label, 480)
     check(scene)
     texts = [shape.text for shape in scene.shapes if isinstance(shape, Label)]
     assert {"Vienna", "Graz", "Linz", "1.2 ms", "25 Gbit/s"} <= set(texts)
     unknown = project.model_copy(update={"site_links": (SiteLink(between=("Vienna", "Graz")),)})
-    scene = site_scene(unknown, ENGLISH, fonts.measure, 480)
+    scene = site_map_scene(unknown, ENGLISH, fonts.measure_label, 480)
     assert "latency unknown" in [shape.text for shape in scene.shapes if isinstance(shape, Label)]
     # Not by colour alone: a link whose time is not known is dashed as well.
     assert [shape.dash for shape in scene.shapes if isinstance(shape, Line)] == [(4, 3)]
@@ -285,24 +285,24 @@ def test_twenty_sites_keep_within_the_page() -> None:
             "site_links": [{"between": [names[0], name]} for name in names[1:]],
         }
     )
-    check(site_scene(project, ENGLISH, fonts.measure, 300))
+    check(site_map_scene(project, ENGLISH, fonts.measure_label, 300))
 
 
 @pytest.mark.parametrize("code", ["en", "de"])
 def test_what_moves_the_price_is_readable_and_keeps_within_its_place(code: str) -> None:
     swings = [
-        Swing("Number of VMs " * 9, Decimal("-123456789.00"), Decimal("98765432.10")),
-        Swing("Growth", None, Decimal(0)),
-        Swing("Disk", Decimal("-1.50"), None),
+        PriceSwing("Number of VMs " * 9, Decimal("-123456789.00"), Decimal("98765432.10")),
+        PriceSwing("Growth", None, Decimal(0)),
+        PriceSwing("Disk", Decimal("-1.50"), None),
     ]
-    scene = swing_scene(swings, Voice(language(code), "EUR"), fonts.measure, 480)
+    scene = swing_scene(swings, Formatter(language(code), "EUR"), fonts.measure_label, 480)
     check(scene)
-    assert min(shape.size for shape in scene.shapes if isinstance(shape, Label)) >= SMALL
+    assert min(shape.size for shape in scene.shapes if isinstance(shape, Label)) >= SMALL_SIZE
 
 
 def test_what_makes_it_cheaper_stands_at_the_left_whether_it_is_less_or_more_of_something() -> None:
-    swings = [Swing("vCPUs per core", Decimal(3100), Decimal(-2620)), Swing("VMs", Decimal(-50), Decimal(70))]
-    scene = swing_scene(swings, Voice(ENGLISH, "EUR"), fonts.measure, 480)
+    swings = [PriceSwing("vCPUs per core", Decimal(3100), Decimal(-2620)), PriceSwing("VMs", Decimal(-50), Decimal(70))]
+    scene = swing_scene(swings, Formatter(ENGLISH, "EUR"), fonts.measure_label, 480)
     middle = next(shape.points[0][0] for shape in scene.shapes if isinstance(shape, Line))
     bars = [shape for shape in scene.shapes if isinstance(shape, Rect) and shape.y > 10]
     left = [shape.x + shape.width <= middle for shape in bars]
@@ -312,7 +312,7 @@ def test_what_makes_it_cheaper_stands_at_the_left_whether_it_is_less_or_more_of_
 
 
 def test_names_beside_each_other_go_on_two_lines_before_they_are_cut() -> None:
-    voice = Voice(language("de"), "EUR")
+    voice = Formatter(language("de"), "EUR")
     ends = ["network", "site", *(f"sw-25g-48-{n}" for n in range(1, 6))]
     runs = [
         CableRun(n, "uplink", 25, "dac", Text("cable"), PortEnd("node-1", 1, n), PortEnd(end, port=n))
@@ -322,7 +322,7 @@ def test_names_beside_each_other_go_on_two_lines_before_they_are_cut() -> None:
         runs,
         lambda key: {"network": "Vorhandenes Netz", "site": "Anderer Standort"}.get(key, key),
         voice,
-        fonts.measure,
+        fonts.measure_label,
         440.0,
     )
     assert scene is not None

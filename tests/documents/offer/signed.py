@@ -7,7 +7,7 @@ from dataclasses import replace
 from typing import Any
 
 from tests.documents.test_examples import DAY, EXAMPLES
-from wizard.flow.export.preparing import whole_offer
+from wizard.flow.export.preparing import build_full_offer
 from wizard.flow.sizing import bundled_sizer
 from wizard.model.brand import Brand
 from wizard.model.offer import Offer
@@ -49,7 +49,7 @@ def example(name: str, **parts: Any) -> Offer:
     """Return the offer of an example in which some parts are others."""
     given = json.loads(next(path for path in EXAMPLES if path.stem == name).read_text(encoding="utf-8"))
     project, size = Project.model_validate(given | parts), bundled_sizer().size
-    return whole_offer(project, size(project, DAY), size, on=DAY)
+    return build_full_offer(project, size(project, DAY), size, on=DAY)
 
 
 def binding(name: str = "small-company-ha", **terms: Any) -> Offer:

@@ -11,8 +11,8 @@ from PIL import Image
 from tests.documents import sample
 from tests.documents.helpers import pdf_text
 from tests.documents.once import pdf
-from wizard.assets import Assets, folder
-from wizard.documents.offer.branding import BrandError, problems
+from wizard.assets import AssetKind, asset_folder
+from wizard.documents.offer.branding import BrandError, check_brand
 from wizard.documents.offer.document import offer_source
 from wizard.model.brand import Brand, BrandFile
 from wizard.model.text import ENGLISH
@@ -20,7 +20,7 @@ from wizard.persistence.brands import read_brand
 from wizard.persistence.faults import FileFault
 from wizard.persistence.languages import language
 
-FONTS = folder(Assets.RESOURCES) / "fonts"
+FONTS = asset_folder(AssetKind.RESOURCES) / "fonts"
 
 
 def text(words: str) -> Brand:
@@ -35,7 +35,7 @@ def picture(kind: str = "PNG", size: tuple[int, int] = (300, 80), mode: str = "R
 
 @pytest.mark.parametrize("code", ["en", "de"])
 def test_the_example_fills_letter_and_terms(code: str) -> None:
-    brand = read_brand(folder(Assets.TEMPLATES) / "brand")
+    brand = read_brand(asset_folder(AssetKind.TEMPLATES) / "brand")
     words = pdf_text(pdf(sample.offer(), language(code), brand=brand))
     assert {"en": "Thank you for your enquiry", "de": "vielen Dank für Ihre Anfrage"}[code] in words
     assert {"en": "Payable within 30 days", "de": "Zahlbar innerhalb von 30 Tagen"}[code] in words
@@ -66,7 +66,7 @@ def test_without_a_branding_nothing_changes() -> None:
 
 
 def test_a_bid_has_no_own_terms() -> None:
-    brand = read_brand(folder(Assets.TEMPLATES) / "brand")
+    brand = read_brand(asset_folder(AssetKind.TEMPLATES) / "brand")
     words = pdf_text(pdf(replace(sample.offer(), mode="tender"), ENGLISH, brand=brand))
     assert "Payable within 30 days" not in words
 
@@ -155,9 +155,9 @@ def test_every_problem_is_named_with_its_place_and_line() -> None:
         },
     )
     sources = [offer_source(sample.offer(), language(code)) for code in ("de", "en")]
-    found = {problem.place: problem.line for problem in problems(brand, sources)}
+    found = {problem.place: problem.line for problem in check_brand(brand, sources)}
     assert found == {"accent": None, "ink": None, "logo": None, "fonts": None, "en.letter": 2, "de.terms": 1}
-    assert list(problems(read_brand(folder(Assets.TEMPLATES) / "brand"), sources)) == []
+    assert list(check_brand(read_brand(asset_folder(AssetKind.TEMPLATES) / "brand"), sources)) == []
 
 
 def test_the_text_has_its_own_colours() -> None:

@@ -9,17 +9,17 @@ from functools import cache
 import pytest
 
 from tests.documents.offer.test_reading import PATHS
-from wizard.documents.blocks import Document, Heading, Note, Paragraph
+from wizard.documents.blocks import Document, Heading, NoteBlock, Paragraph
 from wizard.documents.offer.document import offer_document
 from wizard.documents.offer.editions import Edition
-from wizard.flow.export.preparing import whole_offer
-from wizard.flow.export.revisions import send
+from wizard.flow.export.preparing import build_full_offer
+from wizard.flow.export.revisions import freeze_revision
 from wizard.flow.offer import positions
 from wizard.flow.offers import make_offer
-from wizard.flow.results.drill import drilled_offer
+from wizard.flow.results.drill import offer_with_drill_results
 from wizard.flow.sizing import bundled_sizer
-from wizard.model.brand import WORDS, Brand, BrandFile
-from wizard.model.offer import Offer, View
+from wizard.model.brand import BRAND_TEXT_KINDS, Brand, BrandFile
+from wizard.model.offer import Offer, OfferView
 from wizard.model.text import ENGLISH
 from wizard.persistence.projects import read_project
 
@@ -32,17 +32,17 @@ CHAPTERS: dict[Edition, str] = {
     "complete": f"{OFFER} calculations rules cabling prices search",
     "self-assessment": f"in-short glance {ASKED} sums findings assumptions",
 }
-BRAND = Brand(texts={("en", place): BrandFile(place, f"Own {place}".encode()) for place in WORDS})
+BRAND = Brand(texts={("en", place): BrandFile(place, f"Own {place}".encode()) for place in BRAND_TEXT_KINDS})
 
 
 @cache
-def offer(view: View, mode: str = "tender") -> Offer:
+def offer(view: OfferView, mode: str = "tender") -> Offer:
     """Return a bid after a revision that was sent."""
     size = bundled_sizer().size
     project = positions.change_terms(read_project(PATHS["small-company-ha"]), vendor="Haus")
-    sent = send(project, make_offer(project, size(project, DAY), on=DAY, view="internal"), ENGLISH)
+    sent = freeze_revision(project, make_offer(project, size(project, DAY), on=DAY, view="internal"), ENGLISH)
     again = positions.change_terms(sent, discount_percent=Decimal(2), mode=mode)
-    return drilled_offer(whole_offer(again, size(again, DAY), size, on=DAY, view=view))
+    return offer_with_drill_results(build_full_offer(again, size(again, DAY), size, on=DAY, view=view))
 
 
 def chapters(document: Document) -> list[str]:
@@ -66,7 +66,7 @@ def test_the_customers_documents_have_none_of_the_vendors_chapters() -> None:
 @pytest.mark.parametrize("edition", CHAPTERS)
 def test_a_self_assessment_alone_says_above_all_that_it_binds_nobody(edition: Edition) -> None:
     document = offer_document(offer("customer"), ENGLISH, edition=edition)
-    heads = [block.label for block in document.blocks if isinstance(block, Note)]
+    heads = [block.label for block in document.blocks if isinstance(block, NoteBlock)]
     assert heads.count("Self-assessment, non-binding") == (edition == "self-assessment")
 
 

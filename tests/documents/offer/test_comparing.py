@@ -8,24 +8,24 @@ from tests.documents.offer.test_reading import PATHS
 from tests.documents.test_examples import DAY, assessed
 from wizard.documents import fonts
 from wizard.documents.blocks import Figure, Paragraph
-from wizard.documents.drawings.plan import plan
+from wizard.documents.drawings.plan import build_topology_graph
 from wizard.documents.drawings.scene import Label, Rect
-from wizard.documents.offer.cabling import cabling
-from wizard.documents.offer.comparing import comparing_chapter
-from wizard.documents.offer.design import design_chapters, machines
+from wizard.documents.offer.cabling import cabling_chapter
+from wizard.documents.offer.comparing import comparison_chapter
+from wizard.documents.offer.design import design_chapters, machine_blocks
 from wizard.documents.offer.document import offer_source
-from wizard.documents.offer.source import Source
+from wizard.documents.offer.source import DocumentSource
 from wizard.flow.offers import make_offer
-from wizard.model.loads import Load, loads
+from wizard.model.loads import Load, resource_loads
 from wizard.persistence.languages import language
 
 
-def source_of(name: str, code: str = "en") -> Source:
+def source_of(name: str, code: str = "en") -> DocumentSource:
     return offer_source(make_offer(*assessed(PATHS[name]), on=DAY), language(code))
 
 
-def answers(source: Source) -> str:
-    return " ".join(one.text for one in comparing_chapter(source) if isinstance(one, Paragraph))
+def answers(source: DocumentSource) -> str:
+    return " ".join(one.text for one in comparison_chapter(source) if isinstance(one, Paragraph))
 
 
 def test_the_answers_have_the_figures_of_the_design() -> None:
@@ -35,7 +35,7 @@ def test_the_answers_have_the_figures_of_the_design() -> None:
     assert "156 count for the VMs, which need 75. With 2 servers down, 78 cores are left." in said
     assert "96.2 % of the cores" in said
     assert backup is not None
-    assert f"{source.voice.minutes(backup.restore_all_minutes)} for all VMs" in said
+    assert f"{source.formatter.minutes(backup.restore_all_minutes)} for all VMs" in said
     assert "The memory slots are full" in said
 
 
@@ -58,7 +58,7 @@ def test_an_extension_answers_what_it_knows() -> None:
 @pytest.mark.parametrize("name", ["two-sites", "fleet"])
 def test_devices_have_whole_names_that_no_port_touches(name: str, code: str) -> None:
     source = source_of(name, code)
-    blocks = [*design_chapters(source), *cabling(source)]
+    blocks = [*design_chapters(source), *cabling_chapter(source)]
     assert "sw-" not in repr(blocks)
     shapes = next(one for one in blocks if isinstance(one, Figure)).scene.shapes
     ports = [one for one in shapes if isinstance(one, Rect) and one.width == one.height < 3]
@@ -67,7 +67,7 @@ def test_devices_have_whole_names_that_no_port_touches(name: str, code: str) -> 
     assert "Switch 2" in [one.text for one in names]
     for one in names:
         assert "…" not in one.text
-        wide = fonts.measure(one.text, one.size, one.weight)
+        wide = fonts.measure_label(one.text, one.size, one.weight)
         left = one.x - (wide / 2 if one.anchor == "middle" else 0)
         above = [port for port in ports if left - port.width < port.x < left + wide]
         assert not [port for port in above if one.y - one.size - port.height < port.y < one.y + 2], one.text
@@ -76,9 +76,9 @@ def test_devices_have_whole_names_that_no_port_touches(name: str, code: str) -> 
 def test_a_storage_system_is_a_device_where_it_is_bought() -> None:
     for name, units, drives in (("fleet", 2, 13), ("san-reuse", None, 0)):
         source = source_of(name)
-        devices = plan(source.offer.design, source.voice).grounds[0].devices
+        devices = build_topology_graph(source.offer.design, source.formatter).sites[0].devices
         assert [(one.units, one.drives) for one in devices if "array" in one.keys] == [(units, drives)]
-        assert ("Storage system: " in repr(list(machines(source)))) == bool(drives)
+        assert ("Storage system: " in repr(list(machine_blocks(source)))) == bool(drives)
 
 
 def test_only_headquarters_lacks_a_copy_elsewhere() -> None:
@@ -97,9 +97,9 @@ def test_the_swiss_have_their_marks_in_the_names_of_parts() -> None:
 
 def test_where_few_vms_have_ha_everyday_operation_is_what_runs_out() -> None:
     design = source_of("two-sites").offer.design
-    assert loads(design)["cores"] == Load(75, 78, after_failure=True)
+    assert resource_loads(design)["cores"] == Load(75, 78, after_failure=True)
     few = replace(design, compute=replace(design.compute, cores_needed_after_failure=5))
-    assert loads(few)["cores"] == Load(75, 156)
+    assert resource_loads(few)["cores"] == Load(75, 156)
 
 
 def test_a_shop_needs_no_faster_ports_than_it_has() -> None:

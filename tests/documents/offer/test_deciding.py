@@ -12,9 +12,9 @@ import pytest
 
 from tests.documents.offer.signed import CUSTOMER, LETTERHEAD, SAID, TERMS, binding, crowded, example
 from tests.documents.test_examples import EXAMPLES
-from wizard.documents.blocks import BOX, Note, Signature
+from wizard.documents.blocks import CHECKBOX, NoteBlock, SignatureBlock
 from wizard.documents.offer.document import offer_document
-from wizard.documents.offer.mishaps import GOES_ON, LOST, STOPS, mishaps
+from wizard.documents.offer.mishaps import NOT_COVERED, WORK_CONTINUES, WORK_STOPS, failure_scenarios
 from wizard.documents.pdf.document import pdf
 from wizard.flow.offer.accepted_warnings import warning_key
 from wizard.model.brand import Brand, BrandFile
@@ -54,7 +54,7 @@ def test_parties_and_conditions_are_printed_whole() -> None:
 
 def test_options_are_ticked_at_their_price_after_the_discount() -> None:
     second = pages(binding())[1]
-    assert second.count(BOX) == 2
+    assert second.count(CHECKBOX) == 2
     assert "612.00 EUR –" in second
     assert "– 810.00 EUR" in second
 
@@ -68,23 +68,23 @@ def test_vat_of_two_rates(package: bool) -> None:
 def test_only_the_customers_binding_offer_is_signed() -> None:
     offer = binding()
     for other in (replace(offer, mode="indication"), replace(offer, mode="tender"), replace(offer, view="internal")):
-        assert not any(isinstance(one, Signature) for one in offer_document(other, ENGLISH).blocks)
+        assert not any(isinstance(one, SignatureBlock) for one in offer_document(other, ENGLISH).blocks)
 
 
 @pytest.mark.parametrize(
     ("name", "event", "outcome"),
     [
-        ("branch-shop", "A server fails", STOPS),
-        ("branch-shop", "Fire or theft", LOST),
-        ("branch-office", "A server fails", GOES_ON),
-        ("branch-office", "Fire or theft", STOPS),
-        ("two-sites", "A whole site fails", GOES_ON),
+        ("branch-shop", "A server fails", WORK_STOPS),
+        ("branch-shop", "Fire or theft", NOT_COVERED),
+        ("branch-office", "A server fails", WORK_CONTINUES),
+        ("branch-office", "Fire or theft", WORK_STOPS),
+        ("two-sites", "A whole site fails", WORK_CONTINUES),
         ("san-reuse", "A drive fails", None),
-        ("fleet", "A server fails (Headquarters)", GOES_ON),
+        ("fleet", "A server fails (Headquarters)", WORK_CONTINUES),
     ],
 )
 def test_what_it_survives(name: str, event: str, outcome: Text | None) -> None:
-    assert {one.event.render(ENGLISH): one.outcome for one in mishaps(example(name))}.get(event) == outcome
+    assert {one.event.render(ENGLISH): one.outcome for one in failure_scenarios(example(name))}.get(event) == outcome
 
 
 def test_a_gap_names_its_remedy_until_it_is_set_aside() -> None:
@@ -103,7 +103,7 @@ def test_warnings_are_no_boxes_and_their_sources_are_in_the_annex() -> None:
     offer = example("branch-shop")
     source = next(one.source for one in offer.findings if one.rule == "backup.copies")
     blocks = offer_document(offer, ENGLISH, edition="offer").blocks
-    assert not any(isinstance(one, Note) for one in blocks)
+    assert not any(isinstance(one, NoteBlock) for one in blocks)
     assert source not in repr(blocks)
     assert source in repr(offer_document(offer, ENGLISH, edition="annex").blocks)
 

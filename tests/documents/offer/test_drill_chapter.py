@@ -11,13 +11,13 @@ from tests.documents.helpers import cells, pdf_text
 from tests.documents.offer.signed import LETTERHEAD
 from tests.documents.office import recalculated
 from tests.documents.test_examples import DAY, EXAMPLES
-from wizard.documents.offer.mishaps import GOES_ON, mishaps
+from wizard.documents.offer.mishaps import WORK_CONTINUES, failure_scenarios
 from wizard.documents.pdf.document import pdf
 from wizard.documents.workbook.document import workbook
 from wizard.flow.offers import make_offer
-from wizard.flow.results.drill import drilled_offer
+from wizard.flow.results.drill import offer_with_drill_results
 from wizard.flow.sizing import bundled_sizer
-from wizard.flow.tender.bundle import make_bundle
+from wizard.flow.tender.bundle import build_bid_bundle
 from wizard.model.offer import Offer
 from wizard.model.text import ENGLISH
 from wizard.persistence.languages import language
@@ -28,14 +28,14 @@ NEW = {path.stem: path for path in EXAMPLES if path.stem != "server-check"}
 
 def played(name: str) -> Offer:
     project = read_project(NEW[name])
-    return drilled_offer(make_offer(project, bundled_sizer().size(project, DAY), on=DAY))
+    return offer_with_drill_results(make_offer(project, bundled_sizer().size(project, DAY), on=DAY))
 
 
 @pytest.mark.parametrize("name", NEW)
 def test_page_one_says_what_the_matrix_says(name: str) -> None:
     offer = played(name)
     for what, events in (("drive", "A drive"), ("node", "A server"), ("site", ("Fire", "A whole site"))):
-        told = {one.outcome == GOES_ON for one in mishaps(offer) if str(one.event).startswith(events)}
+        told = {one.outcome == WORK_CONTINUES for one in failure_scenarios(offer) if str(one.event).startswith(events)}
         assert told == {one.state != "stops" for one in offer.design.failures if one.what == what}, what
 
 
@@ -69,7 +69,7 @@ def test_the_workbook_has_each_failure_and_live_minutes(tmp_path: Path) -> None:
 def test_a_bid_cites_the_matrix_and_names_nothing_else(tmp_path: Path) -> None:
     asked = tmp_path / "list.csv"
     asked.write_text("No.;Requirement;Answer\n1;The failure of a drive must be tolerated.;\n", encoding="utf-8")
-    bundle = make_bundle(read_project(NEW["small-company-ha"]), asked, bundled_sizer().size, DAY, ENGLISH)
+    bundle = build_bid_bundle(read_project(NEW["small-company-ha"]), asked, bundled_sizer().size, DAY, ENGLISH)
     assert "What happens when something fails?" in bundle.answers[0].evidence
     said = pdf_text(bundle.files[0].content) + str(cells(bundle.files[1].content))
     for words in ("why not the others", "ext expansion", "Hyper-converged", "without service in a year"):

@@ -9,7 +9,7 @@ import pytest
 
 from tests.documents import sample
 from tests.documents.offer.test_known_offer import BACKUP
-from wizard.documents.offer.everyday import consequences
+from wizard.documents.offer.everyday import describe_consequences
 
 DESIGN = sample.design()
 NO_RULE = replace(BACKUP, copy_rule=None)
@@ -17,7 +17,7 @@ NO_MEDIA = replace(NO_RULE, tape=None, removable=None)
 
 
 def said(**changes: object) -> list[str]:
-    return [str(text) for text in consequences(replace(DESIGN, **changes))]
+    return [str(text) for text in describe_consequences(replace(DESIGN, **changes))]
 
 
 def test_a_design_has_its_consequences() -> None:

@@ -16,7 +16,7 @@ import pytest
 from tests.cli.test_report import FOUND
 from tests.documents import sample
 from tests.documents.once import workbook
-from wizard.documents.blocks import Block, Facts, Heading, KeyFigures, Table
+from wizard.documents.blocks import Block, FactList, Heading, KeyFigures, Table
 from wizard.documents.offer.document import offer_document
 from wizard.model.backup import BackupDesign, BackupRange, CopyRule, ObjectCopy, OffsiteCopy, RemovableCopy, TapeCopy
 from wizard.model.calculation import Calculation
@@ -183,7 +183,7 @@ def plain(value: object) -> str:
 
 
 def facts(under: list[Block]) -> list[str]:
-    return [plain(f"{one.label}: {one.value}") for block in under if isinstance(block, Facts) for one in block.facts]
+    return [plain(f"{one.label}: {one.value}") for block in under if isinstance(block, FactList) for one in block.facts]
 
 
 def lines(written: str) -> list[str]:

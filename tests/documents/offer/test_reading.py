@@ -15,26 +15,26 @@ from wizard.documents import fonts
 from wizard.documents.blocks import (
     Derivation,
     Document,
-    Facts,
+    FactList,
     Figure,
     Heading,
     KeyFigures,
-    Lists,
-    Note,
+    NoteBlock,
     Paragraph,
     Row,
+    SideBySideLists,
     Table,
 )
 from wizard.documents.drawings.scene import Label
 from wizard.documents.drawings.scenes import topology_scene
-from wizard.documents.offer.cabling import cabling
+from wizard.documents.offer.cabling import cabling_chapter
 from wizard.documents.offer.document import offer_document, offer_source
-from wizard.documents.pdf.rows import RowOfCells, Rows
-from wizard.documents.words import COUNTED, Voice
+from wizard.documents.pdf.rows import LayoutRow, RowsFlowable
+from wizard.documents.words import COUNT_UNITS, Formatter
 from wizard.documents.workbook.document import workbook
 from wizard.flow.offers import make_offer
 from wizard.model.commercial import OwnPosition
-from wizard.model.loads import loads
+from wizard.model.loads import resource_loads
 from wizard.model.offer import OfferChange
 from wizard.model.text import ENGLISH, Text
 from wizard.persistence.languages import language
@@ -54,11 +54,11 @@ def said(document: Document) -> list[str]:
     found: list[str] = []
     for block in document.blocks:
         match block:
-            case Paragraph(text) | Note(_, _, text):
+            case Paragraph(text) | NoteBlock(_, _, text):
                 found.append(text)
-            case Lists(lists):
+            case SideBySideLists(lists):
                 found += [point for _, points in lists for point in points]
-            case Facts(facts):
+            case FactList(facts):
                 found += [part for one in facts for part in (one.label, one.value)]
             case KeyFigures(figures):
                 found += [part for one in figures for part in (one.label, one.value, one.note)]
@@ -93,11 +93,11 @@ def rows_under(document: Document, anchor: str) -> list[Row]:
     ],
 )
 def test_a_duration_is_written_as_one_counts_it(minutes: int | Fraction, words: str) -> None:
-    assert Voice(ENGLISH, "EUR").minutes(minutes).replace("\u00a0", " ") == words
+    assert Formatter(ENGLISH, "EUR").minutes(minutes).replace("\u00a0", " ") == words
 
 
 def test_one_thing_is_not_several() -> None:
-    several = {text.render().split("|")[1] for text in COUNTED.values()}
+    several = {text.render().split("|")[1] for text in COUNT_UNITS.values()}
     wrong = re.compile(rf"(?<!of )(?<![\d.,×/] )(?<![\d.,])\b1[ \u00a0]({'|'.join(map(re.escape, several))})\b")
     for name in PATHS:
         assert [text for text in said(example(name)) if wrong.search(text)] == [], name
@@ -113,7 +113,7 @@ def test_units_of_a_calculation_are_german_in_german() -> None:
 
 def test_a_machine_by_itself_has_no_votes_and_no_failure_that_is_planned_for() -> None:
     document = example("branch-shop")
-    labels = [one.label for block in document.blocks if isinstance(block, Facts) for one in block.facts]
+    labels = [one.label for block in document.blocks if isinstance(block, FactList) for one in block.facts]
     figures = [one for block in document.blocks if isinstance(block, KeyFigures) for one in block.figures]
     assert not any("vote" in label.lower() or "QDevice" in label for label in labels)
     assert not any("after a failure" in one.label or one.note.startswith("0 ") for one in figures)
@@ -205,17 +205,19 @@ def test_a_self_assessment_promises_nothing() -> None:
 
 
 def test_a_row_does_not_stand_alone_on_the_last_page() -> None:
-    rows = [RowOfCells((), above=20, below=0) for _ in range(11)]
-    first, rest = Rows(rows, 100).split(100, 205)
+    rows = [LayoutRow((), space_above=20, space_below=0) for _ in range(11)]
+    first, rest = RowsFlowable(rows, 100).split(100, 205)
     assert (len(first.rows), len(rest.rows)) == (8, 3)  # type: ignore[attr-defined]
 
 
 def test_of_a_fleet_the_site_that_is_used_most_counts() -> None:
     design = assessed(PATHS["fleet"])[1].best.design  # type: ignore[union-attr]
     assert design is not None
-    found = loads(design)
+    found = resource_loads(design)
     for key, load in found.items():
-        shares = [Fraction(one.needed, one.there) for one in (loads(site.design)[key] for site in design.per_site)]
+        shares = [
+            Fraction(one.needed, one.there) for one in (resource_loads(site.design)[key] for site in design.per_site)
+        ]
         assert Fraction(load.needed, load.there) == max(shares)
     keys = {each.key for each in design.calculations}
     assert {figure.key for load in found.values() for figure in (load.needed, load.there)} <= keys  # type: ignore[attr-defined]
@@ -267,12 +269,12 @@ def test_assumptions_are_written_in_the_language_of_the_reader() -> None:
 def test_names_are_whole_where_machines_stand_beside_each_other() -> None:
     project, assessment = assessed(PATHS["fleet"])
     design = make_offer(project, assessment, on=DAY).design
-    scene = topology_scene(design, Voice(ENGLISH, "EUR"), fonts.measure)
+    scene = topology_scene(design, Formatter(ENGLISH, "EUR"), fonts.measure_label)
     texts = {shape.text for shape in scene.shapes if isinstance(shape, Label)}
     assert {"Node 1", "Node 2", "Backup server"} <= texts
     project, assessment = assessed(PATHS["san-reuse"])
     source = offer_source(make_offer(project, assessment, on=DAY), ENGLISH)
-    drawn = next(block for block in cabling(source) if isinstance(block, Figure))
+    drawn = next(block for block in cabling_chapter(source) if isinstance(block, Figure))
     names = {shape.text for shape in drawn.scene.shapes if isinstance(shape, Label)}
     assert {"Node 1", "Node 5", "Backup server", "Storage system"} <= names
 

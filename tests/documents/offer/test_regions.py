@@ -10,14 +10,14 @@ import pytest
 from tests.documents import sample
 from tests.documents.helpers import pdf_text
 from wizard.documents.pdf.document import pdf
-from wizard.documents.words import Voice
+from wizard.documents.words import Formatter
 from wizard.flow.quoting import regional
 from wizard.model.offer import Offer
 from wizard.model.project import Customer
 from wizard.model.text import Text
 from wizard.persistence import languages
 from wizard.persistence.languages import language
-from wizard.ui.text.parsers import write_number
+from wizard.ui.text.parsers import format_exact_number
 
 
 def offer(country: str) -> Offer:
@@ -50,15 +50,15 @@ def test_the_swiss_write_no_sharp_s() -> None:
 
 
 def test_the_currency_stands_where_the_country_sets_it() -> None:
-    assert Voice(language("de", "CH"), "CHF").money(Decimal("1234.5")) == "CHF\u00a01’234.50"
-    assert Voice(language("de", "AT"), "EUR").money(Decimal("1234.5")) == "1.234,50\u00a0EUR"
+    assert Formatter(language("de", "CH"), "CHF").money(Decimal("1234.5")) == "CHF\u00a01’234.50"
+    assert Formatter(language("de", "AT"), "EUR").money(Decimal("1234.5")) == "1.234,50\u00a0EUR"
 
 
 def test_one_file_makes_a_country(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     head = {"thousands": " ", "decimal": ",", "money": "{currency} {amount}"}
     (tmp_path / "en-ZA.json").write_text(json.dumps({"language": head, "here": {"Offer": "Quote"}}), encoding="utf-8")
-    monkeypatch.setattr(languages, "_HOME", tmp_path)
+    monkeypatch.setattr(languages, "_LOCALE_FOLDER", tmp_path)
     words = language.__wrapped__("en", "ZA")  # Nothing of it is kept for other tests.
-    assert Voice(words, "ZAR").money(Decimal("1234567.8")) == "ZAR\u00a01 234 567,80"
-    assert write_number(Decimal("1234567.8"), words) == "1234567,8"
+    assert Formatter(words, "ZAR").money(Decimal("1234567.8")) == "ZAR\u00a01 234 567,80"
+    assert format_exact_number(Decimal("1234567.8"), words) == "1234567,8"
     assert Text("Offer").render(words) == "Quote"

@@ -8,7 +8,7 @@ import openpyxl
 import pikepdf
 
 from tests.documents import sample
-from wizard.documents.offer.addresses import address_of
+from wizard.documents.offer.addresses import source_url
 from wizard.documents.pdf import pdf
 from wizard.documents.workbook import workbook
 from wizard.model.text import ENGLISH
@@ -17,16 +17,16 @@ from wizard.persistence.rulebook import bundled_rulebook
 
 def test_the_most_special_title_counts():
     guide = "https://pve.proxmox.com/pve-docs/"
-    assert address_of("Proxmox VE Administration Guide, ZFS on Linux") == f"{guide}pve-admin-guide.html"
+    assert source_url("Proxmox VE Administration Guide, ZFS on Linux") == f"{guide}pve-admin-guide.html"
     assert (
-        address_of('Proxmox VE Administration Guide, "Cluster Manager", Requirements') == f"{guide}chapter-pvecm.html"
+        source_url('Proxmox VE Administration Guide, "Cluster Manager", Requirements') == f"{guide}chapter-pvecm.html"
     )
-    assert address_of("Planning value; no vendor source") is None
+    assert source_url("Planning value; no vendor source") is None
 
 
 def test_every_manual_that_a_rule_names_has_an_address():
     sources = {rule.source for rule in bundled_rulebook().values()}
-    assert [one for one in sources if one.startswith("Prox") and "ocumentation" in one and not address_of(one)] == []
+    assert [one for one in sources if one.startswith("Prox") and "ocumentation" in one and not source_url(one)] == []
 
 
 def test_a_source_is_a_link_on_paper_and_in_the_workbook():

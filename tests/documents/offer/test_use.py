@@ -6,7 +6,7 @@ from datetime import date
 
 import pytest
 
-from wizard.documents.blocks import Note, Paragraph, Table
+from wizard.documents.blocks import NoteBlock, Paragraph, Table
 from wizard.documents.offer.document import offer_document
 from wizard.documents.offer.editions import Edition
 from wizard.flow.offers import make_offer
@@ -25,7 +25,7 @@ def words(edition: Edition, **answers: object) -> tuple[str, str]:
     project = Project.model_validate({"format": "rackwright-project/1", "workload": workload})
     offer = make_offer(project, bundled_sizer().size(project, DAY), on=DAY, view="customer")
     blocks = offer_document(offer, ENGLISH, edition=edition).blocks
-    said = [one.text for one in blocks if isinstance(one, Note | Paragraph) and "In use:" in one.text]
+    said = [one.text for one in blocks if isinstance(one, NoteBlock | Paragraph) and "In use:" in one.text]
     cells = [str(cell) for one in blocks if isinstance(one, Table) for row in one.rows for cell in row.cells]
     return " ".join(said).replace("\xa0", " "), " ".join(cells).replace("\xa0", " ")
 

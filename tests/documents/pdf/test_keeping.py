@@ -10,9 +10,9 @@ from tests.documents.pdf.test_read_out import made
 from wizard.documents.blocks import (
     Block,
     Column,
-    Contents,
+    ContentsBlock,
     Fact,
-    Facts,
+    FactList,
     Figure,
     Heading,
     PageBreak,
@@ -21,7 +21,7 @@ from wizard.documents.blocks import (
     Table,
 )
 from wizard.documents.drawings.scene import Label, Scene
-from wizard.documents.pdf.document import document_pdf
+from wizard.documents.pdf.document import render_pdf
 
 _FILLING = tuple(range(2, 52, 3))
 """Lines that stand on the page before: what follows begins anywhere on it."""
@@ -29,7 +29,7 @@ _FILLING = tuple(range(2, 52, 3))
 
 def pages(blocks: Sequence[Block], filling: int) -> list[str]:
     above = (Paragraph("Vorher."),) * filling
-    content = document_pdf(replace(made("sample", "de"), blocks=(*above, *blocks)))
+    content = render_pdf(replace(made("sample", "de"), blocks=(*above, *blocks)))
     document = pypdfium2.PdfDocument(content)
     try:
         return [page.get_textpage().get_text_range() for page in document]
@@ -74,7 +74,7 @@ def test_a_last_word_does_not_stand_alone_on_the_next_page(filling: int) -> None
 
 @pytest.mark.parametrize("filling", _FILLING)
 def test_a_strong_line_stands_above_what_it_heads(filling: int) -> None:
-    facts = Facts(tuple(Fact(f"Eintrag {n}", "Wert") for n in range(8)))
+    facts = FactList(tuple(Fact(f"Eintrag {n}", "Wert") for n in range(8)))
     found = pages((Paragraph("Überschrift der Variante", "strong"), facts), filling)
     assert page_of("Überschrift der Variante", found) == page_of("Eintrag 0", found)
 
@@ -82,5 +82,5 @@ def test_a_strong_line_stands_above_what_it_heads(filling: int) -> None:
 @pytest.mark.parametrize(("headings", "wanted"), [(40, 1), (44, 1), (90, 2)])
 def test_contents_that_are_little_too_long_stand_on_one_page(headings: int, wanted: int) -> None:
     each = (Heading(2 if n % 3 else 1, f"Abschnitt {n}", f"a{n}") for n in range(headings))
-    found = pages((Contents("Inhalt"), PageBreak(), *each), 0)
+    found = pages((ContentsBlock("Inhalt"), PageBreak(), *each), 0)
     assert page_of(f"Abschnitt {headings - 1}", found) == wanted - 1

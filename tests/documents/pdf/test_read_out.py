@@ -14,27 +14,27 @@ from tests.documents.helpers import reading
 from tests.documents.test_examples import DAY, EXAMPLES, assessed
 from wizard.documents.blocks import (
     Block,
-    Contents,
-    Cover,
+    ContentsBlock,
+    CoverBlock,
     Derivation,
     Document,
-    Facts,
+    FactList,
     Figure,
     Heading,
     KeyFigure,
     KeyFigures,
-    Lists,
-    Note,
-    Opening,
+    LetterOpening,
+    NoteBlock,
     Paragraph,
-    Signature,
+    SideBySideLists,
+    SignatureBlock,
     Table,
-    cell_text,
-    cut,
+    format_cell,
+    truncate_line,
 )
 from wizard.documents.offer.document import offer_document
-from wizard.documents.pdf.document import document_pdf, pdf
-from wizard.documents.pdf.tables import CELL
+from wizard.documents.pdf.document import pdf, render_pdf
+from wizard.documents.pdf.tables import MAX_CELL_LENGTH
 from wizard.flow.offers import make_offer
 from wizard.model.brand import Brand
 from wizard.model.text import Language
@@ -64,20 +64,20 @@ def _said(block: Block, document: Document) -> Iterator[str]:
         case Heading(text=text):
             yield text
         case Paragraph(text):
-            yield cut(text, 4_000)
+            yield truncate_line(text, 4_000)
         case KeyFigures(figures):
             yield from _figures(figures)
-        case Facts(facts):
-            yield from (words for fact in facts for words in (fact.label, cut(fact.value, 500)))
+        case FactList(facts):
+            yield from (words for fact in facts for words in (fact.label, truncate_line(fact.value, 500)))
         case Table() if block.rows:
             yield from _table(block, document.language)
         case Figure(_, caption, alternative):
             yield from (alternative, caption)
-        case Note(_, label, text, source):
-            yield from (label, text, cut(source, 300))
+        case NoteBlock(_, label, text, source):
+            yield from (label, text, truncate_line(source, 300))
         case Derivation():
             yield from _derivation(block)
-        case Contents(title):
+        case ContentsBlock(title):
             yield from (title, *(f"{text} # page" for text in _titles(document)))
         case _:
             yield from _front(block, document.language)
@@ -85,19 +85,24 @@ def _said(block: Block, document: Document) -> Iterator[str]:
 
 def _front(block: Block, said_in: Language) -> Iterator[str]:
     match block:
-        case Cover():
+        case CoverBlock():
             yield from _cover(block, said_in)
-        case Opening(sender, contact, recipient, facts):
+        case LetterOpening(sender, contact, recipient, facts):
             yield from (*sender, *contact, *recipient, *(words for one in facts for words in (one.label, one.value)))
-        case Lists(lists):
+        case SideBySideLists(lists):
             yield from (words for title, points in lists for words in (title, *points))
-        case Signature(words, labels, small_print):
+        case SignatureBlock(words, labels, small_print):
             yield from (words, *labels, small_print)
 
 
 def _derivation(block: Derivation) -> Iterator[str]:
     inputs = ";  ".join(f"{name} = {value}" for name, value in block.inputs)
-    yield from (cut(block.title, 200), cut(block.result, 160), cut(block.formula, 500), cut(inputs, 1_200))
+    yield from (
+        truncate_line(block.title, 200),
+        truncate_line(block.result, 160),
+        truncate_line(block.formula, 500),
+        truncate_line(inputs, 1_200),
+    )
     yield from block.rules[:12]
 
 
@@ -110,16 +115,16 @@ def _table(block: Table, said_in: Language) -> Iterator[str]:
     yield from (column.title for column in block.columns)
     for row in block.rows:
         if row.role == "group":
-            yield cell_text(row.cells[0], "text", said_in)
+            yield format_cell(row.cells[0], "text", said_in)
             continue
         for number, (cell, column) in enumerate(zip(row.cells, block.columns, strict=True)):
-            yield cut(cell_text(cell, column.kind, said_in), CELL)
-            if number == block.noted:
+            yield truncate_line(format_cell(cell, column.kind, said_in), MAX_CELL_LENGTH)
+            if number == block.note_column:
                 yield row.note
     yield block.caption
 
 
-def _cover(cover: Cover, said_in: Language) -> Iterator[str]:
+def _cover(cover: CoverBlock, said_in: Language) -> Iterator[str]:
     yield from (cover.eyebrow, cover.title, cover.customer, cover.label)
     yield from _figures(cover.figures)
     for fact in cover.facts:
@@ -132,7 +137,7 @@ def _cover(cover: Cover, said_in: Language) -> Iterator[str]:
 def heard(document: Document) -> list[str]:
     """Return what is read out of the file, each number of a page in the contents as ``# page``."""
     lines = []
-    for line in reading(document_pdf(document)):
+    for line in reading(render_pdf(document)):
         kind, _, words = line.partition(" ")
         words = words.removeprefix("[").removesuffix("]") if kind == "/Figure" else words
         title, _, number = words.rpartition(" ")
@@ -142,7 +147,7 @@ def heard(document: Document) -> list[str]:
 
 
 def _titles(document: Document) -> list[str]:
-    return [block.text for block in document.blocks if isinstance(block, Heading) and not block.front]
+    return [block.text for block in document.blocks if isinstance(block, Heading) and not block.front_matter]
 
 
 @pytest.mark.parametrize("code", ["de", "en"])
@@ -155,7 +160,11 @@ def test_every_paragraph_is_read_out_as_it_was_written(name: str, code: str) -> 
 def test_a_long_word_is_read_as_one_and_words_on_two_lines_as_two() -> None:
     word = "Donaudampfschifffahrtsgesellschaft" * 9
     text = f"Vor dem Wort {word} steht etwas, und danach {word}."
-    assert heard(replace(made("sample", "de"), blocks=(Paragraph(text), Note("plain", "L", text)))) == [text, "L", text]
+    assert heard(replace(made("sample", "de"), blocks=(Paragraph(text), NoteBlock("plain", "L", text)))) == [
+        text,
+        "L",
+        text,
+    ]
 
 
 def test_a_paragraph_on_several_pages_is_read_as_one() -> None:
@@ -191,7 +200,7 @@ def test_a_row_is_named_by_what_tells_it_from_the_others(name: str) -> None:
 
 
 def test_links_are_named_by_where_they_lead() -> None:
-    with pikepdf.open(io.BytesIO(document_pdf(made("vmware-replacement", "de")))) as file:
+    with pikepdf.open(io.BytesIO(render_pdf(made("vmware-replacement", "de")))) as file:
         names = {plain(str(link.Contents)) for page in file.pages for link in page.obj.get("/Annots", [])}
     assert any(re.match(r"\d\d,\d+ TiB: Nutzbare Kapazität: So viele Daten passen", name) for name in names)
     assert any(re.fullmatch(r"1\d\d\.\d{3},00: 01 Knoten", name) for name in names)

@@ -16,7 +16,7 @@ from tests.documents.once import pdf
 from tests.documents.pdf.test_conformance import Judge, faults  # noqa: F401 - a fixture
 from tests.heavy_tools import need_tool
 from wizard.documents.pdf.attachment import Attachment, embedded_project
-from wizard.documents.signing import Certificate, signed
+from wizard.documents.signing import SigningCertificate, sign_pdf
 from wizard.model.faults import FileFault
 from wizard.model.text import ENGLISH
 
@@ -25,7 +25,7 @@ _ATTACHED = Attachment("project.rackwright.json", "The project", b'{"format": "x
 
 
 @pytest.fixture(scope="module")
-def certificate() -> Certificate:
+def certificate() -> SigningCertificate:
     key = rsa.generate_private_key(public_exponent=65537, key_size=2048)
     name = x509.Name([x509.NameAttribute(NameOID.COMMON_NAME, "Example Systems (invented)")])
     begin, end = datetime(2026, 1, 1, tzinfo=UTC), datetime(2036, 1, 1, tzinfo=UTC)
@@ -42,7 +42,7 @@ def certificate() -> Certificate:
         .sign(key, hashes.SHA256())
     )
     content = pkcs12.serialize_key_and_certificates(b"own", key, own, None, BestAvailableEncryption(PHRASE.encode()))
-    return Certificate("own.p12", content, PHRASE)
+    return SigningCertificate("own.p12", content, PHRASE)
 
 
 def judged(content: bytes, path: Path) -> str:
@@ -51,8 +51,8 @@ def judged(content: bytes, path: Path) -> str:
     return found.stdout
 
 
-def test_pdfsig_calls_it_valid(certificate: Certificate, tmp_path: Path) -> None:
-    content = signed(pdf(sample.offer(), ENGLISH, _ATTACHED), certificate)
+def test_pdfsig_calls_it_valid(certificate: SigningCertificate, tmp_path: Path) -> None:
+    content = sign_pdf(pdf(sample.offer(), ENGLISH, _ATTACHED), certificate)
     words = judged(content, tmp_path / "signed.pdf")
     assert "Signature is Valid" in words
     assert "Total document signed" in words
@@ -61,16 +61,16 @@ def test_pdfsig_calls_it_valid(certificate: Certificate, tmp_path: Path) -> None
     assert embedded_project(content) == _ATTACHED.content
 
 
-def test_a_changed_byte_breaks_it(certificate: Certificate, tmp_path: Path) -> None:
-    content = signed(pdf(sample.offer(), ENGLISH), certificate)
+def test_a_changed_byte_breaks_it(certificate: SigningCertificate, tmp_path: Path) -> None:
+    content = sign_pdf(pdf(sample.offer(), ENGLISH), certificate)
     place = content.index(b"/Producer") if b"/Producer" in content else len(content) // 3
     broken = content[:place] + bytes([content[place] ^ 1]) + content[place + 1 :]
     assert "Signature is Valid" not in judged(broken, tmp_path / "broken.pdf")
 
 
-def test_it_can_still_be_archived_and_read_out(certificate: Certificate, tmp_path: Path, faults: Judge) -> None:  # noqa: F811
+def test_it_can_still_be_archived_and_read_out(certificate: SigningCertificate, tmp_path: Path, faults: Judge) -> None:  # noqa: F811
     path = tmp_path / "signed.pdf"
-    path.write_bytes(signed(pdf(sample.offer(), ENGLISH, _ATTACHED), certificate))
+    path.write_bytes(sign_pdf(pdf(sample.offer(), ENGLISH, _ATTACHED), certificate))
     assert faults(path, "3a") == []
     assert faults(path, "ua1") == []
 
@@ -80,7 +80,7 @@ def test_it_can_still_be_archived_and_read_out(certificate: Certificate, tmp_pat
     [(None, "wrong"), (b"no certificate", PHRASE), (b"", PHRASE)],
     ids=["phrase", "file", "empty"],
 )
-def test_what_cannot_be_opened_is_said(certificate: Certificate, content: bytes | None, phrase: str) -> None:
-    bad = Certificate("own.p12", certificate.content if content is None else content, phrase)
+def test_what_cannot_be_opened_is_said(certificate: SigningCertificate, content: bytes | None, phrase: str) -> None:
+    bad = SigningCertificate("own.p12", certificate.content if content is None else content, phrase)
     with pytest.raises(FileFault, match="cannot be opened"):
-        signed(pdf(sample.offer(), ENGLISH), bad)
+        sign_pdf(pdf(sample.offer(), ENGLISH), bad)

@@ -12,7 +12,7 @@ from tests.documents.helpers import kids
 from tests.documents.helpers import marks as marks_of
 from tests.documents.once import pdf
 from tests.documents.test_examples import DAY, EXAMPLES, assessed
-from wizard.documents.blocks import Contents, Heading, Lists
+from wizard.documents.blocks import ContentsBlock, Heading, SideBySideLists
 from wizard.documents.offer.document import offer_document
 from wizard.flow.offers import make_offer
 from wizard.flow.quoting import project_attachment
@@ -137,7 +137,7 @@ def test_headings_stand_in_the_tree_as_in_the_document() -> None:
     made = tagged("sample", "en")
     levels = [int(str(each.S)[2:]) for each in made.kinds("H1", "H2")]
     blocks = offer_document(sample.offer(), ENGLISH).blocks
-    others = {Lists: [2, 2], Contents: [1]}
+    others = {SideBySideLists: [2, 2], ContentsBlock: [1]}
     assert levels == [
         n for one in blocks for n in ([one.level] if isinstance(one, Heading) else others.get(type(one), []))
     ]

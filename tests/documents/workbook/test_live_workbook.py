@@ -17,11 +17,11 @@ from tests.documents.helpers import cells
 from tests.documents.office import recalculated
 from tests.documents.once import workbook
 from tests.documents.test_examples import DAY, EXAMPLES, assessed
-from wizard.engine.demand.formula import formula_of
+from wizard.engine.demand.formula import compile_formula
 from wizard.flow.offer import positions
 from wizard.flow.offers import make_offer
 from wizard.model.assessment import Assessment
-from wizard.model.offer import Offer, View
+from wizard.model.offer import Offer, OfferView
 from wizard.model.project import Project
 from wizard.model.text import ENGLISH
 
@@ -39,7 +39,7 @@ def rich() -> tuple[Project, Assessment]:
     return positions.add_position(project, "More", kind="optional", unit_net=D("55.55"), quantity=D(7)), assessment
 
 
-def made(project: Project, view: View = "customer") -> Offer:
+def made(project: Project, view: OfferView = "customer") -> Offer:
     return make_offer(project, rich()[1], on=DAY, view=view)
 
 
@@ -203,13 +203,15 @@ def test_growth_and_guests_change_demand_capacity_and_backup(tmp_path: Path) -> 
 
     edited = Edited(workbook(offer, ENGLISH), edit, tmp_path)
     disk = next(one for one in assessment.calculations if one.key == "demand.disk_bytes")
-    grown = formula_of(disk.formula).of({**disk.inputs, "growth": D("0.25")})
+    grown = compile_formula(disk.formula).evaluate({**disk.inputs, "growth": D("0.25")})
     assert edited.named("Needed_bytes") == grown
     stored = next(one for one in design.calculations if one.key == "backup.stored.typical_bytes")
-    assert edited.named("Backup_typical_bytes") == formula_of(stored.formula).of({**stored.inputs, "data": grown})
+    assert edited.named("Backup_typical_bytes") == compile_formula(stored.formula).evaluate(
+        {**stored.inputs, "data": grown}
+    )
     assert edited.named("Calc_backup_stored_typical_bytes") == edited.named("Backup_typical_bytes")
     memory = next(one for one in assessment.calculations if one.key == "demand.memory_bytes")
-    needed = formula_of(memory.formula).of({**memory.inputs, "growth": D("0.25")})
+    needed = compile_formula(memory.formula).evaluate({**memory.inputs, "growth": D("0.25")})
     shown = edited.label("Capacity", "Memory (GiB)")
     assert shown == money(needed / 2**30)
 
@@ -227,14 +229,16 @@ def test_larger_drives_change_raw_nominal_usable_and_the_share_used(tmp_path: Pa
             book[sheet].cell(row, 7 + number).value = size
 
     edited = Edited(workbook(offer, ENGLISH), edit, tmp_path)
-    raw = formula_of(found["storage.raw_bytes"].formula).of({"hosts": hosts})
+    raw = compile_formula(found["storage.raw_bytes"].formula).evaluate({"hosts": hosts})
     nominal = found["storage.nominal_bytes"]
     assert edited.named("Raw_bytes") == raw
-    assert edited.named("Nominal_bytes") == formula_of(nominal.formula).of({**nominal.inputs, "raw": raw})
+    assert edited.named("Nominal_bytes") == compile_formula(nominal.formula).evaluate({**nominal.inputs, "raw": raw})
     usable = found["storage.usable_bytes"]
     balanced = found["storage.balanced"]
-    again = formula_of(balanced.formula).of({**balanced.inputs, "raw": raw})
-    assert edited.named("Usable_bytes") == formula_of(usable.formula).of({**usable.inputs, "balanced": again})
+    again = compile_formula(balanced.formula).evaluate({**balanced.inputs, "raw": raw})
+    assert edited.named("Usable_bytes") == compile_formula(usable.formula).evaluate(
+        {**usable.inputs, "balanced": again}
+    )
 
 
 def test_ports_of_the_network_are_counted_from_its_sheet(tmp_path: Path) -> None:

@@ -7,12 +7,12 @@ import pytest
 
 from tests.engine.conftest import DAY, group, make_context, make_project
 from wizard.engine.assess import assess
-from wizard.engine.backup.datastore import special_needed
-from wizard.engine.backup.extras import backup_plan
-from wizard.engine.backup.media import cartridges_per_set, media
-from wizard.engine.backup.offsite import line_mbps, offsite, shares
-from wizard.engine.backup.server import cheapest_server, cores_needed
-from wizard.engine.choice.workshop import Workshop
+from wizard.engine.backup.datastore import required_special_bytes
+from wizard.engine.backup.extras import plan_backup
+from wizard.engine.backup.media import cartridges_per_set, choose_backup_media
+from wizard.engine.backup.offsite import build_offsite_copy, link_data_shares, offsite_link_mbps
+from wizard.engine.backup.server import backup_server_cores, cheapest_backup_server
+from wizard.engine.choice.workshop import SearchCache
 from wizard.engine.demand.ledger import Ledger
 from wizard.model.assessment import Level
 from wizard.model.catalogue import Catalogue
@@ -58,7 +58,7 @@ def copy(mode="one-way", workload=TEN_TIB, sites=(), links=(), **backup):
     project = make_project(workload=workload, sites=sites, site_links=links, backup=asked(offsite=mode, **backup))
     context = make_context(project)
     ledger = Ledger(context.rules)
-    return offsite(mode, "pull", backup_plan(Workshop(context)).server, context, ledger), ledger
+    return build_offsite_copy(mode, "pull", plan_backup(SearchCache(context)).server, context, ledger), ledger
 
 
 def test_the_line_of_the_worked_example():
@@ -100,18 +100,22 @@ def test_a_line_that_is_too_thin_is_a_warning(catalogue, rules):
 def test_links_between_the_sites_stand_in_for_the_line():
     links = [{"between": ["Wien", "Graz"], "gbps": 1}, {"between": ["Wien", "Linz"], "gbps": 0.1}]
     project = make_project(workload=SPREAD, sites=SITES, site_links=links, backup=asked(offsite="many-to-one"))
-    assert line_mbps("many-to-one", make_context(project)) == 100
+    assert offsite_link_mbps("many-to-one", make_context(project)) == 100
     # Graz and Linz are branches here: a second server is elsewhere, and so is an object store.
-    assert line_mbps("one-way", make_context(project)) is line_mbps("object", make_context(project)) is None
+    assert (
+        offsite_link_mbps("one-way", make_context(project))
+        is offsite_link_mbps("object", make_context(project))
+        is None
+    )
     told = make_project(workload=SPREAD, sites=SITES, site_links=links, backup=asked(offsite_mbps=50))
-    assert {line_mbps(mode, make_context(told)) for mode in ("one-way", "many-to-one", "object")} == {50}
+    assert {offsite_link_mbps(mode, make_context(told)) for mode in ("one-way", "many-to-one", "object")} == {50}
 
 
 def test_each_site_sends_its_own_share():
     context = make_context(make_project(workload=SPREAD, sites=SITES, backup=asked()))
-    assert shares("one-way", context) == (1, 1)
-    assert shares("many-to-one", context) == (Fraction(6, 20), Fraction(10, 20))  # not headquarters' own
-    assert shares("two-way", context) == (Fraction(10, 20), Fraction(10, 20))
+    assert link_data_shares("one-way", context) == (1, 1)
+    assert link_data_shares("many-to-one", context) == (Fraction(6, 20), Fraction(10, 20))  # not headquarters' own
+    assert link_data_shares("two-way", context) == (Fraction(10, 20), Fraction(10, 20))
     found, _ = copy("many-to-one", SPREAD, SITES)
     assert found.namespaces == 3
     assert found.mbps_everything > found.mbps_needed
@@ -143,8 +147,8 @@ def test_memory_follows_the_datastore(catalogue, rules):
 
 def test_the_metadata_mirror_is_large_enough(catalogue, rules):
     """2 GiB for the folders of each datastore and 1 % of the pool."""
-    assert special_needed(100 * TIB, 1).value(rules) == 2 * GIB + TIB
-    assert special_needed(100 * TIB, 3).value(rules) == 6 * GIB + TIB
+    assert required_special_bytes(100 * TIB, 1).value(rules) == 2 * GIB + TIB
+    assert required_special_bytes(100 * TIB, 3).value(rules) == 6 * GIB + TIB
     found = design(catalogue, rules)
     drives = {drive.use: drive for nodes in found.nodes if nodes.role == "backup" for drive in nodes.drives}
     assert drives["special"].bytes >= found.backup.special_needed_bytes
@@ -152,7 +156,7 @@ def test_the_metadata_mirror_is_large_enough(catalogue, rules):
 
 
 def test_cores_follow_the_streams(catalogue, rules):
-    assert [cores_needed(streams).value(rules) for streams in (1, 4, 5, 16)] == [4, 4, 5, 16]
+    assert [backup_server_cores(streams).value(rules) for streams in (1, 4, 5, 16)] == [4, 4, 5, 16]
     found = design(catalogue, rules, streams=20)
     server = next(nodes for nodes in found.nodes if nodes.role == "backup")
     assert server.cores >= 20 == found.backup.cores_needed
@@ -185,7 +189,7 @@ def test_cartridges_of_a_set(stored, cartridges, rules):
 
 def chosen(stored, catalogue=None, **backup):
     context = make_context(make_project(workload=TEN_TIB, backup=asked(**backup)), catalogue)
-    return media(stored, context)
+    return choose_backup_media(stored, context)
 
 
 def test_the_device_holds_a_set_without_a_hand():
@@ -434,19 +438,19 @@ def test_what_one_server_cannot_hold_is_shared_by_the_fewest_that_can(catalogue,
         backup={"wanted": True, "tape": True, "offsite": "one-way"},
         sites=[{"name": "A"}],
     )
-    workshop = Workshop(make_context(project, catalogue, rules))
-    plan = backup_plan(workshop)
-    assert plan.each > 1
-    assert plan.servers == 2 * plan.each
-    assert plan.each * plan.server.usable >= plan.stored.typical_bytes
-    fewer = plan.each - 1
-    assert cheapest_server(-(-plan.stored.typical_bytes // fewer), workshop, plan.media) is None
+    workshop = SearchCache(make_context(project, catalogue, rules))
+    plan = plan_backup(workshop)
+    assert plan.servers_per_location > 1
+    assert plan.server_count == 2 * plan.servers_per_location
+    assert plan.servers_per_location * plan.server.usable_bytes >= plan.stored.typical_bytes
+    fewer = plan.servers_per_location - 1
+    assert cheapest_backup_server(-(-plan.stored.typical_bytes // fewer), workshop, plan.media) is None
     design = assess(project, catalogue, rules, DAY).judged(Topology.CLUSTER_SHARED).design
     servers = [one for one in design.nodes if one.role == "backup"]
-    assert sum(one.count for one in servers) == plan.servers
-    assert [one.site for one in servers] == ["A"] * plan.each + [None] * plan.each
+    assert sum(one.count for one in servers) == plan.server_count
+    assert [one.site for one in servers] == ["A"] * plan.servers_per_location + [None] * plan.servers_per_location
     tapes = [line.quantity for line in design.bill if line.part == plan.media.tape.device.id]
-    assert tapes == [plan.each]
+    assert tapes == [plan.servers_per_location]
     assert any("share the VMs" in str(one.text) for one in design.findings)
     # Two copies at the other place are still one more copy of the data.
     assert design.backup.copy_rule.offsite == 1

@@ -3,8 +3,8 @@
 from hypothesis import given
 from hypothesis import strategies as st
 
-from wizard.engine.backup.datastore import pool_needed, usable_bytes
-from wizard.engine.backup.media import HELD, disks_per_set
+from wizard.engine.backup.datastore import datastore_usable_bytes, required_pool_bytes
+from wizard.engine.backup.media import REMOVABLE_CAPACITY_FORMULA, disks_per_set
 from wizard.model.units import TB
 from wizard.persistence.rulebook import bundled_rulebook
 
@@ -14,12 +14,15 @@ STORED = st.integers(1, 5_000 * TB)
 
 @given(STORED)
 def test_the_pool_that_is_needed_is_the_smallest_that_holds_the_backups(stored: int) -> None:
-    pool = pool_needed(stored).value(RULES)
-    assert usable_bytes(pool - 1).value(RULES) < stored <= usable_bytes(pool).value(RULES)
+    pool = required_pool_bytes(stored).value(RULES)
+    assert datastore_usable_bytes(pool - 1).value(RULES) < stored <= datastore_usable_bytes(pool).value(RULES)
 
 
 @given(STORED, st.integers(TB, 30 * TB))
 def test_a_removable_set_has_the_fewest_disks_that_hold_the_backups(stored: int, disk: int) -> None:
     disks = disks_per_set(stored, disk).value(RULES)
-    held = [HELD(per_set=number, disk=disk, fill=RULES("backup.fill_limit")) for number in (disks - 1, disks)]
+    held = [
+        REMOVABLE_CAPACITY_FORMULA(per_set=number, disk=disk, fill=RULES("backup.fill_limit"))
+        for number in (disks - 1, disks)
+    ]
     assert held[0] < stored <= held[1]

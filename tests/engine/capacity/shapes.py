@@ -5,7 +5,7 @@ from math import ceil, floor
 from typing import Any
 
 from wizard.model.calculation import Calculation
-from wizard.model.layout import LAYOUT, CephLayout
+from wizard.model.layout import LAYOUT_ADAPTER, CephLayout
 from wizard.persistence.rulebook import bundled_rulebook
 
 TIB = 2**40
@@ -36,7 +36,7 @@ def ceph_layout(hosts: list[list[int]], **pool: Any) -> CephLayout:
         "pool": {"kind": "replicated", **pool} if "data" not in pool else {"kind": "erasure", **pool},
         "lost": lost,
     }
-    layout = LAYOUT.validate_python(value)
+    layout = LAYOUT_ADAPTER.validate_python(value)
     assert isinstance(layout, CephLayout)
     return layout
 

@@ -13,7 +13,7 @@ from tests.engine.capacity.shapes import RULES, TIB, ceph_layout, evaluated, row
 from tests.examples import examples
 from tests.measured import measured
 from wizard.engine.capacity import ceph, crush
-from wizard.engine.capacity.bounds import Placement
+from wizard.engine.capacity.bounds import CopyPlacement
 from wizard.model.assessment import Level
 
 TB = 10**12
@@ -21,7 +21,7 @@ SIZES = st.sampled_from([2 * TB, 4 * TB, 8 * TB])
 
 
 def whole_figures(layout: Any) -> tuple[int, ...]:
-    answer = ceph.capacity(layout, RULES)
+    answer = ceph.ceph_capacity(layout, RULES)
     return (
         answer.raw_bytes,
         answer.nominal_bytes,
@@ -47,7 +47,7 @@ def whole_figures(layout: Any) -> tuple[int, ...]:
     ],
 )
 def test_bound_of_published_shapes(capacities: list[int], copies: int, expected: int) -> None:
-    assert ceph.bound(capacities, copies) == expected
+    assert ceph.replicated_bound(capacities, copies) == expected
 
 
 def placeable(capacities: tuple[int, ...], copies: int) -> int:
@@ -73,13 +73,13 @@ def placeable(capacities: tuple[int, ...], copies: int) -> int:
 @settings(max_examples=examples(150), deadline=None)
 @given(st.lists(st.integers(0, 4), min_size=1, max_size=4).map(tuple), st.integers(1, 3))
 def test_bound_is_what_brute_force_places(capacities: tuple[int, ...], copies: int) -> None:
-    assert ceph.bound(capacities, copies) == placeable(capacities, copies)
+    assert ceph.replicated_bound(capacities, copies) == placeable(capacities, copies)
 
 
 def test_bound_of_erasure_code_and_sites() -> None:
-    assert ceph.bound_erasure([[4] * 4] * 6, 4, 2) == 64
-    assert ceph.bound_erasure([[4] * 4] * 3, 4, 2, chunks_per_host=2) == 32
-    assert ceph.bound_sites([[8, 24], [16, 16]], 2, 4) == 8
+    assert ceph.erasure_coded_bound([[4] * 4] * 6, 4, 2) == 64
+    assert ceph.erasure_coded_bound([[4] * 4] * 3, 4, 2, chunks_per_host=2) == 32
+    assert ceph.multi_site_bound([[8, 24], [16, 16]], 2, 4) == 8
 
 
 # --- CRUSH ----------------------------------------------------------------------------------------------------------
@@ -91,14 +91,16 @@ def test_bound_of_erasure_code_and_sites() -> None:
 )
 def test_expectation_of_plain_crush(hosts: tuple[int, ...], copies: int, expected: float) -> None:
     site = tuple((host,) for host in hosts)
-    assert float(crush.expected((site,), Placement(copies, copies), RULES)) == pytest.approx(expected, rel=2e-3)
+    assert float(crush.expected_crush_capacity((site,), CopyPlacement(copies, copies), RULES)) == pytest.approx(
+        expected, rel=2e-3
+    )
 
 
 def test_approximation_of_the_draws_is_close_to_the_exact_ones() -> None:
     weights = [float(weight) for weight in (4, 5, 6, 7, 8, 9, 10, 12)]
-    exact = crush.inclusion(weights, 3, 10**6)
+    exact = crush.inclusion_probabilities(weights, 3, 10**6)
     assert sum(exact) == pytest.approx(3)
-    assert crush.inclusion(weights, 3, 1) == pytest.approx(exact, rel=0.04)
+    assert crush.inclusion_probabilities(weights, 3, 1) == pytest.approx(exact, rel=0.04)
 
 
 def rows() -> list[dict[str, Any]]:
@@ -114,7 +116,7 @@ def unequal(row: dict[str, Any]) -> bool:
 
 def test_measured_rows_ideal_and_promise() -> None:
     for row in rows():
-        answer = ceph.capacity(row_layout(row), RULES)
+        answer = ceph.ceph_capacity(row_layout(row), RULES)
         assert answer.ideal_bytes / TIB == pytest.approx(row["ideal"], abs=1e-3), row["name"]
         assert answer.raw_bytes / TIB == pytest.approx(row["raw"]), row["name"]
         assert answer.usable_bytes <= 0.85 * row["balanced"] * TIB, row["name"]
@@ -125,7 +127,7 @@ def test_measured_rows_ideal_and_promise() -> None:
 def test_measured_rows_balanced() -> None:
     missed = []
     for row in rows():
-        answer = ceph.capacity(row_layout(row), RULES)
+        answer = ceph.ceph_capacity(row_layout(row), RULES)
         error = abs(answer.balanced_bytes / TIB / row["balanced"] - 1)
         if unequal(row):
             missed += [row["name"]] if error > 0.08 else []
@@ -136,7 +138,7 @@ def test_measured_rows_balanced() -> None:
 
 def test_chunks_in_one_host_agree_with_the_measured_row() -> None:
     (row,) = (row for row in measured("ceph-placements") if "chunks_per_host" in row["pool"])
-    assert ceph.bound_erasure(row["hosts"], **row["pool"]) == row["ideal"]
+    assert ceph.erasure_coded_bound(row["hosts"], **row["pool"]) == row["ideal"]
 
 
 # --- the promise ----------------------------------------------------------------------------------------------------
@@ -148,7 +150,7 @@ def promised_share(hosts: int, osds: int, copies: int, data: int = 1) -> float:
         if data == 1
         else ceph_layout([[4 * TB] * osds] * hosts, data=data, coding=copies - data)
     )
-    answer = ceph.capacity(layout, RULES)
+    answer = ceph.ceph_capacity(layout, RULES)
     return float(answer.usable_bytes / answer.nominal_bytes / (1 - RULES("ceph.capacity.bluestore_reserve")))
 
 
@@ -167,15 +169,15 @@ def test_erasure_code_with_a_spare_host() -> None:
 
 
 def test_limit_of_three_hosts_is_named_with_figures() -> None:
-    text = str(ceph.capacity(ceph_layout([[4 * TIB] * 4] * 3), RULES).limited_by)
+    text = str(ceph.ceph_capacity(ceph_layout([[4 * TIB] * 4] * 3), RULES).limited_by)
     assert "drive" in text
     assert "12 TiB" in text
     assert "not rebuilt" in text
-    assert "host" in str(ceph.capacity(ceph_layout([[4 * TIB] * 4] * 4), RULES).limited_by)
+    assert "host" in str(ceph.ceph_capacity(ceph_layout([[4 * TIB] * 4] * 4), RULES).limited_by)
 
 
 def test_exact_fit_of_the_promise() -> None:
-    answer = ceph.capacity(ceph_layout([[4 * TB] * 4] * 4), RULES)
+    answer = ceph.ceph_capacity(ceph_layout([[4 * TB] * 4] * 4), RULES)
     assert answer.usable_bytes == floor(Fraction(99, 100) * Fraction(90, 100) * Fraction(85, 100) * 16 * TB)
 
 
@@ -183,11 +185,11 @@ def test_exact_fit_of_the_promise() -> None:
 @given(st.integers(1, 12), st.integers(1, 24), st.integers(1, 30 * TB), st.integers(1, 5), st.sampled_from([1, 2]))
 def test_fast_path_equals_the_general_one(hosts: int, osds: int, size: int, copies: int, sites: int) -> None:
     every, kept = hosts * sites, (copies if sites == 1 else 4)
-    fast = ceph.homogeneous(every, osds, size, kept, sites, RULES)
+    fast = ceph.homogeneous_usable_bytes(every, osds, size, kept, sites, RULES)
     wanted: dict[str, Any] = {"copies": kept}
     if sites == 2:
         wanted |= {"copies_per_site": 2, "sites": ["A", "B"] * hosts}
-    general = ceph.capacity(ceph_layout([[size] * osds] * every, **wanted), RULES).usable_bytes
+    general = ceph.ceph_capacity(ceph_layout([[size] * osds] * every, **wanted), RULES).usable_bytes
     assert fast == general
 
 
@@ -204,8 +206,8 @@ def test_no_cluster_promises_more_than_its_share(
     hosts: int, osds: int, size: int, copies: int, sites: int, failures: int
 ) -> None:
     every, kept = hosts * sites, (copies if sites == 1 else 4)
-    share = ceph.usable_share(every, kept, sites, RULES, failures)
-    assert ceph.homogeneous(every, osds, size, kept, sites, RULES, failures) <= share * every * osds * size
+    share = ceph.max_usable_share(every, kept, sites, RULES, failures)
+    assert ceph.homogeneous_usable_bytes(every, osds, size, kept, sites, RULES, failures) <= share * every * osds * size
 
 
 LAYOUTS = st.lists(st.lists(SIZES, min_size=1, max_size=6), min_size=3, max_size=7)
@@ -215,23 +217,23 @@ LAYOUTS = st.lists(st.lists(SIZES, min_size=1, max_size=6), min_size=3, max_size
 @given(LAYOUTS, st.data())
 def test_a_drive_more_never_lowers_the_bound(hosts: list[list[int]], data: st.DataObject) -> None:
     """The promise may fall: a larger host is one that the balancer cannot fill, and it then does worse on all."""
-    before = ceph.capacity(ceph_layout(hosts), RULES)
+    before = ceph.ceph_capacity(ceph_layout(hosts), RULES)
     where = data.draw(st.integers(0, len(hosts) - 1))
     more = [[*osds, data.draw(SIZES)] if number == where else osds for number, osds in enumerate(hosts)]
-    assert ceph.capacity(ceph_layout(more), RULES).ideal_bytes >= before.ideal_bytes
+    assert ceph.ceph_capacity(ceph_layout(more), RULES).ideal_bytes >= before.ideal_bytes
 
 
 @settings(max_examples=examples(150), deadline=None)
 @given(st.integers(3, 8), st.integers(1, 12), SIZES)
 def test_a_drive_more_in_every_host_never_lowers_the_promise(hosts: int, osds: int, size: int) -> None:
-    before, after = (ceph.capacity(ceph_layout([[size] * number] * hosts), RULES) for number in (osds, osds + 1))
+    before, after = (ceph.ceph_capacity(ceph_layout([[size] * number] * hosts), RULES) for number in (osds, osds + 1))
     assert after.usable_bytes >= before.usable_bytes
 
 
 @settings(max_examples=examples(100), deadline=None)
 @given(LAYOUTS, st.sampled_from([{"copies": 3}, {"copies": 2}, {"data": 2, "coding": 1}, {"data": 4, "coding": 2}]))
 def test_every_figure_follows_from_its_formula(hosts: list[list[int]], pool: dict[str, int]) -> None:
-    answer = ceph.capacity(ceph_layout(hosts, **pool), RULES)
+    answer = ceph.ceph_capacity(ceph_layout(hosts, **pool), RULES)
     results = {step.key: step.result for step in answer.calculations}
     assert all(evaluated(step) == step.result for step in answer.calculations)
     assert all(rule in RULES for step in answer.calculations for rule in step.rules)
@@ -243,7 +245,7 @@ def test_every_figure_follows_from_its_formula(hosts: list[list[int]], pool: dic
 
 def test_sites_are_counted_site_by_site() -> None:
     layout = ceph_layout([[TB] * 4] * 6, copies=4, copies_per_site=2, sites=["A", "A", "A", "B", "B", "B"])
-    answer = ceph.capacity(layout, RULES)
+    answer = ceph.ceph_capacity(layout, RULES)
     assert answer.ideal_bytes == 6 * TB
     assert all(evaluated(step) == step.result for step in answer.calculations)
 
@@ -252,7 +254,7 @@ def test_sites_are_counted_site_by_site() -> None:
 
 
 def rules_found(layout: Any) -> dict[str, Level]:
-    answer = ceph.capacity(layout, RULES)
+    answer = ceph.ceph_capacity(layout, RULES)
     for finding in answer.findings:
         assert finding.source == RULES[finding.rule].source
         assert str(finding.text)
@@ -261,7 +263,7 @@ def rules_found(layout: Any) -> dict[str, Level]:
 
 def test_too_few_hosts_hold_nothing() -> None:
     layout = ceph_layout([[TB] * 4] * 2)
-    answer = ceph.capacity(layout, RULES)
+    answer = ceph.ceph_capacity(layout, RULES)
     assert (answer.ideal_bytes, answer.usable_bytes) == (0, 0)
     assert rules_found(layout)["ceph.capacity.spare_hosts"] is Level.BLOCKER
 
@@ -290,17 +292,17 @@ def test_findings(hosts: list[list[int]], pool: dict[str, Any], rule: str, level
 
 
 def test_after_a_loss_only_what_can_be_written_counts() -> None:
-    two_left = ceph.capacity(ceph_layout([[TB] * 4] * 3, lost={"hosts": ["h0"]}), RULES)
+    two_left = ceph.ceph_capacity(ceph_layout([[TB] * 4] * 3, lost={"hosts": ["h0"]}), RULES)
     assert two_left.ideal_bytes == two_left.usable_bytes == 0 < two_left.balanced_bytes
-    one_left = ceph.capacity(ceph_layout([[TB] * 4] * 3, lost={"hosts": ["h0", "h1"]}), RULES)
+    one_left = ceph.ceph_capacity(ceph_layout([[TB] * 4] * 3, lost={"hosts": ["h0", "h1"]}), RULES)
     assert one_left.balanced_bytes == 0
-    nothing = ceph.capacity(ceph_layout([[TB]] * 3, lost={"hosts": ["h0", "h1", "h2"]}), RULES)
+    nothing = ceph.ceph_capacity(ceph_layout([[TB]] * 3, lost={"hosts": ["h0", "h1", "h2"]}), RULES)
     assert (nothing.raw_bytes, nothing.balanced_bytes) == (3 * TB, 0)
 
 
 def test_hosts_without_drives_do_not_count() -> None:
-    assert ceph.capacity(ceph_layout([[TB] * 4, [TB] * 4, []]), RULES).ideal_bytes == 0
-    assert ceph.capacity(ceph_layout([[]]), RULES).raw_bytes == 0
+    assert ceph.ceph_capacity(ceph_layout([[TB] * 4, [TB] * 4, []]), RULES).ideal_bytes == 0
+    assert ceph.ceph_capacity(ceph_layout([[]]), RULES).raw_bytes == 0
 
 
 def test_two_numberings_of_the_same_hosts_give_the_same_figures() -> None:
@@ -324,7 +326,7 @@ def test_a_sound_cluster_has_no_finding() -> None:
 )
 def test_contradictions_name_their_field(change: dict[str, Any], message: str) -> None:
     with pytest.raises(ValueError, match=message):
-        ceph.capacity(ceph_layout([[TB] * 2] * 3, **change), RULES)
+        ceph.ceph_capacity(ceph_layout([[TB] * 2] * 3, **change), RULES)
 
 
 @settings(max_examples=examples(60), deadline=None)
@@ -335,9 +337,9 @@ def test_what_is_promised_survives_all_planned_hosts(hosts: int, osds: int, copi
         return
     layouts = [ceph_layout([[4 * TB] * osds] * hosts, copies=copies) for _ in range(2)]
     planned = layouts[0].model_copy(update={"host_failures": failures})
-    promised = ceph.capacity(planned, RULES)
-    assert promised.usable_bytes <= ceph.capacity(layouts[1], RULES).usable_bytes
-    assert promised.usable_bytes == ceph.homogeneous(hosts, osds, 4 * TB, copies, 1, RULES, failures)
+    promised = ceph.ceph_capacity(planned, RULES)
+    assert promised.usable_bytes <= ceph.ceph_capacity(layouts[1], RULES).usable_bytes
+    assert promised.usable_bytes == ceph.homogeneous_usable_bytes(hosts, osds, 4 * TB, copies, 1, RULES, failures)
     healing = min(failures, hosts - copies)
     if healing:
         left = Fraction((hosts - healing) * osds * 4 * TB, copies)
@@ -349,6 +351,6 @@ def test_what_is_promised_survives_all_planned_hosts(hosts: int, osds: int, copi
 
 def test_the_only_drive_of_a_host_is_lost_with_it():
     # Two hosts and two copies: nobody else could take what is lost. 1 TB × 90 % × 92 %, less 1 % for BlueStore
-    assert ceph.homogeneous(2, 1, 10**12, 2, 1, RULES) == 819_720_000_000
+    assert ceph.homogeneous_usable_bytes(2, 1, 10**12, 2, 1, RULES) == 819_720_000_000
     # With a third host its data move there: 2 TB are left for two copies, filled to 90 % × 85 %
-    assert ceph.homogeneous(3, 1, 10**12, 2, 1, RULES) == 757_350_000_000
+    assert ceph.homogeneous_usable_bytes(3, 1, 10**12, 2, 1, RULES) == 757_350_000_000

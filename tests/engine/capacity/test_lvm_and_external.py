@@ -24,12 +24,12 @@ TB = 10**12
     ],
 )
 def test_raid_levels(level: str, drives: int, data: int, tolerated: int) -> None:
-    assert (lvm.data_drives(level, drives), lvm.tolerated(level, drives)) == (data, tolerated)
+    assert (lvm.raid_data_drives(level, drives), lvm.tolerated_raid_failures(level, drives)) == (data, tolerated)
 
 
 @pytest.mark.parametrize(("level", "fewest"), [("raid1", 2), ("raid5", 3), ("raid6", 4), ("raid50", 6), ("raid60", 8)])
 def test_the_smallest_sets(level: str, fewest: int) -> None:
-    assert lvm.minimum_drives(level, RULES) == fewest
+    assert lvm.min_raid_drives(level, RULES) == fewest
 
 
 @pytest.mark.parametrize(
@@ -37,32 +37,32 @@ def test_the_smallest_sets(level: str, fewest: int) -> None:
     [(480, 64, 8, 96, 16), (480, 2, 4, 96, 16), (480, 6, 6, 96, 16), (100, 64, 8, 37, 12.5), (56, 64, 7, 26, 7)],
 )
 def test_layout_of_the_installer(disk: int, memory: int, swap: int, root: int, free: float) -> None:
-    found = lvm.thin_pool(disk * GIB, memory * GIB, RULES)
+    found = lvm.installer_thin_pool(disk * GIB, memory * GIB, RULES)
     assert [size / GIB for size in (found.swap_bytes, found.root_bytes, found.free_bytes)] == [swap, root, free]
 
 
 @given(st.integers(49 * GIB, 200 * TB), st.integers(0, 4096 * GIB))
 def test_thin_pool_adds_up(disk: int, memory: int) -> None:
-    found = lvm.thin_pool(disk, memory, RULES)
+    found = lvm.installer_thin_pool(disk, memory, RULES)
     assert GIB <= found.metadata_bytes <= 16 * GIB
     assert 0 < found.usable_bytes < found.pool_bytes < disk
     assert all(evaluated(step) == step.result for step in found.calculations)
-    assert lvm.data_pool(disk, RULES).pool_bytes > found.pool_bytes
+    assert lvm.dedicated_thin_pool(disk, RULES).pool_bytes > found.pool_bytes
 
 
 def test_a_small_disk_is_refused() -> None:
     with pytest.raises(ValueError, match="disk: "):
-        lvm.thin_pool(48 * GIB, 8 * GIB, RULES)
+        lvm.installer_thin_pool(48 * GIB, 8 * GIB, RULES)
 
 
 @given(st.sampled_from(["nfs", "cifs", "ceph", "iscsi", "fc", "sas"]), st.integers(0, 100 * TB), st.integers(0, 5))
 def test_disks_and_their_snapshots_fill_a_shared_storage_to_four_fifths(kind: str, stated: int, snapshots: int) -> None:
-    found = external.usable(kind, stated, RULES, snapshots)
+    found = external.shared_storage_capacity(kind, stated, RULES, snapshots)
     times = 1 + snapshots if kind in ("iscsi", "fc", "sas") else 1
     assert 5 * found.usable_bytes * times <= 4 * stated < 5 * (found.usable_bytes + 1) * times
     assert all(evaluated(step) == step.result for step in found.calculations)
 
 
 def test_snapshots_on_a_lun_take_the_full_size_of_the_disk() -> None:
-    assert external.usable("fc", 30 * TB, RULES, 2).usable_bytes == 8 * TB
-    assert external.usable("nfs", 10 * TB, RULES, 2).usable_bytes == 8 * TB
+    assert external.shared_storage_capacity("fc", 30 * TB, RULES, 2).usable_bytes == 8 * TB
+    assert external.shared_storage_capacity("nfs", 10 * TB, RULES, 2).usable_bytes == 8 * TB

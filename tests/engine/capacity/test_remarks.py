@@ -15,7 +15,7 @@ ADVICE, WARNING, BLOCKER = Level.ADVICE, Level.WARNING, Level.BLOCKER
 def cluster(*hosts, **pool):
     """Return what is said of hosts with so many OSDs of 1 TiB, or with these sizes [TiB]."""
     sizes = [[TIB] * host if isinstance(host, int) else [TIB * size for size in host] for host in hosts]
-    return ceph.capacity(ceph_layout(sizes, **pool), RULES).findings
+    return ceph.ceph_capacity(ceph_layout(sizes, **pool), RULES).findings
 
 
 def pool(layout, disks, **more):

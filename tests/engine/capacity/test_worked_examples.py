@@ -2,8 +2,8 @@
 
 import pytest
 
-from wizard.engine.capacity.layout import answer
-from wizard.model.layout import LAYOUT
+from wizard.engine.capacity.layout import calculate_layout_capacity
+from wizard.model.layout import LAYOUT_ADAPTER
 from wizard.model.units import TIB, drive_bytes, parse_size
 from wizard.persistence.rulebook import bundled_rulebook
 
@@ -17,7 +17,7 @@ CLUSTERS = {
 
 
 def capacity(hosts, pool):
-    layout = LAYOUT.validate_python(
+    layout = LAYOUT_ADAPTER.validate_python(
         {
             "format": "rackwright-layout/1",
             "storage": "ceph",
@@ -25,7 +25,7 @@ def capacity(hosts, pool):
             "hosts": [{"name": str(number), "osds": osds} for number, osds in enumerate(hosts)],
         }
     )
-    return answer(layout, bundled_rulebook())
+    return calculate_layout_capacity(layout, bundled_rulebook())
 
 
 @pytest.mark.parametrize("name", CLUSTERS)

@@ -11,35 +11,35 @@ from tests.engine.capacity.shapes import RULES, TIB, evaluated
 from tests.measured import measured
 from wizard.engine.capacity import layout as layouts
 from wizard.engine.capacity import zfs
-from wizard.engine.capacity.zfs_layouts import parse
+from wizard.engine.capacity.zfs_layouts import parse_vdev
 from wizard.model.assessment import Level
-from wizard.model.layout import LAYOUT, ZfsCapacity, ZfsLayout
+from wizard.model.layout import LAYOUT_ADAPTER, ZfsCapacity, ZfsLayout
 
 DRIVE = 3840755982336
 
 
 def zfs_layout(layout: str, disks: int, **more: Any) -> ZfsLayout:
     value = {"format": "rackwright-layout/1", "storage": "zfs", "layout": layout, "disks": disks, "disk": DRIVE, **more}
-    found = LAYOUT.validate_python(value)
+    found = LAYOUT_ADAPTER.validate_python(value)
     assert isinstance(found, ZfsLayout)
     return found
 
 
 def capacity(layout: str, disks: int, **more: Any) -> ZfsCapacity:
-    return zfs.capacity(zfs_layout(layout, disks, **more), RULES)
+    return zfs.zfs_capacity(zfs_layout(layout, disks, **more), RULES)
 
 
 def test_every_pool_made_with_openzfs_agrees_to_the_byte() -> None:
     for row in measured("zfs-pools"):
-        pool = zfs.pool(row["layout"], row["disks"], row["vdevs"], row["disk"], RULES)
+        pool = zfs.empty_pool_space(row["layout"], row["disks"], row["vdevs"], row["disk"], RULES)
         found = (pool.pool_bytes, pool.slop_bytes, pool.log_bytes, pool.deflate)
         assert found == (row["pool"], row["slop"], row["log"], row["deflate"]), row
 
 
 def test_usable_fractions_of_the_tables() -> None:
     for row in measured("zfs-blocks"):
-        vdev, block = parse(row["layout"], row["disks"]), row["volblocksize_kib"] * 1024
-        size = zfs.block_bytes(vdev, block, RULES)
+        vdev, block = parse_vdev(row["layout"], row["disks"]), row["volblocksize_kib"] * 1024
+        size = zfs.allocated_block_bytes(vdev, block, RULES)
         working = Fraction(vdev.disks - vdev.spares, vdev.disks)
         assert size == row["allocated"], row
         assert float(working * Fraction(block, size)) == pytest.approx(row["usable"], abs=1e-6), row
@@ -75,7 +75,7 @@ def test_published_pools(layout: str, disks: int, vdevs: int, pool: float, zvol:
 
 
 def test_draid_offers_less_than_its_disks_and_whole_stripes() -> None:
-    pool = zfs.pool("draid2:8d:24c:2s", 24, 1, DRIVE, RULES)
+    pool = zfs.empty_pool_space("draid2:8d:24c:2s", 24, 1, DRIVE, RULES)
     assert 0.70 < pool.pool_bytes / (24 * DRIVE) < 22 / 24 * 8 / 10
     assert pool.vdev_bytes % (10 * 16 * 2**20) == 0
 
@@ -90,7 +90,7 @@ def test_formulas_give_the_figures_and_the_fast_path_agrees(layout: str, disks: 
     answer = capacity(layout, disks, vdevs=vdevs, volblocksize_kib=block)
     assert all(evaluated(step) == step.result for step in answer.calculations)
     figures = (answer.raw_bytes, answer.pool_bytes, answer.zvol_bytes, answer.usable_bytes)
-    assert figures == zfs.usable(layout, disks, vdevs, DRIVE, block, RULES)
+    assert figures == zfs.zfs_pool_sizes(layout, disks, vdevs, DRIVE, block, RULES)
     assert capacity(layout, disks, vdevs=vdevs + 1, volblocksize_kib=block).usable_bytes > answer.usable_bytes
     assert answer.usable_bytes < answer.raw_bytes
 
@@ -140,7 +140,7 @@ def test_mirrors_need_no_remark() -> None:
 )
 def test_impossible_layouts_name_their_field(layout: str, disks: int, message: str) -> None:
     with pytest.raises(ValueError, match=message):
-        layouts.answer(zfs_layout(layout, disks), RULES)
+        layouts.calculate_layout_capacity(zfs_layout(layout, disks), RULES)
 
 
 def test_tiny_disks_hold_nothing_and_do_not_fail() -> None:
@@ -151,4 +151,4 @@ def test_tiny_disks_hold_nothing_and_do_not_fail() -> None:
 @pytest.mark.parametrize(("layout", "disks"), [("draid1:2d:5c:0s", 4), ("draid2:4d:11c:1s", 8)])
 def test_a_draid_has_a_disk_more_than_its_parts(layout, disks):
     """Data, parity and spares, and one besides (Proxmox VE Administration Guide, ZFS dRAID)."""
-    assert zfs.minimum_disks(layout, RULES) == disks
+    assert zfs.min_vdev_disks(layout, RULES) == disks

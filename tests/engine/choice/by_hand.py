@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from fractions import Fraction
 from math import ceil, floor
 
-from wizard.engine.capacity.crush import placement_groups
+from wizard.engine.capacity.crush import placement_group_count
 from wizard.engine.topologies.kind import StorageKind
 from wizard.model.units import TB, TIB
 
@@ -65,7 +65,9 @@ def needed_of_a_node(shape, demand):
     """Return the least cores and memory that each node gives to guests, so that all fit before and after a failure."""
     left = shape.nodes - shape.failures
     vcpus = max(
-        Fraction(demand.surviving_vcpus, left), Fraction(demand.counted_vcpus, shape.nodes), demand.widest_vcpus
+        Fraction(demand.surviving_vcpus, left),
+        Fraction(demand.weighted_vcpus, shape.nodes),
+        demand.largest_weighted_vcpus,
     )
     memory = max(
         Fraction(demand.surviving_memory_bytes, left),
@@ -84,7 +86,7 @@ def held_by_ceph(shape, osds, size, rules):
     ideal = hosts * host // copies
     # One drive is lost: its host is smaller by it, and the largest hosts hold a copy of everything where that is worse.
     after_osd = min((left * host - size) // (copies - (hosts - left)) for left in range(hosts, hosts - copies, -1))
-    groups = placement_groups(shape.nodes * osds, shape.copies, rules) * shape.copies
+    groups = placement_group_count(shape.nodes * osds, shape.copies, rules) * shape.copies
     fullest = Fraction(groups, groups + rules("ceph.crush.deviation") * shape.nodes * osds)
     heal = rules("ceph.heal.osd_copies_equal_hosts" if hosts == copies else "ceph.heal.osd")
     nearfull, backfillfull = rules("ceph.full.nearfull"), rules("ceph.full.backfillfull")

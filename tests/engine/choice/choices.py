@@ -5,14 +5,14 @@ solver knows, is the optimum; that guests are placed one by one is proved by the
 """
 
 from tests.engine.conftest import group, make_context, make_project
-from wizard.engine.backup.extras import backup_plan, with_own_networks
-from wizard.engine.choice.cheapest import cheapest
-from wizard.engine.choice.workshop import Workshop
-from wizard.engine.tie_breaker import tie_breaker
-from wizard.engine.topologies import ALL
+from wizard.engine.backup.extras import plan_backup, with_separate_networks
+from wizard.engine.choice.cheapest import find_cheapest_design
+from wizard.engine.choice.workshop import SearchCache
+from wizard.engine.tie_breaker import cheapest_tie_breaker
+from wizard.engine.topologies import TOPOLOGY_SPECS
 from wizard.model.project import Topology
 
-KINDS = {kind.id: kind for kind in ALL}
+KINDS = {kind.id: kind for kind in TOPOLOGY_SPECS}
 TWO_SITES = [{"name": "A"}, {"name": "B"}, {"name": "C", "role": "witness"}]
 STORED = {"quorum_host": False, "storage": [{"kind": "iscsi", "usable": "120 TiB", "redundant": True}]}
 
@@ -101,12 +101,12 @@ def prepared(name):
     topology, parts = CHOICES[name]
     context = make_context(make_project(**parts))
     kind = KINDS[topology]
-    assert kind.against(context) == ()
-    shapes = with_own_networks(list(kind.shapes(context)), backup_plan(Workshop(context)), context)
-    once = tie_breaker(Workshop(context)).cents if any(shape.tie_breaker for shape in shapes) else 0
+    assert kind.exclusion_reasons(context) == ()
+    shapes = with_separate_networks(list(kind.shapes(context)), plan_backup(SearchCache(context)), context)
+    once = cheapest_tie_breaker(SearchCache(context)).cents if any(shape.tie_breaker for shape in shapes) else 0
     return context, shapes, once
 
 
 def searched(context, shapes, once):
     """Return the search's price [cents], with everything that it has to look up first."""
-    return cheapest(shapes, Workshop(context), once).candidate.cents
+    return find_cheapest_design(shapes, SearchCache(context), once).candidate.cents

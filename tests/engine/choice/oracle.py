@@ -19,9 +19,9 @@ import numpy as np
 from tests.engine.choice.by_hand import goes_into, held_by_ceph, kept, needed_of_a_node, serves, slots
 from wizard.engine.capacity import zfs
 from wizard.engine.choice.cheapest import qdevice_cents
-from wizard.engine.choice.workshop import Workshop, cheapest_subscription
+from wizard.engine.choice.workshop import SearchCache, cheapest_subscription
 from wizard.engine.storage import rebuild
-from wizard.engine.storage.options import needed
+from wizard.engine.storage.options import required_storage_bytes
 from wizard.engine.topologies.kind import StorageKind
 from wizard.model.units import GIB
 
@@ -91,7 +91,7 @@ class Program:
 def cheapest(shapes, context, once_cents=0):
     """Return the price of the cheapest shape [cents], or nothing if no shape can be built."""
     best = None
-    workshop = Workshop(context)
+    workshop = SearchCache(context)
     for shape in shapes:
         once = once_cents + (qdevice_cents(context) if shape.qdevice else 0)
         found = _program(shape, context, workshop, once).cheapest(best)
@@ -111,7 +111,7 @@ def _program(shape, context, workshop, once):
     networks = _networks(program, shape, context, workshop, drives)
     _bays(program, variants, drives)
     # Which chassis keeps bays free for growth is taken from the search, and tested apart.
-    most = {(one.platform.id, one.sockets): one.most_drives for one in workshop.compute}
+    most = {(one.platform.id, one.sockets): one.max_drives for one in workshop.compute}
     room = {column: -most.get((platform.id, sockets), 0) for column, (platform, sockets) in variants.items()}
     program.row(-FREE, 0, {**{column: one[1] for column, one in drives.items()}, **room})
     _slots(program, variants, controllers, networks, drives)
@@ -237,7 +237,7 @@ def _drives(program, shape, context):
 
 def _serves(shape, context, drive, number):
     """Return the node's pool [bytes] (0 without ZFS) if so many drives serve, or nothing."""
-    rules, wanted = context.rules, needed(shape, context)
+    rules, wanted = context.rules, required_storage_bytes(shape, context)
     if shape.storage is StorageKind.CEPH:
         enough = number * shape.nodes >= rules("ceph.osds_minimum") and number * rules("ceph.osd_share_maximum") >= 1
         held = held_by_ceph(shape, number, drive.bytes, rules)
@@ -247,7 +247,7 @@ def _serves(shape, context, drive, number):
     if rest:
         return None
     block = rules.whole("zfs.volblocksize_kib")
-    _, pool, _, usable = zfs.usable("mirror", ways, groups, drive.bytes, block, rules)
+    _, pool, _, usable = zfs.zfs_pool_sizes("mirror", ways, groups, drive.bytes, block, rules)
     return pool if usable * shape.nodes >= wanted and serves(shape, drive, number, context) else None
 
 
@@ -299,12 +299,16 @@ def _networks(program, shape, context, workshop, drives):
         {
             program.column(one.cents): (pcie, ocp, one.cards.lanes)
             for pcie, ocp in sorted(rooms)
-            if (one := workshop.wiring(wired).cheapest(pcie, ocp)) is not None
+            if (one := workshop.wiring_for(wired).cheapest(pcie, ocp)) is not None
         }
-        for wired in (shape, rebuild.for_many_nvme(shape, context))
+        for wired in (shape, rebuild.with_fast_ceph_ports(shape, context))
     )
     for column, (drive, number, _) in drives.items():
-        if shape.storage is StorageKind.CEPH and drive.kind == "nvme" and rebuild.many_nvme(number, context):
+        if (
+            shape.storage is StorageKind.CEPH
+            and drive.kind == "nvme"
+            and rebuild.needs_fast_ceph_ports(number, context)
+        ):
             program.only_with(column, faster)
     program.exactly_one([*plain, *faster])
     return {**plain, **faster}

@@ -33,10 +33,10 @@ def ranked(*offers, budget=None, pinned=None, lost=False, then=()):
     answers = replace(
         make_context(make_project()).answers, budget_net=money, pinned=pinned, survive_site_loss=lost, currency="EUR"
     )
-    known = ranking.rank(offers)
+    known = ranking.rank_by_price(offers)
     known = tuple(map(priced, known, then)) if then else known
-    judged = tuple(ranking.paid_from(one, money) for one in ranking.explained(known, answers))
-    chosen, why = ranking.recommend(judged, answers)
+    judged = tuple(ranking.apply_budget(one, money) for one in ranking.explain_ranking(known, answers))
+    chosen, why = ranking.recommend_topology(judged, answers)
     return judged, chosen, str(why).replace("’", "'")
 
 

@@ -13,20 +13,20 @@ from tests.engine.choice.by_hand import goes_into, held_by_ceph, kept, slots
 from tests.engine.conftest import group, make_context, make_project
 from tests.examples import examples
 from wizard.engine.capacity import zfs
-from wizard.engine.choice.cheapest import cheapest, qdevice_cents
-from wizard.engine.choice.workshop import Workshop
-from wizard.engine.compute.memory import memory_sets
-from wizard.engine.compute.placement import Crowd, place
+from wizard.engine.choice.cheapest import find_cheapest_design, qdevice_cents
+from wizard.engine.choice.workshop import SearchCache
+from wizard.engine.compute.memory import platform_memory_sets
+from wizard.engine.compute.placement import GuestSet, place_on_equal_nodes
 from wizard.engine.storage import options as storage
 from wizard.engine.storage import rebuild
-from wizard.engine.storage.pools import most_drives
-from wizard.engine.topologies import ALL
+from wizard.engine.storage.pools import max_platform_bays
+from wizard.engine.topologies import TOPOLOGY_SPECS
 from wizard.engine.topologies.kind import StorageKind
-from wizard.engine.topologies.replication import interval_minutes, transfer_minutes
+from wizard.engine.topologies.replication import replication_interval_minutes, transfer_minutes
 from wizard.model.project import Topology
 from wizard.persistence.catalogues import bundled_catalogue
 
-KINDS = {kind.id: kind for kind in ALL}
+KINDS = {kind.id: kind for kind in TOPOLOGY_SPECS}
 PRICES = st.integers(100, 9000)
 
 
@@ -81,23 +81,25 @@ projects = st.builds(
 def test_as_cheap_as_trying_everything(topology, catalogue, project):
     context = make_context(project, catalogue)
     kind = KINDS[topology]
-    if kind.against(context):
+    if kind.exclusion_reasons(context):
         return
-    found = cheapest(list(kind.shapes(context)), Workshop(context)).candidate
+    found = find_cheapest_design(list(kind.shapes(context)), SearchCache(context)).candidate
     everything = [price for shape in kind.shapes(context) for price in every_price(shape, context)]
     assert (None if found is None else found.cents) == min(everything, default=None)
 
 
-@pytest.mark.parametrize("kind", ALL, ids=lambda kind: kind.id)
+@pytest.mark.parametrize("kind", TOPOLOGY_SPECS, ids=lambda kind: kind.id)
 @settings(max_examples=examples(8), deadline=None, suppress_health_check=list(HealthCheck))
 @given(catalogue=catalogues(), project=projects, share=st.fractions(0, 1))
 def test_a_limit_leaves_out_what_is_dearer_and_nothing_else(kind, catalogue, project, share):
     context = make_context(project, catalogue)
-    most = most_drives(catalogue)
+    most = max_platform_bays(catalogue)
     for shape in kind.shapes(context):
-        every = storage.options(shape, context, most)
+        every = storage.find_storage_options(shape, context, most)
         limit = int(share * max((option.cents for option in every), default=0))
-        within = [option for option in storage.options(shape, context, most, limit) if option.cents <= limit]
+        within = [
+            option for option in storage.find_storage_options(shape, context, most, limit) if option.cents <= limit
+        ]
         assert within == [option for option in every if option.cents <= limit]
 
 
@@ -113,14 +115,14 @@ def test_replication_runs_as_rarely_as_its_loss_allows(asked, disk, number):
     longest, shortest = (context.rules.whole(f"replication.interval_{end}") for end in ("default", "minimum"))
     runs = ((interval, transfer_minutes(context, Fraction(interval))) for interval in range(longest, shortest - 1, -1))
     expected = (one for one, takes in runs if takes < one and (asked is None or one + takes <= asked))
-    assert interval_minutes(context) == next(expected, None)
+    assert replication_interval_minutes(context) == next(expected, None)
 
 
 def every_price(shape, context):
     """Yield the price of every combination of parts that fits together and carries the guests."""
-    workshop, catalogue, rules = Workshop(context), context.catalogue, context.rules
+    workshop, catalogue, rules = SearchCache(context), context.catalogue, context.rules
     once = qdevice_cents(context) if shape.qdevice else 0
-    for variant in workshop.compute:
+    for variant in workshop.compute_variants:
         platform = variant.platform
         cpus = [cpu for cpu in catalogue.cpus if goes_into(cpu, platform) and variant.sockets <= cpu.maximum_sockets]
         for drive, drives in every_drive(shape, variant, context):
@@ -135,8 +137,8 @@ def every_price(shape, context):
             pcie, ocp = slots(platform, variant.sockets)
             pcie -= controller is not None
             faster = shape.storage is StorageKind.CEPH and drive.kind == "nvme" and drives > 4
-            wired = rebuild.for_many_nvme(shape, context) if faster else shape
-            network = None if pcie < 0 else workshop.wiring(wired).cheapest(pcie, ocp)
+            wired = rebuild.with_fast_ceph_ports(shape, context) if faster else shape
+            network = None if pcie < 0 else workshop.wiring_for(wired).cheapest_cabling(pcie, ocp)
             lanes = (4 * drives if drive is not None and drive.kind == "nvme" else 0) + (8 if controller else 0)
             if network is None or lanes + network.cards.lanes > variant.lanes:
                 continue
@@ -144,7 +146,7 @@ def every_price(shape, context):
             fixed = variant.cents + boot + (0 if drive is None else drives * drive.cents)
             fixed += 0 if controller is None else controller.cents
             host = kept(shape, drive, drives, 0, rules)
-            for cpu, memory in product(cpus, memory_sets(platform, variant.sockets, catalogue, rules)):
+            for cpu, memory in product(cpus, platform_memory_sets(platform, variant.sockets, catalogue, rules)):
                 if memory.bytes > cpu.maximum_memory * variant.sockets:
                     continue
                 if carries(shape, context, cpu, variant.sockets, memory.bytes - host.of(memory.bytes), host.threads):
@@ -168,13 +170,16 @@ def carries(shape, context, cpu, sockets, memory, reserved):
     if threads < context.demand.largest_vcpus or threads <= reserved or memory <= 0:
         return False
     vcpus = floor((threads - reserved) * cpu.cores * cpu.core_share / cpu.threads) * context.demand.vcpus_per_core
-    guests = Crowd.of(context.demand.classes)
+    guests = GuestSet.from_classes(context.demand.classes)
     survivors = shape.nodes - shape.failures
     steps = context.rules.whole("placement.steps")
-    return all(place(guests, nodes, memory, Fraction(vcpus), steps) is None for nodes in (shape.nodes, survivors))
+    return all(
+        place_on_equal_nodes(guests, nodes, memory, Fraction(vcpus), steps) is None
+        for nodes in (shape.nodes, survivors)
+    )
 
 
-@pytest.mark.parametrize("kind", ALL, ids=lambda kind: kind.id)
+@pytest.mark.parametrize("kind", TOPOLOGY_SPECS, ids=lambda kind: kind.id)
 def test_more_guests_never_cost_less(kind):
     prices = []
     for number in (5, 20, 60):
@@ -190,7 +195,7 @@ def test_more_guests_never_cost_less(kind):
         )
         context = make_context(project)
         assert kind.against(context) == ()
-        found = cheapest(list(kind.shapes(context)), Workshop(context)).candidate
+        found = find_cheapest_design(list(kind.shapes(context)), SearchCache(context)).candidate
         if found is not None:
             prices.append(found.cents)
     assert prices
@@ -199,11 +204,11 @@ def test_more_guests_never_cost_less(kind):
 
 def test_the_zfs_search_takes_no_drive_too_many():
     context = make_context(make_project(availability={"ha": False}))
-    found = cheapest(list(KINDS[Topology.SINGLE_ZFS].shapes(context)), Workshop(context)).candidate
+    found = find_cheapest_design(list(KINDS[Topology.SINGLE_ZFS].shapes(context)), SearchCache(context)).candidate
     (pool,) = found.storage.pools
 
     def held(groups):
-        return zfs.usable("mirror", 2, groups, pool.drive.bytes, 16, context.rules)[-1]
+        return zfs.zfs_pool_sizes("mirror", 2, groups, pool.drive.bytes, 16, context.rules)[-1]
 
     assert held(pool.groups) >= context.demand.disk_bytes
     assert pool.groups == 1 or held(pool.groups - 1) < context.demand.disk_bytes

@@ -9,10 +9,10 @@ from tests.engine.choice.test_search import catalogues, projects
 from tests.engine.conftest import corner, make_context, make_project
 from tests.engine.larger import larger
 from tests.examples import examples
-from wizard.engine.choice.cheapest import cheapest
-from wizard.engine.choice.useful import useful
-from wizard.engine.choice.workshop import Workshop
-from wizard.engine.topologies import ALL
+from wizard.engine.choice.cheapest import find_cheapest_design
+from wizard.engine.choice.useful import drop_dominated_parts
+from wizard.engine.choice.workshop import SearchCache
+from wizard.engine.topologies import TOPOLOGY_SPECS
 
 NOBODY = frozenset()
 
@@ -20,9 +20,9 @@ NOBODY = frozenset()
 def prices(project, catalogue):
     context = make_context(project, catalogue)
     found = {}
-    for kind in ALL:
-        if not kind.against(context):
-            best = cheapest(list(kind.shapes(context)), Workshop(context)).candidate
+    for kind in TOPOLOGY_SPECS:
+        if not kind.exclusion_reasons(context):
+            best = find_cheapest_design(list(kind.shapes(context)), SearchCache(context)).candidate
             found[kind.id] = None if best is None else best.cents
     return found
 
@@ -32,19 +32,19 @@ def prices(project, catalogue):
 @given(catalogue=catalogues(), project=projects)
 def test_what_is_left_out_makes_nothing_dearer(catalogue, project):
     many = larger(catalogue, 3)
-    assert prices(project, useful(many, NOBODY)) == prices(project, many)
+    assert prices(project, drop_dominated_parts(many, NOBODY)) == prices(project, many)
 
 
 def test_of_equal_parts_the_cheapest_is_left():
-    few, many = useful(corner(), NOBODY), useful(larger(corner(), 4), NOBODY)
+    few, many = drop_dominated_parts(corner(), NOBODY), drop_dominated_parts(larger(corner(), 4), NOBODY)
     assert [len(parts) for parts in many.groups.values()][:8] == [len(parts) for parts in few.groups.values()][:8]
 
 
 def test_what_the_project_names_stays():
     many = larger(corner(), 4)
-    left = useful(many, NOBODY).parts
+    left = drop_dominated_parts(many, NOBODY).parts
     beaten = next(one.id for one in many.drives if one.id not in left)
-    assert beaten in useful(many, frozenset((beaten,))).parts
+    assert beaten in drop_dominated_parts(many, frozenset((beaten,))).parts
 
 
 @pytest.mark.parametrize(
@@ -64,7 +64,7 @@ def test_a_dearer_part_stays_only_for_what_it_gives(catalogue, field, part, chan
     plain = catalogue.parts[part]
     other = plain.at(plain.price.net + 100).model_copy(update={"id": "other", **changes})
     wider = catalogue.replaced({**catalogue.groups, field: (*catalogue.groups[field], other)})
-    assert ("other" in useful(wider, NOBODY).parts) is stays
+    assert ("other" in drop_dominated_parts(wider, NOBODY).parts) is stays
 
 
 def test_a_project_is_the_same_with_a_wider_catalogue_of_dearer_parts(catalogue):
@@ -77,4 +77,4 @@ def test_a_project_is_the_same_with_a_wider_catalogue_of_dearer_parts(catalogue)
             for name, parts in catalogue.groups.items()
         }
     )
-    assert prices(make_project(), useful(dearer, NOBODY)) == prices(make_project(), catalogue)
+    assert prices(make_project(), drop_dominated_parts(dearer, NOBODY)) == prices(make_project(), catalogue)

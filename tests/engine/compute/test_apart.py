@@ -9,7 +9,7 @@ from hypothesis import strategies as st
 
 from tests.engine.conftest import DAY, group, make_context, make_project
 from wizard.engine.assess import assess
-from wizard.engine.compute.placement import Crowd, place
+from wizard.engine.compute.placement import GuestSet, place_on_equal_nodes
 from wizard.engine.demand.horizon import GuestClass
 from wizard.model.assessment import Verdict
 from wizard.model.project import Topology
@@ -28,21 +28,21 @@ def size(catalogue, rules, groups, **parts):
 
 
 def test_guests_of_one_label_never_share_a_node():
-    three = Crowd.of([guests(3, 10, apart="dc")])
-    assert place(three, 3, 100, Fraction(9), 5000) is None
-    assert place(three, 2, 100, Fraction(9), 5000).name == "guest"
+    three = GuestSet.from_classes([guests(3, 10, apart="dc")])
+    assert place_on_equal_nodes(three, 3, 100, Fraction(9), 5000) is None
+    assert place_on_equal_nodes(three, 2, 100, Fraction(9), 5000).name == "guest"
 
 
 def test_a_label_of_several_groups_is_one_label():
-    both = Crowd.of([guests(1, 10, apart="dc"), guests(1, 20, apart="dc"), guests(1, 20, apart="db")])
-    assert place(both, 1, 100, Fraction(9), 5000) is not None
-    assert place(both, 2, 100, Fraction(9), 5000) is None
+    both = GuestSet.from_classes([guests(1, 10, apart="dc"), guests(1, 20, apart="dc"), guests(1, 20, apart="db")])
+    assert place_on_equal_nodes(both, 1, 100, Fraction(9), 5000) is not None
+    assert place_on_equal_nodes(both, 2, 100, Fraction(9), 5000) is None
 
 
 def test_guests_apart_come_first_where_the_largest_first_fails():
     # The largest first would put both of 50 on one node, and leave the pair one node for two.
-    crowd = Crowd.of([guests(2, 50), guests(2, 30, apart="dc")])
-    assert place(crowd, 2, 100, Fraction(9), 5000) is None
+    crowd = GuestSet.from_classes([guests(2, 50), guests(2, 30, apart="dc")])
+    assert place_on_equal_nodes(crowd, 2, 100, Fraction(9), 5000) is None
 
 
 @given(
@@ -52,8 +52,8 @@ def test_guests_apart_come_first_where_the_largest_first_fails():
     st.integers(1, 3),
 )
 def test_it_never_claims_what_cannot_be(sizes, nodes):
-    crowd = Crowd.of([guests(1, size, width, apart=label) for size, width, label in sizes])
-    if place(crowd, nodes, 10, Fraction(5), 5000) is not None:
+    crowd = GuestSet.from_classes([guests(1, size, width, apart=label) for size, width, label in sizes])
+    if place_on_equal_nodes(crowd, nodes, 10, Fraction(5), 5000) is not None:
         return
     assert any(_valid(sizes, where, nodes) for where in product(range(nodes), repeat=len(sizes)))
 
@@ -104,10 +104,10 @@ def test_growth_adds_no_member_to_a_label():
     project = make_project(workload={"groups": [group(count=2, apart="dc")], "growth_percent_per_year": 20, "years": 3})
     demand = make_context(project).demand
     (one,) = demand.classes
-    crowd = Crowd.of(demand.classes)
-    assert [number for number, *_ in crowd.apart] == [2]
-    assert sum(number * size for number, size, *_ in (*crowd.guests, *crowd.apart)) >= demand.memory_bytes
-    assert one.amount == 2 * Fraction(12, 10) ** 3
+    crowd = GuestSet.from_classes(demand.classes)
+    assert [number for number, *_ in crowd.anti_affinity] == [2]
+    assert sum(number * size for number, size, *_ in (*crowd.guests, *crowd.anti_affinity)) >= demand.memory_bytes
+    assert one.grown_count == 2 * Fraction(12, 10) ** 3
 
 
 def test_a_guest_bound_to_its_node_does_not_survive_unless_stated(catalogue, rules):

@@ -4,7 +4,7 @@ import pytest
 
 from tests.engine.conftest import group
 from tests.engine.designs import design
-from wizard.engine.compute.licences import DATACENTER, STANDARD
+from wizard.engine.compute.licences import DATACENTER_FORMULA, STANDARD_FORMULA
 
 RULES = {"host_least": 16, "socket_least": 8, "pack": 2}
 
@@ -14,15 +14,15 @@ RULES = {"host_least": 16, "socket_least": 8, "pack": 2}
     [(1, 4, 16), (1, 16, 16), (2, 6, 16), (2, 8, 16), (2, 9, 18), (1, 17, 18), (2, 12, 24), (1, 24, 24), (2, 32, 64)],
 )
 def test_a_host_has_a_least_number_of_cores_and_they_are_sold_in_pairs(sockets, cores, licensed):
-    assert DATACENTER(nodes=1, sockets=sockets, cores=cores, **RULES) == licensed
+    assert DATACENTER_FORMULA(nodes=1, sockets=sockets, cores=cores, **RULES) == licensed
 
 
 def test_standard_is_counted_with_all_guests_that_a_node_may_ever_carry():
     machine = {"nodes": 3, "sockets": 2, "cores": 32, **RULES}
-    assert DATACENTER(**machine) == 192
+    assert DATACENTER_FORMULA(**machine) == 192
     # 30 guests on the two nodes that are left are 15 on each: 8 sets of 64 cores, on three nodes.
-    assert STANDARD(**machine, guests=30, survivors=2, per_set=2) == 1536
-    assert STANDARD(**{**machine, "nodes": 1}, guests=10, survivors=1, per_set=2) == 320
+    assert STANDARD_FORMULA(**machine, guests=30, survivors=2, per_set=2) == 1536
+    assert STANDARD_FORMULA(**{**machine, "nodes": 1}, guests=10, survivors=1, per_set=2) == 320
 
 
 def test_the_calculations_are_in_the_design():

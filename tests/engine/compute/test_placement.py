@@ -7,8 +7,8 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from wizard.engine.compute.placement import Crowd, Places
-from wizard.engine.compute.placement import place as place_crowd
+from wizard.engine.compute.placement import GuestSet, PlacementCache
+from wizard.engine.compute.placement import place_on_equal_nodes as place_crowd
 from wizard.engine.demand.horizon import GuestClass
 from wizard.persistence.rulebook import bundled_rulebook
 
@@ -16,7 +16,7 @@ STEPS = bundled_rulebook().whole("placement.steps")
 
 
 def place(classes, nodes, memory, vcpus):
-    return place_crowd(Crowd.of(classes), nodes, memory, vcpus, STEPS)
+    return place_crowd(GuestSet.from_classes(classes), nodes, memory, vcpus, STEPS)
 
 
 def guests(number, memory, vcpus=1, name="guest"):
@@ -80,19 +80,19 @@ def test_many_guests_on_many_nodes(number):
 
 
 def test_equal_guests_of_many_groups_are_one_size():
-    crowd = Crowd.of([guests(1, 50, name=f"vm-{number}") for number in range(1000)])
+    crowd = GuestSet.from_classes([guests(1, 50, name=f"vm-{number}") for number in range(1000)])
     assert [(number, size) for number, size, _, _ in crowd.guests] == [(1000, 50)]
 
 
 def test_what_a_smaller_room_carried_is_not_asked_again():
-    crowd = Crowd.of([guests(4, 50)])
-    places = Places(crowd, STEPS)
-    assert places.unplaced(2, 99, Fraction(9)).name == "guest"
-    assert places.unplaced(2, 100, Fraction(9)) is None
-    blind = Places(crowd, STEPS)
-    blind.crowd = None  # whoever asks the crowd itself fails
-    blind._placed, blind._refused = places._placed, places._refused
-    assert blind.unplaced(3, 100, Fraction(10)) is None
-    assert blind.unplaced(2, 98, Fraction(9)).name == "guest"
+    crowd = GuestSet.from_classes([guests(4, 50)])
+    places = PlacementCache(crowd, STEPS)
+    assert places.find_unplaced(2, 99, Fraction(9)).name == "guest"
+    assert places.find_unplaced(2, 100, Fraction(9)) is None
+    blind = PlacementCache(crowd, STEPS)
+    blind.guest_set = None  # whoever asks the crowd itself fails
+    blind._successes, blind._failures = places._successes, places._failures
+    assert blind.find_unplaced(3, 100, Fraction(10)) is None
+    assert blind.find_unplaced(2, 98, Fraction(9)).name == "guest"
     with pytest.raises(AttributeError):
-        blind.unplaced(3, 99, Fraction(9))
+        blind.find_unplaced(3, 99, Fraction(9))

@@ -39,7 +39,7 @@ def test_a_guest_with_cores_of_its_own_fits_on_one_node():
     """24 vCPUs with a core each are more than 20 cores give; a quarter of the cores would do for all."""
     database = group(name="database", count=1, vcpus=24, memory="8 GiB", vcpus_per_core=1)
     context = make_context(make_project(workload={"groups": [database], "years": 0}))
-    assert context.demand.widest_vcpus == 24 * context.demand.vcpus_per_core
+    assert context.demand.largest_weighted_vcpus == 24 * context.demand.vcpus_per_core
     node = design("hci-ceph", {"workload": {"groups": [database], "years": 0}}).nodes[0]
     assert node.cores >= 24
     assert node.memory_bytes >= 8 * GIB

@@ -6,7 +6,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from tests.engine.conftest import group, make_context, make_project
-from wizard.model.units import GIB, count
+from wizard.model.units import GIB, ceil_exact
 
 
 def demand_of(groups, growth=0, years=0):
@@ -20,7 +20,7 @@ def test_400_vcpus_and_ten_percent_are_440():
 
 def test_100_gib_and_twenty_percent_over_five_years():
     disk = demand_of([group(count=1, disk="100 GiB")], growth=20, years=5).disk_bytes
-    assert disk == count(Fraction("248.832") * GIB)
+    assert disk == ceil_exact(Fraction("248.832") * GIB)
 
 
 def test_growth_in_decimals_is_exact():
@@ -40,8 +40,8 @@ def test_the_guests_that_are_placed_are_the_sum(number, vcpus, memory, growth, y
         growth=float(growth),
         years=years,
     )
-    pieces = [piece for one in found.classes for piece in one.pieces()]
-    assert count(sum(amount * width for amount, _, width in pieces)) == found.vcpus
+    pieces = [piece for one in found.classes for piece in one.placement_items()]
+    assert ceil_exact(sum(amount * width for amount, _, width in pieces)) == found.vcpus
     # Each rest is a guest of whole bytes, so the placed sum is at most one byte a class above the exact one.
     placed = sum(amount * size for amount, size, _ in pieces)
     assert found.memory_bytes <= placed <= found.memory_bytes + 2

@@ -5,7 +5,7 @@ from fractions import Fraction
 
 import pytest
 
-from wizard.engine.demand.formula import Formula, formula_of
+from wizard.engine.demand.formula import Formula, compile_formula
 
 HALF, THIRD = Fraction(1, 2), Fraction(1, 3)
 
@@ -35,13 +35,13 @@ HALF, THIRD = Fraction(1, 2), Fraction(1, 3)
 )
 def test_formulas_are_exact(text, inputs, result):
     assert Formula(text)(**inputs) == result
-    assert Formula(text).of({**inputs, "besides": None}) == result
+    assert Formula(text).evaluate({**inputs, "besides": None}) == result
 
 
 def test_noted_inputs_may_be_money():
-    assert formula_of("sum(lines) / n").of({"lines": [Decimal("0.10"), Decimal("0.20")], "n": Decimal(3)}) == Fraction(
-        1, 10
-    )
+    assert compile_formula("sum(lines) / n").evaluate(
+        {"lines": [Decimal("0.10"), Decimal("0.20")], "n": Decimal(3)}
+    ) == Fraction(1, 10)
 
 
 def test_a_formula_has_no_room_for_what_is_not_exact():

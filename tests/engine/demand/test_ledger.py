@@ -9,7 +9,7 @@ from wizard.model.text import Text
 
 def test_a_figure_is_recorded_with_its_rules(rules):
     ledger = Ledger(rules)
-    value = ledger.figure(
+    value = ledger.record_figure(
         "key", Text("Title"), "amount * limit", "bytes", {"amount": (100, "bytes")}, limit="zfs.fill_limit"
     )
     assert (value, value.unit, value.key) == (80, "bytes", "key")
@@ -21,12 +21,14 @@ def test_a_figure_is_recorded_with_its_rules(rules):
 
 def test_a_result_that_goes_into_another_formula_says_where_it_comes_from(rules):
     ledger = Ledger(rules)
-    votes = ledger.figure("votes", Text("Votes"), "nodes", "votes", {"nodes": (5, "votes")})
-    half = ledger.figure("half", Text("Half"), "votes / 2", "votes", {"votes": votes, "spare": (votes - 1, "votes")})
+    votes = ledger.record_figure("votes", Text("Votes"), "nodes", "votes", {"nodes": (5, "votes")})
+    half = ledger.record_figure(
+        "half", Text("Half"), "votes / 2", "votes", {"votes": votes, "spare": (votes - 1, "votes")}
+    )
     origins = {name: getattr(value, "key", None) for name, value in ledger.calculations[1].inputs.items()}
     assert origins == {"votes": "votes", "spare": None}, "what is worked out from it is another figure"
     assert ledger.calculations[1].units == {"votes": "votes", "spare": "votes"}
-    same = ledger.figure("same", Text("The same"), "votes", "votes", {"votes": votes})
+    same = ledger.record_figure("same", Text("The same"), "votes", "votes", {"votes": votes})
     assert (same, same.key) == (5, "same"), "what is given on is a figure of its own"
     for figure in (votes, half):
         again = pickle.loads(pickle.dumps(figure))

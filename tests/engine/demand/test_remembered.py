@@ -12,11 +12,11 @@ from hypothesis import strategies as st
 
 from tests.engine.conftest import DAY, group, make_context, make_project
 from wizard.engine.assess import assess, fingerprint
-from wizard.engine.choice.stock import stock_of
-from wizard.engine.compute.placement import place
-from wizard.engine.demand.remembered import Remembered
-from wizard.flow.project.answers import answered
-from wizard.model.assessment import ASSESSMENT, Verdict
+from wizard.engine.choice.stock import catalogue_cache_for
+from wizard.engine.compute.placement import place_on_equal_nodes
+from wizard.engine.demand.remembered import EqualityCache
+from wizard.flow.project.answers import with_answer
+from wizard.model.assessment import ASSESSMENT_ADAPTER, Verdict
 from wizard.persistence.catalogues import bundled_catalogue
 from wizard.persistence.rulebook import bundled_rulebook
 
@@ -37,25 +37,25 @@ KEYS = (
 
 
 def written(project, catalogue, rules, on=DAY) -> bytes:
-    return ASSESSMENT.dump_json(assess(project, catalogue, rules, on))
+    return ASSESSMENT_ADAPTER.dump_json(assess(project, catalogue, rules, on))
 
 
 def test_typing_gives_what_a_fresh_start_gives(catalogue, rules, monkeypatch):
     project = make_project(workload={"groups": [group(name=f"vm{n}", vcpus=1 + n % 3) for n in range(12)], "years": 3})
     typed = []
     for path, value in KEYS:
-        project = answered(project, path, value)
+        project = with_answer(project, path, value)
         typed.append((project, written(project, catalogue, rules)))
-    monkeypatch.setattr(Remembered, "answer", lambda self, question, work_out: work_out())
+    monkeypatch.setattr(EqualityCache, "get_or_compute", lambda self, question, work_out: work_out())
     for project, text in typed:
-        place.cache_clear()
+        place_on_equal_nodes.cache_clear()
         assert written(project, catalogue, rules) == text
 
 
 def test_a_budget_is_judged_anew_each_time(catalogue, rules):
     project = make_project(budget={"net": "1000"})
     poor = assess(project, catalogue, rules, DAY)
-    rich = assess(answered(project, "budget.net", Decimal(10**9)), catalogue, rules, DAY)
+    rich = assess(with_answer(project, "budget.net", Decimal(10**9)), catalogue, rules, DAY)
     assert poor.best.verdict is Verdict.OVER_BUDGET
     assert poor.best.missing_net == poor.best.design.price.total_net - 1000
     assert rich.best.verdict is Verdict.FITS
@@ -77,7 +77,7 @@ def test_a_fingerprint_is_that_of_the_whole_project(names, title, customer, grow
         workload={"groups": [group(name=name or "x") for name in names], "growth_percent_per_year": growth},
     )
     asked = project.model_dump_json(exclude={"offer", "revisions", "tender", "handover"})
-    parts, values = stock_of(catalogue, rules).texts
+    parts, values = catalogue_cache_for(catalogue, rules).fingerprint_texts
     whole = f'{{"catalogue":{parts},"project":{asked},"rules":{values}}}'
     assert fingerprint(project, catalogue, rules) == hashlib.sha256(whole.encode()).hexdigest()
 
@@ -89,10 +89,10 @@ def test_another_day_is_another_question(catalogue, rules):
 
 
 def test_the_oldest_answer_goes_first():
-    remembered, worked = Remembered[int, int](maxsize=2), []
+    remembered, worked = EqualityCache[int, int](maxsize=2), []
 
     def ask(question):
-        return remembered.answer(question, lambda: worked.append(question) or question * 10)
+        return remembered.get_or_compute(question, lambda: worked.append(question) or question * 10)
 
     assert [ask(1), ask(2), ask(1), ask(3), ask(2), ask(1)] == [10, 20, 10, 30, 20, 10]
     assert worked == [1, 2, 3, 1]
@@ -105,4 +105,4 @@ def test_equal_guests_grow_together_in_however_many_rows_they_stand(groups):
     (one,) = make_context(project).demand.classes
     assert one.names == tuple(f"vm{n}" for n in range(groups))
     # Four and a half guests: the half is left over once, and not three times.
-    assert [(number, size) for number, size, _ in one.pieces()] == [(4, 8 * 2**30), (1, 4 * 2**30)]
+    assert [(number, size) for number, size, _ in one.placement_items()] == [(4, 8 * 2**30), (1, 4 * 2**30)]

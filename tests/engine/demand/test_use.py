@@ -37,7 +37,9 @@ def test_a_ratio_that_a_group_states_itself_stays():
     demand = make_context(make_project(workload=workload(*groups, reserve_percent=50))).demand
     # 40 vCPUs at 20 % and half of it are 12 cores; the 40 others have a core each.
     assert demand.vcpus_per_core == Fraction(40, 12)
-    assert sum(one.vcpus * one.amount * one.weight for one in demand.classes) / demand.vcpus_per_core == 12 + 40
+    assert (
+        sum(one.vcpus * one.grown_count * one.vcpu_weight for one in demand.classes) / demand.vcpus_per_core == 12 + 40
+    )
 
 
 def test_nobody_gets_more_memory_than_he_has_and_cores_are_not_shared_without_end():

@@ -10,10 +10,10 @@ import pytest
 from tests.engine.conftest import DAY, group, make_project
 from tests.engine.designs import design
 from wizard.cli import main
-from wizard.engine.demand.formula import formula_of
-from wizard.flow.results.drill import drill_of
+from wizard.engine.demand.formula import compile_formula
+from wizard.flow.results.drill import build_drill
 from wizard.flow.sizing import bundled_sizer
-from wizard.model.calculation import behind
+from wizard.model.calculation import calculation_of
 from wizard.model.project import Topology
 from wizard.persistence.languages import language
 
@@ -70,7 +70,7 @@ every_case = pytest.mark.parametrize("name", CASES)
 @cache
 def played(name):
     topology, parts = CASES[name]
-    return design(topology, parts), drill_of(make_project(**parts), design(topology, parts))
+    return design(topology, parts), build_drill(make_project(**parts), design(topology, parts))
 
 
 def judge(name, keys):
@@ -93,10 +93,10 @@ def test_any_failure_adds_up(name):
         assert sum(node.taken for node in one.nodes if node.device not in one.dark) == one.guests.restart
         assert (one.state == "runs") == (one.guests.run == number) == (one.seconds == 0)
         assert (one.state == "stops") == (one.seconds is None)
-        assert behind(one.cores_left, one.calculations)
+        assert calculation_of(one.cores_left, one.calculations)
         assert one.text.render(german) != str(one.text)
     for one in (*drill.downtime.calculations, *(each for row in drill.rows for each in row.calculations)):
-        assert formula_of(one.formula).of(one.inputs) == one.result
+        assert compile_formula(one.formula).evaluate(one.inputs) == one.result
     minutes = drill.downtime.minutes_per_year
     assert 0 < minutes.low < minutes.typical < minutes.high
 
@@ -215,7 +215,7 @@ def test_fire_takes_the_backups_of_its_own_site_and_a_power_cut_nothing():
 
 def downtime_with(**rules):
     parts = CASES["mesh"][1] | {"rules": {f"downtime.{id}": value for id, value in rules.items()}}
-    return drill_of(make_project(**parts), played("mesh")[0]).downtime
+    return build_drill(make_project(**parts), played("mesh")[0]).downtime
 
 
 def test_three_nodes_worked_by_hand():
@@ -243,5 +243,5 @@ def test_a_sizing_plays_nothing_and_its_json_everything(capsys):
 
 def test_guests_of_a_stretch_cluster_run_at_their_own_site():
     parts = STRETCH | guests(group(count=8, site="A"), group(name="till", count=2, site="B"))
-    drill = drill_of(make_project(**parts), design("stretch-ceph", parts))
-    assert [drill.judge(frozenset([site])).guests.restart for site in ("site-1", "site-2")] == [8, 2]
+    drill = build_drill(make_project(**parts), design("stretch-ceph", parts))
+    assert [drill.simulate(frozenset([site])).guests.restart for site in ("site-1", "site-2")] == [8, 2]

@@ -7,7 +7,7 @@ import pytest
 from tests.engine.conftest import group, make_project
 from tests.engine.designs import design
 from tests.engine.drill.test_drill import LOSSY, every_case, guests, judge, played
-from wizard.flow.results.drill import drill_of
+from wizard.flow.results.drill import build_drill
 
 
 def row(drill, title):
@@ -38,7 +38,7 @@ def test_a_site_without_drives_but_with_monitors_is_not_rebuilt():
 @pytest.mark.parametrize("topology", ["two-node-replicated", "two-node-shared"])
 def test_making_room_needs_an_administrator(topology):
     parts = LOSSY | guests(group(count=8, memory="24 GiB"), group(name="lab", count=8, memory="24 GiB", ha=False))
-    one = row(drill_of(make_project(**parts), design(topology, parts)), "One node")
+    one = row(build_drill(make_project(**parts), design(topology, parts)), "One node")
     assert (one.state, one.seconds) == ("manual", 123)
     number = re.match(r"Shut down (\d+) VMs? without HA by hand", str(one.remedy))[1]
     assert f"To make room, {number} VM" in str(one.text)

@@ -3,7 +3,7 @@
 import pytest
 
 from tests.engine.conftest import group, make_context, make_project
-from wizard.engine.existing.compatibility import meeting
+from wizard.engine.existing.compatibility import check_compatibility
 from wizard.model.judgement import Level
 from wizard.model.project import Existing, Server
 from wizard.persistence.hardware import bundled_hardware
@@ -92,7 +92,7 @@ def said(new=None, version=None, topology=None, **stated):
     plain = {"name": "pve", "count": 3, "cores": 32, "memory": "256 GiB"}
     existing = Existing(servers=[plain | stated], version=version, topology=topology)
     context = make_context(make_project(workload={"groups": [group()], "years": 3}))
-    found = meeting(existing, [Server(**plain, cpu=new)] if new else [], bundled_hardware(), context)
+    found = check_compatibility(existing, [Server(**plain, cpu=new)] if new else [], bundled_hardware(), context)
     return {(one.level, str(one.text)): one.text.template for one in found}
 
 

@@ -10,7 +10,7 @@ from tests.engine.existing.owned import assessed, bought, flash, server, verdict
 from tests.engine.storage.storage_pairs import STRETCHED
 from tests.sentences import unsaid, whole_sentences
 from wizard.engine.existing import findings
-from wizard.model.existing import Missing
+from wizard.model.existing import Shortfall
 from wizard.model.units import GIB
 
 SAN = {"storage": [{"kind": "fc", "usable": "90 TiB", "redundant": True}]}
@@ -22,16 +22,16 @@ def test_three_servers_carry_what_two_of_them_hold():
     assert (found.verdict, found.topology, found.failures_tolerated) == ("enough", "hci-ceph", 1)
     left = {one.resource: (one.available, one.needed) for one in found.lasting if one.failures}
     assert (left["cores"], left["memory"]) == ((44, 40), (364 * GIB, 320 * GIB))
-    assert (found.extension.bill, found.missing) == ((), Missing())
+    assert (found.extension.bill, found.missing) == ((), Shortfall())
 
 
 @pytest.mark.parametrize(
     ("fits", "too_much", "missing"),
     [
-        (vms(44), vms(45), Missing(cores=1)),
-        (vms(2, memory=182), vms(2, memory=183), Missing(memory_bytes=2 * GIB)),
-        (vms(4, memory=91), vms(3, memory=92), Missing()),  # the sum fits, the third VM does not
-        (vms(1, vcpus=64), vms(1, vcpus=65), Missing()),
+        (vms(44), vms(45), Shortfall(cores=1)),
+        (vms(2, memory=182), vms(2, memory=183), Shortfall(memory_bytes=2 * GIB)),
+        (vms(4, memory=91), vms(3, memory=92), Shortfall()),  # the sum fits, the third VM does not
+        (vms(1, vcpus=64), vms(1, vcpus=65), Shortfall()),
     ],
 )
 def test_exact_fits(fits, too_much, missing):
@@ -43,7 +43,7 @@ def test_exact_fits(fits, too_much, missing):
 def test_it_is_the_largest_server_that_fails():
     servers = [server(2, drives=[]), server(1, drives=[], memory="2048 GiB")]
     assert verdict(servers, vms(2, memory=254), there=SAN).verdict == "enough"
-    assert verdict(servers, vms(3, memory=254), there=SAN).missing == Missing(memory_bytes=254 * GIB)
+    assert verdict(servers, vms(3, memory=254), there=SAN).missing == Shortfall(memory_bytes=254 * GIB)
 
 
 def test_one_large_host_does_not_help_three_copies():

@@ -9,9 +9,9 @@ import pytest
 from tests.engine.conftest import DAY, corner, group, make_project
 from tests.engine.test_assess import SAN, TWO_SITES
 from wizard.engine.assess import assess
-from wizard.engine.explore.around import explore
-from wizard.engine.explore.sensitivity import scaled_counts, scaled_keep, scaled_vcpus
-from wizard.engine.explore.trials import spare
+from wizard.engine.explore.around import explore_alternatives
+from wizard.engine.explore.sensitivity import scale_guest_counts, scale_retention, scale_vcpus
+from wizard.engine.explore.trials import growth_headroom
 from wizard.model.exploration import Exploration
 from wizard.model.project import GuestGroup, Keep, Topology
 from wizard.persistence.catalogues import bundled_catalogue
@@ -35,7 +35,7 @@ def catalogue():
 def explored(catalogue, rules, **parts):
     project = make_project(**parts)
     assessment = assess(project, catalogue, rules, DAY)
-    return project, assessment, explore(project, catalogue, rules, DAY, assessment)
+    return project, assessment, explore_alternatives(project, catalogue, rules, DAY, assessment)
 
 
 def total(project, catalogue, rules):
@@ -95,7 +95,7 @@ def test_growth_says_until_when_it_lasts(growing):
     assert grown.lasts_years >= 5
     assert grown.lasts_until == date(DAY.year + grown.lasts_years, DAY.month, DAY.day)
     assert 3 <= found.lasts_years <= grown.lasts_years
-    assert Fraction(11, 10) ** (found.lasts_years - 3) <= 1 + spare(assessment.best.design)
+    assert Fraction(11, 10) ** (found.lasts_years - 3) <= 1 + growth_headroom(assessment.best.design)
     assert f"due {grown.lasts_years - found.lasts_years} year" in str(grown.gained[0])
     assert not grown.given_up
 
@@ -259,12 +259,12 @@ def groups_of(*sizes):
 def test_whole_things_change_by_the_share_over_all_of_them(by):
     groups = groups_of((10, 4), (7, 3), (1, 16), (40, 1), (3, 8))
     vcpus = sum(one.count * one.vcpus for one in groups)
-    scaled = list(scaled_vcpus(groups, by))
+    scaled = list(scale_vcpus(groups, by))
     assert sum(one.count for one in scaled) == sum(one.count for one in groups)
     assert abs(sum(one.count * one.vcpus for one in scaled) - vcpus * by) <= (Fraction(1, 2) if by > 1 else 4)
-    counts = sum(one.count for one in scaled_counts(groups, by))
+    counts = sum(one.count for one in scale_guest_counts(groups, by))
     assert abs(counts - sum(one.count for one in groups) * by) <= Fraction(1, 2)
-    keep = scaled_keep(Keep(daily=14, weekly=8, monthly=12), by)
+    keep = scale_retention(Keep(daily=14, weekly=8, monthly=12), by)
     assert abs(keep.daily + keep.weekly + keep.monthly - 34 * by) <= Fraction(1, 2)
     assert (keep.last, keep.hourly, keep.yearly) == (0, 0, 0)
 
@@ -283,7 +283,7 @@ def test_exploring_a_fleet_and_existing_storage(catalogue, rules):
 
 def test_the_same_exploration_again(growing, catalogue, rules):
     project, assessment, found = growing
-    assert explore(project, catalogue, rules, DAY, assessment) == found
+    assert explore_alternatives(project, catalogue, rules, DAY, assessment) == found
     assert isinstance(found.recommended.total_net, Decimal)
 
 
@@ -291,4 +291,4 @@ def test_29_february(catalogue, rules):
     project = make_project(**GROWING)
     leap = date(2028, 2, 29)
     assessment = assess(project, catalogue, rules, leap)
-    assert explore(project, catalogue, rules, leap, assessment).lasts_until.day in (28, 29)
+    assert explore_alternatives(project, catalogue, rules, leap, assessment).lasts_until.day in (28, 29)

@@ -7,7 +7,7 @@ import pytest
 from tests.engine.conftest import group, make_project
 from tests.engine.handful import handful
 from wizard.engine.assess import assess
-from wizard.engine.explore.fitting import PartKind, unfit
+from wizard.engine.explore.fitting import PartKind, evaluate_parts
 from wizard.model.faults import InputFault
 from wizard.model.project import Project
 from wizard.persistence.catalogues import bundled_catalogue
@@ -49,7 +49,7 @@ def test_a_part_that_cannot_be_had_has_the_reason_that_asking_for_it_gives(
             "backup": {"wanted": False},
         }
     )
-    found = dict(unfit(project, catalogue, rulebook, DAY, kind))
+    found = dict(evaluate_parts(project, catalogue, rulebook, DAY, kind))
     for id, reason in zip(PARTS[kind], reasons, strict=True):
         said = found[id]
         assert (said is None) == (reason is None), (id, str(said))
@@ -62,7 +62,7 @@ def test_a_part_that_cannot_be_had_has_the_reason_that_asking_for_it_gives(
 def test_a_project_that_cannot_be_sized_says_so_here_too() -> None:
     project = Project.model_validate({"format": "rackwright-project/1", "workload": {"groups": []}})
     with pytest.raises(InputFault, match="no VMs"):
-        list(unfit(project, bundled_catalogue(), bundled_rulebook(), DAY, "cpu"))
+        list(evaluate_parts(project, bundled_catalogue(), bundled_rulebook(), DAY, "cpu"))
 
 
 def test_parts_are_tried_in_the_topology_that_is_asked_for():
@@ -76,7 +76,7 @@ def test_parts_are_tried_in_the_topology_that_is_asked_for():
     found = {}
     for topology in (None, "single-zfs"):
         asked = make_project(**parts, preferences={"topology": topology})
-        found[topology] = dict(unfit(asked, catalogue, bundled_rulebook(), DAY, "drive"))
+        found[topology] = dict(evaluate_parts(asked, catalogue, bundled_rulebook(), DAY, "drive"))
     assert found[None] == {"ssd-sata-ri-3.84tb": None, "ssd-nvme-ri-0.96tb": None}
     assert "has 10 bays for them" in str(found["single-zfs"].pop("ssd-nvme-ri-0.96tb"))
     assert found["single-zfs"] == {"ssd-sata-ri-3.84tb": None}

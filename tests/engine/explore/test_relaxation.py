@@ -15,12 +15,12 @@ import pytest
 from tests.engine.conftest import DAY, group, make_project
 from tests.engine.handful import handful
 from wizard.engine.assess import assess
-from wizard.engine.demand.defaults import resolve
-from wizard.engine.explore.around import explore
-from wizard.engine.explore.relaxation import relaxations
-from wizard.engine.explore.trials import Trials
-from wizard.engine.explore.variants import economy
-from wizard.model.exploration import Difference, Figures
+from wizard.engine.demand.defaults import resolve_answers
+from wizard.engine.explore.around import explore_alternatives
+from wizard.engine.explore.relaxation import find_relaxations
+from wizard.engine.explore.trials import TrialRunner
+from wizard.engine.explore.variants import economy_variant
+from wizard.model.exploration import DesignSummary, Difference
 from wizard.model.project import Project, Topology
 from wizard.model.units import GIB
 from wizard.persistence.rulebook import bundled_rulebook
@@ -28,13 +28,13 @@ from wizard.persistence.rulebook import bundled_rulebook
 RULES = bundled_rulebook()
 
 
-def trials(project: Project) -> Trials:
+def trials(project: Project) -> TrialRunner:
     best = assess(project, handful(), RULES, DAY).best
-    return Trials(project, resolve(project, RULES), handful(), RULES, RULES, DAY, best)
+    return TrialRunner(project, resolve_answers(project, RULES), handful(), RULES, RULES, DAY, best)
 
 
 def relaxed(**parts) -> dict[str, str]:
-    return {one.requirement: str(one.text) for one in relaxations(trials(make_project(**parts)))}
+    return {one.requirement: str(one.text) for one in find_relaxations(trials(make_project(**parts)))}
 
 
 GROWING = {"groups": [group()], "growth_percent_per_year": 10, "years": 3}
@@ -134,17 +134,17 @@ def test_the_last_step_is_the_last(requirement, asked, step):
     ],
 )
 def test_economy_says_what_the_budget_has_to_do_with_it(budget, title):
-    price = trials(make_project()).price
+    price = trials(make_project()).baseline_price
     cent = Decimal("0.01")
     money = {None: None, "all of it": price, "a cent less": price - cent, "a cent": cent}[budget]
     known = trials(make_project(budget={"net": None if money is None else str(money)}))
-    assert str(economy(relaxations(known), known).title) == title
+    assert str(economy_variant(find_relaxations(known), known).title) == title
 
 
 def test_economy_makes_a_design_possible():
     """Nothing restarts within a minute."""
     known = trials(make_project(**available(rto_minutes=1)))
-    assert str(economy(relaxations(known), known).title) == (
+    assert str(economy_variant(find_relaxations(known), known).title) == (
         "Economy: a design is possible if one requirement is relaxed"
     )
 
@@ -154,26 +154,28 @@ def test_how_long_a_design_lasts():
     known = trials(make_project())
 
     def lasts(spare, sized=3, growth=10):
-        figures = Figures(Topology.HCI_CEPH, 3, 48, GIB, GIB, Decimal(1), Fraction(spare) / 100)
-        return known.lasts(figures, Fraction(growth, 100), sized)
+        figures = DesignSummary(Topology.HCI_CEPH, 3, 48, GIB, GIB, Decimal(1), Fraction(spare) / 100)
+        return known.runway_years(figures, Fraction(growth, 100), sized)
 
     assert [lasts(spare) for spare in ("20.99", 21, 22, "33.1")] == [4, 5, 5, 6]
     assert (lasts(900), lasts(900, sized=12), lasts(900, growth=0)) == (10, 12, None)
-    assert (known.until(5), known.until(None)) == (date(2031, 11, 22), None)
+    assert (known.date_after_years(5), known.date_after_years(None)) == (date(2031, 11, 22), None)
 
 
 def test_how_far_a_design_is_from_the_recommended_one():
     """That has three nodes of 16 cores and 192 GiB."""
     known = trials(make_project(preferences={"array": "none"}))
     usable = known.best.design.storage.usable_bytes
-    other = Figures(Topology.HCI_CEPH, 5, 40, 600 * GIB, usable + 7, known.price + Decimal("4.50"), Fraction(0))
-    assert known.difference(other, "key") == Difference(2, -8, 24 * GIB, 7, Decimal("4.50"))
+    other = DesignSummary(
+        Topology.HCI_CEPH, 5, 40, 600 * GIB, usable + 7, known.baseline_price + Decimal("4.50"), Fraction(0)
+    )
+    assert known.difference_from_baseline(other, "key") == Difference(2, -8, 24 * GIB, 7, Decimal("4.50"))
 
 
 def test_every_other_price_has_its_calculation():
     """Variants and relaxed requirements that have a design: its price less that of the recommended one."""
     project = make_project(**available(ha=False))
-    found = explore(project, handful(), RULES, DAY, assess(project, handful(), RULES, DAY))
+    found = explore_alternatives(project, handful(), RULES, DAY, assess(project, handful(), RULES, DAY))
     prices = [one.difference_net for one in found.relaxations if one.figures is not None]
     prices += [one.difference.total_net for one in found.variants]
     wanted = {one.key: one for one in prices}

@@ -9,17 +9,17 @@ from tests.engine.conftest import DAY, group, make_context, make_project
 from tests.engine.designs import made_of
 from tests.engine.handful import handful
 from wizard.engine.assess import assess
-from wizard.engine.choice.workshop import Workshop
-from wizard.engine.storage.arrays import attached
-from wizard.engine.tie_breaker import tie_breaker
-from wizard.engine.topologies import ALL
+from wizard.engine.choice.workshop import SearchCache
+from wizard.engine.storage.arrays import attach_external_storage
+from wizard.engine.tie_breaker import cheapest_tie_breaker
+from wizard.engine.topologies import TOPOLOGY_SPECS
 from wizard.engine.topologies.kind import StorageKind
 from wizard.model.assessment import Level, Verdict
 from wizard.model.catalogue import Ports
 from wizard.model.project import Topology
-from wizard.model.units import TIB, count
+from wizard.model.units import TIB, ceil_exact
 
-KINDS = {kind.id: kind for kind in ALL}
+KINDS = {kind.id: kind for kind in TOPOLOGY_SPECS}
 SITES = [{"name": "A"}, {"name": "B"}, {"name": "C", "role": "witness"}]
 
 
@@ -61,13 +61,13 @@ def test_ports_per_node(topology, parts, nodes, ethernet, fibre):
     context = make_context(make_project(**parts))
     shape = next(one for one in KINDS[Topology(topology)].shapes(context) if one.nodes == nodes)
     if shape.storage is StorageKind.EXTERNAL:
-        (shape,) = attached([shape], (), context)
+        (shape,) = attach_external_storage([shape], (), context)
     assert sum(need.links for need in shape.networks if need.medium == "ethernet") == ethernet
     assert sum(need.links for need in shape.networks if need.medium != "ethernet") == fibre
 
 
 def test_ports_of_a_tie_breaker():
-    machine = tie_breaker(Workshop(make_context(make_project(sites=SITES))))
+    machine = cheapest_tie_breaker(SearchCache(make_context(make_project(sites=SITES))))
     assert sum(need.links for need, _ in machine.network.ports) == 3
 
 
@@ -223,7 +223,7 @@ def test_evacuation_counts_what_moves(catalogue, rules):
     for judged in found.topologies:
         if judged.design is not None:
             nodes = judged.design.nodes[0].count
-            assert judged.design.traffic.evacuation_bytes == count(Fraction(6 * 16 * 2**30, nodes))
+            assert judged.design.traffic.evacuation_bytes == ceil_exact(Fraction(6 * 16 * 2**30, nodes))
 
 
 @pytest.mark.parametrize(("gbps", "words"), [(None, "is not known"), (1, "too little"), (25, None)])

@@ -4,7 +4,7 @@ from collections import Counter
 from fractions import Fraction
 
 from tests.flow.scenarios.test_remedies import example, found, offered
-from wizard.flow.project.answers import changed
+from wizard.flow.project.answers import validated_copy
 
 SLOW = {"existing.switch_gbps": 1, "backup.wanted": True}
 OWN = {**SLOW, "backup.own_network": True, "preferences.management_network": True}
@@ -57,7 +57,7 @@ def test_of_a_fleet_only_headquarters_has_a_backup_network():
 
 def test_servers_that_stay_get_cards_or_a_warning():
     def with_slots(free):
-        servers = tuple(changed(one, free_pcie_slots=free) for one in example("server-check").existing.servers)
+        servers = tuple(validated_copy(one, free_pcie_slots=free) for one in example("server-check").existing.servers)
         return sized("server-check", {**OWN, "existing.switch_gbps": None, "existing.servers": servers})
 
     roomy, full = with_slots(2), with_slots(0)

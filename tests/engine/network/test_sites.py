@@ -8,7 +8,7 @@ from tests.counting import lines_run
 from tests.engine.conftest import DAY, group, make_context, make_project, votes
 from wizard.engine.assess import assess
 from wizard.engine.topologies import stretch
-from wizard.engine.topologies.pairs import data_pairs, link_between, tie_breaker_site, witness_pairs
+from wizard.engine.topologies.pairs import data_site_pairs, inter_site_link, tie_breaker_site, witness_site_pairs
 from wizard.model.assessment import Level
 from wizard.model.project import Topology
 
@@ -103,7 +103,7 @@ def test_a_third_location_whose_distance_is_not_known_comes_last():
     links = [link("Wien", "Salzburg", 1), link("Wien", "Linz", 4), link("Graz", "Linz", 4)]
     context = make_context(make_project(sites=sites, site_links=links))
     assert tie_breaker_site(context).name == "Linz"
-    assert {pair.other.name for pair in witness_pairs(context)} == {"Linz"}
+    assert {pair.second.name for pair in witness_site_pairs(context)} == {"Linz"}
 
 
 def test_of_several_links_the_one_with_the_figure_counts():
@@ -112,8 +112,8 @@ def test_of_several_links_the_one_with_the_figure_counts():
     others = [link("Wien", "Linz", 1), {"between": ["Wien", "Graz"], "rtt_ms": 9, "gbps": 1}]
     for first in ([slow, fast], [fast, slow]):
         context = make_context(make_project(sites=SITES, site_links=[others[0], *first, others[1]]))
-        assert [pair.rtt for pair in data_pairs(context)] == [3]
-        assert link_between(context).gbps == 40
+        assert [pair.rtt_ms for pair in data_site_pairs(context)] == [3]
+        assert inter_site_link(context).gbps == 40
 
 
 @pytest.mark.parametrize(
@@ -156,8 +156,8 @@ def test_many_sites_are_judged_at_once():
         links = [{"between": ["Zentrale", name], "rtt_ms": 9} for name in names]
         groups = [group(), *(group(site=name) for name in names)]
         context = make_context(make_project(sites=sites, site_links=links, workload={"groups": groups, "years": 0}))
-        told = [str(one.text) for one in stretch.against(context)]
-        return told, lines_run(lambda: stretch.against(context))
+        told = [str(one.text) for one in stretch.stretch_exclusions(context)]
+        return told, lines_run(lambda: stretch.stretch_exclusions(context))
 
     (_, few), (told, many) = judged(40), judged(80)
     assert many < 4.2 * few, "twice the places are four times the pairs"

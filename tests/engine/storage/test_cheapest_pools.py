@@ -14,9 +14,9 @@ from tests.engine.choice.test_search import carries, repriced
 from tests.engine.conftest import group, make_context, make_project
 from tests.examples import examples
 from wizard.engine.capacity import zfs
-from wizard.engine.choice.cheapest import cheapest, qdevice_cents
-from wizard.engine.choice.workshop import Workshop
-from wizard.engine.compute.memory import memory_sets
+from wizard.engine.choice.cheapest import find_cheapest_design, qdevice_cents
+from wizard.engine.choice.workshop import SearchCache
+from wizard.engine.compute.memory import platform_memory_sets
 from wizard.engine.storage import rebuild
 from wizard.engine.topologies.kind import StorageKind
 from wizard.model.project import Topology
@@ -69,15 +69,15 @@ projects = st.builds(
 def test_as_cheap_as_trying_every_pool(topology, catalogue, project):
     context = make_context(project, catalogue)
     (shape,) = KINDS[topology].shapes(context)
-    found = cheapest([shape], Workshop(context)).candidate
+    found = find_cheapest_design([shape], SearchCache(context)).candidate
     assert (None if found is None else found.cents) == min(every_price(shape, context), default=None)
 
 
 def every_price(shape, context):
-    workshop, catalogue, rules = Workshop(context), context.catalogue, context.rules
+    workshop, catalogue, rules = SearchCache(context), context.catalogue, context.rules
     boot = 2 * min(one.cents for one in catalogue.boot_devices if not one.mirrored)
     once = qdevice_cents(context) if shape.qdevice else 0
-    for variant, chosen in product(workshop.compute, every_arrangement(shape, context)):
+    for variant, chosen in product(workshop.compute_variants, every_arrangement(shape, context)):
         platform, drives = variant.platform, [part for pool in chosen for part in pool[0]]
         if "compute" not in platform.roles and all(one.kind != "hdd" for one, _ in drives):
             continue
@@ -87,14 +87,14 @@ def every_price(shape, context):
         passed = any(one.kind != "nvme" for one, _ in drives)
         pcie, ocp = slots(platform, variant.sockets)
         busy = sum(osds for parts, osds, _ in chosen if parts[0][0].kind == "nvme") > 4
-        wired = rebuild.for_many_nvme(shape, context) if busy and shape.storage is StorageKind.CEPH else shape
-        network = workshop.wiring(wired).cheapest(pcie - passed, ocp)
+        wired = rebuild.with_fast_ceph_ports(shape, context) if busy and shape.storage is StorageKind.CEPH else shape
+        network = workshop.wiring_for(wired).cheapest_cabling(pcie - passed, ocp)
         lanes = 8 * passed + 4 * sum(number for one, number in drives if one.kind == "nvme")
         if network is None or lanes + network.cards.lanes > variant.lanes:
             continue
         host = kept(shape, chosen, rules)
         fixed = variant.cents + boot + sum(one.cents * number for one, number in drives) + passed * controller
-        for cpu, memory in product(variant.cpus, memory_sets(platform, variant.sockets, catalogue, rules)):
+        for cpu, memory in product(variant.cpus, platform_memory_sets(platform, variant.sockets, catalogue, rules)):
             if memory.bytes <= cpu.maximum_memory * variant.sockets and carries(
                 shape, context, cpu, variant.sockets, memory.bytes - host.of(memory.bytes), host.threads
             ):
@@ -125,7 +125,7 @@ def zfs_pools(shape, context, drive, wanted, *, parity):
     layouts = [("mirror", failures + 1), *((("raidz2", width) for width in range(6, 13)) if parity else ())]
     for layout, width in layouts:
         for groups in range(1, 36 // width + 1):
-            _, pool, _, usable = zfs.usable(layout, width, groups, drive.bytes, 16, context.rules)
+            _, pool, _, usable = zfs.zfs_pool_sizes(layout, width, groups, drive.bytes, 16, context.rules)
             if usable < wanted:
                 continue
             if drive.kind != "hdd":

@@ -7,9 +7,9 @@ import pytest
 from tests.engine.choice.choices import KINDS
 from tests.engine.conftest import group, make_context, make_project
 from tests.engine.designs import design, judge
-from wizard.engine.choice.cheapest import cheapest
-from wizard.engine.choice.workshop import Workshop
-from wizard.engine.storage.options import write_rate
+from wizard.engine.choice.cheapest import find_cheapest_design
+from wizard.engine.choice.workshop import SearchCache
+from wizard.engine.storage.options import restore_write_rate
 from wizard.model.project import Topology
 from wizard.model.units import TIB
 from wizard.persistence.catalogues import bundled_catalogue
@@ -124,10 +124,10 @@ def test_disks_that_are_there_for_their_speed_hold_what_they_can():
 def test_data_are_back_when_the_slowest_pool_is():
     # Four of six disks of 22 TB take 270 MB/s each, and hold 60 of 62 TiB; flash is done long before
     context = make_context(make_project(**stored("60 TiB", group(name="database", count=1, disk="2 TiB"))))
-    found = cheapest(list(KINDS[Topology.SINGLE_RAID].shapes(context)), Workshop(context)).candidate
+    found = find_cheapest_design(list(KINDS[Topology.SINGLE_RAID].shapes(context)), SearchCache(context)).candidate
     disk = found.storage.pools[1]
     assert (disk.drive.id, disk.drives, disk.layout) == ("hdd-22tb", 6, "raid6")
-    assert write_rate(found.shape, found.storage, context) == 1_116_000_000
+    assert restore_write_rate(found.shape, found.storage, context) == 1_116_000_000
 
 
 def test_small_hard_disks_share_their_bays_with_flash():

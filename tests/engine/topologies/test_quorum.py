@@ -3,7 +3,7 @@
 import pytest
 
 from tests.engine.conftest import votes
-from wizard.engine.topologies.quorum import fewest_nodes, wants_qdevice
+from wizard.engine.topologies.quorum import min_cluster_nodes, needs_qdevice
 
 
 @pytest.mark.parametrize(("nodes", "tolerated"), [(2, 0), (3, 1), (4, 1), (5, 2), (6, 2), (7, 3), (8, 3), (9, 4)])
@@ -24,16 +24,16 @@ def test_a_stretch_cluster_loses_a_site(rules, per_site):
 
 
 def test_a_qdevice_belongs_to_even_counts_only():
-    assert [nodes for nodes in range(1, 9) if wants_qdevice(nodes)] == [2, 4, 6, 8]
+    assert [nodes for nodes in range(1, 9) if needs_qdevice(nodes)] == [2, 4, 6, 8]
 
 
 def test_a_majority_survives_the_failures(rules):
     for failures in range(6):
-        nodes = fewest_nodes(failures, rules)
-        assert votes(rules, nodes, wants_qdevice(nodes)).node_failures_tolerated >= failures
+        nodes = min_cluster_nodes(failures, rules)
+        assert votes(rules, nodes, needs_qdevice(nodes)).node_failures_tolerated >= failures
         fewer = nodes - 1
         if fewer >= 3:
-            assert votes(rules, fewer, wants_qdevice(fewer)).node_failures_tolerated < failures
+            assert votes(rules, fewer, needs_qdevice(fewer)).node_failures_tolerated < failures
 
 
 @pytest.mark.parametrize(("failures", "monitors"), [(0, 3), (1, 3), (2, 5), (3, 7)])

@@ -8,7 +8,7 @@ from hypothesis import strategies as st
 
 from tests.engine.choice.choices import KINDS
 from tests.engine.conftest import group, make_context, make_project
-from wizard.engine.topologies.restart import least_restart_minutes, restart_minutes
+from wizard.engine.topologies.restart import ha_restart_minutes, min_ha_restart_minutes
 from wizard.model.project import Topology
 
 
@@ -16,7 +16,7 @@ def restarted(guests: int, nodes: int) -> int:
     """Return the minutes after which the guests of a lost node of a Ceph cluster run again."""
     context = make_context(make_project(workload={"groups": [group(count=guests)], "years": 0}))
     shape = next(shape for shape in KINDS[Topology.HCI_CEPH].shapes(context) if shape.nodes == nodes)
-    minutes: int = restart_minutes(shape, context).value(context.rules)
+    minutes: int = ha_restart_minutes(shape, context).value(context.rules)
     return minutes
 
 
@@ -34,5 +34,5 @@ def test_the_guests_of_a_lost_node_start_four_at_a_time(guests: int, minutes: in
 
 @given(st.integers(1, 3_000), st.integers(4, 9))
 def test_no_restart_is_shorter_than_the_least(guests: int, nodes: int) -> None:
-    least = least_restart_minutes().value(make_context(make_project()).rules)
+    least = min_ha_restart_minutes().value(make_context(make_project()).rules)
     assert least == 4 <= restarted(guests, nodes)

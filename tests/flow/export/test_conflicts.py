@@ -8,7 +8,7 @@ from pathlib import Path
 
 from tests.documents import sample
 from wizard.flow.export import conflicts
-from wizard.flow.export.conflicts import other_version
+from wizard.flow.export.conflicts import describe_conflict
 from wizard.model.project import Project
 from wizard.model.text import Text
 
@@ -16,9 +16,9 @@ MINE = sample.project()  # 40 + 41 + … + 45 guests
 
 
 def said(path: Path, theirs: Project | None) -> list[str]:
-    found = other_version(path, MINE, lambda _: theirs, lambda one: Text("5 EUR") if one is MINE else None)
+    found = describe_conflict(path, MINE, lambda _: theirs, lambda one: Text("5 EUR") if one is MINE else None)
     assert (found.path, found.project) == (path, theirs)
-    return [str(fact) for fact in found.facts]
+    return [str(fact) for fact in found.details]
 
 
 def test_what_differs_is_said_from_there_to_here(tmp_path: Path) -> None:

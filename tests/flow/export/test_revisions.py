@@ -13,13 +13,18 @@ from hypothesis import strategies as st
 
 from tests.documents import sample
 from tests.flow.offer.test_sendable import SOLD, project
-from wizard.flow.export.preparing import whole_offer
-from wizard.flow.export.revisions import _FIELD_BY_FIELD, _QUIET, changes_since, send
+from wizard.flow.export.preparing import build_full_offer
+from wizard.flow.export.revisions import (
+    _COMPARED_PER_FIELD,
+    _IGNORED_FIELDS,
+    changes_since_last_revision,
+    freeze_revision,
+)
 from wizard.flow.offer import positions
-from wizard.flow.offer.position_numbers import place_numbers
-from wizard.flow.offer.revision_labels import revision_of
+from wizard.flow.offer.position_numbers import assign_position_numbers
+from wizard.flow.offer.revision_labels import offer_revision_letter
 from wizard.flow.offers import make_offer
-from wizard.flow.project.answer_names import NAMES
+from wizard.flow.project.answer_names import ANSWER_NAMES
 from wizard.flow.sizing import bundled_sizer
 from wizard.model.faults import InputFault
 from wizard.model.project import Project, Topology
@@ -38,21 +43,21 @@ def offered(project):
 @pytest.fixture(scope="module")
 def sent():
     project = positions.add_position(PROJECT, "Installation", unit="day", quantity=Decimal(3), unit_net=Decimal(900))
-    return send(project, offered(project), ENGLISH)
+    return freeze_revision(project, offered(project), ENGLISH)
 
 
 def test_a_sent_revision_is_kept_and_the_next_gets_a_letter(sent, tmp_path):
-    assert revision_of(PROJECT, offered(PROJECT)) == "A"
+    assert offer_revision_letter(PROJECT, offered(PROJECT)) == "A"
     assert [one.label for one in sent.revisions] == ["A"]
-    assert revision_of(sent, offered(sent)) == "A"
+    assert offer_revision_letter(sent, offered(sent)) == "A"
     write_project(sent, tmp_path / "p.json")
     assert read_project(tmp_path / "p.json") == sent
     changed = positions.change_terms(sent, discount_percent=Decimal(2))
-    assert revision_of(changed, offered(changed)) == "B"
+    assert offer_revision_letter(changed, offered(changed)) == "B"
     assert changed.revisions == sent.revisions
     assert offered(changed).number == sent.revisions[0].number
     with pytest.raises(InputFault, match="nothing has changed"):
-        send(sent, offered(sent), ENGLISH)
+        freeze_revision(sent, offered(sent), ENGLISH)
 
 
 def test_the_same_answers_offered_otherwise_are_the_next_revision(sent):
@@ -65,13 +70,13 @@ def test_the_same_answers_offered_otherwise_are_the_next_revision(sent):
     listed = tuple(judged if one is best else one for one in assessment.topologies)
     changed = make_offer(sent, replace(assessment, topologies=listed), on=DAY)
     assert changed.revision == "B"
-    assert [one.label for one in send(sent, changed, ENGLISH).revisions] == ["A", "B"]
+    assert [one.label for one in freeze_revision(sent, changed, ENGLISH).revisions] == ["A", "B"]
 
 
 def test_an_offer_that_is_not_sendable_is_not_frozen():
     firm = positions.change_terms(PROJECT, mode="binding")
     with pytest.raises(InputFault, match="indicative"):
-        send(firm, offered(firm), ENGLISH)
+        freeze_revision(firm, offered(firm), ENGLISH)
 
 
 def test_numbers_stay_and_what_is_dropped_stays_in_sight(sent):
@@ -92,18 +97,18 @@ def test_the_changes_name_their_causes_and_add_up(sent):
     changed = sent.model_copy(update={"workload": workload})
     changed = positions.change_terms(changed, discount_percent=Decimal(4))
     now = offered(changed)
-    found = changes_since(changed, SIZER.size, DAY)
+    found = changes_since_last_revision(changed, SIZER.size, DAY)
     assert sum(one.net for one in found) == now.total_net - sent.revisions[0].total_net
     lines = [f"{one.cause}: {one.effect}; {ENGLISH.money(one.net, signed=True)}" for one in found]
     assert any(line.startswith("growth per year from") and "to 60" in line for line in lines), lines
     assert any(line.startswith("overall discount from the default to 4 %: hardware unchanged; −") for line in lines)
-    assert changes_since(sent, SIZER.size, DAY) == ()
-    assert changes_since(PROJECT, SIZER.size, DAY) == ()
+    assert changes_since_last_revision(sent, SIZER.size, DAY) == ()
+    assert changes_since_last_revision(PROJECT, SIZER.size, DAY) == ()
 
 
 def test_only_what_differs_from_the_last_revision_has_changes(sent):
     def whole(project):
-        offer = whole_offer(project, SIZER.size(project, DAY), SIZER.size, on=DAY)
+        offer = build_full_offer(project, SIZER.size(project, DAY), SIZER.size, on=DAY)
         return offer.changes_since, len(offer.changes)
 
     assert whole(PROJECT) == whole(sent) == ("", 0)
@@ -119,7 +124,7 @@ def test_only_what_differs_from_the_last_revision_has_changes(sent):
 def test_numbers_are_never_given_twice_and_known_ones_stay(known, data):
     known = {key: number * 10 for key, number in known.items()}
     keys = data.draw(st.lists(st.integers(0, 60).map(str), unique=True, max_size=40))
-    numbers = place_numbers(keys, known)
+    numbers = assign_position_numbers(keys, known)
     assert set(numbers) == set(keys)
     assert all(numbers[key] == known[key] for key in keys if key in known)
     gone = [number for key, number in known.items() if key not in keys]
@@ -155,24 +160,26 @@ def sized(nodes, best=Topology.HCI_CEPH):
 )
 def test_a_change_says_what_it_did_to_the_machines_and_to_the_price(first, chosen, then, expected):
     asked = project()
-    sent = send(asked, make_offer(asked, sized(3, first), on=sample.DAY, topology=chosen), ENGLISH)
+    sent = freeze_revision(asked, make_offer(asked, sized(3, first), on=sample.DAY, topology=chosen), ENGLISH)
     longer = sent.model_copy(update={"workload": sent.workload.model_copy(update={"years": 5})})
 
     def size(asked, day):
         return sized(3, first) if asked.workload.years == 3 else sized(5, then)
 
-    found = changes_since(longer, size, sample.DAY, chosen)
+    found = changes_since_last_revision(longer, size, sample.DAY, chosen)
     assert [f"{one.cause}: {one.effect}; {ENGLISH.money(one.net, signed=True)}" for one in found] == [
         f"planning period in years from 3 to 5: {expected}"
     ]
 
 
-@pytest.mark.parametrize("part", _FIELD_BY_FIELD)
+@pytest.mark.parametrize("part", _COMPARED_PER_FIELD)
 def test_every_answer_has_a_name_for_what_changed(part: str) -> None:
     """Without one its field would stand there, in English."""
     kinds = (get_args(Project.model_fields[part].annotation) or (Project.model_fields[part].annotation,))[0]
-    assert {field for field in kinds.model_fields if field not in NAMES and f"{part}.{field}" not in NAMES} == set()
+    assert {
+        field for field in kinds.model_fields if field not in ANSWER_NAMES and f"{part}.{field}" not in ANSWER_NAMES
+    } == set()
 
 
 def test_every_part_of_a_project_has_a_name_for_what_changed() -> None:
-    assert Project.model_fields.keys() - {*_FIELD_BY_FIELD, *_QUIET} <= NAMES.keys()
+    assert Project.model_fields.keys() - {*_COMPARED_PER_FIELD, *_IGNORED_FIELDS} <= ANSWER_NAMES.keys()

@@ -5,10 +5,16 @@ from datetime import timedelta
 from pathlib import Path
 
 from tests.flow.scenarios.test_remedies import DAY, SIZER, example, offered
-from wizard.flow.export.revisions import send
-from wizard.flow.export.status import as_new, as_variant, decided, offer_state, revision_state
+from wizard.flow.export.revisions import freeze_revision
+from wizard.flow.export.status import (
+    copy_as_variant,
+    copy_for_new_customer,
+    offer_state,
+    revision_state,
+    with_revision_outcome,
+)
 from wizard.flow.offers import make_offer
-from wizard.flow.project.answers import answered
+from wizard.flow.project.answers import with_answer
 from wizard.model.brand import Brand
 from wizard.model.commercial import Particulars, VendorContact
 from wizard.model.project import Project
@@ -20,9 +26,9 @@ DRAFT = example(answers={"customer.address": "Lane 2", "offer.discount_percent":
 
 
 def test_the_states_of_an_offer() -> None:
-    sent = send(DRAFT, offered(DRAFT), ENGLISH)
-    won = Project.model_validate_json(project_text(decided(sent, "A", "accepted")))
-    projects = (DRAFT, sent, won, decided(won, "A", None), answered(won, "title", "More"))
+    sent = freeze_revision(DRAFT, offered(DRAFT), ENGLISH)
+    won = Project.model_validate_json(project_text(with_revision_outcome(sent, "A", "accepted")))
+    projects = (DRAFT, sent, won, with_revision_outcome(won, "A", None), with_answer(won, "title", "More"))
     assert [offer_state(offered(one)) for one in projects] == ["draft", "sent", "accepted", "sent", "draft"]
     last = sent.revisions[0].valid_until
     assert revision_state(sent.revisions[0], last) == "sent"
@@ -30,8 +36,8 @@ def test_the_states_of_an_offer() -> None:
 
 
 def test_copies_have_the_price_and_never_the_number() -> None:
-    sent = send(DRAFT, offered(DRAFT), ENGLISH)
-    offers = [offered(one) for one in (sent, as_variant(sent, ENGLISH), as_new(sent, ENGLISH))]
+    sent = freeze_revision(DRAFT, offered(DRAFT), ENGLISH)
+    offers = [offered(one) for one in (sent, copy_as_variant(sent, ENGLISH), copy_for_new_customer(sent, ENGLISH))]
     assert len({one.number for one in offers}) == 3
     assert len({one.total_net for one in offers}) == 1
     assert [one.project.customer.address for one in offers] == ["Lane 2", "Lane 2", ""]
@@ -40,10 +46,12 @@ def test_copies_have_the_price_and_never_the_number() -> None:
 def test_a_sent_revision_keeps_its_particulars_and_the_next_has_the_new_ones() -> None:
     assessment, later = SIZER.size(DRAFT, DAY), Particulars(payment="in advance", warranty="none")
     first = make_offer(DRAFT, assessment, on=DAY, usual=Particulars(vendor="Other", payment="14 days"))
-    sent = Project.model_validate_json(project_text(send(DRAFT, first, ENGLISH)))
+    sent = Project.model_validate_json(project_text(freeze_revision(DRAFT, first, ENGLISH)))
     kept = make_offer(sent, assessment, on=DAY, usual=later).particulars
     assert kept == Particulars(vendor="Haus & Co", payment="14 days")
-    assert make_offer(answered(sent, "title", "B"), assessment, on=DAY, usual=later).particulars.payment == "in advance"
+    assert (
+        make_offer(with_answer(sent, "title", "B"), assessment, on=DAY, usual=later).particulars.payment == "in advance"
+    )
 
 
 def test_a_branding_keeps_its_particulars_by_language(tmp_path: Path) -> None:

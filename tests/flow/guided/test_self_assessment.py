@@ -9,12 +9,18 @@ from decimal import Decimal
 import pytest
 
 from tests.documents import sample
-from wizard.documents.offer.everyday import Band, consequences, duration, price_band
-from wizard.flow.guided.programs import with_usual_programs
-from wizard.flow.guided.questions import Question, chosen, passed_over, reply, survey
-from wizard.flow.guided.self_assessment import concessions_within, is_short, so_far
+from wizard.documents.offer.everyday import PriceRange, approximate_duration, describe_consequences, price_range
+from wizard.flow.guided.programs import with_default_applications
+from wizard.flow.guided.questions import (
+    SurveyQuestion,
+    answer_question,
+    load_questionnaire,
+    selected_option,
+    skipped_questions,
+)
+from wizard.flow.guided.self_assessment import find_concessions, is_over_budget, running_estimate
 from wizard.flow.guided.steps import new_project
-from wizard.flow.project.answers import answered
+from wizard.flow.project.answers import with_answer
 from wizard.flow.sizing import bundled_sizer
 from wizard.model.assessment import Assessment, Verdict
 from wizard.model.project import Project
@@ -42,19 +48,19 @@ def priced(total: str, currency: str = "EUR") -> Assessment:
     ],
 )
 def test_a_range_has_two_digits_and_holds_the_share_to_both_sides(amount: str, low: int, high: int) -> None:
-    assert price_band(Decimal(amount)) == Band(low, high)
+    assert price_range(Decimal(amount)) == PriceRange(low, high)
 
 
 def test_the_line_says_how_the_price_has_moved() -> None:
     now = priced("100000.00")
-    said = str(so_far(now))
+    said = str(running_estimate(now))
     assert said.endswith("roughly 70,000 to 130,000 EUR")
-    assert so_far(None) is None
-    assert str(so_far(now, priced("50000.00"))) == f"{said}, more than before"
-    assert str(so_far(now, priced("200000.00"))) == f"{said}, less than before"
+    assert running_estimate(None) is None
+    assert str(running_estimate(now, priced("50000.00"))) == f"{said}, more than before"
+    assert str(running_estimate(now, priced("200000.00"))) == f"{said}, less than before"
     # What the range cannot tell is no change, and another currency cannot be compared.
-    assert str(so_far(priced("75010.00"), priced("75000.00"))).endswith("52,000 to 98,000 EUR")
-    assert str(so_far(now, priced("50000.00", "CHF"))) == said
+    assert str(running_estimate(priced("75010.00"), priced("75000.00"))).endswith("52,000 to 98,000 EUR")
+    assert str(running_estimate(now, priced("50000.00", "CHF"))) == said
 
 
 def test_what_one_can_do_without_is_tried_with_the_answers_that_one_knows() -> None:
@@ -63,36 +69,36 @@ def test_what_one_can_do_without_is_tried_with_the_answers_that_one_knows() -> N
     def size(project: Project) -> Assessment:
         return sizer.size(project, DAY)
 
-    project = answered(with_usual_programs(new_project(), ENGLISH), "budget.net", Decimal("40000.00"))
-    downtime = next(one for one in survey().questions if one.id == "downtime")
-    project = reply(project, downtime, downtime.option("half-day"))
-    assert is_short(size(project))
-    concessions = concessions_within(project, size).concessions
+    project = with_answer(with_default_applications(new_project(), ENGLISH), "budget.net", Decimal("40000.00"))
+    downtime = next(one for one in load_questionnaire().questions if one.id == "downtime")
+    project = answer_question(project, downtime, downtime.option_by_id("half-day"))
+    assert is_over_budget(size(project))
+    concessions = find_concessions(project, size).concessions
     assert "downtime" in [concession.question.id for concession in concessions]
     for concession in concessions:
-        assert concession.question.wish
-        assert concession.option is not chosen(concession.question, project)
-        eased = size(reply(project, concession.question, concession.option))
-        assert not is_short(eased)
+        assert concession.question.negotiable
+        assert concession.option is not selected_option(concession.question, project)
+        eased = size(answer_question(project, concession.question, concession.option))
+        assert not is_over_budget(eased)
         assert eased.best is not None
         assert eased.best.design is not None
-        assert concession.band == price_band(eased.best.design.price.total_net)
+        assert concession.band == price_range(eased.best.design.price.total_net)
 
 
 def judged(project: Project) -> Assessment:
     """Price a project at 60,000, less 20,000 without a restart in time and less 10,000 with fewer years to last."""
     price = Decimal(60_000)
-    if chosen(question("downtime"), project) == question("downtime").option("days"):
+    if selected_option(question("downtime"), project) == question("downtime").option_by_id("days"):
         price -= 20_000
-    if chosen(question("years"), project) == question("years").option("3"):
+    if selected_option(question("years"), project) == question("years").option_by_id("3"):
         price -= 10_000
     made = priced(str(price))
     verdict = Verdict.OVER_BUDGET if project.budget.net is not None and price > project.budget.net else Verdict.FITS
     return replace(made, topologies=tuple(replace(one, verdict=verdict) for one in made.topologies))
 
 
-def question(id: str) -> Question:
-    return next(one for one in survey().questions if one.id == id)
+def question(id: str) -> SurveyQuestion:
+    return next(one for one in load_questionnaire().questions if one.id == id)
 
 
 @pytest.mark.parametrize(
@@ -100,17 +106,17 @@ def question(id: str) -> Question:
     [
         (45_000, ["downtime"], False, None),
         (35_000, ["downtime", "years"], True, None),
-        (25_000, ["downtime", "years"], True, Band(21_000, 39_000)),
+        (25_000, ["downtime", "years"], True, PriceRange(21_000, 39_000)),
     ],
 )
 def test_a_limit_that_is_too_low_is_never_left_without_a_way(
-    limit: int, answers: list[str], together: bool, least: Band | None
+    limit: int, answers: list[str], together: bool, least: PriceRange | None
 ) -> None:
-    project = answered(with_usual_programs(new_project(), ENGLISH), "budget.net", Decimal(limit))
+    project = with_answer(with_default_applications(new_project(), ENGLISH), "budget.net", Decimal(limit))
     for id, option in (("downtime", "half-day"), ("years", "5")):
-        project = reply(project, question(id), question(id).option(option))
-    found = concessions_within(project, judged)
-    assert ([concession.question.id for concession in found.concessions], found.together, found.least) == (
+        project = answer_question(project, question(id), question(id).option_by_id(option))
+    found = find_concessions(project, judged)
+    assert ([concession.question.id for concession in found.concessions], found.together, found.lowest_band) == (
         answers,
         together,
         least,
@@ -130,7 +136,7 @@ def test_a_limit_that_is_too_low_is_never_left_without_a_way(
     ],
 )
 def test_a_time_is_said_as_long_as_it_is(minutes: int, words: str) -> None:
-    assert str(duration(minutes)) == words
+    assert str(approximate_duration(minutes)) == words
 
 
 @pytest.mark.parametrize(
@@ -144,22 +150,24 @@ def test_a_time_is_said_as_long_as_it_is(minutes: int, words: str) -> None:
 )
 def test_it_says_whether_a_backup_survives_a_fire(safety: str, line: str, said: str) -> None:
     """A copy that the line does not carry is none, whatever was wished."""
-    project = with_usual_programs(new_project(), ENGLISH)
+    project = with_default_applications(new_project(), ENGLISH)
     for name, option in (("safety", safety), ("line", line)):
-        question = next(one for one in survey().questions if one.id == name)
-        project = reply(project, question, question.option(option))
+        question = next(one for one in load_questionnaire().questions if one.id == name)
+        project = answer_question(project, question, question.option_by_id(option))
     best = bundled_sizer().size(project, DAY).best
     assert best is not None
     assert best.design is not None
-    assert said in " ".join(map(str, consequences(best.design)))
+    assert said in " ".join(map(str, describe_consequences(best.design)))
 
 
 def test_a_question_that_was_passed_over_is_neither_answered_nor_unknown() -> None:
     project = new_project()
-    first, second, *_ = survey().questions
-    assert passed_over(project)[:2] == [first, second]
-    project = reply(reply(project, first, first.assumed, known=False), second, second.answers[1])
-    assert [one.id for one in passed_over(project)][:1] == [survey().questions[2].id]
+    first, second, *_ = load_questionnaire().questions
+    assert skipped_questions(project)[:2] == [first, second]
+    project = answer_question(
+        answer_question(project, first, first.assumed_option, known=False), second, second.visible_options[1]
+    )
+    assert [one.id for one in skipped_questions(project)][:1] == [load_questionnaire().questions[2].id]
 
 
 def test_a_size_as_it_is_sold() -> None:

@@ -9,16 +9,24 @@ import pytest
 from pydantic import ValidationError
 
 from tests.documents import sample
-from wizard.flow.guided.steps import STEPS, StepId, new_project, step_of, workload_totals
-from wizard.flow.project.answers import answer, answered, changed, is_answered, new_link, remove_sites, rename_site
-from wizard.flow.project.history import History
+from wizard.flow.guided.steps import WIZARD_STEPS, StepId, new_project, step_for_field, workload_totals
+from wizard.flow.project.answers import (
+    get_answer,
+    is_answered,
+    propose_site_link,
+    remove_sites,
+    rename_site,
+    validated_copy,
+    with_answer,
+)
+from wizard.flow.project.history import UndoHistory
 from wizard.model.assessment import Verdict
 from wizard.model.loads import used_share
 from wizard.model.project import GuestGroup, Keep, Project
 from wizard.model.text import Text
 from wizard.persistence.languages import language
 
-_BY_ID = {step.id: step for step in STEPS}
+_BY_ID = {step.id: step for step in WIZARD_STEPS}
 
 
 def problems(step: StepId, project: Project) -> list[str]:
@@ -26,17 +34,17 @@ def problems(step: StepId, project: Project) -> list[str]:
 
 
 def test_nine_steps_edit_every_part_of_the_project_once() -> None:
-    assert [step.id for step in STEPS] == list(StepId)
-    parts = [part for step in STEPS for part in step.parts]
+    assert [step.id for step in WIZARD_STEPS] == list(StepId)
+    parts = [part for step in WIZARD_STEPS for part in step.sections]
     assert sorted(parts) == sorted(set(Project.model_fields) - {"format"})
-    assert {step_of(part) for part in parts} == {step.id for step in STEPS if step.parts}
-    assert step_of("workload.groups.3.memory: too small") is StepId.WORKLOAD
+    assert {step_for_field(part) for part in parts} == {step.id for step in WIZARD_STEPS if step.sections}
+    assert step_for_field("workload.groups.3.memory: too small") is StepId.WORKLOAD
 
 
 def test_subtitles_say_the_figure_of_a_step() -> None:
     project = sample.project()
     made = sample.assessment(sample.design())
-    words = {step.id: str(step.subtitle(project, made)) for step in STEPS}
+    words = {step.id: str(step.subtitle(project, made)) for step in WIZARD_STEPS}
     assert words[StepId.WORKLOAD] == "255 VMs"
     assert words[StepId.SITES] == "3 sites"
     assert words[StepId.STORAGE] == "40 TiB there already"
@@ -49,7 +57,7 @@ def test_subtitles_say_the_figure_of_a_step() -> None:
 
 
 def test_a_new_project_lacks_guests_and_nothing_else_blocks() -> None:
-    blocking = [p.field for step in STEPS for p in step.problems(new_project(), None) if p.blocking]
+    blocking = [p.field for step in WIZARD_STEPS for p in step.problems(new_project(), None) if p.blocking]
     assert blocking == ["workload.groups"]
     assert new_project("de").customer.language == "de"
 
@@ -67,14 +75,14 @@ def test_a_new_project_lacks_guests_and_nothing_else_blocks() -> None:
     ],
 )
 def test_problems_name_their_field(step: StepId, path: str, value: object, good: object, words: str) -> None:
-    assert words in problems(step, answered(sample.project(), path, value))
-    assert words not in problems(step, answered(sample.project(), path, good))
-    assert step_of(path) is step
+    assert words in problems(step, with_answer(sample.project(), path, value))
+    assert words not in problems(step, with_answer(sample.project(), path, good))
+    assert step_for_field(path) is step
 
 
 def test_a_single_place_needs_no_link() -> None:
     alone = remove_sites(sample.project(), {1})  # a data site and a witness
-    assert problems(StepId.SITES, answered(alone, "site_links", ())) == []
+    assert problems(StepId.SITES, with_answer(alone, "site_links", ())) == []
 
 
 def test_a_witness_holds_no_guests() -> None:
@@ -105,13 +113,13 @@ def test_a_witness_holds_no_guests() -> None:
 def test_subtitles_follow_the_answers(step: StepId, changes: dict[str, object], words: str | None) -> None:
     project = sample.project()
     for path, value in changes.items():
-        project = answered(project, path, value)
+        project = with_answer(project, path, value)
     subtitle = _BY_ID[step].subtitle(project, None)
     assert (None if subtitle is None else str(subtitle)) == words
 
 
 def test_loss_of_a_site_needs_sites() -> None:
-    project = answered(sample.project(), "availability.survive_site_loss", True)
+    project = with_answer(sample.project(), "availability.survive_site_loss", True)
     assert problems(StepId.AVAILABILITY, project) == []
     without_witness = remove_sites(project, {2})
     assert problems(StepId.AVAILABILITY, without_witness) == ["Site failure: no third site for the witness"]
@@ -132,47 +140,47 @@ def test_the_recommendation_says_what_the_budget_lacks() -> None:
 
 def test_answers_are_read_and_replaced_by_path() -> None:
     project = new_project()
-    assert answer(project, "availability.rpo_minutes") is None
-    project = answered(project, "availability.rpo_minutes", 5)
-    assert answer(project, "availability.rpo_minutes") == 5
+    assert get_answer(project, "availability.rpo_minutes") is None
+    project = with_answer(project, "availability.rpo_minutes", 5)
+    assert get_answer(project, "availability.rpo_minutes") == 5
     assert is_answered(project, "availability.rpo_minutes")
     assert not is_answered(project, "availability.ha")
-    project = answered(project, "backup.keep.daily", 14)
-    assert answer(project, "backup.keep.daily") == 14
+    project = with_answer(project, "backup.keep.daily", 14)
+    assert get_answer(project, "backup.keep.daily") == 14
     # Taking back the last answer of a part is as if nobody had asked.
-    project = answered(answered(project, "availability.rpo_minutes", None), "backup.keep.daily", None)
+    project = with_answer(with_answer(project, "availability.rpo_minutes", None), "backup.keep.daily", None)
     assert project == new_project()
     with pytest.raises(ValidationError):
-        answered(project, "availability.node_failures", 17)
+        with_answer(project, "availability.node_failures", 17)
 
 
 def test_sites_are_renamed_with_links_and_guests() -> None:
-    project = answered(sample.project(), "workload.groups.0.site", "Vienna")
+    project = with_answer(sample.project(), "workload.groups.0.site", "Vienna")
     renamed = rename_site(project, 0, "Wien")
     assert renamed.site_links[0].between == ("Wien", "Graz")
     assert renamed.workload.groups[0].site == "Wien"
     assert remove_sites(renamed, {0}).workload.groups[0].site is None
-    link = new_link(renamed)
+    link = propose_site_link(renamed)
     assert link is not None
     assert link.between == ("Wien", "Linz")
-    assert new_link(new_project()) is None
+    assert propose_site_link(new_project()) is None
 
 
 def test_totals_keep_unknown_iops_unknown() -> None:
     project = sample.project()
     assert workload_totals(project)["iops"] == 255 * 120
-    silent = tuple(changed(group, iops=None) for group in project.workload.groups)
-    assert workload_totals(answered(project, "workload.groups", silent))["iops"] is None
+    silent = tuple(validated_copy(group, iops=None) for group in project.workload.groups)
+    assert workload_totals(with_answer(project, "workload.groups", silent))["iops"] is None
     assert used_share(1, 0) is None
 
 
 def test_history_joins_edits_of_one_field_until_it_is_left() -> None:
-    history = History(new_project())
+    history = UndoHistory(new_project())
     for text in ("M", "Mu", "Mus"):
-        assert history.change(answered(history.value, "title", text), Text("Title"), "title")
-    assert not history.change(history.value, Text("Title"), "title")
-    history.seal()
-    history.change(answered(history.value, "title", "Muster"), Text("Title"), "title")
+        assert history.record_change(with_answer(history.value, "title", text), Text("Title"), "title")
+    assert not history.record_change(history.value, Text("Title"), "title")
+    history.seal_step()
+    history.record_change(with_answer(history.value, "title", "Muster"), Text("Title"), "title")
     assert history.undo()
     assert history.value.title == "Mus"
     assert history.undo()
@@ -189,18 +197,18 @@ def test_history_joins_edits_of_one_field_until_it_is_left() -> None:
 
 
 def test_history_forgets_an_edit_that_was_typed_back() -> None:
-    history = History(new_project())
-    history.change(answered(history.value, "title", "M"), Text("Title"), "title")
-    history.change(answered(history.value, "title", None), Text("Title"), "title")
+    history = UndoHistory(new_project())
+    history.record_change(with_answer(history.value, "title", "M"), Text("Title"), "title")
+    history.record_change(with_answer(history.value, "title", None), Text("Title"), "title")
     assert not history.dirty
     assert history.undo_name is None
 
 
 def test_a_new_edit_ends_the_redo() -> None:
-    history = History(new_project())
-    history.change(answered(history.value, "title", "A"), Text("Title"), None)
+    history = UndoHistory(new_project())
+    history.record_change(with_answer(history.value, "title", "A"), Text("Title"), None)
     history.undo()
-    history.change(answered(history.value, "title", "B"), Text("Title"), None)
+    history.record_change(with_answer(history.value, "title", "B"), Text("Title"), None)
     assert history.redo_name is None
     history.mark_unsaved()
     assert history.dirty

@@ -4,7 +4,7 @@ import pytest
 
 from tests.engine.existing.owned import DAY
 from tests.importers.inventory.test_cluster import NAMES, saved
-from wizard.flow.inventory.importing import draft, with_inventory
+from wizard.flow.inventory.importing import draft_project, merge_existing_servers
 from wizard.flow.sizing import bundled_sizer
 from wizard.importers.inventory.read import import_files
 from wizard.model.project import Project
@@ -39,7 +39,7 @@ def pool(size, min_size, name="vms"):
 @pytest.fixture
 def sized(tmp_path):
     def size(rows, basis="disk", **files):
-        project = draft(import_files(saved(tmp_path, resources=rows, **files)), basis=basis).project
+        project = draft_project(import_files(saved(tmp_path, resources=rows, **files)), basis=basis).project
         return bundled_sizer().size(Project.model_validate_json(project.model_dump_json()), DAY)
 
     return size
@@ -109,7 +109,9 @@ def test_unsafe_ceph_pools_are_in_the_verdict(sized, pools, warning):
 
 def test_pools_that_are_imported_later_reach_the_project(tmp_path):
     first, later = saved(tmp_path, resources=nodes() + guests() + storage("rbd", 9, 9, 9), pools=[pool(2, 1)])
-    existing = with_inventory(draft(import_files([first])).project.existing, import_files([later]), added=False)
+    existing = merge_existing_servers(
+        draft_project(import_files([first])).project.existing, import_files([later]), append=False
+    )
     assert [(one.size, one.min_size) for one in existing.ceph_pools] == [(2, 1)]
 
 

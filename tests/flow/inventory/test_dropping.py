@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 import xlsxwriter
 
-from wizard.flow.inventory.dropping import what_happens
+from wizard.flow.inventory.dropping import preview_drop
 
 TEXTS = {
     "project.txt": '\ufeff {"format": "rackwright-project/1"}',
@@ -78,8 +78,8 @@ def folder(tmp_path_factory: pytest.TempPathFactory) -> Path:
     ],
 )
 def test_files_are_known_by_what_they_hold(folder: Path, names: str, action: str, title: str | None) -> None:
-    found = what_happens([folder / name for name in names.split()], at_start=False)
-    assert (found.action, str(found.title), found.fits) == (
+    found = preview_drop([folder / name for name in names.split()], at_start=False)
+    assert (found.action, str(found.title), found.acceptable) == (
         action,
         title or "This cannot be imported",
         title is not None,
@@ -95,9 +95,9 @@ def test_files_are_known_by_what_they_hold(folder: Path, names: str, action: str
     ],
 )
 def test_guests_that_are_there_already_are_asked_about(folder: Path, at_start: bool, guests: int, words: str) -> None:
-    assert str(what_happens([folder / "guests.csv"], at_start=at_start, guests=guests).text) == words
+    assert str(preview_drop([folder / "guests.csv"], at_start=at_start, guests=guests).text) == words
 
 
 def test_a_requirement_list_needs_a_project(folder: Path) -> None:
-    found = what_happens([folder / "asked.csv"], at_start=True)
-    assert (str(found.title), found.fits) == ("Open the project first", False)
+    found = preview_drop([folder / "asked.csv"], at_start=True)
+    assert (str(found.title), found.acceptable) == ("Open the project first", False)

@@ -4,10 +4,10 @@ from __future__ import annotations
 
 import pytest
 
-from wizard.flow.guided.programs import with_program
-from wizard.flow.guided.questions import survey
+from wizard.flow.guided.programs import with_application
+from wizard.flow.guided.questions import load_questionnaire
 from wizard.flow.guided.steps import new_project
-from wizard.flow.inventory.from_totals import Totals, keep_totals, totals_of, with_totals
+from wizard.flow.inventory.from_totals import WorkloadTotals, infer_totals, keep_totals, with_totals
 from wizard.model.faults import InputFault
 from wizard.model.units import GIB
 from wizard.persistence.languages import language
@@ -17,31 +17,37 @@ TIB = 1024 * GIB
 
 
 def test_sums_that_are_taken_again_replace_those_before() -> None:
-    project = with_totals(new_project("en"), Totals(guests=14, disk=2 * TIB), ENGLISH)
-    again = with_totals(project, Totals(guests=10), GERMAN)
+    project = with_totals(new_project("en"), WorkloadTotals(guests=14, disk=2 * TIB), ENGLISH)
+    again = with_totals(project, WorkloadTotals(guests=10), GERMAN)
     assert [group.count for group in again.workload.groups] == [10]
 
 
 @pytest.mark.parametrize(
-    "said", [Totals(14, None, None, 2 * TIB), Totals(7, 21, 100 * GIB, TIB * 3 // 2), Totals(1), Totals()]
+    "said",
+    [
+        WorkloadTotals(14, None, None, 2 * TIB),
+        WorkloadTotals(7, 21, 100 * GIB, TIB * 3 // 2),
+        WorkloadTotals(1),
+        WorkloadTotals(),
+    ],
 )
-def test_sums_are_read_back_as_they_were_said(said: Totals) -> None:
+def test_sums_are_read_back_as_they_were_said(said: WorkloadTotals) -> None:
     project = new_project("en")
     if said.guests:
         project = with_totals(project, said, ENGLISH)
-    assert totals_of(project) == said
+    assert infer_totals(project) == said
 
 
 def test_chosen_applications_count_towards_the_totals():
-    first, second = survey().programs[:2]
-    chosen = with_program(new_project("en"), first, "large", ENGLISH)
-    totals = Totals(guests=30, disk=40 * TIB)
+    first, second = load_questionnaire().applications[:2]
+    chosen = with_application(new_project("en"), first, "large", ENGLISH)
+    totals = WorkloadTotals(guests=30, disk=40 * TIB)
     project = with_totals(chosen, totals, ENGLISH)
     assert project.workload.groups[0] == chosen.workload.groups[0]
-    extended = keep_totals(project, with_program(project, second, "small", ENGLISH), ENGLISH)
+    extended = keep_totals(project, with_application(project, second, "small", ENGLISH), ENGLISH)
     for result in (project, extended):
         assert sum(group.count for group in result.workload.groups) == 30
-        assert totals_of(result) == totals
-    assert with_totals(project, Totals(), ENGLISH) == chosen
+        assert infer_totals(result) == totals
+    assert with_totals(project, WorkloadTotals(), ENGLISH) == chosen
     with pytest.raises(InputFault, match="already entered"):
-        with_totals(chosen, Totals(guests=30, disk=GIB), ENGLISH)
+        with_totals(chosen, WorkloadTotals(guests=30, disk=GIB), ENGLISH)

@@ -13,8 +13,8 @@ from tests.flow.offer.test_leaks import opened
 from tests.purchases import bought
 from wizard.documents.blocks import Derivation, Heading
 from wizard.documents.offer.document import offer_document
-from wizard.flow.export.preparing import whole_offer
-from wizard.flow.export.revisions import send
+from wizard.flow.export.preparing import build_full_offer
+from wizard.flow.export.revisions import freeze_revision
 from wizard.flow.offer import positions
 from wizard.flow.offers import make_offer
 from wizard.flow.ordering import FILE_KINDS
@@ -55,7 +55,7 @@ def asked(guests=60, *, backup=False, offer=None, **existing):
 
 
 def offered(project, sizer=SIZER, **how):
-    return whole_offer(project, sizer.size(project, DAY), sizer.size, on=DAY, **how)
+    return build_full_offer(project, sizer.size(project, DAY), sizer.size, on=DAY, **how)
 
 
 def chapters(offer):
@@ -125,7 +125,7 @@ def test_a_bid_is_refused():
 )
 def test_the_next_revision_says_what_is_offered_instead(first, then):
     before = offered(asked(**first))
-    sent = send(asked(**first), before, ENGLISH)
+    sent = freeze_revision(asked(**first), before, ENGLISH)
     assert offered(sent).revision == "A"
     after = offered(sent.model_copy(update={"existing": asked(**then).existing}))
     (change,) = after.changes

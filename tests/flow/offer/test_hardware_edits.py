@@ -5,8 +5,8 @@ from itertools import product
 
 import pytest
 
-from wizard.assets import Assets, folder
-from wizard.documents.tender_proofs import proofs
+from wizard.assets import AssetKind, asset_folder
+from wizard.documents.tender_proofs import collect_proofs
 from wizard.flow.offer.positions import change_terms
 from wizard.flow.offers import make_offer
 from wizard.flow.sizing import bundled_sizer
@@ -19,7 +19,7 @@ SIZER = bundled_sizer()
 
 
 def offer_of(example, *edits):
-    project = read_project(folder(Assets.TEMPLATES) / "examples" / f"{example}.json")
+    project = read_project(asset_folder(AssetKind.TEMPLATES) / "examples" / f"{example}.json")
     project = change_terms(project, vendor="Example Systems", edits=edits)
     return make_offer(project, SIZER.size(project, DAY), on=DAY)
 
@@ -48,8 +48,8 @@ def test_one_spare_passes_but_a_reduction_or_an_excess_blocks(example, kind):
 def test_missing_hardware_withdraws_the_figures(edit):
     original = offer_of("small-company-ha")
     offer = offer_of("small-company-ha", SizedEdit(key=line_of(original, MemoryModule).key, **edit))
-    assert proofs(original)
-    assert not proofs(offer)
+    assert collect_proofs(original)
+    assert not collect_proofs(offer)
     assert not offer.sendable
     assert "do not apply" in str(offer.caveat)
 
@@ -76,4 +76,4 @@ def test_sockets_and_the_number_of_nodes_stay(kind, surplus, sendable):
 def test_fewer_subscriptions_may_be_sent_but_prove_no_subscription():
     offer = with_surplus("small-company-ha", Subscription, -1)
     assert offer.sendable
-    assert "subscription" not in {proof.subject for proof in proofs(offer)}
+    assert "subscription" not in {proof.subject for proof in collect_proofs(offer)}

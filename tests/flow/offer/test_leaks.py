@@ -17,8 +17,8 @@ import pikepdf
 import pypdfium2
 import pytest
 
-from wizard.flow.export.preparing import completed, whole_offer
-from wizard.flow.export.revisions import send
+from wizard.flow.export.preparing import build_full_offer, complete_offer
+from wizard.flow.export.revisions import freeze_revision
 from wizard.flow.offer import positions
 from wizard.flow.offers import make_offer
 from wizard.flow.ordering import FILE_KINDS
@@ -140,7 +140,7 @@ def secrets_in(texts: list[str]) -> set[str]:
 @pytest.mark.parametrize("code", ["en", "de"])
 def test_the_customers_files_hold_nothing_of_the_vendor(tmp_path, code):
     tool, project = sizer(), projects()
-    offer = whole_offer(project, tool.size(project, DAY), tool.size, on=DAY, view="customer")
+    offer = build_full_offer(project, tool.size(project, DAY), tool.size, on=DAY, view="customer")
     for path in write_files(offer, tmp_path, language(code), FILE_KINDS):
         found = secrets_in(opened(path.name, path.read_bytes()))
         assert found == set(), path.name
@@ -149,12 +149,12 @@ def test_the_customers_files_hold_nothing_of_the_vendor(tmp_path, code):
 def test_a_project_with_a_sent_revision_keeps_its_secrets_too(tmp_path):
     tool, project = sizer(), projects()
     offer = make_offer(project, tool.size(project, DAY), on=DAY, view="internal")
-    project = positions.change_terms(send(project, offer, ENGLISH), discount_percent=D(1))
-    offer = whole_offer(project, tool.size(project, DAY), tool.size, on=DAY)
+    project = positions.change_terms(freeze_revision(project, offer, ENGLISH), discount_percent=D(1))
+    offer = build_full_offer(project, tool.size(project, DAY), tool.size, on=DAY)
     assert offer.changes_since == "A"
     assert sum(one.net for one in offer.changes) == offer.total_net - project.revisions[0].total_net
     bare = make_offer(project, tool.size(project, DAY), on=DAY)
-    again = completed(bare, project, tool.size)
+    again = complete_offer(bare, project, tool.size)
     assert again.changes == offer.changes
     assert again.expansion == offer.expansion
     for path in write_files(offer, tmp_path, ENGLISH, FILE_KINDS):
@@ -175,10 +175,10 @@ def test_a_price_of_the_catalogue_and_a_markup_have_causes_of_their_own_in_the_w
     tool, project = sizer(), projects()
     project = positions.change_terms(project, markup_percent=D("20"))
     sent = make_offer(project, tool.size(project, DAY), on=DAY, view="internal")
-    project = positions.change_terms(send(project, sent, ENGLISH), markup_percent=D("31.37"))
+    project = positions.change_terms(freeze_revision(project, sent, ENGLISH), markup_percent=D("31.37"))
     later = dearer(tool)
     assessment = later.size(project, DAY)
-    offer = completed(make_offer(project, assessment, on=DAY, view=view), project, later.size)
+    offer = complete_offer(make_offer(project, assessment, on=DAY, view=view), project, later.size)
     causes = {str(one.cause): one.net for one in offer.changes}
     assert causes["catalogue prices"] > 0
     assert sum(causes.values()) == offer.total_net - project.revisions[0].total_net
@@ -195,7 +195,7 @@ def test_a_price_of_the_catalogue_and_a_markup_have_causes_of_their_own_in_the_w
 
 def test_the_search_finds_them_in_the_vendors_files(tmp_path):
     tool, project = sizer(), projects()
-    offer = whole_offer(project, tool.size(project, DAY), tool.size, on=DAY, view="internal")
+    offer = build_full_offer(project, tool.size(project, DAY), tool.size, on=DAY, view="internal")
     pdf, book = write_files(offer, tmp_path, ENGLISH, ("pdf", "xlsx"))
     for path in (pdf, book):
         found = secrets_in(opened(path.name, path.read_bytes()))

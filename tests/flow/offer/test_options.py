@@ -8,9 +8,9 @@ from hypothesis import given, settings
 from tests.documents import bills, sample
 from tests.examples import examples
 from wizard.documents.blocks import Table
-from wizard.documents.offer.front import glance
-from wizard.documents.offer.source import Source
-from wizard.documents.words import Voice
+from wizard.documents.offer.front import glance_chapter
+from wizard.documents.offer.source import DocumentSource
+from wizard.documents.words import Formatter
 from wizard.flow.offer import positions
 from wizard.flow.offers import make_offer
 from wizard.model.commercial import OfferTerms
@@ -84,8 +84,8 @@ def test_discounts_on_heading_and_offer_are_in_it() -> None:
 def test_a_heading_of_options_is_not_free_of_charge() -> None:
     project = positions.add_position(sample.project(), "Training", group="training", kind="optional", unit_net=D(620))
     offer = make_offer(project, ASSESSED, on=sample.DAY)
-    source = Source(offer, Voice(ENGLISH, offer.currency), lambda text, size, weight: 0.0)
-    table = next(block for block in glance(source) if isinstance(block, Table))
+    source = DocumentSource(offer, Formatter(ENGLISH, offer.currency), lambda text, size, weight: 0.0)
+    table = next(block for block in glance_chapter(source) if isinstance(block, Table))
     row = next(row.cells for row in table.rows if "Training" in str(row.cells[1]))
     assert row[3:] == ("optional", "")
 

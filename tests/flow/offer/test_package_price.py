@@ -11,10 +11,10 @@ from tests.documents.helpers import cells
 from tests.documents.office import recalculated
 from tests.flow.offer.test_leaks import DAY, numbers, opened
 from tests.purchases import bought
-from wizard.documents.package import packaged
-from wizard.flow.export.preparing import whole_offer
-from wizard.flow.export.revisions import send
-from wizard.flow.export.sending import recorded
+from wizard.documents.package import apply_package_price
+from wizard.flow.export.preparing import build_full_offer
+from wizard.flow.export.revisions import freeze_revision
+from wizard.flow.export.sending import with_sent_revision
 from wizard.flow.offer import positions
 from wizard.flow.ordering import FILE_KINDS
 from wizard.flow.quoting import Paper, file_content
@@ -33,8 +33,8 @@ def sent(name, *, package):
     project = positions.add_position(project, "Care", unit_net=Decimal("765.43"), per="year")
     project = positions.add_position(project, "Nights", unit_net=Decimal("2345.61"), kind="alternative", base="own-1")
     project = positions.change_terms(project, vendor="Haus", markup_percent=Decimal("17.31"), package_price=package)
-    offer = whole_offer(project, SIZER.size(project, DAY), SIZER.size, on=DAY)
-    return recorded(offer, send(project, offer, ENGLISH))
+    offer = build_full_offer(project, SIZER.size(project, DAY), SIZER.size, on=DAY)
+    return with_sent_revision(offer, freeze_revision(project, offer, ENGLISH))
 
 
 def prices_in(offer, kind):
@@ -63,9 +63,9 @@ def test_the_search_finds_them_otherwise():
 
 def test_the_vendor_keeps_the_prices_and_the_costs_stay_the_same(tmp_path):
     offer = sent("small-company-ha", package=True)
-    assert not packaged(replace(offer, view="internal")).packaged
+    assert not apply_package_price(replace(offer, view="internal")).packaged
     assert all(one.unit_net for one in offer.project.revisions[-1].positions)
-    assert packaged(offer).costs.total == offer.costs.total
+    assert apply_package_price(offer).costs.total == offer.costs.total
     content, sheet = file_content(offer, "xlsx", ENGLISH), "Multi-year costs"
     stored, again = cells(content)[sheet], cells(recalculated(content, tmp_path))[sheet]
     assert again == pytest.approx(stored)

@@ -8,7 +8,7 @@ import pytest
 
 from wizard.flow.offer import positions
 from wizard.flow.offers import make_offer
-from wizard.flow.project.history import History
+from wizard.flow.project.history import UndoHistory
 from wizard.flow.sizing import bundled_sizer
 from wizard.model.commercial import OFFER_GROUPS
 from wizard.model.faults import InputFault
@@ -48,17 +48,17 @@ def test_without_edits_the_offer_is_the_sized_bill():
 
 
 def test_the_headings_begin_with_those_of_the_sizing():
-    from wizard.engine.bill import GROUPS
+    from wizard.engine.bill import BILL_GROUP_ORDER
 
-    assert OFFER_GROUPS[: len(GROUPS)] == GROUPS
+    assert OFFER_GROUPS[: len(BILL_GROUP_ORDER)] == BILL_GROUP_ORDER
 
 
 def test_an_edit_changes_the_offer_and_is_undone_as_a_step():
-    history = History(PROJECT)
+    history = UndoHistory(PROJECT)
     changed = positions.change_position(
         PROJECT, MEMORY, quantity=D(5), text="Vorgabe <des> Kunden & Co", discount_percent=D(10)
     )
-    history.change(changed, Text("Position"))
+    history.record_change(changed, Text("Position"))
     after = line(offered(history.value), MEMORY.key)
     assert after.quantity == 5
     assert str(after.text) == "Vorgabe <des> Kunden & Co"
@@ -290,7 +290,7 @@ def test_a_thousand_own_positions_take_no_time():
         {"id": f"own-{n}", "text": f"Position {n}", "unit_net": "1.11", "quantity": 3, "group": "services"}
         for n in range(1000)
     ]
-    offer = offered(positions.with_terms(PROJECT, positions=tuple(own)))
+    offer = offered(positions.replace_offer_lists(PROJECT, positions=tuple(own)))
     assert offer.once_net == PLAIN.once_net + D("3330.00")
     assert offer.lines[-1].position == "06.10000"
 
@@ -298,9 +298,9 @@ def test_a_thousand_own_positions_take_no_time():
 def test_a_position_beside_another_takes_its_heading_and_its_time():
     care = next(one for one in PLAIN.lines if one.per == "year")
     for kind, base, quantity in (("optional", None, None), ("alternative", care.key, care.quantity)):
-        own = positions.add_beside(PROJECT, care, kind, language("de")).offer.positions[0]
+        own = positions.add_position_after(PROJECT, care, kind, language("de")).offer.positions[0]
         assert (own.group, own.per, own.after, own.base, own.quantity) == (care.group, "year", care.key, base, quantity)
-    alone = positions.add_beside(PROJECT, None, "alternative", language("de")).offer.positions[0]
+    alone = positions.add_position_after(PROJECT, None, "alternative", language("de")).offer.positions[0]
     assert (alone.text, alone.group, alone.per, alone.after, alone.base) == (
         "Neue Alternative",
         "services",

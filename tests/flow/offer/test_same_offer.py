@@ -19,14 +19,14 @@ import pytest
 from tests.engine.conftest import group, make_project
 from tests.purchases import bought
 from wizard.documents.offer.document import offer_document
-from wizard.flow.export.preparing import whole_offer
-from wizard.flow.export.revisions import send
-from wizard.flow.export.sending import recorded
+from wizard.flow.export.preparing import build_full_offer
+from wizard.flow.export.revisions import freeze_revision
+from wizard.flow.export.sending import with_sent_revision
 from wizard.flow.offer import positions
 from wizard.flow.offers import make_offer
 from wizard.flow.quoting import file_content
 from wizard.flow.sizing import Sizer
-from wizard.flow.tender.bundle import make_bundle
+from wizard.flow.tender.bundle import build_bid_bundle
 from wizard.persistence.catalogues import bundled_catalogue
 from wizard.persistence.languages import language
 from wizard.persistence.projects import project_text
@@ -80,7 +80,7 @@ def offer_of(way, tenths, sold, *, explore=False, mode="indication", **pricing):
     assessment = tool.size(project, DAY)
     if explore:
         assessment = tool.explore(project, assessment)
-    return whole_offer(project, assessment, tool.size, on=DAY)
+    return build_full_offer(project, assessment, tool.size, on=DAY)
 
 
 def without_print(offer):
@@ -167,7 +167,7 @@ def test_a_bid_says_the_same_and_nothing_of_a_budget(tmp_path):
 
     for tenths, pricing in ((8, {"markup_percent": D(25)}), (4, {"margin_percent": D(60)})):
         tool = sizer(tenths, ALONE)
-        make_bundle(whole(PROJECT, tool, **pricing), listed, tool.size, DAY, language("de"), run=run)
+        build_bid_bundle(whole(PROJECT, tool, **pricing), listed, tool.size, DAY, language("de"), run=run)
     dear, cheap = seen
     assert without_print(dear) == without_print(cheap)
     assert dear.mode == "tender"
@@ -201,7 +201,7 @@ def test_the_project_in_a_sent_pdf_says_the_same():
         tool = sizer(tenths, ALONE)
         project = positions.change_terms(PROJECT, number="AN-1", **pricing)
         offer = make_offer(project, tool.size(project, DAY), on=DAY)
-        sent = recorded(offer, send(project, offer, language("en"))).project
+        sent = with_sent_revision(offer, freeze_revision(project, offer, language("en"))).project
         (revision,) = sent.revisions
         return project_text(sent.model_copy(update={"revisions": (revision.model_copy(update={"fingerprint": ""}),)}))
 

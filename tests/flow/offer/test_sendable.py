@@ -13,7 +13,7 @@ from wizard.flow.quoting import write_quote
 from wizard.model.article import Article
 from wizard.model.commercial import Particulars
 from wizard.model.faults import InputFault
-from wizard.model.offer import Offer, View
+from wizard.model.offer import Offer, OfferView
 from wizard.model.project import Project
 from wizard.model.text import ENGLISH
 
@@ -45,7 +45,7 @@ def project(**terms: object) -> Project:
     return positions.change_terms(sample.project(), **{"vendor": "Beispiel GmbH", "mode": "binding", **terms})
 
 
-def offered(made: Project, assessment: object = SOLD, view: View = "internal", **more: object) -> Offer:
+def offered(made: Project, assessment: object = SOLD, view: OfferView = "internal", **more: object) -> Offer:
     return make_offer(made, assessment, on=sample.DAY, view=view, **more)  # type: ignore[arg-type]
 
 

@@ -7,9 +7,9 @@ from pathlib import Path
 
 import pytest
 
-from wizard.flow.export.preparing import whole_offer
+from wizard.flow.export.preparing import build_full_offer
 from wizard.flow.offer import positions
-from wizard.flow.offer.yearly_costs import with_expansion
+from wizard.flow.offer.yearly_costs import with_expansion_costs
 from wizard.flow.offers import make_offer
 from wizard.flow.sizing import bundled_sizer
 from wizard.model.project import Topology
@@ -24,7 +24,7 @@ D = Decimal
 
 
 def offered(project):
-    return whole_offer(project, SIZER.size(project, DAY), SIZER.size, on=DAY)
+    return build_full_offer(project, SIZER.size(project, DAY), SIZER.size, on=DAY)
 
 
 def row(offer, key):
@@ -82,7 +82,7 @@ def test_a_saving_has_paid_for_the_expansion_that_the_growth_needs():
         on=DAY,
     ).costs
     found = full_after(38, (1000, "once"), (30, "year"))
-    after = with_expansion(costs, found, "EUR")
+    after = with_expansion_costs(costs, found, "EUR")
     row = next(one for one in after.rows if one.key == "expansion")
     assert row.amounts == (0, 0, 0, D("1039.93"), D("43.92")), "30.00 rises by a tenth a year: 39.93 and 43.92"
     assert after.today_total - after.total == costs.today_total - costs.total - D("1083.85")
@@ -91,8 +91,8 @@ def test_a_saving_has_paid_for_the_expansion_that_the_growth_needs():
 
 def test_an_expansion_after_the_comparison_or_without_a_price_is_not_made_up():
     costs = make_offer(PROJECT, SIZER.size(PROJECT, DAY), on=DAY).costs
-    assert with_expansion(costs, full_after(60, (1000, "once")), "EUR") == costs
-    unknown = with_expansion(costs, full_after(38), "EUR")
+    assert with_expansion_costs(costs, full_after(60, (1000, "once")), "EUR") == costs
+    unknown = with_expansion_costs(costs, full_after(38), "EUR")
     assert unknown.rows == costs.rows
     assert "From 02/2030 on the growth needs more than is offered" in str(unknown.assumptions[-1])
 
@@ -140,7 +140,7 @@ def test_what_is_added_is_the_difference_of_the_two_bills_to_the_cent(percent):
         return sized[-1]
 
     project = grown(percent)
-    offer = whole_offer(project, SIZER.size(project, DAY), size, on=DAY)
+    offer = build_full_offer(project, SIZER.size(project, DAY), size, on=DAY)
     found = offer.expansion
     after = sized[-1].judged(offer.topology).design
     for per in ("once", "year"):

@@ -6,8 +6,8 @@ from decimal import Decimal
 import pytest
 from pydantic import ValidationError
 
-from wizard.flow.prices.edits import KINDS, copied, edited, kind_of, removed
-from wizard.flow.prices.service import PriceDesk
+from wizard.flow.prices.edits import PART_GROUP_LABELS, copy_part, edit_part, part_group_name, remove_part
+from wizard.flow.prices.service import CatalogueService
 from wizard.flow.sizing import bundled_sizer, own_sizer
 from wizard.model.catalogue import Catalogue
 from wizard.model.faults import InputFault
@@ -31,7 +31,7 @@ def _own_settings(monkeypatch, tmp_path):
 
 
 def change(catalogue: Catalogue, field: str, value: object, id: str = PART) -> Catalogue:
-    return edited(catalogue, id, field, value, DAY, ENGLISH)
+    return edit_part(catalogue, id, field, value, DAY, ENGLISH)
 
 
 def test_an_amount_says_that_it_was_entered_and_the_rest_stays_indicative():
@@ -43,7 +43,7 @@ def test_an_amount_says_that_it_was_entered_and_the_rest_stays_indicative():
     assert made.label == "Own prices as of 22 November 2026"
     others = [part for part in made.parts.values() if part.id != PART]
     assert all(part.price.indicative for part in others)
-    assert edited(BUNDLED, PART, "net", D(1), DAY, language("de")).parts[PART].price.source == "von Hand eingetragen"
+    assert edit_part(BUNDLED, PART, "net", D(1), DAY, language("de")).parts[PART].price.source == "von Hand eingetragen"
 
 
 def test_list_discount_and_purchase_are_kept_apart_and_agree():
@@ -84,19 +84,19 @@ def test_an_amount_entered_for_a_price_that_has_run_out_holds_again():
 
 @pytest.mark.parametrize("name", ["<b>&=\u202e🚀", "x" * 10_000, "=cmd()"])
 def test_any_name_survives_the_file(name, tmp_path):
-    made, id = copied(change(BUNDLED, "name", name), PART, DAY, ENGLISH)
-    kept = PriceDesk().keep(made, tmp_path / "own.json")
+    made, id = copy_part(change(BUNDLED, "name", name), PART, DAY, ENGLISH)
+    kept = CatalogueService().save_catalogue(made, tmp_path / "own.json")
     assert read_catalogue(kept) == made
     assert made.parts[id].name == f"{name} (copy)"
 
 
 def test_a_copy_stands_behind_its_part_and_goes_again():
-    made, id = copied(BUNDLED, PART, DAY, ENGLISH)
+    made, id = copy_part(BUNDLED, PART, DAY, ENGLISH)
     ids = [part.id for part in made.cpus]
     assert ids[ids.index(PART) + 1] == id == f"{PART}-own"
-    assert copied(made, PART, DAY, ENGLISH)[1] == f"{PART}-own-2"
-    assert kind_of(made, id) == "cpus"
-    assert set(removed(made, id).parts) == set(BUNDLED.parts)
+    assert copy_part(made, PART, DAY, ENGLISH)[1] == f"{PART}-own-2"
+    assert part_group_name(made, id) == "cpus"
+    assert set(remove_part(made, id).parts) == set(BUNDLED.parts)
 
 
 def test_a_part_that_cannot_be_had_is_in_no_design(tmp_path):
@@ -104,33 +104,33 @@ def test_a_part_that_cannot_be_had_is_in_no_design(tmp_path):
     size = bundled_sizer().size(project, DAY)
     used = next(line.part for line in size.best.design.bill if line.part in {cpu.id for cpu in BUNDLED.cpus})
     made = change(BUNDLED, "available", False, used)
-    path = PriceDesk().keep(made, None)
+    path = CatalogueService().save_catalogue(made, None)
     other = own_sizer().size(project, DAY)
     assert used not in {line.part for line in other.best.design.bill}
     assert used in read_catalogue(path).parts, "it keeps its place in the list"
 
 
 def test_every_list_of_the_catalogue_has_a_name():
-    assert set(KINDS) == set(BUNDLED.groups)
+    assert set(PART_GROUP_LABELS) == set(BUNDLED.groups)
 
 
 def test_the_desk_uses_what_it_kept_and_gives_the_bundled_list_back(tmp_path):
     calls = []
-    desk = PriceDesk(lambda: calls.append(1))
-    assert (desk.path, desk.catalogue()) == (None, BUNDLED)
+    desk = CatalogueService(lambda: calls.append(1))
+    assert (desk.active_path, desk.active_catalogue()) == (None, BUNDLED)
     made = change(BUNDLED, "net", D("321.00"))
-    assert desk.keep(made, None) == desk.proposal == tmp_path / "settings" / "catalogue.json"
-    assert own_sizer().catalogue == made == desk.catalogue()
-    assert desk.use(None) == BUNDLED
+    assert desk.save_catalogue(made, None) == desk.default_path == tmp_path / "settings" / "catalogue.json"
+    assert own_sizer().catalogue == made == desk.active_catalogue()
+    assert desk.activate_catalogue(None) == BUNDLED
     assert own_sizer().catalogue == BUNDLED
-    assert desk.use(desk.proposal) == made, "the own one was not lost"
+    assert desk.activate_catalogue(desk.default_path) == made, "the own one was not lost"
     assert len(calls) == 3
 
 
 def test_a_full_disk_leaves_the_catalogue_in_use(monkeypatch):
-    desk = PriceDesk()
+    desk = CatalogueService()
     first = change(BUNDLED, "net", D("321.00"))
-    desk.keep(first, None)
+    desk.save_catalogue(first, None)
 
     def full(*_):
         raise OSError(28, "No space left on device")
@@ -138,34 +138,34 @@ def test_a_full_disk_leaves_the_catalogue_in_use(monkeypatch):
     with monkeypatch.context() as patch:
         patch.setattr(files.os, "fsync", full)
         with pytest.raises(SaveFault, match="No space left"):
-            desk.keep(change(first, "net", D("1.00")), None)
-    assert desk.catalogue() == first
+            desk.save_catalogue(change(first, "net", D("1.00")), None)
+    assert desk.active_catalogue() == first
 
 
 def test_a_catalogue_that_cannot_be_read_is_not_used(tmp_path):
     broken = tmp_path / "broken.json"
     broken.write_text('{"format": "rackwright-catalogue/1"}')
-    desk = PriceDesk()
+    desk = CatalogueService()
     with pytest.raises(FileFault):
-        desk.use(broken)
+        desk.activate_catalogue(broken)
     assert read_settings().catalogue is None
 
 
 def test_a_list_is_opened_before_anything_is_taken(tmp_path):
     path = tmp_path / "list.csv"
     path.write_text("SKU;Dealer price;UVP;Farbe\nepyc-4245p;100;150;rot\nam5-1u;200;300;blau\n")
-    desk = PriceDesk()
+    desk = CatalogueService()
     opened = desk.open_list(path)
     assert opened.headings == ("SKU", "Dealer price", "UVP", "Farbe")
     assert opened.proposed.columns == {"part": "SKU", "list": "UVP", "purchase": "Dealer price"}
     assert not opened.remembered
     chosen = opened.proposed.model_copy(update={"columns": {"part": "SKU", "purchase": "Dealer price"}})
-    made, report = desk.take(opened, chosen, BUNDLED, DAY)
+    made, report = desk.preview_import(opened, chosen, BUNDLED, DAY)
     assert made.parts[PART].price.list_net is None
     assert [(one.row, one.id) for one in report.prices] == [(2, PART), (3, "am5-1u")]
-    desk.remember(chosen)
+    desk.save_mapping(chosen)
     again = desk.open_list(path)
     assert again.remembered
     assert again.proposed.columns == chosen.columns, "a column that was left out stays out"
     with pytest.raises(FileFault, match="no column with part numbers was found: assign one"):
-        desk.take(opened, chosen.model_copy(update={"columns": {"purchase": "Dealer price"}}), BUNDLED, DAY)
+        desk.preview_import(opened, chosen.model_copy(update={"columns": {"purchase": "Dealer price"}}), BUNDLED, DAY)

@@ -8,7 +8,7 @@ import xlsxwriter
 
 from wizard.flow.offer.positions import change_terms
 from wizard.flow.offers import make_offer
-from wizard.flow.prices.lists import apply_price_list, report_lines, report_rows, take_price_list
+from wizard.flow.prices.lists import apply_price_list, import_price_list, price_report_lines, price_report_rows
 from wizard.flow.sizing import Sizer, own_sizer
 from wizard.importers.price_list import read_price_list
 from wizard.model.mappings import PriceMapping
@@ -45,7 +45,7 @@ def german(tmp_path):
 
 
 def test_every_row_is_taken_or_named(german):
-    made, report, mapping = take_price_list(german, CATALOGUE, DAY)
+    made, report, mapping = import_price_list(german, CATALOGUE, DAY)
     found = {(problem.row, problem.kind) for problem in report.problems}
     assert found >= {
         (6, "contradiction"),
@@ -78,7 +78,7 @@ def test_every_row_is_taken_or_named(german):
     assert (report.rows, report.taken) == (9, 3)
     assert not made.indicative
     assert mapping.columns["list"] == "Listenpreis"
-    lines = list(report_lines(report, ENGLISH))
+    lines = list(price_report_lines(report, ENGLISH))
     assert lines[0].startswith("liste.csv: 9 rows, prices of 3 parts taken")
     assert any("row 7, nix-da: the catalogue has no part “nix-da” (Unbekannt) (not taken)" in line for line in lines)
 
@@ -94,24 +94,24 @@ def test_a_workbook_with_typed_cells_and_a_markup(tmp_path):
         sheet.write_datetime(1, 3, __import__("datetime").datetime(2026, 12, 24), day)
         sheet.write_row(2, 0, ["am5-1u", "🚀" * 200, 2000])
     given = PriceMapping(columns={"part": "Their number"}, markup_percent=D("12.5"), aliases={"4711": "epyc-4245p"})
-    made, report, mapping = take_price_list(path, CATALOGUE, DAY, (), given)
+    made, report, mapping = import_price_list(path, CATALOGUE, DAY, (), given)
     price = made.parts["epyc-4245p"].price
     assert (price.purchase_net, price.net, price.valid_until) == (D("100.10"), D("112.61"), date(2026, 12, 24))
     assert made.parts["am5-1u"].price.valid_until == date(2026, 12, 22), "30 days if not in the list"
     assert report.taken == 2
-    again, _, _ = take_price_list(path, CATALOGUE, DAY, (mapping,))
+    again, _, _ = import_price_list(path, CATALOGUE, DAY, (mapping,))
     assert again == made, "the second list of this supplier needs no words"
 
 
 def test_the_mapping_is_kept_in_the_settings(german, monkeypatch, tmp_path):
     monkeypatch.setenv(FOLDER_VARIABLE, str(tmp_path))
     mapping = read_price_list(german).mapping
-    write_settings(Settings().with_list(mapping))
+    write_settings(Settings().with_mapping(mapping))
     assert read_settings().price_lists == (mapping,)
 
 
 def test_a_list_of_ones_own_makes_the_offer_bindable(german, tmp_path):
-    made, _, _ = take_price_list(german, CATALOGUE, DAY)
+    made, _, _ = import_price_list(german, CATALOGUE, DAY)
     write_catalogue(made, tmp_path / "own.json")
     assert read_catalogue(tmp_path / "own.json") == made
     from tests.documents import sample
@@ -129,7 +129,7 @@ def test_a_list_of_ones_own_makes_the_offer_bindable(german, tmp_path):
 def test_the_window_sizes_with_the_catalogue_of_the_settings(german, monkeypatch, tmp_path):
     monkeypatch.setenv(FOLDER_VARIABLE, str(tmp_path))
     assert own_sizer().catalogue == CATALOGUE
-    made, _, _ = take_price_list(german, CATALOGUE, DAY)
+    made, _, _ = import_price_list(german, CATALOGUE, DAY)
     write_catalogue(made, tmp_path / "own.json")
     write_settings(Settings(catalogue=str(tmp_path / "own.json")))
     assert own_sizer().catalogue == made
@@ -166,7 +166,7 @@ def test_no_row_leaves_the_catalogue_as_it_is(tmp_path):
 def taken(tmp_path, content, **given):
     path = tmp_path / "liste.csv"
     path.write_text(content, encoding="utf-8")
-    made, report, _ = take_price_list(path, CATALOGUE, DAY, (), PriceMapping(**given))
+    made, report, _ = import_price_list(path, CATALOGUE, DAY, (), PriceMapping(**given))
     return made.parts, report
 
 
@@ -200,7 +200,7 @@ def test_an_error_of_a_workbook_is_no_list_price(tmp_path):
         sheet.write_formula(1, 1, "=1/0", None, "#DIV/0!")
         sheet.write(1, 2, 1450.55)
         sheet.write_row(2, 0, ["epyc-4245p", 337.5, 225.55])
-    made, report, _ = take_price_list(path, CATALOGUE, DAY)
+    made, report, _ = import_price_list(path, CATALOGUE, DAY)
     assert [(one.row, one.kind) for one in report.problems] == [(2, "missing-price")]
     assert made.parts["am5-1u"].price.net == CATALOGUE.parts["am5-1u"].price.net
 
@@ -210,12 +210,13 @@ def test_a_list_of_purchase_prices_says_what_makes_selling_prices(tmp_path):
     parts, report = taken(tmp_path, content)
     assert parts["am5-1u"].price.at_cost
     assert any(
-        "Prices without a selling price: 2." in line and "markup" in line for line in report_lines(report, ENGLISH)
+        "Prices without a selling price: 2." in line and "markup" in line
+        for line in price_report_lines(report, ENGLISH)
     )
     parts, report = taken(tmp_path, content, markup_percent=D(20))
     assert parts["am5-1u"].price.net == D("2400.00")
     assert not parts["am5-1u"].price.at_cost
-    assert not any("without a selling price" in line for line in report_lines(report, ENGLISH))
+    assert not any("without a selling price" in line for line in price_report_lines(report, ENGLISH))
 
 
 def test_a_selling_price_that_earns_nothing_is_named(tmp_path):
@@ -295,7 +296,7 @@ def test_a_report_says_of_each_row_what_became_of_it(tmp_path):
         ("am5-1u", D(5)),
     ]
     _, report = taken(tmp_path, "part,selling price\n" + "".join(f"{id},{price}\n" for id, price in rows))
-    assert [(one.row, one.part, one.kind, str(one.text)) for one in report_rows(report)] == [
+    assert [(one.row, one.part, one.kind, str(one.text)) for one in price_report_rows(report)] == [
         (2, "am5-1u", "taken", "imported, unchanged"),
         (3, "epyc-4245p", "taken", "imported, price up"),
         (4, "nobody", "unknown-part", "the catalogue has no part “nobody”"),

@@ -11,12 +11,12 @@ from tests.flow.offer.test_leaks import opened
 from tests.purchases import real
 from wizard.cli import main
 from wizard.flow.offer import positions
-from wizard.flow.offer.articles import article_remarks
+from wizard.flow.offer.articles import check_orderability
 from wizard.flow.offers import make_offer
-from wizard.flow.prices.edits import copied, edited
-from wizard.flow.prices.lists import take_price_list
+from wizard.flow.prices.edits import copy_part, edit_part
+from wizard.flow.prices.lists import import_price_list
 from wizard.flow.sizing import Sizer
-from wizard.model.article import checks_out
+from wizard.model.article import is_valid_ean
 from wizard.model.mappings import PriceMapping
 from wizard.model.text import ENGLISH
 from wizard.persistence.catalogues import bundled_catalogue
@@ -37,12 +37,12 @@ def offer_of(project, catalogue=CATALOGUE):
 
 
 def ean(number):
-    return next(code for digit in range(10) if checks_out(code := f"20{number:010}{digit}"))
+    return next(code for digit in range(10) if is_valid_ean(code := f"20{number:010}{digit}"))
 
 
 def taken(tmp_path, rows, catalogue=CATALOGUE, **said):
     (tmp_path / "list.csv").write_text(HEAD + rows, encoding="utf-8")
-    return take_price_list(tmp_path / "list.csv", catalogue, DAY, given=PriceMapping(**said))[:2]
+    return import_price_list(tmp_path / "list.csv", catalogue, DAY, mapping=PriceMapping(**said))[:2]
 
 
 @pytest.mark.parametrize("name", ["branch-shop", "server-check"])
@@ -88,7 +88,7 @@ def test_no_number_is_made_up(tmp_path):
     assert report.taken == 2
     assert not any(part.number or part.ean or part.sold_as for part in made.parts.values())
     assert "4,05E+12" in str(report.notes[-1])
-    with_copy, id = copied(real(CATALOGUE), "am5-1u", DAY, ENGLISH)
+    with_copy, id = copy_part(real(CATALOGUE), "am5-1u", DAY, ENGLISH)
     assert not with_copy.parts[id].number
 
 
@@ -101,7 +101,7 @@ def test_a_number_beside_the_name_of_a_class_makes_no_product(tmp_path):
 def test_a_product_is_remembered_until_another_is_assigned(tmp_path):
     rows = f"1;Exempla;EX-1;{ean(1)};One;10\n2;Exempla;EX-2;;Exempla Two;20\n"
     made, _ = taken(tmp_path, rows, aliases={"EX-1": "am5-1u"})
-    made = edited(made, "am5-1u", "warranty", "5 years", DAY, ENGLISH)
+    made = edit_part(made, "am5-1u", "warranty", "5 years", DAY, ENGLISH)
     part = taken(tmp_path, f"77;;;{ean(1)};ONE SRV;11\n", made)[0].parts["am5-1u"]
     assert (part.full_name, part.number, part.warranty, part.price.net) == ("Exempla One", "EX-1", "5 years", 11)
     part = taken(tmp_path, rows, made, aliases={"EX-1": "am5-1u", "2": "am5-1u"})[0].parts["am5-1u"]
@@ -109,12 +109,12 @@ def test_a_product_is_remembered_until_another_is_assigned(tmp_path):
 
 
 def test_naming_a_product_leaves_its_price_indicative():
-    assert edited(CATALOGUE, "am5-1u", "sold_as", "One", DAY, ENGLISH).parts["am5-1u"].price.indicative
+    assert edit_part(CATALOGUE, "am5-1u", "sold_as", "One", DAY, ENGLISH).parts["am5-1u"].price.indicative
 
 
 def test_a_machine_is_made_whole_in_the_offer_alone():
     def against(project, mode="binding"):
-        found = article_remarks(mode, offer_of(project).lines)
+        found = check_orderability(mode, offer_of(project).lines)
         return [str(one.text) for one in found if one.key == server.key and one.level == "blocker"]
 
     project = binding()

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from wizard.flow.project.field_paths import spoken
+from wizard.flow.project.field_paths import describe_field_error
 from wizard.model.text import ENGLISH
 from wizard.persistence.languages import language
 
@@ -31,5 +31,5 @@ from wizard.persistence.languages import language
     ],
 )
 def test_a_path_becomes_words_and_rows_count_from_one(line: str, english: str, german: str) -> None:
-    assert spoken(line, ENGLISH) == english
-    assert spoken(line, language("de")) == german
+    assert describe_field_error(line, ENGLISH) == english
+    assert describe_field_error(line, language("de")) == german

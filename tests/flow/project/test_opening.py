@@ -8,8 +8,8 @@ import pikepdf
 import pytest
 
 from wizard import cli
-from wizard.documents.pdf.attachment import PROJECT
-from wizard.flow.export.preparing import whole_offer
+from wizard.documents.pdf.attachment import PROJECT_FILE_NAME
+from wizard.flow.export.preparing import build_full_offer
 from wizard.flow.project.opening import open_project
 from wizard.flow.quoting import write_quote
 from wizard.flow.sizing import bundled_sizer
@@ -25,7 +25,7 @@ SHOP = Path("templates/examples/branch-shop.json")
 def offer():
     project = read_project(SHOP)
     sizer = bundled_sizer()
-    return whole_offer(project, sizer.size(project, DAY), sizer.size, on=DAY)
+    return build_full_offer(project, sizer.size(project, DAY), sizer.size, on=DAY)
 
 
 @pytest.fixture
@@ -83,7 +83,7 @@ def test_a_broken_pdf_is_refused(tmp_path, content):
 
 def test_only_a_file_of_our_name_counts(offered):
     with pikepdf.open(offered, allow_overwriting_input=True) as file:
-        assert str(file.Root.AF[0].UF) == PROJECT
+        assert str(file.Root.AF[0].UF) == PROJECT_FILE_NAME
         file.Root.AF[0].UF = "other.json"
         file.save()
     with pytest.raises(FileFault, match="no project"):

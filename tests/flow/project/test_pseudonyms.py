@@ -12,9 +12,9 @@ from typing import Any
 import pytest
 
 from wizard.cli import main
-from wizard.flow.project.pseudonyms import pseudonymous, with_names
+from wizard.flow.project.pseudonyms import pseudonymise_project, restore_names
 from wizard.flow.sizing import bundled_sizer
-from wizard.model.assessment import ASSESSMENT
+from wizard.model.assessment import ASSESSMENT_ADAPTER
 from wizard.model.project import Project
 from wizard.persistence.projects import read_project
 
@@ -49,7 +49,7 @@ NAMED: dict[str, Any] = {
 
 def test_roles_sizes_and_relations_stay() -> None:
     project = Project.model_validate(NAMED)
-    made, key = pseudonymous(project)
+    made, key = pseudonymise_project(project)
     assert SECRET not in made.model_dump_json()
     groups = made.workload.groups
     assert [one.name for one in groups] == ["db-1", "db-2", "dc-1", "vm-1"]
@@ -58,7 +58,7 @@ def test_roles_sizes_and_relations_stay() -> None:
     assert groups[2].site == "site-1"
     assert made.workload.obstacles[0].guests == ("db-1", "web-1")
     assert (made.customer.country, made.customer.language) == ("AT", "de")
-    back = with_names(made, key)
+    back = restore_names(made, key)
     assert (back.workload, back.sites, back.site_links) == (project.workload, project.sites, project.site_links)
     assert back.existing == project.existing
 
@@ -66,9 +66,9 @@ def test_roles_sizes_and_relations_stay() -> None:
 @pytest.mark.parametrize("path", EXAMPLES, ids=lambda path: path.stem)
 def test_the_plan_comes_out_the_same(path: Path) -> None:
     project = read_project(path)
-    made, key = pseudonymous(project)
+    made, key = pseudonymise_project(project)
     size = bundled_sizer().size
-    written = [json.dumps(ASSESSMENT.dump_python(size(one, DAY), mode="json")) for one in (made, project)]
+    written = [json.dumps(ASSESSMENT_ADAPTER.dump_python(size(one, DAY), mode="json")) for one in (made, project)]
     pattern = re.compile(rf"\b({'|'.join(map(re.escape, key.names))})\b")
     named = json.loads(pattern.sub(lambda found: json.dumps(key.names[found[0]])[1:-1], written[0]))
     assert list(different(named, json.loads(written[1]))) == ["fingerprint"]

@@ -8,11 +8,11 @@ import pytest
 
 from tests.purchases import bought, real
 from wizard.flow.offer import positions
-from wizard.flow.offer.accepted_warnings import set_aside
-from wizard.flow.offer.remedy_options import Mending, option_remarks, with_option
+from wizard.flow.offer.accepted_warnings import accept_warning
+from wizard.flow.offer.remedy_options import RemedyTrial, check_remedy_options, with_remedy_option
 from wizard.flow.offers import make_offer
-from wizard.flow.project.answers import answered
-from wizard.flow.scenarios.remedies import mendings, with_remedies
+from wizard.flow.project.answers import with_answer
+from wizard.flow.scenarios.remedies import find_remedies, with_remedies
 from wizard.flow.sizing import Sizer, bundled_sizer
 from wizard.model.offer import Offer
 from wizard.model.project import Project, Topology
@@ -27,7 +27,7 @@ MESH = {"preferences.topology": "hci-ceph-mesh", "preferences.max_nodes_per_site
 def example(name: str = "branch-shop", answers: dict[str, object] | None = None) -> Project:
     project = read_project(Path(f"templates/examples/{name}.json"))
     for path, value in {"offer.vendor": "Haus & Co", **(answers or {})}.items():
-        project = answered(project, path, value)
+        project = with_answer(project, path, value)
     return project
 
 
@@ -35,8 +35,8 @@ def offered(project: Project, sizer: Sizer = SIZER) -> Offer:
     return make_offer(project, sizer.size(project, DAY), on=DAY)
 
 
-def found(project: Project, sizer: Sizer = SIZER) -> dict[str, Mending]:
-    return {one.remedy.key: one for one in mendings(project, offered(project, sizer).topology, sizer.size, DAY)}
+def found(project: Project, sizer: Sizer = SIZER) -> dict[str, RemedyTrial]:
+    return {one.remedy.key: one for one in find_remedies(project, offered(project, sizer).topology, sizer.size, DAY)}
 
 
 @pytest.mark.parametrize(
@@ -60,11 +60,11 @@ def test_named_offered_and_taken_it_has_one_price(key: str, name: str, answers: 
     discounts = ({"group": "backup", "discount_percent": 10}, {"group": "other", "discount_percent": 20})
     project = example(name, {"offer.discount_percent": 5, "offer.groups": discounts, **answers})
     before, mending = offered(project), found(project)[key]
-    remedy, after = mending.remedy, offered(mending.taken)
+    remedy, after = mending.remedy, offered(mending.applied_project)
     assert remedy.mends
     assert all(one in before.findings and one not in after.findings for one in remedy.mends)
     assert after.total_net == before.total_net + remedy.once_net + before.years * remedy.per_year_net
-    option = offered(Project.model_validate_json(project_text(with_option(mending, ENGLISH))))
+    option = offered(Project.model_validate_json(project_text(with_remedy_option(mending, ENGLISH))))
     assert option.total_net == before.total_net
     assert option.sendable
     # Discounts are rounded under another heading.
@@ -73,22 +73,26 @@ def test_named_offered_and_taken_it_has_one_price(key: str, name: str, answers: 
 
 
 def test_a_topology_that_was_chosen_by_hand_stays() -> None:
-    offsite = next(m for m in mendings(example(), Topology.SINGLE_ZFS, SIZER.size, DAY) if m.remedy.key == "offsite")
-    assert offered(example()).topology is not offered(offsite.taken).topology is Topology.SINGLE_ZFS
+    offsite = next(
+        m for m in find_remedies(example(), Topology.SINGLE_ZFS, SIZER.size, DAY) if m.remedy.key == "offsite"
+    )
+    assert offered(example()).topology is not offered(offsite.applied_project).topology is Topology.SINGLE_ZFS
 
 
 def test_a_price_set_by_hand_is_the_one_that_is_named() -> None:
-    project = with_option(found(example())["offline"], ENGLISH)
+    project = with_remedy_option(found(example())["offline"], ENGLISH)
     project = positions.change_position(project, offered(project).lines[-1], unit_net=Decimal(999))
     assert found(project)["offline"].remedy.once_net == 999
 
 
 def test_an_option_does_not_go_out_for_another_design_nor_bind_to_example_prices() -> None:
-    project = with_option(found(example())["offsite"], ENGLISH)
-    grown = answered(project, "workload.growth_percent_per_year", 30)
+    project = with_remedy_option(found(example())["offsite"], ENGLISH)
+    grown = with_answer(project, "workload.growth_percent_per_year", 30)
     assert not offered(grown).sendable
-    assert offered(with_option(found(grown)["offsite"], ENGLISH)).sendable
-    assert "lacks a firm price" in str(next(option_remarks(offered(answered(project, "offer.mode", "binding")))).text)
+    assert offered(with_remedy_option(found(grown)["offsite"], ENGLISH)).sendable
+    assert "lacks a firm price" in str(
+        next(check_remedy_options(offered(with_answer(project, "offer.mode", "binding")))).text
+    )
 
 
 def test_no_price_is_named_that_leaves_out_a_needed_part() -> None:
@@ -109,10 +113,10 @@ def test_a_bid_names_no_remedies() -> None:
 def test_only_the_warning_that_was_set_aside_goes() -> None:
     project = example("small-company-ha", {**MESH, "preferences.nodes_per_site": 4})
     first, second = (one for one in offered(project).findings if one.rule == "cluster.mesh_nodes_recommended")
-    offer = offered(aside := set_aside(project, first, "No room {0}"))
+    offer = offered(aside := accept_warning(project, first, "No room {0}"))
     assert [(one.finding, one.reason) for one in offer.accepted] == [(first, "No room {0}")]
     assert (first in offer.findings, second in offer.findings) == (False, True)
-    assert set_aside(aside, first, " ") == project
+    assert accept_warning(aside, first, " ") == project
 
 
 def test_an_option_has_the_markup_and_part_numbers_and_tells_no_purchase_price() -> None:
@@ -120,7 +124,9 @@ def test_an_option_has_the_markup_and_part_numbers_and_tells_no_purchase_price()
     for tenths, markup in ((8, 25), (4, 150)):
         sizer = Sizer(real(bought(SIZER.catalogue, tenths)), SIZER.rulebook)
         assert not found(example(), sizer)
-        project = with_option(found(example(answers={"offer.markup_percent": markup}), sizer)["offline"], ENGLISH)
+        project = with_remedy_option(
+            found(example(answers={"offer.markup_percent": markup}), sizer)["offline"], ENGLISH
+        )
         (own,) = project.offer.positions
         assert own.purchase_net * 10 == own.unit_net * tenths
         assert "(EX-" in own.note
@@ -138,5 +144,5 @@ def test_a_binding_offer_goes_out_with_options_of_firm_prices() -> None:
     }
     sizer, project = Sizer(catalogue.replaced(groups), SIZER.rulebook), example(answers={"offer.mode": "binding"})
     for key in ("failover", "offsite", "offline"):
-        project = with_option(found(project, sizer)[key], ENGLISH)
+        project = with_remedy_option(found(project, sizer)[key], ENGLISH)
     assert [str(one.text) for one in offered(project, sizer).remarks if one.level == "blocker"] == []

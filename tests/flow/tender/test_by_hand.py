@@ -11,8 +11,13 @@ import pytest
 import xlsxwriter
 
 from tests.documents import sample
-from wizard.flow.tender.answers import answer_requirement, answers, blocking, status_words
-from wizard.flow.tender.sheet import fill_list
+from wizard.flow.tender.answers import (
+    answer_requirements,
+    check_exclusion_criteria,
+    describe_answer_status,
+    set_bidder_answer,
+)
+from wizard.flow.tender.sheet import fill_requirement_list
 from wizard.importers.tender.read import read_requirements
 from wizard.model.project import Project
 from wizard.model.tender import Answer
@@ -36,8 +41,8 @@ def listed(folder: Path, headings: str, *rows: str) -> Path:
 def answered(path: Path, project: Project | None = None) -> tuple[tuple[Answer, ...], list[list[str]]]:
     """Return the answers, and the bidder's cells of the list that goes out."""
     asked = read_requirements(path)
-    found = answers(asked, OFFER, project or OFFER.project)
-    content = fill_list(path, asked, found, language("de")).content
+    found = answer_requirements(asked, OFFER, project or OFFER.project)
+    content = fill_requirement_list(path, asked, found, language("de")).content
     return found, [row[3:] for row in csv.reader(io.StringIO(content.decode()), delimiter=";")][1:]
 
 
@@ -73,7 +78,7 @@ def test_an_answer_by_hand_counts_and_stays(
 
 def test_an_answer_that_is_no_yes_or_no_is_said_as_it_was_written(tmp_path: Path) -> None:
     found, _ = answered(listed(tmp_path, "Antwort;Bemerkung", f"{CERTIFIED};siehe Anlage 3;", f"{CERTIFIED};;Anlage 4"))
-    assert [str(status_words(one)) for one in found] == ["“siehe Anlage 3”", "neither yes nor no"]
+    assert [str(describe_answer_status(one)) for one in found] == ["“siehe Anlage 3”", "neither yes nor no"]
 
 
 @pytest.mark.parametrize("blank", ["", "-", "ja/nein", "☐ ja ☐ nein", "Bitte auswählen", "<please select>"])
@@ -81,7 +86,7 @@ def test_what_the_buyer_left_to_be_filled_in_is_no_answer(blank: str, tmp_path: 
     found, rows = answered(listed(tmp_path, "Erfüllt", f"{CERTIFIED};{blank}", f"{PROVED};{blank}"))
     assert [(one.status, one.own) for one in found] == [(None, False), ("fulfilled", False)]
     assert rows == [[blank], ["erfüllt"]]
-    assert [str(text) for text in blocking(found)] == ["Exclusion criterion 1: not answered"]
+    assert [str(text) for text in check_exclusion_criteria(found)] == ["Exclusion criterion 1: not answered"]
 
 
 def test_a_comment_by_hand_stays_beside_the_answer(tmp_path: Path) -> None:
@@ -101,7 +106,7 @@ def test_a_comment_by_hand_stays_beside_the_answer(tmp_path: Path) -> None:
         ["", "liegt bei"],
     ]
     unclear = "your answer does not say whether it is met. Begin it with yes or no."
-    assert [str(text) for text in blocking(found)] == [
+    assert [str(text) for text in check_exclusion_criteria(found)] == [
         f"Exclusion criterion 3: {unclear}",
         "Exclusion criterion 4: not met",
         f"Exclusion criterion 5: {unclear}",
@@ -121,7 +126,7 @@ def test_a_comment_by_hand_stays_beside_the_answer(tmp_path: Path) -> None:
 def test_what_the_project_says_goes_before_it(headings: str, before: str, after: list[str], tmp_path: Path) -> None:
     path = listed(tmp_path, headings, f"{CERTIFIED};{before}")
     (asked,) = read_requirements(path).requirements
-    (one,), (row,) = answered(path, answer_requirement(OFFER.project, asked, status="fulfilled"))
+    (one,), (row,) = answered(path, set_bidder_answer(OFFER.project, asked, status="fulfilled"))
     assert (one.status, one.blocks, row) == ("fulfilled", False, after)
 
 
@@ -133,7 +138,9 @@ def test_answers_by_hand_in_a_workbook_stay(tmp_path: Path) -> None:
         sheet.write_row(1, 0, ["1", "A", PROVED, "nein", "nur 2"])
         sheet.write_row(2, 0, ["2", "A", CERTIFIED, True])
     asked = read_requirements(path)
-    found = answers(asked, OFFER, OFFER.project)
+    found = answer_requirements(asked, OFFER, OFFER.project)
     assert [one.status for one in found] == ["not", "fulfilled"]
-    sheet = openpyxl.load_workbook(io.BytesIO(fill_list(path, asked, found, language("de")).content))["Kriterien"]
+    sheet = openpyxl.load_workbook(io.BytesIO(fill_requirement_list(path, asked, found, language("de")).content))[
+        "Kriterien"
+    ]
     assert [[cell.value for cell in row[3:]] for row in sheet.iter_rows(min_row=2)] == [["nein", "nur 2"], [True, None]]

@@ -14,15 +14,15 @@ from unicodedata import normalize
 import pytest
 
 from tests.documents import sample
-from wizard.documents.tender_proofs import proofs
-from wizard.flow.tender.answers import propose
+from wizard.documents.tender_proofs import collect_proofs
+from wizard.flow.tender.answers import propose_answer
 from wizard.model.assessment import Design, PortSet, Traffic
 from wizard.model.tender import Answer, Requirement
 from wizard.model.text import Text
 from wizard.model.units import GIB
 
 TRAFFIC = Traffic(400 * GIB, "guests", 25, 8, Text("its copies are made again"))
-PROVED = proofs(sample.offer(chosen=replace(sample.design(), traffic=TRAFFIC)))
+PROVED = collect_proofs(sample.offer(chosen=replace(sample.design(), traffic=TRAFFIC)))
 
 YES = (
     ("Es sind mindestens 3 baugleiche Server anzubieten.", "4"),
@@ -134,7 +134,7 @@ OPEN = (
 
 def answer(text: str, *beside: str) -> Answer:
     """Return what is proposed to a requirement."""
-    return propose(Requirement(1, "1", text, "exclusion", beside=beside), PROVED)
+    return propose_answer(Requirement(1, "1", text, "exclusion", beside=beside), PROVED)
 
 
 @pytest.mark.parametrize(("text", "value"), YES)
@@ -161,8 +161,8 @@ def test_below_the_heading_of_other_machines_no_server_for_guests_is_meant(area:
 def test_ports_to_the_storage_are_none_to_the_network(text: str, status: str | None) -> None:
     design = sample.design()
     nodes = tuple(replace(one, ports=(*one.ports, PortSet("san", 2, 32, "FC"))) for one in design.nodes)
-    found = proofs(sample.offer(chosen=replace(design, nodes=nodes)))
-    assert propose(Requirement(1, "1", text, "exclusion"), found).status == status
+    found = collect_proofs(sample.offer(chosen=replace(design, nodes=nodes)))
+    assert propose_answer(Requirement(1, "1", text, "exclusion"), found).status == status
 
 
 def test_an_open_answer_names_the_nearest_figure() -> None:
@@ -184,5 +184,5 @@ def test_what_it_does_not_prove_stays_open(text: str) -> None:
 
 @pytest.mark.parametrize("design", [sample.stretch(), sample.fleet(), replace(sample.design(), nodes=())])
 def test_every_arrangement_has_its_technical_data(design: Design) -> None:
-    found = proofs(sample.offer(chosen=design))
+    found = collect_proofs(sample.offer(chosen=design))
     assert len({(one.label, one.value) for one in found}) == len(found)

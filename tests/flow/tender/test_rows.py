@@ -3,7 +3,7 @@
 import pytest
 
 from tests.documents import sample
-from wizard.flow.tender.answers import answer_requirement, answers
+from wizard.flow.tender.answers import answer_requirements, set_bidder_answer
 from wizard.importers.tender.read import read_requirements
 
 OFFER = sample.offer()
@@ -12,7 +12,7 @@ OFFER = sample.offer()
 def answered(tmp_path, *rows, project=OFFER.project):
     path = tmp_path / "list.csv"
     path.write_text("\n".join(rows), encoding="utf-8")
-    return answers(read_requirements(path), OFFER, project)
+    return answer_requirements(read_requirements(path), OFFER, project)
 
 
 @pytest.mark.parametrize(
@@ -66,6 +66,6 @@ def test_a_column_headed_no_holds_row_numbers(tmp_path, columns):
 def test_an_own_answer_lapses_when_the_value_changes(tmp_path):
     head = "Nr;Merkmal;Vorgabe;Antwort"
     (first,) = answered(tmp_path, head, "1;Garantie;3 Jahre;")
-    project = answer_requirement(OFFER.project, first.requirement, status="fulfilled")
+    project = set_bidder_answer(OFFER.project, first.requirement, status="fulfilled")
     assert answered(tmp_path, head, "1;Garantie;3 Jahre;", project=project)[0].status == "fulfilled"
     assert answered(tmp_path, head, "1;Garantie;7 Jahre;", project=project)[0].status is None

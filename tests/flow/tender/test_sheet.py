@@ -11,23 +11,23 @@ import pytest
 import xlsxwriter
 
 from tests.documents import sample
-from wizard.documents.tender_proofs import proofs
-from wizard.flow.tender.answers import propose
-from wizard.flow.tender.bundle import other_sheets
-from wizard.flow.tender.sheet import fill_list
+from wizard.documents.tender_proofs import collect_proofs
+from wizard.flow.tender.answers import propose_answer
+from wizard.flow.tender.bundle import check_other_sheets
+from wizard.flow.tender.sheet import fill_requirement_list
 from wizard.importers.tender.read import read_requirements
 from wizard.model.text import ENGLISH
 from wizard.persistence.languages import language
 
-PROVED = proofs(sample.offer())
+PROVED = collect_proofs(sample.offer())
 ASKED = "Mindestens 3 Server"
 
 
 def filled(path: Path, code: str = "de") -> bytes:
     """Return the list with the answers that the design proves."""
     listed = read_requirements(path)
-    found = tuple(propose(one, PROVED) for one in listed.requirements)
-    return fill_list(path, listed, found, language(code) if code != "en" else ENGLISH).content
+    found = tuple(propose_answer(one, PROVED) for one in listed.requirements)
+    return fill_requirement_list(path, listed, found, language(code) if code != "en" else ENGLISH).content
 
 
 @pytest.mark.parametrize(
@@ -100,5 +100,5 @@ def test_requirements_on_another_sheet_stand_against_the_bid(tmp_path: Path) -> 
             sheet.write_row(0, 0, ["Anforderung", "Art", "Antwort"])
             for number, row in enumerate(rows, 1):
                 sheet.write_row(number, 0, row.split())
-    said = [str(text) for text in other_sheets(read_requirements(path))]
+    said = [str(text) for text in check_other_sheets(read_requirements(path))]
     assert said == ["Not answered with this list: 1 requirement on sheet Netz"]

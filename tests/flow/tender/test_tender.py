@@ -14,11 +14,11 @@ import xlsxwriter
 from tests.purchases import real
 from wizard.documents.buyers.csv_file import fill_csv
 from wizard.documents.buyers.file import fill_workbook
-from wizard.documents.tender_proofs import proofs
-from wizard.flow.export.preparing import whole_offer
+from wizard.documents.tender_proofs import collect_proofs
+from wizard.flow.export.preparing import build_full_offer
 from wizard.flow.sizing import bundled_sizer
-from wizard.flow.tender.answers import answer_requirement, answers, propose
-from wizard.flow.tender.bundle import make_bundle, write_bundle
+from wizard.flow.tender.answers import answer_requirements, propose_answer, set_bidder_answer
+from wizard.flow.tender.bundle import build_bid_bundle, write_bid_bundle
 from wizard.importers.tender.read import read_requirements
 from wizard.model.faults import FileFault
 from wizard.model.tender import Requirement, TenderAnswer
@@ -29,7 +29,7 @@ from wizard.persistence.projects import read_project, write_project
 DAY = date(2026, 11, 22)
 SIZER = bundled_sizer()
 PROJECT = read_project(Path("templates/examples/vmware-replacement.json"))
-OFFER = whole_offer(PROJECT, SIZER.size(PROJECT, DAY), SIZER.size, on=DAY)
+OFFER = build_full_offer(PROJECT, SIZER.size(PROJECT, DAY), SIZER.size, on=DAY)
 GERMAN = language("de")
 ROWS = (
     ("1.1", "A", "Mindestens 3 Server für die Virtualisierung"),
@@ -96,13 +96,13 @@ def test_the_list_is_read_to_the_letter(buyers):
 )
 def test_replicas_that_are_older_than_the_data_are_no_failure_without_loss(example, status, text):
     project = read_project(Path(f"templates/examples/{example}.json"))
-    offer = whole_offer(project, SIZER.size(project, DAY), SIZER.size, on=DAY)
-    assert propose(Requirement(1, "1", text, "exclusion"), proofs(offer)).status == status
+    offer = build_full_offer(project, SIZER.size(project, DAY), SIZER.size, on=DAY)
+    assert propose_answer(Requirement(1, "1", text, "exclusion"), collect_proofs(offer)).status == status
 
 
 def test_only_answer_cells_are_touched(buyers, tmp_path):
     before = buyers.read_bytes()
-    bundle = make_bundle(PROJECT, buyers, SIZER.size, DAY, GERMAN)
+    bundle = build_bid_bundle(PROJECT, buyers, SIZER.size, DAY, GERMAN)
     assert buyers.read_bytes() == before
     after = bundle.files[2].content
     with zipfile.ZipFile(io.BytesIO(before)) as old, zipfile.ZipFile(io.BytesIO(after)) as new:
@@ -152,7 +152,7 @@ def test_the_page_that_is_named_prints_the_figure(tmp_path):
     path = tmp_path / "list.csv"
     rows = "".join(f"{number};A;{text};;\n" for number, text in enumerate(ASKED, start=1))
     path.write_text("Nr;Art;Anforderung;Antwort;Nachweis\n" + rows, encoding="utf-8")
-    bundle = make_bundle(PROJECT, path, SIZER.size, DAY, GERMAN)
+    bundle = build_bid_bundle(PROJECT, path, SIZER.size, DAY, GERMAN)
     document = pypdfium2.PdfDocument(bundle.files[0].content)
     assert [one.requirement.text for one in bundle.answers if one.status != "fulfilled"] == []
     for one in bundle.answers:
@@ -165,38 +165,38 @@ def test_the_page_that_is_named_prints_the_figure(tmp_path):
 
 
 def test_an_open_exclusion_criterion_blocks_the_release(buyers, tmp_path):
-    bundle = make_bundle(PROJECT, buyers, SIZER.size, DAY, ENGLISH)
+    bundle = build_bid_bundle(PROJECT, buyers, SIZER.size, DAY, ENGLISH)
     assert not bundle.releasable
     assert "Exclusion criterion 1.5: not answered" in [str(text) for text in bundle.blockers]
     missing = [str(text) for text in bundle.missing]
     assert "The bidder’s name is missing." in missing
     assert "The bid validity date is missing." in missing
-    paths = write_bundle(bundle, tmp_path / "bid", ENGLISH)
+    paths = write_bid_bundle(bundle, tmp_path / "bid", ENGLISH)
     assert [path.name for path in paths] == ["checklist.txt"]
-    drafted = write_bundle(bundle, tmp_path / "bid", ENGLISH, draft=True)
+    drafted = write_bid_bundle(bundle, tmp_path / "bid", ENGLISH, draft=True)
     assert {path.parent.name for path in drafted} == {"draft", "bid"}
 
 
 def test_own_answers_go_before_proposals_and_are_saved(buyers, tmp_path):
     listed = read_requirements(buyers)
     open_one = listed.requirements[4]
-    project = answer_requirement(
+    project = set_bidder_answer(
         PROJECT, open_one, status="fulfilled", comment="Zertifikat <liegt> bei", evidence="Anlage 7"
     )
     write_project(project, tmp_path / "p.json")
     project = read_project(tmp_path / "p.json")
-    found = answers(listed, OFFER, project)[4]
+    found = answer_requirements(listed, OFFER, project)[4]
     assert (found.status, str(found.comment), found.evidence) == ("fulfilled", "Zertifikat <liegt> bei", "Anlage 7")
-    bundle = make_bundle(project, buyers, SIZER.size, DAY, GERMAN)
+    bundle = build_bid_bundle(project, buyers, SIZER.size, DAY, GERMAN)
     assert not any("1.5" in str(text) for text in bundle.blockers)
     assert any("F9" in str(text) and "gesperrt" in text.render(GERMAN) for text in bundle.missing), "it is locked"
     sheet = openpyxl.load_workbook(io.BytesIO(bundle.files[2].content))["Anforderungen & mehr"]
     assert (sheet["E9"].value, sheet["F9"].value, sheet["G9"].value) == ("ja", None, "Anlage 7")
-    other = answer_requirement(
+    other = set_bidder_answer(
         project, Requirement(open_one.row, "1.5", "another text", "exclusion"), status="fulfilled"
     )
-    assert answers(listed, OFFER, other)[4].status is None, "an answer to another text does not count"
-    assert answer_requirement(project, open_one) == PROJECT
+    assert answer_requirements(listed, OFFER, other)[4].status is None, "an answer to another text does not count"
+    assert set_bidder_answer(project, open_one) == PROJECT
 
 
 def test_a_releasable_bid_is_written_for_upload(tmp_path):
@@ -210,7 +210,7 @@ def test_a_releasable_bid_is_written_for_upload(tmp_path):
     partly = TenderAnswer(row=4, requirement="Noch etwas", status="partly")
     own = bundle_of_ones_own(path, tender=(partly,))
     assert own.releasable, [str(text) for text in own.blockers]
-    paths = write_bundle(own, tmp_path / "bid", GERMAN)
+    paths = write_bid_bundle(own, tmp_path / "bid", GERMAN)
     names = [path.name for path in paths[:-1]]
     assert all(path.parent.name == "upload" for path in paths[:-1])
     assert all(name.isascii() and len(name) <= 100 for name in names)
@@ -236,7 +236,7 @@ def test_a_list_that_does_not_say_what_excludes_stays_shut(tmp_path):
     path.write_text("Nr;Anforderung;Antwort\n1;Mindestens 3 Server;\n", encoding="utf-8")
     shut = bundle_of_ones_own(path)
     assert [text.render(GERMAN)[:47] for text in shut.blockers] == ["Ob dies Ausschlusskriterien sind, ist nicht bek"]
-    assert [one.name for one in write_bundle(shut, tmp_path / "bid", GERMAN)] == ["Pruefliste.txt"]
+    assert [one.name for one in write_bid_bundle(shut, tmp_path / "bid", GERMAN)] == ["Pruefliste.txt"]
     assert bundle_of_ones_own(path, {"class": ""}).releasable, "each one counts as excluding, and is met"
 
 
@@ -261,7 +261,7 @@ def bundle_of_ones_own(path, columns=None, tender=()):
 
     project = change_terms(PROJECT, vendor="Bieter GmbH", binding_until=date(2027, 2, 28))
     project = project.model_copy(update={"tender": tender})
-    return make_bundle(project, path, firm_sizer().size, DAY, GERMAN, columns)
+    return build_bid_bundle(project, path, firm_sizer().size, DAY, GERMAN, columns)
 
 
 @pytest.mark.parametrize("text", ["<b>&amp;</b>", "=cmd|x", "🚀" * 20, "]]>", "a\x00b", "x" * 10_000, "Zeile\nzwei"])
@@ -269,7 +269,7 @@ def test_any_text_goes_into_a_cell(buyers, text):
     filled = fill_workbook(buyers.read_bytes(), "Anforderungen & mehr", {(5, 5): text, (40, 1): "locked row"})
     book = openpyxl.load_workbook(io.BytesIO(filled.content))
     assert book["Anforderungen & mehr"]["F5"].value == text.replace("\x00", "")
-    assert filled.written == 1
+    assert filled.written_count == 1
     assert [str(reason) for reason in filled.refused] == ["B40: is locked"]
 
 

@@ -6,13 +6,21 @@ from fractions import Fraction
 
 import pytest
 
-from wizard.importers.columns.cells import Sheet, decimal_mark, rows_text, squash, truth
-from wizard.importers.files.csvtext import decode, delimiter, parse
-from wizard.importers.files.tables import Cell, table
+from wizard.importers.columns.cells import (
+    FieldSheet,
+    detect_decimal_mark,
+    format_row_numbers,
+    normalise_heading,
+    parse_bool,
+)
+from wizard.importers.files.csvtext import decode_text, detect_delimiter, parse_csv
+from wizard.importers.files.tables import Cell, build_table
 
 
 def numbers(*cells: Cell) -> list[object]:
-    sheet = Sheet(table("t", enumerate([["Memory"], *([cell] for cell in cells)], 1)), {"memory": ("memory",)}, "t")
+    sheet = FieldSheet(
+        build_table("t", enumerate([["Memory"], *([cell] for cell in cells)], 1)), {"memory": ("memory",)}, "t"
+    )
     return [sheet.number(row, "memory") for row in sheet]
 
 
@@ -49,16 +57,18 @@ def test_that_numbers_as_text_are_read_by_the_column(cells: list[Cell], wanted: 
     ],
 )
 def test_that_thousands_of_money_are_thousands_in_every_column(cells: list[Cell], wanted: list[object]) -> None:
-    sheet = Sheet(table("t", enumerate([["Price"], *([cell] for cell in cells)], 1)), {"price": ("price",)}, "t")
-    assert [sheet.amount(row, "price") for row in sheet] == wanted
+    sheet = FieldSheet(
+        build_table("t", enumerate([["Price"], *([cell] for cell in cells)], 1)), {"price": ("price",)}, "t"
+    )
+    assert [sheet.money_amount(row, "price") for row in sheet] == wanted
     assert len(sheet.notes) >= 1
 
 
 def test_that_a_lone_number_that_can_be_both_is_said_to_be_uncertain() -> None:
-    assert decimal_mark(["1.234"]) == (",", False)
-    assert decimal_mark(["1.234", "2.048"]) == (",", True)
-    assert decimal_mark(["1.234", "2.048", "8192"]) == (",", False)
-    assert decimal_mark(["0,500"]) == (",", True)
+    assert detect_decimal_mark(["1.234"]) == (",", False)
+    assert detect_decimal_mark(["1.234", "2.048"]) == (",", True)
+    assert detect_decimal_mark(["1.234", "2.048", "8192"]) == (",", False)
+    assert detect_decimal_mark(["0,500"]) == (",", True)
 
 
 @pytest.mark.parametrize(
@@ -80,42 +90,42 @@ def test_that_a_lone_number_that_can_be_both_is_said_to_be_uncertain() -> None:
     ],
 )
 def test_that_truths_are_read_in_several_languages(cell: Cell, wanted: bool | None) -> None:
-    assert truth(cell) is wanted
+    assert parse_bool(cell) is wanted
 
 
 def test_that_headings_meet_across_blanks_case_and_marks() -> None:
-    assert squash(" \ufeffIn  use\u00a0MB ") == squash("In Use MB") == "inusemb"
-    assert squash("# Cores") != squash("Cores")
-    assert squash("Free % ") == "free%"
+    assert normalise_heading(" \ufeffIn  use\u00a0MB ") == normalise_heading("In Use MB") == "inusemb"
+    assert normalise_heading("# Cores") != normalise_heading("Cores")
+    assert normalise_heading("Free % ") == "free%"
 
 
 def test_that_the_first_of_two_equal_headings_is_read_and_that_it_is_said() -> None:
     rows = [["VM", "Memory", "Memory"], ["a", 1.0, 2.0]]
-    sheet = Sheet(table("vInfo", enumerate(rows, 1)), {"memory": ("memory",)}, "vinfo")
+    sheet = FieldSheet(build_table("vInfo", enumerate(rows, 1)), {"memory": ("memory",)}, "vinfo")
     assert [sheet.number(row, "memory") for row in sheet] == [1]
     assert "occurs twice" in str(sheet.notes[0])
 
 
 def test_that_a_row_may_end_before_a_column() -> None:
     rows = [["VM", "Memory"], ["a"], ["b", "1.234,5"], ["c"]]
-    sheet = Sheet(table("t", enumerate(rows, 1)), {"memory": ("memory",)}, "t")
+    sheet = FieldSheet(build_table("t", enumerate(rows, 1)), {"memory": ("memory",)}, "t")
     assert [sheet.number(row, "memory") for row in sheet] == [None, Fraction("1234.5"), None]
 
 
 def test_that_only_rows_with_values_are_kept_under_their_numbers() -> None:
-    found = table("t", enumerate([["", ""], ["VM", ""], ["", ""], ["a", ""], ["", ""]], 1))
+    found = build_table("t", enumerate([["", ""], ["VM", ""], ["", ""], ["a", ""], ["", ""]], 1))
     assert found.header == ("VM", "")
     assert found.rows == ((4, ["a", ""]),)
 
 
 def test_that_long_lists_of_rows_are_cut() -> None:
-    assert rows_text(range(2, 5)) == "2, 3, 4"
-    assert rows_text(range(20)).endswith("11 … (+8)")
+    assert format_row_numbers(range(2, 5)) == "2, 3, 4"
+    assert format_row_numbers(range(20)).endswith("11 … (+8)")
 
 
 @pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16", "cp1252"])
 def test_that_the_encoding_of_a_csv_file_is_found(encoding: str) -> None:
-    assert decode("VM,Größe\r\nä,1\r\n".encode(encoding)).lstrip("\ufeff") == "VM,Größe\r\nä,1\r\n"
+    assert decode_text("VM,Größe\r\nä,1\r\n".encode(encoding)).lstrip("\ufeff") == "VM,Größe\r\nä,1\r\n"
 
 
 @pytest.mark.parametrize(
@@ -129,16 +139,16 @@ def test_that_the_encoding_of_a_csv_file_is_found(encoding: str) -> None:
     ],
 )
 def test_that_the_delimiter_is_found_outside_quotes(text: str, wanted: str) -> None:
-    assert delimiter(text)[0] == wanted
-    assert ["VM"] not in [record for _, record in parse(text.encode())[0]]
+    assert detect_delimiter(text)[0] == wanted
+    assert ["VM"] not in [record for _, record in parse_csv(text.encode())[0]]
 
 
 def test_that_quoted_line_breaks_stay_in_their_cell() -> None:
-    records, note = parse(b'VM,Hosts\r\na,"one,\r\ntwo"\r\nb,c\r\n')
+    records, note = parse_csv(b'VM,Hosts\r\na,"one,\r\ntwo"\r\nb,c\r\n')
     assert list(records) == [(1, ["VM", "Hosts"]), (2, ["a", "one,\r\ntwo"]), (3, ["b", "c"])]
     assert note is None
 
 
 def test_that_an_unclosed_quote_is_said() -> None:
-    _, note = parse(b'VM,CPUs\na,1\n"b,2\nc,3\n')
+    _, note = parse_csv(b'VM,CPUs\na,1\n"b,2\nc,3\n')
     assert "do not match" in str(note)

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import pytest
 
-from wizard.importers.columns.headings import GUESTS, meanings
-from wizard.importers.columns.rows import headed
-from wizard.importers.files.tables import table
+from wizard.importers.columns.headings import GUEST_HEADINGS, match_headings
+from wizard.importers.columns.rows import locate_header
+from wizard.importers.files.tables import build_table
 
 
 @pytest.mark.parametrize(
@@ -23,7 +23,7 @@ from wizard.importers.files.tables import table
     ],
 )
 def test_headings_are_understood_with_their_units(line: str, found: str) -> None:
-    said = meanings(line.split("|"), GUESTS)
+    said = match_headings(line.split("|"), GUEST_HEADINGS)
     assert [f"{one.field} {one.unit}".strip() if one else "" for one in said] == found.split("|")
 
 
@@ -37,6 +37,6 @@ def test_headings_are_understood_with_their_units(line: str, found: str) -> None
     ],
 )
 def test_the_headings_are_found_or_named_as_a_spreadsheet_does(lines: list[str], headings: str) -> None:
-    found = headed(table("", enumerate((list(line.split("|")) for line in lines), 1)))
+    found = locate_header(build_table("", enumerate((list(line.split("|")) for line in lines), 1)))
     assert found.header == tuple(headings.split("|"))
     assert found.rows[-1][1] == lines[-1].split("|")

@@ -132,7 +132,7 @@ def test_that_a_sparse_workbook_is_refused_before_it_is_opened(tmp_path: Path, m
 def test_that_no_spelling_hides_a_sparse_sheet(tmp_path: Path, rows: bytes) -> None:
     path = books.raw_workbook(tmp_path / "sparse.xlsx", books.sheet_xml(rows))
     with pytest.raises(prescan.RefusedError) as caught:
-        prescan.check(io.BytesIO(path.read_bytes()))
+        prescan.validate_xlsx(io.BytesIO(path.read_bytes()))
     assert caught.value.reason == "sparse"
 
 
@@ -241,7 +241,7 @@ def test_that_an_entry_that_lies_about_its_size_is_damage(tmp_path: Path) -> Non
 def test_that_thousands_of_parts_are_refused(tmp_path: Path) -> None:
     path = tmp_path / "parts.xlsx"
     with zipfile.ZipFile(path, "w") as archive:
-        for number in range(limits.ENTRIES + 1):
+        for number in range(limits.ZIP_ENTRIES + 1):
             archive.writestr(f"{number}.xml", b"")
     assert "more than any inventory has" in reason(path)
 
@@ -261,7 +261,7 @@ def test_that_a_text_in_many_cells_does_not_flood_the_parent(tmp_path: Path, mon
     monkeypatch.setattr(limits, "RESULT_BYTES", 1_000_000)
     answer = io.StringIO()
     with pytest.raises(prescan.RefusedError, match="too much"):
-        worker._read(io.BytesIO(path.read_bytes()), {"vinfo": ()}, worker._Answer(answer), {})
+        worker._read_with_calamine(io.BytesIO(path.read_bytes()), {"vinfo": ()}, worker._ResultWriter(answer), {})
     assert len(answer.getvalue()) < 5_000_000
 
 
@@ -274,10 +274,10 @@ def test_that_more_cells_than_any_export_has_are_refused(tmp_path: Path, monkeyp
     assert "is too large: at most 100 B" in reason(path)
     monkeypatch.setattr(limits, "RESULT_CELLS", 1)
     with pytest.raises(prescan.RefusedError, match="too much"):
-        worker._read(
+        worker._read_with_calamine(
             io.BytesIO(books.workbook(tmp_path / "b.xlsx", GOOD).read_bytes()),
             {"vinfo": ()},
-            worker._Answer(io.StringIO()),
+            worker._ResultWriter(io.StringIO()),
             {},
         )
 
@@ -311,7 +311,7 @@ def test_that_any_change_of_a_byte_is_survived_by_the_scan(tmp_path: Path, place
     path = tmp_path / "changed.xlsx"
     path.write_bytes(content)
     with contextlib.suppress(prescan.RefusedError):
-        prescan.check(io.BytesIO(path.read_bytes()))
+        prescan.validate_xlsx(io.BytesIO(path.read_bytes()))
 
 
 def test_that_a_text_of_another_program_is_refused_in_one_line(tmp_path: Path) -> None:

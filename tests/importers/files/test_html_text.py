@@ -6,10 +6,10 @@ from pathlib import Path
 
 import pytest
 
-from wizard.importers.columns.amounts import Sizes
-from wizard.importers.files.html_text import spoken_rows
+from wizard.importers.columns.amounts import SizeParser
+from wizard.importers.files.html_text import parse_prose_rows
 from wizard.importers.inventory import read
-from wizard.importers.sniffing import kind_of
+from wizard.importers.sniffing import sniff_kind
 from wizard.model.faults import FileFault
 
 GIB = 2**30
@@ -29,7 +29,7 @@ def test_that_a_web_page_called_xls_is_read_as_the_table_that_it_shows(tmp_path:
     path = tmp_path / "export.xls"
     path.write_bytes(page.encode(encoding))
     assert guests(path) == [("büro & web", 2, 4 * GIB, 60 * GIB), ("db01", 8, 32 * GIB, 500 * GIB)]
-    assert kind_of(path) == "inventory"
+    assert sniff_kind(path) == "inventory"
 
 
 def test_that_lines_of_an_email_are_a_list(tmp_path: Path) -> None:
@@ -52,7 +52,7 @@ def test_that_lines_of_an_email_are_a_list(tmp_path: Path) -> None:
     ],
 )
 def test_that_other_lines_are_left_to_a_person(text: str) -> None:
-    assert spoken_rows(text) == []
+    assert parse_prose_rows(text) == []
 
 
 def test_that_a_letter_without_a_list_is_refused(tmp_path: Path) -> None:
@@ -65,6 +65,6 @@ def test_that_a_letter_without_a_list_is_refused(tmp_path: Path) -> None:
 def test_that_bytes_which_a_spreadsheet_shortened_are_whole_again() -> None:
     # Excel saves 137438953472, 274877906944 and 1099511627776 like this.
     cells = ["1,37439E+11", "2,74878E+11", "1,09951E+12", "8589934592"]
-    sizes = Sizes(cells, "B")
-    assert [sizes.bytes(cell) for cell in cells] == [128 * GIB, 256 * GIB, 1024 * GIB, 8 * GIB]
-    assert sizes.bytes("1,5E+11") == 150_000_000_000
+    sizes = SizeParser(cells, "B")
+    assert [sizes.parse_bytes(cell) for cell in cells] == [128 * GIB, 256 * GIB, 1024 * GIB, 8 * GIB]
+    assert sizes.parse_bytes("1,5E+11") == 150_000_000_000

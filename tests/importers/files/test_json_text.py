@@ -5,7 +5,7 @@ import json
 import pytest
 
 from wizard.importers.inventory.read import import_files
-from wizard.importers.sniffing import kind_of
+from wizard.importers.sniffing import sniff_kind
 from wizard.model.faults import FileFault
 
 VM = {"type": "qemu", "vmid": 100, "maxmem": 2**32, "maxcpu": 2}
@@ -14,7 +14,7 @@ LIST = json.dumps([VM, {**VM, "vmid": 101}], indent=1)
 
 def read(folder, text, encoding="utf-8"):
     (folder / "out.txt").write_text(text, encoding)
-    assert kind_of(folder / "out.txt") == "inventory"
+    assert sniff_kind(folder / "out.txt") == "inventory"
     return import_files([folder / "out.txt"])
 
 

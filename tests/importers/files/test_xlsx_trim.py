@@ -14,10 +14,10 @@ from python_calamine import CalamineWorkbook
 
 from tests.examples import ASKED, examples
 from tests.importers import books
-from wizard.checkpoint import at_checkpoints
+from wizard.checkpoint import checkpoint_callback
 from wizard.importers.files import tables
-from wizard.importers.files.xlsx_fast import NOT_PLAIN, PlainBook
-from wizard.importers.files.xlsx_trim import thinned
+from wizard.importers.files.xlsx_fast import FALLBACK_ERRORS, FastXlsxReader
+from wizard.importers.files.xlsx_trim import trim_workbook
 from wizard.importers.inventory import read as inventories
 
 CELLS = (
@@ -77,7 +77,7 @@ def test_that_every_other_cell_stays_as_it_was(tmp_path: Path, rows: list[list[s
     )
     path = books.raw_workbook(tmp_path / "book.xlsx", books.sheet_xml(written.encode()))
     with path.open("rb") as file:
-        small = io.BytesIO(thinned(file, {"vinfo": left_out}).read())
+        small = io.BytesIO(trim_workbook(file, {"vinfo": left_out}).read())
     for before, after in zip(cells(path), cells(small), strict=False):
         assert [cell for at, cell in enumerate(before) if at not in left_out] == [
             cell for at, cell in enumerate(after) if at not in left_out
@@ -111,7 +111,7 @@ def test_that_plain_rows_are_what_the_reader_of_workbooks_finds(
         tmp_path / "book.xlsx", books.sheet_xml(written.encode()), {"xl/sharedStrings.xml": strings}
     )
     with zipfile.ZipFile(path) as archive:
-        ((read, hidden, _),) = PlainBook(archive).rows("xl/worksheets/sheet1.xml", left_out)
+        ((read, hidden, _),) = FastXlsxReader(archive).iter_batches("xl/worksheets/sheet1.xml", left_out)
     assert hidden == []
     found = [list(row) for row in read]
     wanted = [[cell for at, cell in enumerate(row) if at not in left_out] for row in cells(path)]
@@ -136,8 +136,8 @@ def test_that_what_is_not_plain_is_left_to_the_reader_of_workbooks(tmp_path: Pat
     rows = f'<row r="1"><c r="A1"><v>1</v></c><c r="B1"><v>1</v></c></row><row r="2">{cell}</row>'
     styles = b'<styleSheet><cellXfs count="2"><xf numFmtId="0"/><xf numFmtId="14"/></cellXfs></styleSheet>'
     path = books.raw_workbook(tmp_path / "b.xlsx", books.sheet_xml(rows.encode()), {"xl/styles.xml": styles})
-    with zipfile.ZipFile(path) as archive, pytest.raises(NOT_PLAIN):
-        list(PlainBook(archive).rows("xl/worksheets/sheet1.xml", [1]))
+    with zipfile.ZipFile(path) as archive, pytest.raises(FALLBACK_ERRORS):
+        list(FastXlsxReader(archive).iter_batches("xl/worksheets/sheet1.xml", [1]))
 
 
 def test_that_an_export_reads_alike_whatever_stands_between_its_columns(tmp_path: Path) -> None:
@@ -174,7 +174,7 @@ def test_that_a_reader_whose_answer_nobody_wants_ends(tmp_path: Path, monkeypatc
     command = tables.child_command()
     monkeypatch.setattr(tables, "child_command", lambda: [command[0], str(slow)])
     began = monotonic()
-    with at_checkpoints(stop), pytest.raises(Stopped):
+    with checkpoint_callback(stop), pytest.raises(Stopped):
         tables.read_workbook(path, frozenset({"vinfo"}))
     assert monotonic() - began < 30
 
@@ -192,4 +192,4 @@ def test_that_a_line_break_in_a_note_that_nobody_reads_leaves_a_sheet_plain(tmp_
     strings = b"<sst><si><t>win_x64</t></si><si><t>one_x000D_two</t></si></sst>"
     path = books.raw_workbook(tmp_path / "b.xlsx", books.sheet_xml(row), {"xl/sharedStrings.xml": strings})
     with zipfile.ZipFile(path) as archive:
-        assert next(PlainBook(archive).rows("xl/worksheets/sheet1.xml", [1])).rows == [("win_x64",)]
+        assert next(FastXlsxReader(archive).iter_batches("xl/worksheets/sheet1.xml", [1])).rows == [("win_x64",)]

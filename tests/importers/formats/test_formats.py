@@ -12,8 +12,8 @@ import pytest
 
 from tests.importers import books
 from wizard import cli
-from wizard.flow.inventory.dropping import what_happens
-from wizard.flow.inventory.importing import inventory_endings, read_inventory
+from wizard.flow.inventory.dropping import preview_drop
+from wizard.flow.inventory.importing import inventory_file_extensions, read_inventory
 from wizard.importers import formats
 from wizard.importers.inventory import preview
 from wizard.model.faults import FileFault
@@ -76,7 +76,7 @@ def test_its_files_are_read_by_the_command_line_and_announced_over_the_window(
     barn: Path, kind: str, capsys: pytest.CaptureFixture[str]
 ) -> None:
     path = files(barn)[kind]
-    assert what_happens([path], at_start=True).title.template == "Import this inventory"
+    assert preview_drop([path], at_start=True).title.template == "Import this inventory"
     assert cli.main(["import", str(path), "--json"]) == 0
     said = json.loads(capsys.readouterr().out)
     assert said["files"][0]["format"] == "Barn"
@@ -85,10 +85,10 @@ def test_its_files_are_read_by_the_command_line_and_announced_over_the_window(
 
 
 def test_it_is_named_where_files_are_chosen_and_refused(barn: Path) -> None:
-    assert {"barn", "xlsx"} < set(inventory_endings())
+    assert {"barn", "xlsx"} < set(inventory_file_extensions())
     letter = barn / "letter.txt"
     letter.write_text("Dear customer,\nthank you\n", encoding="utf-8")
-    assert "Barn (barn, xlsx), " in str(what_happens([letter], at_start=True).text)
+    assert "Barn (barn, xlsx), " in str(preview_drop([letter], at_start=True).text)
     with pytest.raises(FileFault, match=r"expected are .*Barn \(barn, xlsx\), .*RVTools \(xlsx, csv\)"):
         read_inventory([letter])
 
@@ -103,7 +103,7 @@ def test_a_dragged_workbook_is_looked_at_no_further_than_needed(tmp_path: Path) 
     rows = [books.HEAD, *(books.guest(f"vm {n}") for n in range(2000))]
     path = books.workbook(tmp_path / "long.xlsx", {"vInfo": rows, "vDisk": rows})
     with zipfile.ZipFile(path) as book:
-        tables = preview.of_workbook(path.name, book).tables
+        tables = preview.preview_workbook(path.name, book).tables
     assert [table.header for table in tables.values()] == [tuple(books.HEAD)] * 2
     assert [len(table.rows) for table in tables.values()] == [39, 3]
     assert tables["vinfo"].rows[0][1][:2] == ["vm 0", "poweredOn"]
@@ -111,6 +111,6 @@ def test_a_dragged_workbook_is_looked_at_no_further_than_needed(tmp_path: Path) 
 
 def test_nothing_of_it_is_known_without_its_module(tmp_path: Path) -> None:
     for path in files(tmp_path).values():
-        assert not what_happens([path], at_start=True).fits
+        assert not preview_drop([path], at_start=True).acceptable
         with pytest.raises(FileFault, match="has an unknown format"):
             read_inventory([path])

@@ -451,7 +451,7 @@ def test_that_the_unit_of_the_memory_is_asked_where_it_is_doubted(tmp_path: Path
     path = books.workbook(tmp_path / "a.xlsx", {"vInfo": [books.HEAD, books.guest("web", memory=8)]})
     (question,) = inventories.import_files([path]).tables[0].questions
     assert [choice.answer for choice in question.choices] == ["Memory GB", "Memory MB"]
-    said = inventories.import_files([path], given={"memory": question.choices[0].answer})
+    said = inventories.import_files([path], overrides={"memory": question.choices[0].answer})
     assert (said.totals.memory_bytes, said.tables) == (8 * GIB, ())
 
 

@@ -9,13 +9,13 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from tests.examples import ASKED, examples
-from wizard.importers.columns.headings import GUESTS
-from wizard.importers.files.tables import Cell, Source, Table, table
-from wizard.importers.formats import best, formats, headed_sheets
-from wizard.importers.formats.rvtools import _FIELDS as SHEETS
+from wizard.importers.columns.headings import GUEST_HEADINGS
+from wizard.importers.files.tables import Cell, ImportSource, RawTable, build_table
+from wizard.importers.formats import all_formats, detect_format, identify_sheets
+from wizard.importers.formats.rvtools import _FIELDS_BY_SHEET as SHEETS
 from wizard.importers.inventory import merging
-from wizard.importers.inventory.column_detection import count_of
-from wizard.importers.inventory.known_exports import Tool
+from wizard.importers.inventory.column_detection import parse_count
+from wizard.importers.inventory.known_exports import ToolProfile
 from wizard.model.faults import FileFault
 
 CELLS: st.SearchStrategy[Cell] = st.one_of(
@@ -31,31 +31,31 @@ CELLS: st.SearchStrategy[Cell] = st.one_of(
 )
 
 
-def tools() -> list[Tool]:
+def tools() -> list[ToolProfile]:
     """Return what is known of the tools whose format is described by their headings."""
     found = []
-    for one in formats():
+    for one in all_formats():
         closed = [cell.cell_contents for cell in getattr(one.match, "__closure__", None) or ()]
-        found += [value for value in closed if isinstance(value, Tool)]
+        found += [value for value in closed if isinstance(value, ToolProfile)]
     return found
 
 
 HEADINGS = [
-    *([*tool.signs, *(words[0] for words in tool.columns.values())] for tool in tools()),
-    [words[0] for words in GUESTS.values()],
+    *([*tool.signature, *(words[0] for words in tool.columns.values())] for tool in tools()),
+    [words[0] for words in GUEST_HEADINGS.values()],
     *([names[0] for names in fields.values()] for fields in SHEETS.values()),
 ]
 
 
 @st.composite
-def sheets(draw: st.DrawFn) -> dict[str, Table]:
+def sheets(draw: st.DrawFn) -> dict[str, RawTable]:
     found = {}
     for name in draw(st.lists(st.sampled_from([*SHEETS, "Sheet1"]), min_size=1, max_size=3, unique=True)):
         known = SHEETS.get(name)
         headings = [names[0] for names in known.values()] if known else draw(st.sampled_from(HEADINGS))
         row = st.lists(CELLS, max_size=len(headings) + 1)
         rows = [list[Cell](headings), *draw(st.lists(row, max_size=5))]
-        found[name] = table(name, enumerate(rows, 1))
+        found[name] = build_table(name, enumerate(rows, 1))
     return found
 
 
@@ -65,14 +65,17 @@ def test_that_all_tools_are_tried() -> None:
 
 @settings(max_examples=examples(150), derandomize=ASKED is None, deadline=None)
 @given(found=sheets())
-def test_that_an_export_with_any_cells_is_read_or_refused(found: dict[str, Table]) -> None:
-    source = Source("any.xlsx", found, tuple(found), "")
-    for each in (source, replace(source, tables=headed_sheets(found))):
-        known, _ = best(each)
+def test_that_an_export_with_any_cells_is_read_or_refused(found: dict[str, RawTable]) -> None:
+    source = ImportSource("any.xlsx", found, tuple(found), "")
+    for each in (source, replace(source, tables=identify_sheets(found))):
+        known, _ = detect_format(each)
         if known is not None:
             with suppress(FileFault):
-                merging.merge([known.read(each)])
+                merging.merge_parts([known.read(each)])
 
 
 def test_that_what_is_no_number_is_no_count() -> None:
-    assert [count_of(cell) for cell in (float("inf"), float("-inf"), float("nan"), 4.0, 4.5)] == [None] * 3 + [4, None]
+    assert [parse_count(cell) for cell in (float("inf"), float("-inf"), float("nan"), 4.0, 4.5)] == [None] * 3 + [
+        4,
+        None,
+    ]

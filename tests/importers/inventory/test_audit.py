@@ -15,7 +15,7 @@ from typing import Any
 import pytest
 
 from tests.sentences import unsaid
-from wizard.importers.files.tables import Source, table
+from wizard.importers.files.tables import ImportSource, build_table
 from wizard.importers.formats import rvtools
 from wizard.importers.formats.rvtools import checks, hosts, rows, storage
 from wizard.importers.inventory import merging
@@ -38,25 +38,29 @@ HOST = {"Host": "esx1", "# CPU": 2, "Cores per CPU": 16, "# Cores": 32, "# Memor
 
 def sheet(name: str, rows: Rows) -> Any:
     head = list(dict.fromkeys(heading for row in rows for heading in row))
-    return table(name, enumerate([head, *([row.get(heading, "") for heading in head] for row in rows)], 1))
+    return build_table(name, enumerate([head, *([row.get(heading, "") for heading in head] for row in rows)], 1))
 
 
-def export(digest: str = "one", created: str = "", plain: Mapping[str, Any] = GUEST, **sheets: Rows) -> merging.Part:
+def export(
+    digest: str = "one", created: str = "", plain: Mapping[str, Any] = GUEST, **sheets: Rows
+) -> merging.InventoryPart:
     """Read a file with these rows after the plain ones; a sheet that is not named has only the plain one."""
     rows = {"vinfo": [{**GUEST, **plain}], "vdisk": [DISK], "vhost": [HOST]}
     for name, more in sheets.items():
         rows[name] = [*rows.get(name, []), *more]
     if created:
         rows["vmetadata"] = [{"xlsx creation datetime": created}]
-    return rvtools.read(Source(digest, {name: sheet(name, lines) for name, lines in rows.items()}, (), digest))
+    return rvtools.read_source(
+        ImportSource(digest, {name: sheet(name, lines) for name, lines in rows.items()}, (), digest)
+    )
 
 
-def only(guests: Rows) -> merging.Part:
-    return rvtools.read(Source("only", {"vinfo": sheet("vinfo", guests)}, (), "only"))
+def only(guests: Rows) -> merging.InventoryPart:
+    return rvtools.read_source(ImportSource("only", {"vinfo": sheet("vinfo", guests)}, (), "only"))
 
 
-def read(*parts: merging.Part) -> Inventory:
-    return merging.merge(parts or [export()])
+def read(*parts: merging.InventoryPart) -> Inventory:
+    return merging.merge_parts(parts or [export()])
 
 
 def guest(name: str = "other", **cells: Any) -> Inventory:
@@ -367,7 +371,9 @@ PAIRS: list[tuple[str, str, Any, Any]] = [
     (
         "warning",
         "the sheet has headings but no VMs",
-        lambda: read(rvtools.read(Source("x", {"vinfo": table("vinfo", [(1, list(GUEST))])}, (), "x"))),
+        lambda: read(
+            rvtools.read_source(ImportSource("x", {"vinfo": build_table("vinfo", [(1, list(GUEST))])}, (), "x"))
+        ),
         read,
     ),
     ("info", "In Use MB: RVTools writes MB but means MiB", lambda: read(only([{"VM": "a", "In Use MB": 1}])), read),
@@ -438,7 +444,7 @@ def test_that_no_entry_is_without_its_pair() -> None:
         prose |= {id(part) for node in ast.walk(tree) if isinstance(node, ast.Raise) for part in ast.walk(node)}
         constants = (node for node in ast.walk(tree) if isinstance(node, ast.Constant) and id(node) not in prose)
         texts += [one.value for one in constants if isinstance(one.value, str) and one.value.count(" ") > 2]
-    texts.remove(rvtools.FORMAT.lacks.template)  # Said of every file.
+    texts.remove(rvtools.FORMAT.missing_data.template)  # Said of every file.
     assert unsaid(texts, [sentence for _, sentence, *_ in PAIRS]) == []
 
 
@@ -492,4 +498,4 @@ def test_that_a_guest_without_a_uuid_is_known_by_its_number_in_its_vcenter(other
     ],
 )
 def test_that_a_csv_file_is_known_by_its_name_or_its_headings(name, headings, expected) -> None:
-    assert rvtools.csv_sheet(name, headings) == expected
+    assert rvtools.identify_csv_sheet(name, headings) == expected

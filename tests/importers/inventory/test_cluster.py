@@ -5,9 +5,9 @@ from itertools import permutations
 
 import pytest
 
-from wizard.flow.inventory.dropping import what_happens
-from wizard.flow.inventory.importing import draft, with_inventory
-from wizard.flow.project.pseudonyms import pseudonymous
+from wizard.flow.inventory.dropping import preview_drop
+from wizard.flow.inventory.importing import draft_project, merge_existing_servers
+from wizard.flow.project.pseudonyms import pseudonymise_project
 from wizard.importers.inventory.read import import_files
 from wizard.model.project import Existing, Project
 from wizard.model.units import GIB, TIB
@@ -53,7 +53,7 @@ def whole(folder):
 
 
 def existing(paths):
-    return Project.model_validate_json(draft(import_files(paths)).project.model_dump_json()).existing
+    return Project.model_validate_json(draft_project(import_files(paths)).project.model_dump_json()).existing
 
 
 def test_any_order_gives_the_same_cluster(tmp_path):
@@ -64,7 +64,7 @@ def test_any_order_gives_the_same_cluster(tmp_path):
         (one.name, one.count, one.cores, [(d.count, d.size // TIB) for d in one.drives]) for one in found.servers
     ] == [("pve1, pve2", 2, 32, [(4, 2)]), ("pve3", 1, 32, [(1, 4), (2, 2)])]
     assert all(
-        what_happens([path], at_start=True).title.template == "Import this inventory"
+        preview_drop([path], at_start=True).title.template == "Import this inventory"
         for path in (tmp_path, *whole(tmp_path))
     )
 
@@ -75,14 +75,14 @@ def test_files_that_come_later_complete_it_and_keep_what_was_entered(tmp_path):
     assert (found.servers[0].cores, found.servers[0].threads) == (16, 32)
     found = found.model_copy(update={"servers": (found.servers[0].model_copy(update={"free_bays": 4}),)})
     for path in reversed(paths):
-        found = with_inventory(found, import_files([path]), added=False)
+        found = merge_existing_servers(found, import_files([path]), append=False)
     assert found.servers == tuple(one.model_copy(update={"free_bays": 4}) for one in existing(paths).servers)
 
 
 def test_other_servers_go_only_where_they_are_replaced(tmp_path):
     before, inventory = Existing(servers=[{"count": 2, "cores": 8, "memory": "64 GiB"}]), import_files(whole(tmp_path))
-    assert with_inventory(before, inventory).servers == (*before.servers, *inventory.servers)
-    assert with_inventory(before, inventory, added=False).servers == inventory.servers
+    assert merge_existing_servers(before, inventory).servers == (*before.servers, *inventory.servers)
+    assert merge_existing_servers(before, inventory, append=False).servers == inventory.servers
 
 
 def test_a_status_goes_to_the_node_that_its_file_names(tmp_path):
@@ -139,13 +139,13 @@ def test_what_is_assumed_is_said(tmp_path, words, files):
 @pytest.mark.parametrize(("stored", "disk"), [(100 * GIB, 32), (2 * TIB, 128)])
 def test_data_beyond_the_first_disks_is_sized(tmp_path, stored, disk):
     df = {"stats": {"total_bytes": 24 * TIB, "total_avail_bytes": TIB}, "pools": [{"stats": {"stored": stored}}]}
-    (group,) = draft(import_files(whole(tmp_path) + saved(tmp_path, df=df))).project.workload.groups
+    (group,) = draft_project(import_files(whole(tmp_path) + saved(tmp_path, df=df))).project.workload.groups
     assert (group.count, group.disk) == (16, disk * GIB)
 
 
 def test_a_pseudonym_keeps_the_model_only(tmp_path):
-    project = draft(import_files(saved(tmp_path, a=[NODES[0] | {"node": "secret-r640"}]))).project
-    assert pseudonymous(project)[0].existing.servers[0].name == "server-1 R640"
+    project = draft_project(import_files(saved(tmp_path, a=[NODES[0] | {"node": "secret-r640"}]))).project
+    assert pseudonymise_project(project)[0].existing.servers[0].name == "server-1 R640"
 
 
 def test_as_powershell_saves_them(tmp_path):

@@ -22,7 +22,7 @@ PLAIN = ["Name", "CPU", "RAM (GB)", "Disk (GB)"]
 
 
 def read(folder: Path, rows: books.Rows, given: Mapping[str, str] | None = None, name: str = "Tabelle1") -> Inventory:
-    return import_files([books.workbook(folder / "list.xlsx", {name: rows})], given=given)
+    return import_files([books.workbook(folder / "list.xlsx", {name: rows})], overrides=given)
 
 
 def figures(inventory: Inventory) -> list[tuple[Any, ...]]:

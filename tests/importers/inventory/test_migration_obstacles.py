@@ -8,9 +8,9 @@ from typing import Any
 import pytest
 
 from tests.importers import books
-from wizard.flow.inventory.importing import draft
-from wizard.flow.inventory.migration_obstacles import together
-from wizard.importers.inventory.os_names import is_old, is_windows_server
+from wizard.flow.inventory.importing import draft_project
+from wizard.flow.inventory.migration_obstacles import merge_obstacles
+from wizard.importers.inventory.os_names import is_legacy_os, is_windows_server
 from wizard.importers.inventory.read import import_files
 from wizard.model.project import Obstacle
 
@@ -44,7 +44,7 @@ def test_each_obstacle_names_its_guests(tmp_path: Path) -> None:
         "vSnapshot": [["VM", "Size MiB (total)"], ["plain", 100], ["template", 100]],
         "vUSB": [["VM", "Device Node", "Connected"], ["dongle", "USB 1", True], ["plain", "USB 1", False]],
     }
-    workload = draft(import_files([books.workbook(tmp_path / "export.xlsx", sheets)])).project.workload
+    workload = draft_project(import_files([books.workbook(tmp_path / "export.xlsx", sheets)])).project.workload
     assert {one.kind: one.guests for one in workload.obstacles} == {
         "raw-mapping": ("raw",),
         "shared-disk": ("one", "two"),
@@ -62,7 +62,7 @@ def test_each_obstacle_names_its_guests(tmp_path: Path) -> None:
 def test_two_inventories_name_each_guest_once() -> None:
     first = [Obstacle(kind="snapshot", guests=("a", "b"))]
     second = [Obstacle(kind="raw-mapping", guests=("c",)), Obstacle(kind="snapshot", guests=("b", "d"))]
-    assert [(one.kind, one.guests) for one in together(first, second)] == [
+    assert [(one.kind, one.guests) for one in merge_obstacles(first, second)] == [
         ("raw-mapping", ("c",)),
         ("snapshot", ("a", "b", "d")),
     ]
@@ -90,4 +90,4 @@ def test_two_inventories_name_each_guest_once() -> None:
     ],
 )
 def test_the_name_of_a_system_says_what_it_is(system: str, licensed: bool, old: bool) -> None:
-    assert (is_windows_server(system), is_old(system)) == (licensed, old)
+    assert (is_windows_server(system), is_legacy_os(system)) == (licensed, old)

@@ -11,7 +11,7 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from tests.importers import books
-from wizard.flow.inventory.importing import MOST_GROUPS, Assumed, Basis, draft, read_inventory
+from wizard.flow.inventory.importing import MAX_GUEST_GROUPS, DiskBasis, GuestAssumptions, draft_project, read_inventory
 from wizard.model.faults import FileFault
 from wizard.model.inventory import Excluded, Guest, Hosts, Inventory, SourceFile, Totals
 from wizard.model.project import Project
@@ -20,7 +20,7 @@ from wizard.persistence.languages import language
 
 
 def _project(found: Inventory, **answers: Any) -> Project:
-    return draft(found, **answers).project
+    return draft_project(found, **answers).project
 
 
 def guest(
@@ -105,15 +105,15 @@ def test_that_no_byte_and_no_guest_is_lost(sizes: list[tuple[int, int, int]]) ->
 
 
 def test_that_too_many_groups_are_merged_and_that_it_is_said() -> None:
-    found = inventory(*(guest(f"g{n}", disk=GIB + n) for n in range(MOST_GROUPS + 1)))
-    made = draft(found)
+    found = inventory(*(guest(f"g{n}", disk=GIB + n) for n in range(MAX_GUEST_GROUPS + 1)))
+    made = draft_project(found)
     assert len(made.project.workload.groups) <= 2
-    assert disk_sum(made.project) == sum(GIB + n for n in range(MOST_GROUPS + 1))
+    assert disk_sum(made.project) == sum(GIB + n for n in range(MAX_GUEST_GROUPS + 1))
     assert any("its sum is exact" in entry.text for entry in made.audit)
 
 
 @pytest.mark.parametrize(("basis", "wanted"), [("disk", 10), ("provisioned", 20), ("used", 5)])
-def test_that_the_basis_is_the_users_choice(basis: Basis, wanted: int) -> None:
+def test_that_the_basis_is_the_users_choice(basis: DiskBasis, wanted: int) -> None:
     found = inventory(guest(provisioned=20 * GIB, used=5 * GIB))
     assert disk_sum(_project(found, basis=basis)) == wanted * GIB
 
@@ -130,9 +130,9 @@ def test_that_the_basis_is_the_users_choice(basis: Basis, wanted: int) -> None:
     ],
 )
 def test_that_a_missing_or_impossible_figure_gives_way(
-    figures: dict[str, int | None], basis: Basis, wanted: int
+    figures: dict[str, int | None], basis: DiskBasis, wanted: int
 ) -> None:
-    made = draft(inventory(guest(**figures)), basis=basis)
+    made = draft_project(inventory(guest(**figures)), basis=basis)
     assert disk_sum(made.project) == wanted
     texts = [entry.text for entry in made.audit]
     if figures.get("disk") is None or basis != "disk":
@@ -141,7 +141,7 @@ def test_that_a_missing_or_impossible_figure_gives_way(
 
 def test_that_unknown_figures_are_estimated_by_the_median_and_said() -> None:
     known = [guest("a", vcpus=2), guest("b", vcpus=4), guest("c", vcpus=16)]
-    made = draft(inventory(*known, guest("d", vcpus=None, memory=None)))
+    made = draft_project(inventory(*known, guest("d", vcpus=None, memory=None)))
     assert [(group.vcpus, group.memory, group.count) for group in made.project.workload.groups] == [
         (2, 4 * GIB, 1),
         (4, 4 * GIB, 2),
@@ -154,13 +154,13 @@ def test_that_what_nobody_states_is_asked_and_the_answer_is_used() -> None:
     found = inventory(guest("a", disk=None), guest("b", disk=None))
     with pytest.raises(FileFault, match=r"estate\.xlsx: no VM states its storage: ask for the figure"):
         _project(found)
-    assert disk_sum(_project(found, assumed=Assumed(disk_bytes=40 * GIB))) == 80 * GIB
+    assert disk_sum(_project(found, assumed=GuestAssumptions(disk_bytes=40 * GIB))) == 80 * GIB
 
 
 def test_that_guests_that_do_not_run_count_unless_switched_off() -> None:
     found = inventory(guest("a"), guest("b", power="off"), guest("c", power="suspended", disk=5 * GIB))
     assert disk_sum(_project(found)) == 25 * GIB
-    made = draft(found, include_powered_off=False)
+    made = draft_project(found, include_powered_off=False)
     assert disk_sum(made.project) == 10 * GIB
     assert any("not running: 2; their storage of 15 GiB" in entry.text for entry in made.audit)
 

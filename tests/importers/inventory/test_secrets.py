@@ -9,7 +9,7 @@ import pytest
 
 from tests.importers import books
 from wizard.cli import main
-from wizard.flow.inventory.importing import draft, read_inventory
+from wizard.flow.inventory.importing import draft_project, read_inventory
 from wizard.persistence.projects import write_project
 
 KEY, SERIAL, PASSWORD, NOTE = "AAAAA-BBBBB-CCCCC-DDDDD-EEEEE", "CZJ1234567", "Passw0rd!", "call Erika"
@@ -60,7 +60,7 @@ def test_nothing_secret_is_kept(tmp_path: Path, capsys: pytest.CaptureFixture[st
     inventory = read_inventory([path])
     (guest,) = inventory.guests
     assert guest.name == "sql01"
-    write_project(draft(inventory).project, tmp_path / "project.json")
+    write_project(draft_project(inventory).project, tmp_path / "project.json")
     assert main(["import", str(path), "--json"]) == 0
     kept = {
         "guests": "".join(one.model_dump_json() for one in inventory.guests),

@@ -6,7 +6,7 @@ from pathlib import Path
 from typing import Any
 
 from tests.importers import books
-from wizard.flow.inventory.importing import draft
+from wizard.flow.inventory.importing import draft_project
 from wizard.importers.inventory.read import import_files
 from wizard.model.units import GIB
 
@@ -22,7 +22,7 @@ def test_equal_hosts_are_counted_together(tmp_path: Path) -> None:
     ]
     path = books.workbook(tmp_path / "export.xlsx", {"vInfo": [books.HEAD, books.guest("a")], "vHost": hosts})
     inventory = import_files([path])
-    servers = draft(inventory).project.existing.servers
+    servers = draft_project(inventory).project.existing.servers
     assert [(one.name, one.count, one.cpu, one.sockets, one.cores, one.threads, one.memory) for one in servers] == [
         ("PowerEdge R640", 2, "Xeon Gold 6226R", 2, 32, 64, 256 * GIB),
         ("PowerEdge R6515", 1, "EPYC 7302P", 1, 16, 16, 128 * GIB),
@@ -33,7 +33,7 @@ def test_equal_hosts_are_counted_together(tmp_path: Path) -> None:
 def test_a_host_without_its_cores_is_no_server_yet(tmp_path: Path) -> None:
     hosts: Any = [["Host", "CPU Model"], ["esx1", "Xeon Gold 6226R"]]
     path = books.workbook(tmp_path / "export.xlsx", {"vInfo": [books.HEAD, books.guest("a")], "vHost": hosts})
-    assert draft(import_files([path])).project.existing.servers == ()
+    assert draft_project(import_files([path])).project.existing.servers == ()
 
 
 def test_ports_with_a_link_belong_to_their_host(tmp_path: Path) -> None:

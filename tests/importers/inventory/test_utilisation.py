@@ -7,7 +7,7 @@ from pathlib import Path
 from typing import Any
 
 from tests.importers import books
-from wizard.flow.inventory.importing import draft
+from wizard.flow.inventory.importing import draft_project
 from wizard.importers.inventory.read import import_files
 from wizard.model.inventory import Guest, Inventory
 from wizard.model.units import GIB, MIB
@@ -55,7 +55,7 @@ def test_rvtools_has_the_load_of_one_moment(tmp_path: Path) -> None:
         5 * GIB,
         8 * GIB,
     )
-    (group,) = draft(inventory).project.workload.groups
+    (group,) = draft_project(inventory).project.workload.groups
     assert group.measured is not None
     assert (group.count, group.measured.cpu_percent, group.measured.memory, group.measured.days) == (
         4,

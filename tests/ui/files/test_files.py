@@ -22,9 +22,9 @@ from wizard.model.faults import InputFault
 from wizard.model.project import Project
 from wizard.model.text import Text
 from wizard.persistence.projects import read_project, write_project
-from wizard.persistence.pseudonyms import read_key
-from wizard.ui.files.dialogs import Dialogs, Unsaved
-from wizard.ui.help.bug_report import ReportDialog
+from wizard.persistence.pseudonyms import read_pseudonym_key
+from wizard.ui.files.dialogs import Dialogs, UnsavedChoice
+from wizard.ui.help.bug_report import BugReportDialog
 
 OpenWindow = Callable[..., Person]
 
@@ -32,7 +32,7 @@ OpenWindow = Callable[..., Person]
 def test_a_corrupt_file_shows_its_lines_and_keeps_the_project(open_window: OpenWindow, tmp_path: Path) -> None:
     broken = tmp_path / "broken.json"
     broken.write_text('{"format": "rackwright-project/1", "workload": {"groups": [{"vcpu": 2}]}}', encoding="utf-8")
-    person = open_window(answers=fakes.Answers(opening=broken, leaving=Unsaved.DISCARD))
+    person = open_window(answers=fakes.Answers(opening=broken, leaving=UnsavedChoice.DISCARD))
     person.fill("customer.name", "Kept")
     person.press("Ctrl+O")
     person.wait()
@@ -67,14 +67,18 @@ def test_open_save_and_recent(open_window: OpenWindow, tmp_path: Path) -> None:
     assert person.session.project.title == ""
 
 
-@pytest.mark.parametrize(("answer", "closed"), [(Unsaved.CANCEL, False), (Unsaved.DISCARD, True), (Unsaved.SAVE, True)])
-def test_closing_asks_about_changes(open_window: OpenWindow, tmp_path: Path, answer: Unsaved, closed: bool) -> None:
+@pytest.mark.parametrize(
+    ("answer", "closed"), [(UnsavedChoice.CANCEL, False), (UnsavedChoice.DISCARD, True), (UnsavedChoice.SAVE, True)]
+)
+def test_closing_asks_about_changes(
+    open_window: OpenWindow, tmp_path: Path, answer: UnsavedChoice, closed: bool
+) -> None:
     person = open_window(answers=fakes.Answers(leaving=answer, saving=tmp_path / "kept.json"))
     person.fill("title", "Unsaved")
     assert person.window.close() is closed
     assert person.answers.asked == 1
-    assert (tmp_path / "kept.json").exists() is (answer is Unsaved.SAVE)
-    person.answers.leaving = Unsaved.DISCARD
+    assert (tmp_path / "kept.json").exists() is (answer is UnsavedChoice.SAVE)
+    person.answers.leaving = UnsavedChoice.DISCARD
 
 
 def test_the_question_about_changes_is_answered_by_keyboard(open_window: OpenWindow) -> None:
@@ -86,7 +90,7 @@ def test_the_question_about_changes_is_answered_by_keyboard(open_window: OpenWin
         QTest.keyClick(box, Qt.Key.Key_Escape)
 
     QTimer.singleShot(50, escape)
-    assert Dialogs().unsaved(person.window) is Unsaved.CANCEL
+    assert Dialogs().ask_unsaved_changes(person.window) is UnsavedChoice.CANCEL
 
 
 def test_a_bug_of_the_sizing_becomes_a_report(open_window: OpenWindow) -> None:
@@ -101,7 +105,7 @@ def test_a_bug_of_the_sizing_becomes_a_report(open_window: OpenWindow) -> None:
     person.write("y")
     person.wait()
     assert len(person.answers.reports) == 1
-    dialog = ReportDialog(person.answers.reports[0], person.window)
+    dialog = BugReportDialog(person.answers.reports[0], person.window)
     dialog.copy_button.click()
     assert "ZeroDivisionError" in QApplication.clipboard().text()
     dialog.deleteLater()
@@ -128,12 +132,12 @@ def test_a_recent_project_opens_from_the_menu(open_window: OpenWindow, tmp_path:
     behind = fakes.services()
     behind.recent.remember(path)
     person = open_window(behind)
-    person.window.top.fill_recent()
-    (action,) = person.window.top._recent.actions()
+    person.window.top_bar.fill_recent_menu()
+    (action,) = person.window.top_bar._recent_menu.actions()
     action.trigger()
     person.wait()
     assert person.session.path == path
-    assert "earlier.json" in person.window.top.title.text()
+    assert "earlier.json" in person.window.top_bar.title.text()
 
 
 def test_a_folder_that_cannot_be_written_is_a_fault_not_a_bug(open_window: OpenWindow, tmp_path: Path) -> None:
@@ -197,7 +201,7 @@ def test_a_copy_without_names_leaves_its_key_here(person: Person, tmp_path: Path
     person.answers.saving = tmp_path / "copy.rackwright"
     project = person.session.project
     person.window.actions_["nameless"].trigger()
-    copy, key = read_project(tmp_path / "copy.rackwright"), read_key(tmp_path / "copy-names.json")
+    copy, key = read_project(tmp_path / "copy.rackwright"), read_pseudonym_key(tmp_path / "copy-names.json")
     assert [one.name for one in copy.workload.groups] == list(key.names)[: len(copy.workload.groups)]
     assert [key.names[one.name] for one in copy.workload.groups] == [one.name for one in project.workload.groups]
     assert copy.customer.name == ""

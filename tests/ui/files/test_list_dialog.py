@@ -15,11 +15,11 @@ from tests.importers.books import Rows, workbook
 from tests.importers.inventory.test_habits import HABITS, saved
 from tests.ui.pages.test_start import drop
 from tests.ui.person import Person
-from wizard.app import services
+from wizard.app import build_services
 from wizard.flow.guided.steps import StepId, new_project
 from wizard.model.units import GIB
 from wizard.persistence.settings import read_settings
-from wizard.ui.files.list_dialog import ListDialog
+from wizard.ui.files.list_dialog import ImportReviewDialog
 
 OpenWindow = Callable[..., Person]
 UNCLEAR: Rows = [["Name", "RAM", "CPU", "Disk (GB)"], ["a", 512, 2, 100], ["b", 1024, 4, 200]]
@@ -33,7 +33,7 @@ CERTAIN: Rows = [
 
 @pytest.fixture
 def person(open_window: OpenWindow) -> Person:
-    made = open_window(services())
+    made = open_window(build_services())
     made.session.set_plain(plain=False)
     made.go(StepId.WORKLOAD)
     return made
@@ -46,7 +46,7 @@ def guests(person: Person) -> list[tuple[str, int, int]]:
 
 
 def is_asked(person: Person) -> bool:
-    return any(dialog.isVisible() for dialog in person.window.findChildren(ListDialog))
+    return any(dialog.isVisible() for dialog in person.window.findChildren(ImportReviewDialog))
 
 
 def press(person: Person, name: str) -> None:
@@ -140,7 +140,7 @@ def test_the_bar_shows_how_far_reading_is(person: Person, tmp_path: Path, name: 
     workbook(tmp_path / "long.xlsx", {"Servers": rows})
     (tmp_path / "long.csv").write_text("\n".join(";".join(map(str, row)) for row in rows), encoding="utf-8")
     seen = [0]
-    person.window.busy.progress.valueChanged.connect(seen.append)
+    person.window.busy_bar.progress.valueChanged.connect(seen.append)
     drop(person, tmp_path / name)
     assert seen[-1] == 100
     assert all(0 < after - before < 20 for before, after in pairwise(seen)), seen

@@ -23,9 +23,9 @@ from wizard.model.assessment import Assessment
 from wizard.model.project import Project
 from wizard.persistence.faults import SaveFault
 from wizard.persistence.projects import read_project, write_project
-from wizard.persistence.recovery import Recovery, read_recovery, recovery_folder
+from wizard.persistence.recovery import RecoveryCopy, read_recovery, recovery_folder
 from wizard.ui.files import autosave
-from wizard.ui.files.dialogs import Unsaved
+from wizard.ui.files.dialogs import UnsavedChoice
 
 OpenWindow = Callable[..., Person]
 _TYPES = """
@@ -76,13 +76,13 @@ def test_a_killed_program_loses_nothing(open_window: OpenWindow) -> None:
     try:
         wait_for_copy("about a lot")
         # Another window of the program is alive: its copy is nobody's loss.
-        assert open_window().window.autosave.left() == []
+        assert open_window().window.autosave.find_orphans() == []
     finally:
         process.send_signal(signal.SIGKILL)
         process.wait()
     person = open_window()
     person.window.show_start()
-    assert title in person.words(person.window.start)
+    assert title in person.words(person.window.start_page)
     person.click(person.found(QPushButton, "recover"))
     person.qtbot.waitUntil(lambda: not person.window.at_start)
     assert person.session.project.title == title
@@ -91,7 +91,7 @@ def test_a_killed_program_loses_nothing(open_window: OpenWindow) -> None:
     assert person.line("budget.net").text() == "about a lot"
     # The old copy is gone, the own one has taken its place.
     assert [read_recovery(path).project.title for path in copies()] == [title]
-    person.answers.leaving = Unsaved.DISCARD
+    person.answers.leaving = UnsavedChoice.DISCARD
     assert person.window.close()
     assert copies() == []
 
@@ -99,21 +99,21 @@ def test_a_killed_program_loses_nothing(open_window: OpenWindow) -> None:
 def test_a_copy_is_written_while_there_is_something_to_lose(
     open_window: OpenWindow, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(autosave, "SECONDS", 0)
+    monkeypatch.setattr(autosave, "AUTOSAVE_SECONDS", 0)
     person = open_window(answers=fakes.Answers(saving=tmp_path / "kept.json"))
     person.fill("title", "Work")
     person.qtbot.waitUntil(lambda: bool(copies()))
-    person.qtbot.waitUntil(lambda: "Autosaved at" in person.window.view.rail.saved.text())
+    person.qtbot.waitUntil(lambda: "Autosaved at" in person.window.view.rail.autosave_label.text())
     assert read_recovery(copies()[0]).project.title == "Work"
     person.press("Ctrl+S")
     person.qtbot.waitUntil(lambda: not copies())
-    assert person.window.view.rail.saved.text() == ""
+    assert person.window.view.rail.autosave_label.text() == ""
 
 
 def test_the_copy_waits_for_the_sizing_of_what_is_typed(
     open_window: OpenWindow, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(autosave, "SECONDS", 1)
+    monkeypatch.setattr(autosave, "AUTOSAVE_SECONDS", 1)
     go_on = threading.Event()
 
     def slow(project: Project, on: date) -> Assessment:
@@ -166,24 +166,24 @@ def test_a_discarded_copy_is_gone(open_window: OpenWindow) -> None:
     second.window.show_start()
     second.click(second.found(QPushButton, "discard"))
     second.qtbot.waitUntil(lambda: not copies())
-    assert "Not wanted" not in second.words(second.window.start)
+    assert "Not wanted" not in second.words(second.window.start_page)
 
 
 def test_a_full_disk_is_said_and_stops_nothing(open_window: OpenWindow, monkeypatch: pytest.MonkeyPatch) -> None:
-    def full(recovery: Recovery, path: Path) -> None:
+    def full(recovery: RecoveryCopy, path: Path) -> None:
         raise SaveFault(path, "No space left on device")
 
     monkeypatch.setattr(autosave, "write_recovery", full)
     person = open_window()
     person.fill("title", "Work")
     person.window.autosave.save()
-    person.qtbot.waitUntil(lambda: "No space left" in person.window.view.rail.saved.text())
+    person.qtbot.waitUntil(lambda: "No space left" in person.window.view.rail.autosave_label.text())
     person.fill("title", "More work")
     assert person.session.project.title == "More work"
 
 
 def test_closing_names_the_texts_that_no_file_can_hold(open_window: OpenWindow) -> None:
-    person = open_window(answers=fakes.Answers(leaving=Unsaved.CANCEL))
+    person = open_window(answers=fakes.Answers(leaving=UnsavedChoice.CANCEL))
     person.go(StepId.BUDGET)
     person.fill("budget.net", "about a lot")
     assert not person.window.close()

@@ -16,7 +16,7 @@ from wizard.model.text import ENGLISH
 from wizard.persistence.projects import read_project, write_project
 from wizard.persistence.recovery import recovery_folder
 from wizard.persistence.settings import Settings, write_settings
-from wizard.ui.files.dialogs import Counts, Unsaved
+from wizard.ui.files.dialogs import ConflictChoice, UnsavedChoice
 
 OpenWindow = Callable[..., Person]
 
@@ -34,11 +34,11 @@ def both(open_window: OpenWindow, path: Path) -> tuple[Person, Person]:
     """Two people with the same project; the first has saved another title."""
     first, second = open_window(), open_window()
     for person in (first, second):
-        person.window.files.read(path)
+        person.window.files.load_project(path)
         person.wait()
-    first.session.change(first.session.project.model_copy(update={"title": "Hers"}), fakes.Text("t"))
+    first.session.apply_change(first.session.project.model_copy(update={"title": "Hers"}), fakes.Text("t"))
     assert first.window.files.save()
-    second.session.change(second.session.project.model_copy(update={"title": "Mine"}), fakes.Text("t"))
+    second.session.apply_change(second.session.project.model_copy(update={"title": "Mine"}), fakes.Text("t"))
     return first, second
 
 
@@ -50,33 +50,33 @@ def titles(path: Path) -> dict[str, str]:
 @pytest.mark.parametrize(
     ("choice", "expected", "shown"),
     [
-        (Counts.BOTH, {"Hers": "file", "Mine": "beside"}, "Mine"),
-        (Counts.THEIRS, {"Hers": "file", "Mine": "beside"}, "Hers"),
-        (Counts.MINE, {"Mine": "file", "Hers": "beside"}, "Mine"),
-        (Counts.NEITHER, {"Hers": "file"}, "Mine"),
+        (ConflictChoice.BOTH, {"Hers": "file", "Mine": "beside"}, "Mine"),
+        (ConflictChoice.THEIRS, {"Hers": "file", "Mine": "beside"}, "Hers"),
+        (ConflictChoice.MINE, {"Mine": "file", "Hers": "beside"}, "Mine"),
+        (ConflictChoice.NEITHER, {"Hers": "file"}, "Mine"),
     ],
 )
 def test_the_second_one_chooses(
-    both: tuple[Person, Person], path: Path, choice: Counts, expected: dict[str, str], shown: str
+    both: tuple[Person, Person], path: Path, choice: ConflictChoice, expected: dict[str, str], shown: str
 ) -> None:
     _, second = both
     second.answers.counting = choice
-    assert second.window.files.save() is (choice is not Counts.NEITHER)
+    assert second.window.files.save() is (choice is not ConflictChoice.NEITHER)
     second.wait()
     (other,) = second.answers.others
-    facts = "\n".join(fact.render(ENGLISH) for fact in other.facts)
+    facts = "\n".join(fact.render(ENGLISH) for fact in other.details)
     assert "Title there: Hers" in facts
     assert "VMs" in facts
     assert titles(path) == expected
     assert second.session.project.title == shown
-    assert second.session.dirty is (choice is Counts.NEITHER)
+    assert second.session.dirty is (choice is ConflictChoice.NEITHER)
 
 
 def test_saving_again_asks_no_more(both: tuple[Person, Person], path: Path) -> None:
     first, second = both
-    second.answers.counting = Counts.MINE
+    second.answers.counting = ConflictChoice.MINE
     for title in ("Mine", "Mine too", "Mine as well"):
-        second.session.change(second.session.project.model_copy(update={"title": title}), fakes.Text("t"))
+        second.session.apply_change(second.session.project.model_copy(update={"title": title}), fakes.Text("t"))
         assert second.window.files.save()
     assert len(second.answers.others) == 1
     assert titles(path) == {"Mine as well": "file", "Hers": "beside"}
@@ -85,7 +85,7 @@ def test_saving_again_asks_no_more(both: tuple[Person, Person], path: Path) -> N
 
 def test_save_as_never_takes_the_place_of_another_project(open_window: OpenWindow, path: Path) -> None:
     # The name without its ending: the platform's own question would not have seen the file.
-    person = open_window(answers=fakes.Answers(saving=path.with_name("mill"), counting=Counts.MINE))
+    person = open_window(answers=fakes.Answers(saving=path.with_name("mill"), counting=ConflictChoice.MINE))
     person.fill("title", "New")
     assert person.window.files.save()
     assert len(person.answers.others) == 1
@@ -93,8 +93,8 @@ def test_save_as_never_takes_the_place_of_another_project(open_window: OpenWindo
 
 
 def test_a_file_that_is_gone_counts_as_unsaved(open_window: OpenWindow, path: Path) -> None:
-    person = open_window(answers=fakes.Answers(leaving=Unsaved.CANCEL))
-    person.window.files.read(path)
+    person = open_window(answers=fakes.Answers(leaving=UnsavedChoice.CANCEL))
+    person.window.files.load_project(path)
     person.wait()
     assert not person.session.dirty
     path.unlink()
@@ -107,7 +107,7 @@ def test_a_file_that_is_gone_counts_as_unsaved(open_window: OpenWindow, path: Pa
 
 def test_a_folder_that_is_gone_asks_for_another(open_window: OpenWindow, path: Path, tmp_path: Path) -> None:
     person = open_window(answers=fakes.Answers(saving=tmp_path / "rescued.json"))
-    person.window.files.read(path)
+    person.window.files.load_project(path)
     person.wait()
     shutil.rmtree(path.parent)
     assert person.window.files.save()
@@ -122,7 +122,7 @@ def test_a_copy_of_another_version_is_named(open_window: OpenWindow) -> None:
     copy.write_text(json.dumps({"format": "rackwright-recovery/2"}), encoding="utf-8")
     person = open_window()
     person.window.show_start()
-    words = person.words(person.window.start)
+    words = person.words(person.window.start_page)
     assert "later.json" in words
     assert "written by a newer version" in words
     assert copy.exists()

@@ -22,23 +22,23 @@ from tests.ui.guide_pictures import GUIDE, README, guide_pictures, readme_page, 
 from tests.ui.person import Person
 from tests.ui.screenshots import end
 from wizard import app
-from wizard.assets import Assets, folder
-from wizard.flow.guided.glossary import glossary, terms_in
-from wizard.flow.guided.guide_search import places
-from wizard.flow.guided.steps import STEPS, StepId
+from wizard.assets import AssetKind, asset_folder
+from wizard.flow.guided.glossary import load_glossary, terms_in_templates
+from wizard.flow.guided.guide_search import split_sections
+from wizard.flow.guided.steps import WIZARD_STEPS, StepId
 from wizard.persistence.catalogues import bundled_catalogue
 from wizard.persistence.languages import language
-from wizard.ui.help.guide import PAGES
+from wizard.ui.help.guide import GUIDE_PAGES
 from wizard.ui.theme import BASE_PIXELS, Theme, font
-from wizard.ui.widgets.results.why import WhyCard
-from wizard.ui.widgets.terms import TermButton, TermCard
+from wizard.ui.widgets.results.why import ExplanationPopup
+from wizard.ui.widgets.terms import GlossaryButton, GlossaryPopup
 
 OpenWindow = Callable[..., Person]
-_WRITTEN = [name for name in PAGES if name not in ("keys", "glossary")]
+_WRITTEN = [name for name in GUIDE_PAGES if name not in ("keys", "glossary")]
 
 
 def written(page: str, code: str) -> str:
-    return (folder(Assets.RESOURCES) / "guide" / code / f"{page}.md").read_text(encoding="utf-8")
+    return (asset_folder(AssetKind.RESOURCES) / "guide" / code / f"{page}.md").read_text(encoding="utf-8")
 
 
 @pytest.mark.parametrize("code", ["en", "de"])
@@ -51,8 +51,10 @@ def test_each_page_of_the_guide_is_written_and_its_pictures_and_links_exist(them
         assert picture.endswith(f"-{code}.png")
     for link in re.findall(r"(?<!!)\[.+?\]\((.+?)\)", text):
         to, _, heading = link.partition("#")
-        assert to.removesuffix(".md") in PAGES
-        assert not heading or heading in {place.anchor for place in places("", written(to.removesuffix(".md"), code))}
+        assert to.removesuffix(".md") in GUIDE_PAGES
+        assert not heading or heading in {
+            place.anchor for place in split_sections("", written(to.removesuffix(".md"), code))
+        }
     document = QTextDocument()
     document.setDefaultFont(font(BASE_PIXELS))
     document.setMarkdown(text)
@@ -97,30 +99,30 @@ def test_the_picture_of_the_readme_shows_the_page_as_it_is(qapp: QApplication, t
 def test_f1_leads_to_the_page_that_is_shown(open_window: OpenWindow) -> None:
     person = open_window()
     person.session.open(sample.project(), None)
-    for step in STEPS:
+    for step in WIZARD_STEPS:
         person.go(step.id)
         person.window.actions_["help"].trigger()
         guide = person.window.guide
         assert guide is not None
-        assert guide.list.currentItem().text() == str(PAGES[step.id])
+        assert guide.page_list.currentItem().text() == str(GUIDE_PAGES[step.id])
         assert guide.isVisible()
     guide.close()
     person.window.show_start()
     person.window.activateWindow()
     person.qtbot.waitUntil(person.window.isActiveWindow)
-    person.window.start.assessment_tile.setFocus()
+    person.window.start_page.assessment_tile.setFocus()
     person.press("F1")
-    assert guide.list.currentItem().text() == "Start page"
-    guide.text.anchorClicked.emit(QUrl("files.md"))
-    assert "every three seconds" in guide.text.toPlainText()
+    assert guide.page_list.currentItem().text() == "Start page"
+    guide.browser.anchorClicked.emit(QUrl("files.md"))
+    assert "every three seconds" in guide.browser.toPlainText()
     guide.close()
-    person.window.show_steps()
+    person.window.show_project()
     person.session.set_plain(plain=True)
     person.session.set_language("de")
     person.rest()
     person.window.actions_["help"].trigger()
     german = person.window.guide
-    assert "Weiß ich nicht" in german.text.toPlainText()
+    assert "Weiß ich nicht" in german.browser.toPlainText()
     german.close()
 
 
@@ -131,31 +133,31 @@ def test_the_guide_is_searched_by_keyboard(open_window: OpenWindow) -> None:
     assert guide is not None
     guide.activateWindow()
     person.qtbot.waitUntil(guide.isActiveWindow)
-    guide.text.setFocus()
+    guide.browser.setFocus()
     person.press("Ctrl+F")
     person.write("GIVE discount")
     person.press("Return")
-    assert guide.text.hasFocus()
-    assert guide.text.textCursor().block().text() == "Give a discount"
-    assert guide.text.verticalScrollBar().value() > 0
+    assert guide.browser.hasFocus()
+    assert guide.browser.textCursor().block().text() == "Give a discount"
+    assert guide.browser.verticalScrollBar().value() > 0
     person.press("Ctrl+F")
     person.write("quorum")
-    found = [guide.list.item(row).text() for row in range(guide.list.count())]
+    found = [guide.page_list.item(row).text() for row in range(guide.page_list.count())]
     assert found == ["Existing hardware", "Glossary"]
     person.press("Down")
     person.press("Down")
-    assert guide.text.textCursor().selectedText().casefold() == "quorum"
-    assert "Recovery point objective" in guide.text.toPlainText(), "the second one is the glossary"
+    assert guide.browser.textCursor().selectedText().casefold() == "quorum"
+    assert "Recovery point objective" in guide.browser.toPlainText(), "the second one is the glossary"
     person.press("Ctrl+F")
     person.write("nobody wrote this")
     person.press("Return")
-    assert guide.list.item(0).text() == "No results"
-    assert guide.search.hasFocus()
-    guide.search.clear()
-    assert guide.list.count() == len(PAGES)
-    guide.text.anchorClicked.emit(QUrl("tasks.md#plan-two-sites"))
-    assert guide.text.textCursor().block().text() == "Plan two sites"
-    assert guide.list.currentItem().text() == "How do I …?"
+    assert guide.page_list.item(0).text() == "No results"
+    assert guide.search_field.hasFocus()
+    guide.search_field.clear()
+    assert guide.page_list.count() == len(GUIDE_PAGES)
+    guide.browser.anchorClicked.emit(QUrl("tasks.md#plan-two-sites"))
+    assert guide.browser.textCursor().block().text() == "Plan two sites"
+    assert guide.page_list.currentItem().text() == "How do I …?"
     guide.close()
 
 
@@ -166,15 +168,15 @@ def test_the_guide_is_searched_in_the_readers_language(open_window: OpenWindow) 
     person.press("F1")
     guide = person.window.guide
     assert guide is not None
-    guide.search.setText("rabatt geben")
-    assert guide.list.item(0).text() == "Rabatt geben\nWie geht das?"
+    guide.search_field.setText("rabatt geben")
+    assert guide.page_list.item(0).text() == "Rabatt geben\nWie geht das?"
     guide.close()
 
 
 def test_all_keys_are_listed(open_window: OpenWindow) -> None:
     person = open_window()
     person.press("Ctrl+F1")
-    text = person.window.guide.text.toPlainText()
+    text = person.window.guide.browser.toPlainText()
     for words, keys in person.window.actions_.shortcuts():
         assert words in text
         assert keys
@@ -191,7 +193,7 @@ def test_keys_have_the_names_of_the_readers_keyboard(open_window: OpenWindow) ->
     assert person.window.actions_["save_as"].toolTip() == "Speichern unter … (Strg+Umschalt+S)"
     assert person.step(StepId.SITES).toolTip() == "Standorte (Strg+3)\n1 Standort"
     person.press("Ctrl+F1")
-    text = person.window.guide.text.toPlainText()
+    text = person.window.guide.browser.toPlainText()
     assert "Ctrl" not in text
     assert {"Alt+Links", "Entf", "Umschalt+Tab"} <= set(text.replace(", ", "\n").split("\n"))
     person.window.guide.close()
@@ -211,12 +213,12 @@ def test_qt_speaks_the_language_of_the_window(open_window: OpenWindow) -> None:
 def test_a_term_is_explained_beside_its_field(open_window: OpenWindow) -> None:
     person = open_window()
     person.go(StepId.AVAILABILITY)
-    buttons = person.field("availability.rpo_minutes").findChildren(TermButton)
+    buttons = person.field("availability.rpo_minutes").findChildren(GlossaryButton)
     assert buttons[0].accessibleName().startswith("What it means: RPO")
     buttons[0].setFocus()
     person.press("Space")
     card = QApplication.activePopupWidget()
-    assert isinstance(card, TermCard)
+    assert isinstance(card, GlossaryPopup)
     assert "how much of the latest work may be lost" in card.accessibleName()
     for words in card.findChildren(QLabel):  # no line is cut
         assert words.height() >= words.heightForWidth(words.width())
@@ -239,23 +241,23 @@ def test_texts_of_panel_and_recommendation_explain_their_terms(open_window: Open
         person.go(StepId.RECOMMENDATION)
         person.wait()
         panel = person.window.view.panel
-        assert {"node", "ceph"} <= {term.id for term in panel.about.terms}
-        panel.about.setFocus()
-        assert panel.about.hasFocus(), "it is not reached by keyboard"
+        assert {"node", "ceph"} <= {term.id for term in panel.terms_button.terms}
+        panel.terms_button.setFocus()
+        assert panel.terms_button.hasFocus(), "it is not reached by keyboard"
         person.press("Space")
-        card = panel.about.findChild(TermCard)
+        card = panel.terms_button.findChild(GlossaryPopup)
         assert card is not None
-        term = next(one for one in glossary() if one.id == "ceph")
-        assert term.texts[code] in card.accessibleName()
+        term = next(one for one in load_glossary() if one.id == "ceph")
+        assert term.definitions[code] in card.accessibleName()
         card.close()
         page = person.window.view.stack.currentWidget()
         blocks: set[str] = set()
-        for one in page.findChildren(TermButton):
+        for one in page.findChildren(GlossaryButton):
             owner = one.parentWidget()
             if one.isVisible():
                 assert one.terms
                 blocks.add(type(owner).__name__)
-        assert {"Comparison", "Notice", "VariantCard"} <= blocks
+        assert {"TopologyComparison", "Notice", "VariantCard"} <= blocks
 
 
 def test_why_explains_the_terms_of_its_calculations(open_window: OpenWindow) -> None:
@@ -264,10 +266,10 @@ def test_why_explains_the_terms_of_its_calculations(open_window: OpenWindow) -> 
     person.wait()
     panel = person.window.view.panel
     person.click(panel.figures["storage"])
-    card = person.window.findChild(WhyCard, "why")
+    card = person.window.findChild(ExplanationPopup, "why")
     assert card is not None
     assert card.isVisible()
-    assert card.about.isVisible() == bool(card.about.terms)
+    assert card.glossary_button.isVisible() == bool(card.glossary_button.terms)
 
 
 def test_the_glossary_lists_every_term_in_both_languages(open_window: OpenWindow) -> None:
@@ -276,29 +278,32 @@ def test_the_glossary_lists_every_term_in_both_languages(open_window: OpenWindow
         person.session.set_language(code)
         person.rest()
         person.window._show_guide("glossary")
-        text = person.window.guide.text.toPlainText()
-        for term in glossary():
+        text = person.window.guide.browser.toPlainText()
+        for term in load_glossary():
             assert term.names[code] in text
-            assert term.texts[code] in text
+            assert term.definitions[code] in text
         person.window.guide.close()
-    assert [term.id for term in terms_in("Survive the loss of a site", "Needs a witness")][:2] == ["site", "witness"]
+    assert [term.id for term in terms_in_templates("Survive the loss of a site", "Needs a witness")][:2] == [
+        "site",
+        "witness",
+    ]
 
 
 def test_an_abbreviation_is_no_part_of_another_word() -> None:
-    assert [term.id for term in terms_in("It has a share, and a san.")] == []
-    assert [term.id for term in terms_in("VMs with HA")] == ["guest", "ha"]
+    assert [term.id for term in terms_in_templates("It has a share, and a san.")] == []
+    assert [term.id for term in terms_in_templates("VMs with HA")] == ["guest", "ha"]
 
 
 def test_what_a_step_is_for_is_said_once(open_window: OpenWindow, qtbot: QtBot) -> None:
     behind = fakes.services()
-    behind.choices.set("seen", "")
+    behind.preferences.set("seen", "")
     person = open_window(behind)
     person.go(StepId.SITES)
     hint = person.found(QFrame, "first-use")
     assert "A single site needs no row" in hint.accessibleName()
     person.click(person.found(QPushButton, "understood"))
     assert not hint.isVisible()
-    assert behind.choices.get("seen") == "sites"
+    assert behind.preferences.get("seen") == "sites"
     again = open_window(behind)
     again.go(StepId.SITES)
     assert again.window.view.stack.currentWidget().findChildren(QFrame, "first-use") == []
@@ -309,7 +314,7 @@ def test_what_a_step_is_for_is_said_once(open_window: OpenWindow, qtbot: QtBot) 
 def test_about_says_what_runs_and_how_old_the_prices_are(open_window: OpenWindow) -> None:
     newest = max(part.price.date for part in bundled_catalogue().parts.values())
     answers = fakes.Answers()
-    person = open_window(replace(app.services(), today=lambda: newest + timedelta(days=31)), answers)
+    person = open_window(replace(app.build_services(), today=lambda: newest + timedelta(days=31)), answers)
     person.window.actions_["about"].trigger()
     said = "\n".join(answers.told)
     assert (

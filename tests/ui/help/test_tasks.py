@@ -13,10 +13,10 @@ from PySide6.QtWidgets import QApplication, QComboBox, QPushButton
 from tests.ui import fakes
 from tests.ui.at_offer import DAY, tab
 from tests.ui.person import Person
-from wizard.app import services
+from wizard.app import build_services
 from wizard.flow.guided.steps import StepId
 from wizard.model.project import Topology
-from wizard.ui.files.dialogs import Unsaved
+from wizard.ui.files.dialogs import UnsavedChoice
 from wizard.ui.tools.prices import PricesTool
 
 LIST = "Name\tvCPU\tRAM GB\tDisk GB\nfiles\t4\t16\t500\nmail\t8\t32\t1000\n"
@@ -25,8 +25,8 @@ LIST = "Name\tvCPU\tRAM GB\tDisk GB\nfiles\t4\t16\t500\nmail\t8\t32\t1000\n"
 @pytest.fixture
 def newcomer(open_window: Callable[..., Person], tmp_path: Path) -> Person:
     """Start the program as it is installed, and choose an empty project."""
-    answers = fakes.Answers(leaving=Unsaved.DISCARD, directory=tmp_path)
-    person = open_window(replace(services(), today=lambda: DAY), answers)
+    answers = fakes.Answers(leaving=UnsavedChoice.DISCARD, directory=tmp_path)
+    person = open_window(replace(build_services(), today=lambda: DAY), answers)
     person.window.show_start()
     person.click(person.found(QPushButton, "template-empty"))
     return person
@@ -100,7 +100,7 @@ def test_offer_a_server_that_is_not_in_the_list(newcomer: Person) -> None:
     newcomer.settle(made)
     newcomer.press("Esc")
     newcomer.wait()
-    servers_to_choose = newcomer.session.services.offered(newcomer.session.project, "platform")
+    servers_to_choose = newcomer.session.services.offered_parts(newcomer.session.project, "platform")
     assert "Our own server" in [part.name for part in servers_to_choose]
 
 

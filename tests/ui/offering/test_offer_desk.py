@@ -5,7 +5,7 @@ from PySide6.QtWidgets import QPushButton
 from tests.ui.at_offer import tab
 from tests.ui.person import Person
 from tests.ui.waiting import wait_while
-from wizard.flow.export.revisions import send
+from wizard.flow.export.revisions import freeze_revision
 from wizard.flow.guided.steps import StepId
 from wizard.model.text import ENGLISH
 from wizard.ui.tools.branding import BrandingTool
@@ -25,14 +25,14 @@ def click(person: Person, name: str) -> None:
 def test_one_click_offers_a_remedy_and_one_takes_it(person: Person) -> None:
     session = person.session
     click(person, "tab-warnings")
-    total = session.total()
+    total = session.offer_total()
     click(person, "option-offsite")
     offer = session.make_offer()
     assert offer.total_net == total < offer.with_options_net
     assert "The customer can tick it: item 09.0010." in person.words()
     click(person, "option-offline")
     click(person, "take-offsite")
-    assert session.total() == offer.with_options_net
+    assert session.offer_total() == offer.with_options_net
     assert "A fire" not in person.words()
     assert not session.make_offer().sendable
     click(person, "renew-offline")
@@ -60,10 +60,10 @@ def test_a_reason_sets_a_warning_aside_until_it_is_undone(person: Person) -> Non
 
 def test_the_partner_is_asked_once_and_one_offer_may_differ(person: Person) -> None:
     made = person.open_tool(BrandingTool, "Ctrl+Shift+B")
-    made.texts.place.setCurrentIndex(made.texts.place.findData("software"))
+    made.texts.slot_combo.setCurrentIndex(made.texts.slot_combo.findData("software"))
     assert "Proxmox" in made.texts.editor.toPlainText()
     assert not made.editor.dirty
-    card = made.particulars
+    card = made.vendor_details
     for control, text in ((card.address, "Way 1"), (card.lines["payment"], "14 days"), (card.lines["delivery"], "May")):
         control.setFocus()
         person.write(text)
@@ -87,7 +87,7 @@ def test_the_partner_is_asked_once_and_one_offer_may_differ(person: Person) -> N
 
 def test_a_declined_offer_is_copied_as_a_variant(person: Person) -> None:
     session = person.session
-    session.freeze(send(session.project, session.make_offer(), ENGLISH))
+    session.freeze_revision(freeze_revision(session.project, session.make_offer(), ENGLISH))
     tab(person, "files")
     assert "revision A (sent)" in person.words()
     person.choose("revisions.outcome", "declined")

@@ -1,7 +1,7 @@
 """An offer keeps the number under which it was first exported."""
 
 from wizard.flow.guided.steps import StepId
-from wizard.ui.files.dialogs import Unsaved
+from wizard.ui.files.dialogs import UnsavedChoice
 
 
 def export(person):
@@ -22,7 +22,7 @@ def test_the_number_survives_undo_and_later_edits(person):
 
 
 def test_two_copies_of_one_offer_get_two_numbers(person):
-    person.answers.leaving = Unsaved.DISCARD
+    person.answers.leaving = UnsavedChoice.DISCARD
     original, numbers = person.session.project, {person.session.make_offer().number}
     for _ in range(2):
         person.session.open(original, None)

@@ -22,17 +22,17 @@ from wizard.flow.guided.steps import StepId
 from wizard.flow.ordering import Order
 from wizard.model.offer import Offer
 from wizard.model.text import Language, Text
-from wizard.ui.models.positions import columns
+from wizard.ui.models.positions import offer_item_columns
 from wizard.ui.offering.bill import BillTab
-from wizard.ui.offering.positions import Positions
+from wizard.ui.offering.positions import OfferItemsEditor
 from wizard.ui.offering.remarks import RemarkList
-from wizard.ui.widgets.base import Combo
+from wizard.ui.widgets.base import ComboBox
 
 OpenWindow = Callable[..., Person]
-COLUMNS = [column.key for column in columns()]
+COLUMNS = [column.key for column in offer_item_columns()]
 
 
-def bill(person: Person) -> Positions:
+def bill(person: Person) -> OfferItemsEditor:
     shown = page(person).tabs["bill"]
     assert isinstance(shown, BillTab)
     return shown.bill
@@ -122,7 +122,7 @@ def test_an_option_leaves_the_sum(person: Person) -> None:
     view.setCurrentIndex(view.model().index(0, COLUMNS.index("kind")))
     view.setFocus()
     QTest.keyClick(view, Qt.Key.Key_F2)
-    combo = view.findChild(Combo)
+    combo = view.findChild(ComboBox)
     assert combo is not None
     QTest.keyClick(combo, Qt.Key.Key_Down)
     person.wait()
@@ -254,7 +254,7 @@ def test_an_export_shows_its_progress_and_can_be_cancelled(open_window: OpenWind
     assert person.window.focusWidget() is person.found(QPushButton, "export")
     assert not progress.isVisible()
     assert len(seen) < 1000
-    assert person.window.exports.written is None
+    assert person.window.exports.written_files is None
     assert list(tmp_path.iterdir()) == [] or all(path.name == "settings" for path in tmp_path.iterdir())
 
 

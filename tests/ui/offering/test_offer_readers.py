@@ -4,9 +4,9 @@ from PySide6.QtWidgets import QPushButton
 
 from tests.ui.at_offer import tab
 from tests.ui.person import Person
-from wizard.documents.offer.editions import USUAL_CHAPTERS
-from wizard.flow.ordering import USUAL
-from wizard.flow.readers import chosen, chosen_columns
+from wizard.documents.offer.editions import DEFAULT_CHAPTERS
+from wizard.flow.ordering import DEFAULT_ORDER
+from wizard.flow.readers import resolve_column_layout, resolve_edition
 from wizard.ui.offering.files import FilesTab
 
 
@@ -15,17 +15,17 @@ def test_the_choice_is_remembered_for_each_reader_and_a_bid_stays_complete(perso
     files = person.window.findChild(FilesTab)
     assert files is not None
     person.click(person.found(QPushButton, "files-chapters"))
-    files.chapters["cabling"].setFocus()
+    files.chapter_checkboxes["cabling"].setFocus()
     person.press("Space")
-    assert chosen(USUAL, "binding") == ("short", USUAL_CHAPTERS["short"] | {"cabling"})
-    files.edition.setFocus()
+    assert resolve_edition(DEFAULT_ORDER, "binding") == ("short", DEFAULT_CHAPTERS["short"] | {"cabling"})
+    files.edition_combo.setFocus()
     person.press("Down")
-    assert chosen(USUAL, "binding") == ("purchasing", USUAL_CHAPTERS["purchasing"])
-    assert chosen(USUAL, "tender")[0] == "complete"
+    assert resolve_edition(DEFAULT_ORDER, "binding") == ("purchasing", DEFAULT_CHAPTERS["purchasing"])
+    assert resolve_edition(DEFAULT_ORDER, "tender")[0] == "complete"
     person.press("Up")
-    assert files.chapters["cabling"].isChecked()
-    person.click(files.usual_button)
-    assert not files.chapters["cabling"].isChecked()
-    files.columns.setFocus()
+    assert files.chapter_checkboxes["cabling"].isChecked()
+    person.click(files.reset_chapters_button)
+    assert not files.chapter_checkboxes["cabling"].isChecked()
+    files.csv_layout_combo.setFocus()
     person.press("Down")
-    assert chosen_columns(USUAL) == "dolibarr"
+    assert resolve_column_layout(DEFAULT_ORDER) == "dolibarr"

@@ -17,26 +17,26 @@ from PySide6.QtWidgets import QCheckBox, QComboBox, QLabel, QLineEdit, QPushButt
 from tests.documents.pdf.test_signing import PHRASE, certificate  # noqa: F401 - a fixture
 from tests.ui.at_offer import DAY, page, tab
 from tests.ui.person import Person, wait_while
-from wizard.app import services
-from wizard.documents.signing import Certificate
-from wizard.flow.export.preparing import whole_offer
-from wizard.flow.project.answers import changed
+from wizard.app import build_services
+from wizard.documents.signing import SigningCertificate
+from wizard.flow.export.preparing import build_full_offer
+from wizard.flow.project.answers import validated_copy
 from wizard.flow.quoting import file_content
 from wizard.flow.sizing import bundled_sizer
-from wizard.model.offer import View
+from wizard.model.offer import OfferView
 from wizard.model.project import Project
 from wizard.model.running import YearlyCosts
 from wizard.model.text import Text
 from wizard.persistence.languages import language
 from wizard.persistence.projects import read_project
 from wizard.ui.offering.bill import BillTab
-from wizard.ui.widgets.tables.sums import Sums
+from wizard.ui.widgets.tables.sums import TotalsList
 
 OpenWindow = Callable[..., Person]
 
 
 def internal(person: Person) -> None:
-    combo = page(person).view_choice
+    combo = page(person).view_selector
     combo.setFocus()
     QTest.keyClick(combo, Qt.Key.Key_Down)
     person.wait()
@@ -50,10 +50,10 @@ def amount(text: str) -> Decimal:
     return Decimal(text.replace(",", "").replace("−", "-").split("\xa0")[0])
 
 
-def truth(project: Project, view: View = "customer", words: str = "en") -> dict[str, Any]:
+def truth(project: Project, view: OfferView = "customer", words: str = "en") -> dict[str, Any]:
     """What the JSON of the same project says."""
     sizer = bundled_sizer()
-    offer = whole_offer(project, sizer.size(project, DAY), sizer.size, on=DAY, view=view)
+    offer = build_full_offer(project, sizer.size(project, DAY), sizer.size, on=DAY, view=view)
     found: dict[str, Any] = json.loads(file_content(offer, "json", language(words)))
     return found
 
@@ -143,7 +143,7 @@ def test_names_of_sums_are_whole(person: Person, width: int) -> None:
     for key in ("bill", "calculation"):
         tab(person, key)
         person.rest()
-        for sums in page(person).findChildren(Sums):
+        for sums in page(person).findChildren(TotalsList):
             for label in sums.findChildren(QLabel):
                 cut = label.isVisible() and label.heightForWidth(label.width()) > label.height()
                 assert not cut, label.text()
@@ -156,13 +156,13 @@ def test_the_calculation_is_seen_in_the_internal_view_alone(person: Person) -> N
     person.click(person.found(QPushButton, "position-details"))
     bill = page(person).tabs["bill"]
     assert isinstance(bill, BillTab)
-    key = bill.bill.view.current().key
+    key = bill.bill.view.current_record().key
     person.fill(f"offer.position.{key}.purchase_net", "100")
     person.wait()
     tab(person, "calculation")
     person.fill("offer.markup_percent", "25")
     person.wait()
-    quantity = bill.bill.view.current().quantity
+    quantity = bill.bill.view.current_record().quantity
     assert amount(read(person, "costing-cost")) == 100 * quantity
     assert amount(read(person, "costing-margin")) == 25 * quantity
     assert read(person, "costing-share") == "20 %"
@@ -173,13 +173,13 @@ def test_the_calculation_is_seen_in_the_internal_view_alone(person: Person) -> N
     assert read(person, "costing-share") == "50 %"
     person.fill("offer.margin_floor_percent", "60")
     person.wait()
-    assert bill.bill.view.current().position in person.found(QWidget, "below-floor").accessibleName()
+    assert bill.bill.view.current_record().position in person.found(QWidget, "below-floor").accessibleName()
     person.fill("offer.margin_floor_percent", "100")
     assert "less than 100" in person.words()
-    page(person).view_choice.setFocus()
-    QTest.keyClick(page(person).view_choice, Qt.Key.Key_Up)
+    page(person).view_selector.setFocus()
+    QTest.keyClick(page(person).view_selector, Qt.Key.Key_Up)
     person.wait()
-    assert page(person).tab == "bill"
+    assert page(person).current_tab_key == "bill"
     assert "Purchase" not in person.words()
 
 
@@ -193,7 +193,7 @@ def test_positions_of_every_kind_are_added_behind_the_selected_one(person: Perso
         action = next(one for one in bill.bill.add_button.menu().actions() if one.data() == kind)
         action.trigger()
         person.wait()
-        line = bill.bill.view.current()
+        line = bill.bill.view.current_record()
         assert (line.kind, line.own) == (kind, True)
         if kind in ("lump-sum", "normal", "optional"):
             edit(person, bill.bill.view, bill.bill.view.currentIndex().row(), 3, "500.00")
@@ -251,8 +251,8 @@ def test_a_sent_revision_is_frozen_and_the_next_lists_its_changes(person: Person
     assert sum(nets) == sum(one.net for one in sent.positions)
     assert str(sent.total_net) in read(person, "sent-sums").replace(",", "")
     # Another answer makes the next revision, with its changes by cause.
-    more = changed(person.session.project.workload, growth_percent_per_year=60)
-    person.session.change(changed(person.session.project, workload=more), Text("Growth"))
+    more = validated_copy(person.session.project.workload, growth_percent_per_year=60)
+    person.session.apply_change(validated_copy(person.session.project, workload=more), Text("Growth"))
     tab(person, "terms")
     person.fill("offer.discount_percent", "5")
     person.wait()
@@ -261,7 +261,7 @@ def test_a_sent_revision_is_frozen_and_the_next_lists_its_changes(person: Person
     person.wait()
     assert read(person, "revision-state") == "Revision B is in progress."
     assert "The files have been created." not in person.words(), "they are those of revision A"
-    expected = services().changes(person.session.project, DAY)
+    expected = build_services().changes_since_revision(person.session.project, DAY)
     for row, change in enumerate(expected):
         shown = read(person, f"change-{row}")
         sign = 1 if shown.startswith("+") else -1
@@ -291,7 +291,7 @@ def test_what_stands_against_sending_is_listed_and_blocks_it(person: Person) -> 
 
 def test_whatever_quote_writes_the_window_writes(
     person: Person,
-    certificate: Certificate,  # noqa: F811
+    certificate: SigningCertificate,  # noqa: F811
     tmp_path: Path,
 ) -> None:
     own = tmp_path / "own.p12"
@@ -310,7 +310,7 @@ def test_whatever_quote_writes_the_window_writes(
     person.click(person.found(QPushButton, "export"))
     person.wait()
     assert not person.answers.shown_faults
-    written = {path.suffix: path for path in person.window.exports.written or ()}
+    written = {path.suffix: path for path in person.window.exports.written_files or ()}
     assert written.keys() == {".pdf", ".xlsx", ".csv", ".json"}
     content = written[".pdf"].read_bytes()
     assert b"ETSI.CAdES.detached" in content
@@ -334,8 +334,8 @@ def compared(person: Person) -> YearlyCosts:
     person.wait()
     assert wait_while(lambda: person.session.costs_worker.busy)
     person.rest()
-    offer = page(person)._shown.offer  # type: ignore[union-attr]
-    costs = person.session.services.complete(offer, person.session.project).costs
+    offer = page(person)._displayed.offer  # type: ignore[union-attr]
+    costs = person.session.services.complete_offer(offer, person.session.project).costs
     assert costs is not None
     return costs
 

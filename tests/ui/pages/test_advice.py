@@ -14,8 +14,8 @@ from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication, QLabel, QPushButton, QToolTip, QWidget
 
 from tests.ui.person import Person
-from wizard.app import services
-from wizard.assets import Assets, folder
+from wizard.app import build_services
+from wizard.assets import AssetKind, asset_folder
 from wizard.checkpoint import checkpoint
 from wizard.flow.guided.steps import StepId
 from wizard.model.assessment import Assessment
@@ -25,12 +25,12 @@ from wizard.ui.pages.recommendation import RecommendationPage
 from wizard.ui.pages.variants import VariantCard
 
 OpenWindow = Callable[..., Person]
-EXAMPLES = folder(Assets.TEMPLATES) / "examples"
+EXAMPLES = asset_folder(AssetKind.TEMPLATES) / "examples"
 DAY = date(2026, 11, 22)
 
 
 def at_recommendation(open_window: OpenWindow, name: str = "branch-shop", **changed: object) -> Person:
-    person = open_window(replace(services(), today=lambda: DAY, **changed))  # type: ignore[arg-type]
+    person = open_window(replace(build_services(), today=lambda: DAY, **changed))  # type: ignore[arg-type]
     person.session.open(read_project(EXAMPLES / f"{name}.json"), None)
     person.go(StepId.RECOMMENDATION)
     person.wait()
@@ -73,11 +73,11 @@ def test_variants_are_found_in_the_background_and_stand_side_by_side(open_window
         away = variant.difference.total_net
         assert card.price.text() == f"{variant.figures.total_net:,.2f}\xa0EUR"
         assert card.change.text() == ("unchanged" if not away else f"{'+' if away > 0 else '−'}{abs(away):,.2f}\xa0EUR")
-        assert all(str(text) in card.words.text() for text in (*variant.given_up, *variant.gained))
+        assert all(str(text) in card.notes_label.text() for text in (*variant.given_up, *variant.gained))
     words = person.words()
     for one in assessment.exploration.relaxations:
         assert str(one.text) in words
-    assert page(person).levers.picture.isVisible()
+    assert page(person).sensitivity_card.chart.isVisible()
     # What is alike stands on one line, and as far from the edge: the thicker frame of one moves nothing.
     cards = [card for card in page(person).findChildren(VariantCard) if card.isVisible()]
     assert len(cards) > 1
@@ -92,7 +92,7 @@ def test_a_variant_is_taken_at_its_price_and_given_up_again(open_window: OpenWin
     before, card = person.window.view.panel.price.text(), person.found(VariantCard, f"variant-{kind}")
     promised = card.price.text()
     assert promised != before
-    person.click(card.take)
+    person.click(card.select_button)
     person.wait()
     assert person.window.view.panel.price.text() == promised
     person.press("Ctrl+Z")
@@ -153,7 +153,7 @@ def test_the_exploration_is_cancelled_and_begun_again(open_window: OpenWindow) -
 
 def test_pictures_zoom_by_keys_wheel_and_buttons(open_window: OpenWindow) -> None:
     person = at_recommendation(open_window)
-    view = page(person).pictures.view
+    view = page(person).diagrams.view
     view.setFocus()
     person.write("++")
     assert view.zoom == pytest.approx(1.5625)
@@ -189,18 +189,18 @@ def test_pictures_zoom_by_keys_wheel_and_buttons(open_window: OpenWindow) -> Non
 
 def test_what_is_pointed_at_in_a_picture_is_said(open_window: OpenWindow) -> None:
     person = at_recommendation(open_window, "vmware-replacement")
-    pictures = page(person).pictures
+    pictures = page(person).diagrams
     view = pictures.view
     view.setFocus()
     assert view.scene is not None
     assert "Node 1 to Node" in view.accessibleName()
     person.press("Right")
-    first = pictures.words.text()
-    assert first in [area.words for area in view.scene.areas]
+    first = pictures.caption.text()
+    assert first in [area.description for area in view.scene.areas]
     assert first in view.accessibleDescription()
     person.press("Down")
-    assert "Gbit/s" in pictures.words.text() != first
-    node = next(area for area in view.scene.areas if area.words.startswith("Node 1,"))
+    assert "Gbit/s" in pictures.caption.text() != first
+    node = next(area for area in view.scene.areas if area.description.startswith("Node 1,"))
     found = [
         QPoint(x, y)
         for x in range(0, view.width(), 6)
@@ -208,8 +208,8 @@ def test_what_is_pointed_at_in_a_picture_is_said(open_window: OpenWindow) -> Non
         if view.area_at(QPointF(x, y)) is node
     ]
     QTest.mouseClick(view, Qt.MouseButton.LeftButton, pos=found[0])
-    assert pictures.words.text() == node.words
-    assert "rack unit" in node.words
+    assert pictures.caption.text() == node.description
+    assert "rack unit" in node.description
     help_there = QHelpEvent(QHelpEvent.Type.ToolTip, found[0], view.mapToGlobal(found[0]))
     QApplication.sendEvent(view, help_there)
     assert QToolTip.text().startswith("Node 1,")
@@ -228,7 +228,7 @@ def test_the_rack_shows_every_height_unit(open_window: OpenWindow) -> None:
     assert assessment.best is not None
     assert assessment.best.design is not None
     units = assessment.best.design.power.rack_units
-    said = page(person).pictures.view.accessibleName()
+    said = page(person).diagrams.view.accessibleName()
     assert f"{units} rack units" in said.replace("\xa0", " ")
 
 

@@ -13,14 +13,14 @@ from PySide6.QtWidgets import QApplication, QLabel, QLineEdit, QPushButton, QWid
 from tests.documents import sample
 from tests.ui import fakes
 from tests.ui.person import Person
-from wizard.flow.guided.questions import chosen, chosen_all, is_unknown, said
-from wizard.flow.guided.steps import STEPS, StepId
+from wizard.flow.guided.questions import is_marked_unknown, selected_option, selected_options, survey_answers
+from wizard.flow.guided.steps import WIZARD_STEPS, StepId
 from wizard.model.project import Project
 from wizard.model.units import MIB
 from wizard.persistence.projects import read_project
-from wizard.ui.files.dialogs import Unsaved
+from wizard.ui.files.dialogs import UnsavedChoice
 from wizard.ui.pages.plain_result import PlainResultPage
-from wizard.ui.widgets.base import Combo
+from wizard.ui.widgets.base import ComboBox
 from wizard.ui.widgets.fields.rules import RulesCard
 from wizard.ui.widgets.survey.question import QuestionCard
 
@@ -37,7 +37,7 @@ def answer(person: Person, question: str, words: str) -> None:
 
 
 def pick(person: Person, program: str, size: str) -> None:
-    combo = person.found(Combo, f"program-{program}")
+    combo = person.found(ComboBox, f"program-{program}")
     combo.setFocus()
     rows = [combo.itemText(row) for row in range(combo.count())]
     for _ in range(rows.index(size) - combo.currentIndex()):
@@ -59,7 +59,7 @@ def test_switching_keeps_every_answer(open_window: OpenWindow) -> None:
     for _ in range(4):
         person.session.set_plain(plain=not person.session.plain)
         person.rest()
-        for step in STEPS:
+        for step in WIZARD_STEPS:
             person.window.view.go_to(list(StepId).index(step.id))
             person.wait()
     assert person.session.project == before
@@ -107,7 +107,7 @@ def test_the_lay_customer_hands_over_what_the_partner_opens(open_window: OpenWin
     answer(lay, "people", "about 25")
     lay.click(lay.window.view.next_button)
     lay.click(lay.found(QPushButton, "usual-programs"))
-    for step in STEPS[1:7]:
+    for step in WIZARD_STEPS[1:7]:
         lay.go(step.id)
         for card in lay.window.view.stack.currentWidget().findChildren(QuestionCard):
             if card.isVisible():
@@ -124,7 +124,7 @@ def test_the_lay_customer_hands_over_what_the_partner_opens(open_window: OpenWin
     saved = read_project(tmp_path / "self.json")
     assert saved.customer.name == "Musterladen e.U."
 
-    partner = open_window(answers=fakes.Answers(opening=tmp_path / "self.json", leaving=Unsaved.DISCARD))
+    partner = open_window(answers=fakes.Answers(opening=tmp_path / "self.json", leaving=UnsavedChoice.DISCARD))
     partner.press("Ctrl+O")
     partner.wait()
     assert partner.session.project == saved
@@ -159,7 +159,7 @@ def test_a_lay_customer_answers_everything_by_keyboard(open_window: OpenWindow, 
     person.press("Space")
     person.qtbot.waitUntil(lambda: person.session.plain and not person.window.at_start)
     person.write("Musterladen e.U.")
-    for step in STEPS[:7]:
+    for step in WIZARD_STEPS[:7]:
         person.qtbot.waitUntil(lambda step=step: person.window.view.step is step.id)
         person.wait()
         if step.id is StepId.WORKLOAD:
@@ -173,18 +173,18 @@ def test_a_lay_customer_answers_everything_by_keyboard(open_window: OpenWindow, 
                 if person.focus() is card.buttons[0]:
                     break
                 person.press("Tab")
-            if question.several:
+            if question.multiple:
                 person.press("Tab")
                 person.press("Space")
                 person.press("Tab")
                 person.press("Space")
-                assert len(chosen_all(question, person.session.project)) == 2, question.id
+                assert len(selected_options(question, person.session.project)) == 2, question.id
             else:
                 beside = card.buttons[1].y() == card.buttons[0].y()
                 person.press("Right" if beside else "Down")
                 person.press("Space")
-                assert chosen(question, person.session.project) is question.answers[1], question.id
-            assert not is_unknown(question, person.session.project)
+                assert selected_option(question, person.session.project) is question.visible_options[1], question.id
+            assert not is_marked_unknown(question, person.session.project)
         person.press("Alt+Right")
     person.wait()
     assert person.window.view.step is StepId.RECOMMENDATION
@@ -195,7 +195,7 @@ def test_a_lay_customer_answers_everything_by_keyboard(open_window: OpenWindow, 
     tab_to(person, "Save the answers")
     person.press("Space")
     saved = read_project(tmp_path / "keys.json")
-    words = {str(question): str(answers) for question, answers in said(saved)}
+    words = {str(question): str(answers) for question, answers in survey_answers(saved)}
     needed = "USB keys that an application needs to run (dongles)"
     assert words["Do you have any special requirements?"] == f"graphics cards, CAD or AI, {needed}"
 
@@ -206,17 +206,17 @@ def test_an_empty_suggestion_leads_to_the_question_that_is_missing(open_window: 
     person.go(StepId.RECOMMENDATION)
     page = person.window.view.stack.currentWidget()
     assert isinstance(page, PlainResultPage)
-    assert not page.card.isVisible()
-    assert page.missing.button.text() == "Go to “What runs today”"
-    person.click(page.missing.button)
+    assert not page.summary_card.isVisible()
+    assert page.placeholder.button.text() == "Go to “What runs today”"
+    person.click(page.placeholder.button)
     assert person.window.view.step is StepId.WORKLOAD
     answer(person, "growth", "I don’t know")
     person.click(person.found(QPushButton, "usual-programs"))
     person.wait()
     person.go(StepId.RECOMMENDATION)
     person.wait()
-    assert page.card.isVisible()
-    assert not page.missing.isVisible()
+    assert page.summary_card.isVisible()
+    assert not page.placeholder.isVisible()
 
 
 def test_not_known_of_several_answers_takes_the_others_back(open_window: OpenWindow) -> None:
@@ -281,7 +281,7 @@ def test_every_parameter_can_be_reached_in_expert_mode(open_window: OpenWindow) 
     person = open_window()
     person.session.open(sample.project(), None)
     names: set[str] = set()
-    for step in STEPS:
+    for step in WIZARD_STEPS:
         person.go(step.id)
         names |= person.paths()
     imported = (
@@ -312,7 +312,7 @@ def test_a_rule_of_practice_is_changed_and_given_back(open_window: OpenWindow) -
     person.write("4.5")
     assert person.session.project.rules == {"default.years": 4.5}
     person.press("Ctrl+Z")
-    assert card.lines["default.years"].text() == "3"
+    assert card.edits["default.years"].text() == "3"
     (back,) = [one for one in card.findChildren(QPushButton) if one.text() == "Use default" and one.isVisible()]
     person.click(back)
     assert person.session.project.rules == {}

@@ -18,13 +18,13 @@ from tests.documents.helpers import pdf_text
 from tests.ui import fakes
 from tests.ui.pages.test_modes import answer, pick
 from tests.ui.person import Person
-from wizard.app import services
-from wizard.flow.export.revisions import send
+from wizard.app import build_services
+from wizard.flow.export.revisions import freeze_revision
 from wizard.flow.guided.steps import StepId
 from wizard.flow.offer.positions import change_terms
 from wizard.model.text import ENGLISH
 from wizard.persistence.projects import read_project
-from wizard.ui.files.dialogs import Unsaved
+from wizard.ui.files.dialogs import UnsavedChoice
 from wizard.ui.shell import price_line
 from wizard.ui.widgets.survey.question import QuestionCard
 
@@ -34,9 +34,9 @@ OpenWindow = Callable[..., Person]
 @pytest.fixture
 def customer(open_window: OpenWindow, tmp_path: Path) -> Person:
     """Somebody who has begun a self-assessment, with the real program behind the window."""
-    behind = replace(services(), today=lambda: date(2026, 11, 22))
-    behind.choices.set("seen", "all")
-    answers = fakes.Answers(leaving=Unsaved.DISCARD, saving=tmp_path / "answers.json", directory=tmp_path / "out")
+    behind = replace(build_services(), today=lambda: date(2026, 11, 22))
+    behind.preferences.set("seen", "all")
+    answers = fakes.Answers(leaving=UnsavedChoice.DISCARD, saving=tmp_path / "answers.json", directory=tmp_path / "out")
     person = open_window(behind, answers)
     person.window.show_start()
     person.click(person.found(QPushButton, "self-assessment"))
@@ -76,15 +76,15 @@ def test_each_answer_shows_what_it_leads_to(customer: Person) -> None:
     customer.go(StepId.RECOMMENDATION)
     customer.wait()
     assert customer.found(QLabel, "price-band").text() in first
-    assert not [one for one in customer.window.findChildren(price_line.SoFar) if one.isVisible()]
+    assert not [one for one in customer.window.findChildren(price_line.EstimateLabel) if one.isVisible()]
 
 
 def test_a_change_is_news_for_a_while_only(customer: Person) -> None:
     customer.go(StepId.WORKLOAD)
     pick(customer, "files", "about 2 TB")
     customer.wait()
-    shown = customer.found(price_line.SoFar, "so-far")
-    shown._quiet.setInterval(200)
+    shown = customer.found(price_line.EstimateLabel, "so-far")
+    shown._expiry_timer.setInterval(200)
     pick(customer, "files", "about 10 TB")
     assert line(customer).endswith("more than before")
     customer.qtbot.waitUntil(lambda: not shown.text().endswith("more than before"), timeout=5_000)
@@ -222,7 +222,7 @@ def test_the_file_for_the_partner_holds_no_price_of_an_offer_that_was_sent(custo
     session = customer.session
     project = change_terms(session.project, discount_percent=Decimal("7.77"), mode="indication", vendor="Muster IT KG")
     offer = session.services.make_offer(project, session.assessment, on=session.services.today(), view="customer")
-    session.freeze(send(project, offer, ENGLISH))
+    session.freeze_revision(freeze_revision(project, offer, ENGLISH))
     customer.press("Ctrl+S")
     own = tmp_path / "answers.json"
     assert "7.77" in own.read_text(encoding="utf-8")

@@ -16,12 +16,12 @@ from tests.ui import fakes
 from tests.ui.person import Person
 from tests.ui.tool_scenes import rest
 from wizard.flow.guided.steps import StepId
-from wizard.flow.project.examples import TEMPLATES, Template, from_template
+from wizard.flow.project.examples import PROJECT_TEMPLATES, ProjectTemplate, project_from_template
 from wizard.flow.quoting import write_quote
 from wizard.model.text import ENGLISH
 from wizard.persistence.languages import language
 from wizard.persistence.projects import write_project
-from wizard.ui.files.dialogs import Unsaved
+from wizard.ui.files.dialogs import UnsavedChoice
 from wizard.ui.tools.prices import PricesTool
 from wizard.ui.tools.tender import TenderTool
 
@@ -37,7 +37,7 @@ def drop(person: Person, *paths: Path) -> None:
     enter = QDragEnterEvent(Place(200, 200), actions, data, buttons, keys)
     QApplication.sendEvent(person.window, enter)
     assert enter.isAccepted()
-    overlay = person.window.drop
+    overlay = person.window.drop_overlay
     assert overlay.isVisible()
     assert overlay.size() == person.window.size()
     # What covers the window takes the rest of the drag.
@@ -48,8 +48,8 @@ def drop(person: Person, *paths: Path) -> None:
     person.wait()
 
 
-@pytest.mark.parametrize("template", TEMPLATES, ids=lambda template: template.id)
-def test_each_template_opens_without_its_customer(open_window: OpenWindow, template: Template) -> None:
+@pytest.mark.parametrize("template", PROJECT_TEMPLATES, ids=lambda template: template.id)
+def test_each_template_opens_without_its_customer(open_window: OpenWindow, template: ProjectTemplate) -> None:
     person = open_window()
     person.window.show_start()
     person.click(person.found(QPushButton, f"template-{template.id}"))
@@ -63,9 +63,9 @@ def test_each_template_opens_without_its_customer(open_window: OpenWindow, templ
     assert person.session.assessment is not None
 
 
-@pytest.mark.parametrize("template", TEMPLATES, ids=lambda template: template.id)
-def test_a_template_speaks_german(template: Template) -> None:
-    english, german = from_template(template, ENGLISH), from_template(template, language("de"))
+@pytest.mark.parametrize("template", PROJECT_TEMPLATES, ids=lambda template: template.id)
+def test_a_template_speaks_german(template: ProjectTemplate) -> None:
+    english, german = project_from_template(template, ENGLISH), project_from_template(template, language("de"))
     assert german.customer.language == "de"
     known = set(language("de").messages)
     names = [group.name for group in english.workload.groups] + [english.title]
@@ -75,7 +75,7 @@ def test_a_template_speaks_german(template: Template) -> None:
 
 
 def test_nothing_of_an_open_project_is_lost_on_the_way(open_window: OpenWindow) -> None:
-    person = open_window(answers=fakes.Answers(leaving=Unsaved.CANCEL))
+    person = open_window(answers=fakes.Answers(leaving=UnsavedChoice.CANCEL))
     person.fill("title", "Mine")
     person.press("Ctrl+N")
     assert person.window.at_start
@@ -85,7 +85,7 @@ def test_nothing_of_an_open_project_is_lost_on_the_way(open_window: OpenWindow) 
     person.click(person.found(QPushButton, "back-to-project"))
     assert not person.window.at_start
     assert person.line("title").text() == "Mine"
-    person.answers.leaving = Unsaved.DISCARD
+    person.answers.leaving = UnsavedChoice.DISCARD
     person.press("Ctrl+N")
     person.click(person.found(QPushButton, "template-empty"))
     assert person.session.project.title == ""
@@ -99,7 +99,7 @@ def test_a_recent_project_is_shown_before_it_is_opened(open_window: OpenWindow, 
     behind.recent.remember(gone)
     person = open_window(behind)
     person.window.show_start()
-    start = person.window.start
+    start = person.window.start_page
     person.qtbot.waitUntil(lambda: "cannot be opened" in person.words(start))
     person.click(person.found(QPushButton, "forget"))
     person.qtbot.waitUntil(lambda: "255 VMs" in person.words(start))
@@ -120,7 +120,7 @@ def said(person: Person, *paths: Path) -> str:
     data.setUrls([QUrl.fromLocalFile(str(path)) for path in paths])
     actions, buttons, keys = Qt.DropAction.CopyAction, Qt.MouseButton.LeftButton, Qt.KeyboardModifier.NoModifier
     QApplication.sendEvent(person.window, QDragEnterEvent(Place(9, 9), actions, data, buttons, keys))
-    overlay = person.window.drop
+    overlay = person.window.drop_overlay
     words = f"{overlay.title.text()} {overlay.text.text()}"
     assert overlay.title.text() in overlay.accessibleName()
     assert not person.window.grab().isNull()
@@ -184,12 +184,12 @@ def test_a_dropped_requirement_list_is_answered_from_a_project(open_window: Open
     assert person.answers.shown_faults[0][0] == "Open the project first"
     assert person.window.at_start
     person.session.open(sample.project(), None)
-    person.window.show_steps()
+    person.window.show_project()
     drop(person, path)
     tool = person.window.tools.current
     assert isinstance(tool, TenderTool)
-    person.qtbot.waitUntil(lambda: tool.opened is not None)
-    assert [one.text for one in tool.opened.listed.requirements] == ["Mindestens drei Server"]
+    person.qtbot.waitUntil(lambda: tool.opened_list is not None)
+    assert [one.text for one in tool.opened_list.requirement_list.requirements] == ["Mindestens drei Server"]
     rest(tool)
     tool.reject()
 
@@ -242,4 +242,4 @@ def test_the_start_page_changes_its_language(open_window: OpenWindow) -> None:
     person.session.set_language("de")
     person.rest()
     assert person.window.at_start
-    assert "Was möchten Sie planen?" in person.words(person.window.start)
+    assert "Was möchten Sie planen?" in person.words(person.window.start_page)

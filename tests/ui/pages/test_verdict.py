@@ -13,22 +13,22 @@ from tests.importers.inventory.test_cluster import whole
 from tests.ui.at_offer import DAY
 from tests.ui.pages.test_start import drop
 from tests.ui.person import Person
-from wizard.app import services
+from wizard.app import build_services
 from wizard.cli import main
 from wizard.flow.guided.steps import StepId
-from wizard.flow.project.answers import answered
-from wizard.flow.project.examples import TEMPLATES
+from wizard.flow.project.answers import with_answer
+from wizard.flow.project.examples import PROJECT_TEMPLATES
 from wizard.model.project import Existing
 from wizard.model.text import ENGLISH, Text
 from wizard.persistence.projects import read_project
-from wizard.ui.widgets.results.why import Derivation, WhyCard
+from wizard.ui.widgets.results.why import CalculationView, ExplanationPopup
 
-EXAMPLE = next(one.path for one in TEMPLATES if one.id == "server-check")
+EXAMPLE = next(one.path for one in PROJECT_TEMPLATES if one.id == "server-check")
 
 
 @pytest.fixture
 def owner(open_window: Callable[..., Person]) -> Person:
-    person = open_window(replace(services(), today=lambda: DAY))
+    person = open_window(replace(build_services(), today=lambda: DAY))
     person.session.open(read_project(EXAMPLE), None)
     person.go(StepId.RECOMMENDATION)
     person.wait()
@@ -36,7 +36,7 @@ def owner(open_window: Callable[..., Person]) -> Person:
 
 
 def say(owner: Person, path: str, value: object) -> None:
-    owner.session.change(answered(owner.session.project, path, value), Text("Existing servers"))
+    owner.session.apply_change(with_answer(owner.session.project, path, value), Text("Existing servers"))
     owner.wait()
 
 
@@ -46,7 +46,7 @@ def test_the_earliest_date_is_marked_and_opens_its_calculation(owner: Person) ->
     assert marked.objectName() == "until-memory-1"
     assert marked.text() in str(owner.session.assessment.existing.answer)
     owner.click(marked)
-    assert owner.found(WhyCard, "why").findChildren(Derivation)
+    assert owner.found(ExplanationPopup, "why").findChildren(CalculationView)
     owner.press("Esc")
     assert owner.focus() is marked
 
@@ -72,7 +72,7 @@ def test_a_backup_server_alone_is_no_failure(owner: Person) -> None:
     say(owner, "existing", Existing(keep_nodes=True))
     assert "No topology" not in owner.words(owner.window)
     assert owner.step(StepId.RECOMMENDATION).state == "done"
-    assert owner.session.total() == owner.session.assessment.extension.price.total_net > 0
+    assert owner.session.offer_total() == owner.session.assessment.extension.price.total_net > 0
     say(owner, "existing", None)
     assert "Your servers are retained" not in owner.words()
 
@@ -82,7 +82,7 @@ def test_a_self_assessment_names_ranges(owner: Person) -> None:
     owner.session.set_plain(plain=True)
     owner.wait()
     assert str(way.title) in owner.words()
-    assert str(way.title) in owner.window.view.so_far.text()
+    assert str(way.title) in owner.window.view.estimate_label.text()
     assert ENGLISH.money(way.price.total_net) not in owner.words()
 
 
@@ -90,7 +90,7 @@ def test_a_self_assessment_names_ranges(owner: Person) -> None:
 def test_the_files_of_a_cluster_lead_to_a_verdict(
     open_window: Callable[..., Person], tmp_path: Path, together: int
 ) -> None:
-    person, paths = open_window(replace(services(), today=lambda: DAY)), whole(tmp_path)
+    person, paths = open_window(replace(build_services(), today=lambda: DAY)), whole(tmp_path)
     person.window.show_start()
     drop(person, *paths[:together])
     for path in paths[together:]:

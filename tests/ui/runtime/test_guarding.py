@@ -18,7 +18,7 @@ from tests.documents import sample
 from tests.ui.person import Person
 from wizard.flow.guided.steps import StepId
 from wizard.ui.pages.budget import BudgetPage
-from wizard.ui.runtime.guarding import guarded
+from wizard.ui.runtime.guarding import guard_exceptions
 
 OpenWindow = Callable[..., Person]
 _CALLED_BY_QT = ("showEvent", "hideEvent", "paintEvent", "resizeEvent")
@@ -41,15 +41,15 @@ def test_each_handler_that_qt_calls_while_it_paints_or_lays_out_is_guarded() -> 
 class Broken(QWidget):
     """Raises where Qt does not expect it."""
 
-    @guarded
+    @guard_exceptions
     def showEvent(self, event: QShowEvent) -> None:
         raise ValueError("while it is shown")
 
-    @guarded
+    @guard_exceptions
     def resizeEvent(self, event: QResizeEvent) -> None:
         raise ValueError("while it is resized")
 
-    @guarded
+    @guard_exceptions
     def paintEvent(self, event: QPaintEvent) -> None:
         painter = QPainter(self)
         painter.drawLine(0, 0, 9, 9)

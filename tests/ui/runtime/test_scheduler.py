@@ -8,10 +8,10 @@ import pytest
 from PySide6.QtWidgets import QApplication
 from pytestqt.qtbot import QtBot
 
-from wizard.ui.runtime.scheduler import Steps, Turns
+from wizard.ui.runtime.scheduler import StepScheduler, WorkSteps
 
 
-def counted(done: list[str], name: str, number: int) -> Steps:
+def counted(done: list[str], name: str, number: int) -> WorkSteps:
     try:
         for step in range(number):
             done.append(f"{name}{step}")
@@ -21,7 +21,7 @@ def counted(done: list[str], name: str, number: int) -> Steps:
 
 
 def test_the_first_step_is_done_at_once_and_each_other_in_a_turn_of_its_own(qtbot: QtBot) -> None:
-    turns, done = Turns(), []
+    turns, done = StepScheduler(), []
     turns.run(counted(done, "a", 3))
     assert done == ["a0"]
     QApplication.processEvents()
@@ -31,18 +31,18 @@ def test_the_first_step_is_done_at_once_and_each_other_in_a_turn_of_its_own(qtbo
 
 
 def test_something_else_takes_the_place_of_what_is_not_done(qtbot: QtBot) -> None:
-    turns, done = Turns(), []
+    turns, done = StepScheduler(), []
     turns.run(counted(done, "a", 3))
     turns.run(counted(done, "b", 2))
-    turns.finish()
+    turns.run_remaining()
     assert done == ["a0", "a left", "b0", "b1", "b left"]
     assert not turns.busy
 
 
 def test_a_step_may_begin_something_else(qtbot: QtBot) -> None:
-    turns, done = Turns(), []
+    turns, done = StepScheduler(), []
 
-    def first() -> Steps:
+    def first() -> WorkSteps:
         yield
         turns.run(counted(done, "b", 2))
         yield
@@ -54,9 +54,9 @@ def test_a_step_may_begin_something_else(qtbot: QtBot) -> None:
 
 
 def test_a_fault_ends_the_steps_and_is_reported(qtbot: QtBot, monkeypatch: pytest.MonkeyPatch) -> None:
-    turns, reported = Turns(), []
+    turns, reported = StepScheduler(), []
 
-    def wrong() -> Steps:
+    def wrong() -> WorkSteps:
         yield
         raise RuntimeError("no page")
 

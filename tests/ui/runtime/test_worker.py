@@ -10,28 +10,28 @@ import pytest
 from PySide6.QtCore import QObject
 from pytestqt.qtbot import QtBot
 
-from wizard.checkpoint import at_checkpoints, checkpoint, with_checkpoints
-from wizard.ui.runtime.responsiveness import await_others, give_way, keep_pace, take_turn
-from wizard.ui.runtime.worker import Answer, Worker
+from wizard.checkpoint import checkpoint, checkpoint_callback, with_checkpoints
+from wizard.ui.runtime.responsiveness import mark_gui_busy, mark_gui_idle, prioritise_gui, wait_for_gui
+from wizard.ui.runtime.worker import Worker, WorkResult
 
 
 @pytest.fixture
 def worker(qtbot: QtBot) -> Iterator[Worker]:
     made = Worker((ValueError,))
     yield made
-    made.finish()
+    made.shut_down()
 
 
 @pytest.fixture
 def pace(qtbot: QtBot) -> Iterator[None]:
-    back = keep_pace()
+    back = prioritise_gui()
     yield
     back()
 
 
-def answers_of(worker: Worker) -> list[Answer]:
-    answers: list[Answer] = []
-    worker.answered.connect(answers.append)
+def answers_of(worker: Worker) -> list[WorkResult]:
+    answers: list[WorkResult] = []
+    worker.result_ready.connect(answers.append)
     return answers
 
 
@@ -44,9 +44,9 @@ def endless(begun: Event) -> int:
 def test_a_checkpoint_is_heard_by_the_one_who_asked_last() -> None:
     heard: list[str] = []
     checkpoint()
-    with at_checkpoints(lambda: heard.append("outer")):
+    with checkpoint_callback(lambda: heard.append("outer")):
         checkpoint()
-        with at_checkpoints(lambda: heard.append("inner")):
+        with checkpoint_callback(lambda: heard.append("inner")):
             assert list(with_checkpoints("ab")) == ["a", "b"]
         checkpoint()
     checkpoint()
@@ -55,20 +55,20 @@ def test_a_checkpoint_is_heard_by_the_one_who_asked_last() -> None:
 
 def test_what_was_asked_before_ends_and_is_not_answered(qtbot: QtBot, worker: Worker) -> None:
     answers, begun = answers_of(worker), Event()
-    worker.ask(lambda: endless(begun))
+    worker.submit(lambda: endless(begun))
     assert begun.wait(5)
-    worker.ask(lambda: 7)
+    worker.submit(lambda: 7)
     qtbot.waitUntil(lambda: bool(answers), timeout=5_000)
     assert [answer.value for answer in answers] == [7]
 
 
 def test_what_is_stopped_answers_that_it_was(qtbot: QtBot, worker: Worker) -> None:
     answers, begun = answers_of(worker), Event()
-    worker.ask(lambda: endless(begun))
+    worker.submit(lambda: endless(begun))
     assert begun.wait(5)
     worker.stop()
     qtbot.waitUntil(lambda: bool(answers), timeout=5_000)
-    assert [(answer.stopped, answer.fault, answer.report) for answer in answers] == [(True, None, None)]
+    assert [(answer.stopped, answer.fault, answer.bug_trace) for answer in answers] == [(True, None, None)]
 
 
 def test_no_handler_of_errors_takes_the_end_for_one(qtbot: QtBot, worker: Worker) -> None:
@@ -81,7 +81,7 @@ def test_no_handler_of_errors_takes_the_end_for_one(qtbot: QtBot, worker: Worker
             return "an error"
         return "done"
 
-    worker.ask(careful)
+    worker.submit(careful)
     assert begun.wait(5)
     worker.stop()
     qtbot.waitUntil(lambda: bool(answers), timeout=5_000)
@@ -98,9 +98,9 @@ def test_work_waits_until_the_window_has_nothing_left_to_do(qtbot: QtBot, pace: 
         passed.set()
         return 1
 
-    worker.ask(work)
+    worker.submit(work)
     assert begun.wait(5)
-    take_turn()
+    mark_gui_busy()
     go.set()
     assert not passed.wait(0.1), "it went on although the window was at something"
     qtbot.waitUntil(lambda: bool(answers), timeout=5_000)
@@ -108,10 +108,10 @@ def test_work_waits_until_the_window_has_nothing_left_to_do(qtbot: QtBot, pace: 
 
 
 def test_work_does_not_wait_for_ever(qtbot: QtBot, pace: None, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("wizard.ui.runtime.responsiveness._PATIENCE_SECONDS", 0.1)
+    monkeypatch.setattr("wizard.ui.runtime.responsiveness._MAX_PAUSE_SECONDS", 0.1)
     began = monotonic()
-    take_turn()
-    waiting = Thread(target=give_way, daemon=True)
+    mark_gui_busy()
+    waiting = Thread(target=wait_for_gui, daemon=True)
     waiting.start()
     waiting.join(30)
     assert not waiting.is_alive(), "a window that never rests would keep it for good"
@@ -121,16 +121,16 @@ def test_work_does_not_wait_for_ever(qtbot: QtBot, pace: None, monkeypatch: pyte
 def test_a_window_that_waits_for_work_lets_it_go_on(
     qtbot: QtBot, pace: None, worker: Worker, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr("wizard.ui.runtime.responsiveness._PATIENCE_SECONDS", 60)
+    monkeypatch.setattr("wizard.ui.runtime.responsiveness._MAX_PAUSE_SECONDS", 60)
     passed = Event()
 
     def work() -> None:
         checkpoint()
         passed.set()
 
-    take_turn()
-    await_others()
-    worker.ask(work)
+    mark_gui_busy()
+    mark_gui_idle()
+    worker.submit(work)
     assert passed.wait(30)
     worker.wait()
 
@@ -141,7 +141,7 @@ def test_an_answer_to_somebody_who_is_gone_is_dropped(qtbot: QtBot) -> None:
         for _ in range(20):
             window, begun = QObject(), Event()
             worker = Worker((), window)
-            worker.ask(lambda begun=begun: begun.set() or sleep(0.01))  # type: ignore[misc]
+            worker.submit(lambda begun=begun: begun.set() or sleep(0.01))  # type: ignore[misc]
             assert begun.wait(5)
             window.deleteLater()
             del worker, window

@@ -15,12 +15,14 @@ from wizard import app
 from wizard.persistence.log import log_path
 from wizard.persistence.projects import write_project
 from wizard.persistence.settings import read_settings
-from wizard.ui.help.bug_report import ReportDialog
-from wizard.ui.shell.window import Window
+from wizard.ui.help.bug_report import BugReportDialog
+from wizard.ui.shell.window import MainWindow
 
 
-def _windows() -> list[Window]:
-    return [widget for widget in QApplication.topLevelWidgets() if isinstance(widget, Window) and widget.isVisible()]
+def _windows() -> list[MainWindow]:
+    return [
+        widget for widget in QApplication.topLevelWidgets() if isinstance(widget, MainWindow) and widget.isVisible()
+    ]
 
 
 def test_the_program_opens_a_project_and_remembers_it(
@@ -71,8 +73,8 @@ def test_a_bug_ends_in_a_report_not_in_a_traceback(
 
     def read() -> None:
         dialog = QApplication.activeModalWidget()
-        assert isinstance(dialog, ReportDialog)
-        reports.append(dialog.text.toPlainText())
+        assert isinstance(dialog, BugReportDialog)
+        reports.append(dialog.report_view.toPlainText())
         QDialog.reject(dialog)
 
     monkeypatch.setattr(sys, "excepthook", sys.excepthook)

@@ -29,19 +29,19 @@ from tests.ui.person import Person
 from tests.ui.screenshots import render
 from tests.ui.window_scenes import views
 from wizard.documents.drawings.scene import PALETTE
-from wizard.flow.guided.steps import STEPS, StepId
+from wizard.flow.guided.steps import WIZARD_STEPS, StepId
 from wizard.model.text import Text
 from wizard.ui import theme as themes
 from wizard.ui.models.rows import RowsModel
 from wizard.ui.pages.offer import OfferPage
 from wizard.ui.pages.page import Page
 from wizard.ui.pages.recommendation import RecommendationPage
-from wizard.ui.pages.workload import _columns
-from wizard.ui.shell.rail import note_lines
-from wizard.ui.theme import Mode, Theme, load_colours
+from wizard.ui.pages.workload import _guest_columns
+from wizard.ui.shell.rail import wrap_note
+from wizard.ui.theme import Theme, ThemeMode, load_colours
 from wizard.ui.widgets.base import Card
-from wizard.ui.widgets.columns import Columns
-from wizard.ui.widgets.tables.edited import EditedView
+from wizard.ui.widgets.columns import ResponsiveColumns
+from wizard.ui.widgets.tables.edited import EditableRecordsView
 
 OpenWindow = Callable[..., Person]
 _ON = [
@@ -84,16 +84,16 @@ def _luminance(colour: str) -> float:
     return 0.2126 * linear(made.redF()) + 0.7152 * linear(made.greenF()) + 0.0722 * linear(made.blueF())
 
 
-@pytest.mark.parametrize("mode", [Mode.LIGHT, Mode.DARK])
+@pytest.mark.parametrize("mode", [ThemeMode.LIGHT, ThemeMode.DARK])
 @pytest.mark.parametrize(("ink", "ground"), _ON)
-def test_words_have_contrast(mode: Mode, ink: str, ground: str) -> None:
+def test_words_have_contrast(mode: ThemeMode, ink: str, ground: str) -> None:
     colours = load_colours(mode)
     light, dark = sorted((_luminance(colours[ink]), _luminance(colours[ground])), reverse=True)
     assert (light + 0.05) / (dark + 0.05) >= 4.5
 
 
 def test_both_themes_know_every_colour_of_a_drawing() -> None:
-    light, dark = load_colours(Mode.LIGHT), load_colours(Mode.DARK)
+    light, dark = load_colours(ThemeMode.LIGHT), load_colours(ThemeMode.DARK)
     assert light.keys() == dark.keys()
     assert PALETTE.keys() <= light.keys()
 
@@ -102,7 +102,7 @@ def test_every_control_has_a_name_and_can_be_reached(open_window: OpenWindow) ->
     person = open_window()
     person.session.open(sample.project(), None)
     person.wait()
-    for step in STEPS:
+    for step in WIZARD_STEPS:
         person.go(step.id)
         person.wait()
         for _ in views(person.window):
@@ -137,11 +137,11 @@ def test_words_are_not_cut_on_a_small_screen(open_window: OpenWindow) -> None:
         person.session.set_language(code)
         person.rest()
         person.window.resize(1366, 768)
-        for step in STEPS:
+        for step in WIZARD_STEPS:
             person.go(step.id)
             person.wait()
             for label in person.window.findChildren(QLabel):
-                if label.isVisible() and not label.wordWrap() and label is not person.window.top.title:
+                if label.isVisible() and not label.wordWrap() and label is not person.window.top_bar.title:
                     needed = label.fontMetrics().horizontalAdvance(label.text().split("\n")[0])
                     assert needed <= label.width() + 1, (code, step.id, label.text())
             for button in person.window.findChildren(QAbstractButton):
@@ -217,16 +217,16 @@ def test_the_bill_has_two_lines_at_most_beside_the_pages(open_window: OpenWindow
         assert isinstance(page, OfferPage)
         assert page.preview.isVisible()
         widths[width] = page.preview.width()
-        table = page.findChild(EditedView)
+        table = page.findChild(EditableRecordsView)
         assert table is not None
-        rows = [table.rowHeight(row) for row in range(table.edited.rowCount())]
+        rows = [table.rowHeight(row) for row in range(table.records_model.rowCount())]
         assert rows
         assert max(rows) < 3 * table.fontMetrics().lineSpacing()
     assert widths[1366] < widths[1920]
 
 
 def test_hidden_widgets_take_no_column(qtbot: QtBot) -> None:
-    columns = Columns(3, 100, fill=True)
+    columns = ResponsiveColumns(3, 100, fill=True)
     qtbot.addWidget(columns)
     widgets = [QLabel(name) for name in "abc"]
     for widget in widgets:
@@ -235,19 +235,19 @@ def test_hidden_widgets_take_no_column(qtbot: QtBot) -> None:
     columns.show()
     widgets[0].hide()
     widgets[1].hide()
-    columns.arrange()
+    columns.arrange_widgets()
     qtbot.waitUntil(lambda: widgets[2].width() == 400)
 
 
 def test_a_long_note_goes_on_in_a_second_line(open_window: OpenWindow) -> None:
     metrics = QFontMetrics(themes.font(12))
-    assert note_lines("Hyperkonvergentes Ceph, Full Mesh", metrics, 164) == [
+    assert wrap_note("Hyperkonvergentes Ceph, Full Mesh", metrics, 164) == [
         "Hyperkonvergentes Ceph,",
         "Full Mesh",
     ]
-    assert note_lines("1 Standort", metrics, 164) == ["1 Standort"]
-    assert note_lines("", metrics, 164) == []
-    assert note_lines("x" * 200, metrics, 164) == ["x" * 200]
+    assert wrap_note("1 Standort", metrics, 164) == ["1 Standort"]
+    assert wrap_note("", metrics, 164) == []
+    assert wrap_note("x" * 200, metrics, 164) == ["x" * 200]
 
 
 @pytest.mark.parametrize("width", [1024, 1366])
@@ -258,7 +258,7 @@ def test_the_name_of_the_project_has_its_room(open_window: OpenWindow, width: in
     person.rest()
     person.window.resize(width, 700)
     person.rest()
-    top = person.window.top
+    top = person.window.top_bar
     assert top.title.fontMetrics().horizontalAdvance(top.title.text()) <= top.title.width()
     undo = next(one for one in top.findChildren(QToolButton) if one.accessibleName() == "Rückgängig")
     assert undo.isVisible()
@@ -271,7 +271,7 @@ def test_what_is_cut_is_told_in_full(open_window: OpenWindow) -> None:
     name = "A company of a rather long name & sons"
     person.session.open(sample.project(name), None)
     person.wait()
-    assert name in person.window.top.title.toolTip()
+    assert name in person.window.top_bar.title.toolTip()
     assert name in person.step(StepId.CUSTOMER).toolTip()
     assert name in person.step(StepId.CUSTOMER).accessibleName()
 
@@ -282,7 +282,7 @@ def test_foreign_names_are_words_and_never_markup(open_window: OpenWindow) -> No
     person.session.open(sample.project(name), None)
     person.fill("customer.contact", "<i>Eva</i>")
     person.wait()
-    for step in STEPS:
+    for step in WIZARD_STEPS:
         person.go(step.id)
         person.wait()
         assert not person.window.grab().isNull()
@@ -295,10 +295,10 @@ def test_foreign_names_are_words_and_never_markup(open_window: OpenWindow) -> No
 
 def test_the_theme_can_be_switched(open_window: OpenWindow, theme: Theme) -> None:
     person = open_window()
-    menu = person.window.top.mode_button.menu()
+    menu = person.window.top_bar.mode_button.menu()
     next(action for action in menu.actions() if action.text() == "Dark").trigger()
     try:
-        assert themes.colour("paper") == QColor(load_colours(Mode.DARK)["paper"])
+        assert themes.colour("paper") == QColor(load_colours(ThemeMode.DARK)["paper"])
         # In turns; nothing of it is drawn before the whole window has the new colours.
         assert not person.window.content.updatesEnabled()
         person.click(person.step(StepId.SITES))
@@ -306,12 +306,12 @@ def test_the_theme_can_be_switched(open_window: OpenWindow, theme: Theme) -> Non
         assert person.window.content.updatesEnabled()
         assert person.window.view.step is StepId.SITES
         sheets = [part.styleSheet() for part in person.window.findChildren(QWidget) if part.styleSheet()]
-        assert all(load_colours(Mode.DARK)["paper"] in sheet and "@" not in sheet for sheet in sheets)
-        assert person.session.services.choices.get("theme") == "dark"
-        theme.choose(Mode.SYSTEM)
-        assert theme.shown in (Mode.LIGHT, Mode.DARK)
+        assert all(load_colours(ThemeMode.DARK)["paper"] in sheet and "@" not in sheet for sheet in sheets)
+        assert person.session.services.preferences.get("theme") == "dark"
+        theme.set_mode(ThemeMode.SYSTEM)
+        assert theme.effective_mode in (ThemeMode.LIGHT, ThemeMode.DARK)
     finally:
-        theme.choose(Mode.LIGHT)
+        theme.set_mode(ThemeMode.LIGHT)
 
 
 def test_every_control_is_in_the_theme(open_window: OpenWindow) -> None:
@@ -321,7 +321,7 @@ def test_every_control_is_in_the_theme(open_window: OpenWindow) -> None:
     for plain in (False, True):
         person.session.set_plain(plain=plain)
         person.wait()
-        for step in STEPS:
+        for step in WIZARD_STEPS:
             person.go(step.id)
             person.wait()
             shown = [one for kind in kinds for one in person.window.findChildren(kind) if one.isVisible()]
@@ -334,10 +334,10 @@ def test_every_control_is_in_the_theme(open_window: OpenWindow) -> None:
 def test_the_table_model_is_sound(open_window: OpenWindow) -> None:
     person = open_window()
     person.session.open(sample.project(), None)
-    model = RowsModel(person.session, "workload.groups", _columns())
+    model = RowsModel(person.session, "workload.groups", _guest_columns())
     tester = QAbstractItemModelTester(model, QAbstractItemModelTester.FailureReportingMode.Fatal)
     model.refresh()
-    model.replace(model.rows[:2], Text("rows"))
+    model.replace_rows(model.rows[:2], Text("rows"))
     model.refresh()
     assert model.rowCount() == 2
     tester.deleteLater()

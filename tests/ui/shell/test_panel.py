@@ -15,22 +15,22 @@ from PySide6.QtWidgets import QApplication, QCheckBox, QLabel, QPushButton, QWid
 from tests.documents import sample
 from tests.ui import fakes
 from tests.ui.person import Person, in_turns
-from wizard.app import services
-from wizard.assets import Assets, folder
+from wizard.app import build_services
+from wizard.assets import AssetKind, asset_folder
 from wizard.flow.guided.steps import StepId
 from wizard.model.assessment import Assessment
-from wizard.model.names import TOPOLOGIES
+from wizard.model.names import TOPOLOGY_LABELS
 from wizard.persistence.projects import read_project
 from wizard.ui.shell import change_summary
-from wizard.ui.widgets.results.figure import Figure
-from wizard.ui.widgets.results.why import WhyCard
+from wizard.ui.widgets.results.figure import FigureButton
+from wizard.ui.widgets.results.why import ExplanationPopup
 
 OpenWindow = Callable[..., Person]
-EXAMPLE = folder(Assets.TEMPLATES) / "examples" / "vmware-replacement.json"
+EXAMPLE = asset_folder(AssetKind.TEMPLATES) / "examples" / "vmware-replacement.json"
 
 
-def card(person: Person) -> WhyCard | None:
-    return next((one for one in person.window.findChildren(WhyCard) if one.isVisible()), None)
+def card(person: Person) -> ExplanationPopup | None:
+    return next((one for one in person.window.findChildren(ExplanationPopup) if one.isVisible()), None)
 
 
 def card_words(person: Person) -> str:
@@ -47,7 +47,7 @@ def with_sample(open_window: OpenWindow) -> Person:
 
 
 def real(open_window: OpenWindow, path: Path = EXAMPLE) -> Person:
-    person = open_window(replace(services(), today=lambda: date(2026, 11, 22)))
+    person = open_window(replace(build_services(), today=lambda: date(2026, 11, 22)))
     person.session.open(read_project(path), None)
     person.wait()
     return person
@@ -167,7 +167,7 @@ def test_the_card_stays_in_a_small_window(open_window: OpenWindow) -> None:
 def test_a_change_is_shown_for_a_moment_with_its_difference(
     open_window: OpenWindow, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(change_summary, "CHANGE_MS", 2500)
+    monkeypatch.setattr(change_summary, "CHANGE_DISPLAY_MS", 2500)
     person = real(open_window)
     panel = person.window.view.panel
     assert [figure.change.text() for figure in panel.figures.values()] == [""] * len(panel.figures)
@@ -185,11 +185,11 @@ def test_a_change_is_shown_for_a_moment_with_its_difference(
     assert after.best.design is not None
     difference = after.best.design.price.total_net - before.best.design.price.total_net
     assert panel.figures["price"].change.text() == f"+{difference:,.0f} EUR"
-    assert panel.before.text() == f"before: {TOPOLOGIES[before.best.id]}"
+    assert panel.previous_topology.text() == f"before: {TOPOLOGY_LABELS[before.best.id]}"
     assert panel.figures["nodes"].change.text() == "+2 nodes"
     assert "+2 nodes" in panel.figures["nodes"].accessibleName()
     person.qtbot.waitUntil(lambda: not panel.figures["price"].change.text(), timeout=5_000)
-    assert not panel.before.isVisible()
+    assert not panel.previous_topology.isVisible()
 
 
 def test_another_project_is_no_change(open_window: OpenWindow) -> None:
@@ -218,7 +218,7 @@ def test_names_in_an_explanation_are_words_and_never_markup(open_window: OpenWin
         assert found is not None
         assert all(label.textFormat() is Qt.TextFormat.PlainText for label in found.findChildren(QLabel))
         person.press("Esc")
-    assert len(person.window.view.panel.findChildren(Figure)) == len(person.window.view.panel.figures)
+    assert len(person.window.view.panel.findChildren(FigureButton)) == len(person.window.view.panel.figures)
 
 
 def test_the_ports_add_up_beside_a_sas_array_and_with_separate_networks(open_window: OpenWindow) -> None:

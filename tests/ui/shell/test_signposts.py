@@ -15,8 +15,8 @@ from tests.documents import sample
 from tests.ui import fakes
 from tests.ui.person import Person
 from tests.ui.waiting import wait_while
-from wizard.documents.words import Voice
-from wizard.engine.explore.trials import figures
+from wizard.documents.words import Formatter
+from wizard.engine.explore.trials import summarise_design
 from wizard.flow.guided.steps import StepId
 from wizard.model.assessment import Assessment
 from wizard.model.exploration import Exploration, Relaxation, Sensitivity, Variant
@@ -89,7 +89,7 @@ def test_the_plain_questions_end_with_two_ways_to_an_offer(open_window: OpenWind
     person.go(StepId.OFFER)
     assert person.found(QPushButton, "hand-over").isVisible()
     person.click(person.found(QPushButton, "make-offer"))
-    person.qtbot.waitUntil(lambda: not person.session.plain and not person.window.view.turns.busy)
+    person.qtbot.waitUntil(lambda: not person.session.plain and not person.window.view.scheduler.busy)
     person.rest()
     assert isinstance(person.window.view.stack.currentWidget(), OfferPage)
     assert person.session.project.workload == sample.project().workload
@@ -140,7 +140,7 @@ def test_what_is_looked_for_pushes_nothing_down_when_it_comes(open_window: OpenW
     def explore(project: Project, assessment: Assessment, tell: Callable[[], None] = lambda: None) -> Assessment:
         tell()
         go_on.wait(20)
-        own = figures(assessment.best)
+        own = summarise_design(assessment.best)
         assert own is not None
         variants = tuple(
             Variant(kind, Text("other"), (Text("a little"),), (), own, None, None, None, None)
@@ -155,14 +155,14 @@ def test_what_is_looked_for_pushes_nothing_down_when_it_comes(open_window: OpenW
     person.go(StepId.RECOMMENDATION)
     page = person.window.view.stack.currentWidget()
     assert isinstance(page, RecommendationPage)
-    assert wait_while(lambda: page.session.explorer.tried == 0)
+    assert wait_while(lambda: page.session.explorer.trial_count == 0)
     person.rest()
-    before = page.pictures.mapTo(page.widget(), page.pictures.rect().topLeft()).y()
+    before = page.diagrams.mapTo(page.widget(), page.diagrams.rect().topLeft()).y()
     go_on.set()
     assert wait_while(lambda: page.session.explorer.running)
     person.rest()
-    assert page.variants.growth.title.text() == page.variants.own.title.text()
-    assert page.pictures.mapTo(page.widget(), page.pictures.rect().topLeft()).y() == before
+    assert page.variants.growth.title.text() == page.variants.recommended.title.text()
+    assert page.diagrams.mapTo(page.widget(), page.diagrams.rect().topLeft()).y() == before
 
 
 def test_where_nothing_fits_no_empty_chart_says_what_moves_the_price(open_window: OpenWindow) -> None:
@@ -174,14 +174,14 @@ def test_where_nothing_fits_no_empty_chart_says_what_moves_the_price(open_window
     assert isinstance(page, RecommendationPage)
     nothing = Sensitivity("workload.groups.count", Text("Number of VMs"), None, None, None, None)
     assert person.session.assessment is not None
-    possible = figures(person.session.assessment.best)
+    possible = summarise_design(person.session.assessment.best)
     less = Relaxation("availability.ha", Text("no HA"), possible, None, None, None)
-    page.levers.show_exploration(
-        Exploration(None, None, None, (), less, (less,), Fraction(1, 10), (nothing,)), Voice(ENGLISH, "EUR")
+    page.sensitivity_card.show_exploration(
+        Exploration(None, None, None, (), less, (less,), Fraction(1, 10), (nothing,)), Formatter(ENGLISH, "EUR")
     )
-    assert not page.levers.isHidden()
-    assert page.levers.picture.isHidden()
-    words = [one.text() for one in page.levers.findChildren(QLabel)]
+    assert not page.sensitivity_card.isHidden()
+    assert page.sensitivity_card.chart.isHidden()
+    words = [one.text() for one in page.sensitivity_card.findChildren(QLabel)]
     assert "155,837.04\N{NO-BREAK SPACE}EUR" in words, "what it costs then, and not that there is no design"
 
 

@@ -30,13 +30,15 @@ def test_services_and_discounts_are_in_every_total(person: Person) -> None:
     assert figures(person) == {f"{parts:,.2f} EUR"}
     project = positions.add_position(session.project, "Work", quantity=D(10), unit_net=D("1000.00"))
     project = project.model_copy(update={"budget": project.budget.model_copy(update={"net": parts + 5000})})
-    session.change(project, positions.NEW_WORDS["normal"])
+    session.apply_change(project, positions.NEW_POSITION_TEXTS["normal"])
     person.wait()
     assert figures(person) == {f"{parts + 10_000:,.2f} EUR"}
     best = session.assessment.best  # type: ignore[union-attr]
     assert (best.verdict, best.missing_net) == (Verdict.OVER_BUDGET, D("5000.00"))  # type: ignore[union-attr]
     assert "5,000.00\xa0EUR more than the budget" in person.window.view.panel.price_remark.text()
-    session.change(positions.change_terms(session.project, discount_percent=D(50)), positions.NEW_WORDS["normal"])
+    session.apply_change(
+        positions.change_terms(session.project, discount_percent=D(50)), positions.NEW_POSITION_TEXTS["normal"]
+    )
     person.wait()
     assert len(figures(person)) == 1
     assert session.assessment.best.verdict is Verdict.FITS  # type: ignore[union-attr]

@@ -17,7 +17,7 @@ from PySide6.QtWidgets import QApplication, QLabel, QPushButton
 from tests.documents import sample
 from tests.ui import fakes
 from tests.ui.person import Person
-from wizard.flow.guided.steps import STEPS, StepId
+from wizard.flow.guided.steps import WIZARD_STEPS, StepId
 from wizard.model.assessment import Assessment
 from wizard.model.project import Project
 from wizard.model.units import GIB
@@ -36,7 +36,7 @@ def test_fields_change_the_project_and_the_panel(open_window: OpenWindow) -> Non
     assert person.session.assessment is not None
     assert person.figure("nodes") == "4"
     assert person.figure("cores") == "84 of 96"
-    assert "ms" in person.window.view.panel.time.text()
+    assert "ms" in person.window.view.panel.time_label.text()
 
 
 def test_cells_are_typed_like_a_spreadsheet(open_window: OpenWindow) -> None:
@@ -174,9 +174,9 @@ def test_only_the_newest_answer_is_shown(open_window: OpenWindow) -> None:
 
 def test_steps_are_visited_in_any_order_by_mouse_and_keys(open_window: OpenWindow) -> None:
     person = open_window()
-    for step in reversed(STEPS):
+    for step in reversed(WIZARD_STEPS):
         person.go(step.id)
-    for number, step in enumerate(STEPS, 1):
+    for number, step in enumerate(WIZARD_STEPS, 1):
         person.press(f"Ctrl+{number}")
         assert person.window.view.step is step.id
     assert not person.window.view.next_button.isEnabled()
@@ -244,7 +244,7 @@ def test_german_keeps_all_answers_and_reads_a_comma(open_window: OpenWindow) -> 
     person.session.open(sample.project(), None)
     person.go(StepId.BUDGET)
     person.fill("budget.net", "nonsense")
-    menu = person.window.top.language_button.menu()
+    menu = person.window.top_bar.language_button.menu()
     next(action for action in menu.actions() if action.text() == "Deutsch").trigger()
     person.qtbot.waitUntil(lambda: person.window.view.next_button.text() == "Weiter")
     person.wait()
@@ -256,7 +256,7 @@ def test_german_keeps_all_answers_and_reads_a_comma(open_window: OpenWindow) -> 
     person.cell("site_links", 0, 2, "2,5")
     assert person.session.project.site_links[0].rtt_ms == Fraction(5, 2)
     assert person.step(StepId.WORKLOAD).note == "255 VMs"
-    assert person.session.services.choices.get("language") == "de"
+    assert person.session.services.preferences.get("language") == "de"
 
 
 def test_an_import_and_the_export(open_window: OpenWindow, tmp_path: Path) -> None:
@@ -317,7 +317,7 @@ def test_what_is_typed_while_a_page_is_made_is_typed_into_it(open_window: OpenWi
     person = open_window()
     view = person.window.view
     QTest.keyClick(person.focus(), Qt.Key.Key_7, Qt.KeyboardModifier.ControlModifier)
-    assert view.turns.busy
+    assert view.scheduler.busy
     assert view.step is StepId.BUDGET
     QTest.keyClicks(person.focus(), "4200")
     QTest.keyClick(person.focus(), Qt.Key.Key_Tab)
@@ -336,7 +336,7 @@ def test_a_click_between_two_turns_of_a_page_is_heard(open_window: OpenWindow) -
     view = person.window.view
     for step in (StepId.RECOMMENDATION, StepId.BACKUP, StepId.WORKLOAD):
         QTest.mouseClick(person.step(step), Qt.MouseButton.LeftButton)
-        assert view.turns.busy
+        assert view.scheduler.busy
         QApplication.processEvents()
     person.rest()
     assert view.step is StepId.WORKLOAD

@@ -17,7 +17,7 @@ from tests.ui.person import Person
 from wizard.flow.guided.steps import StepId
 from wizard.persistence.projects import write_project
 from wizard.ui.shell import window_behaviour
-from wizard.ui.theme import Mode, line_icon
+from wizard.ui.theme import ThemeMode, monochrome_icon
 
 OpenWindow = Callable[..., Person]
 
@@ -37,7 +37,7 @@ def test_it_opens_inside_the_screen(
     monkeypatch.setattr(window_behaviour.QGuiApplication, "primaryScreen", lambda: Screen(*screen))
     window = open_window().window
     window.hide()
-    window.behaviour.open_in_place()
+    window.behaviour.restore_geometry()
     assert window.width() <= screen[0]
     assert window.height() < screen[1]
     assert 0 <= window.y() <= screen[1] - window.height()
@@ -50,7 +50,7 @@ def test_it_opens_as_it_was_closed(open_window: OpenWindow) -> None:
     first.resize(900, 600)
     first.close()
     second = open_window(behind).window
-    second.behaviour.open_in_place()
+    second.behaviour.restore_geometry()
     room = QGuiApplication.primaryScreen().availableGeometry()
     assert second.width() == min(900, max(room.width(), second.minimumWidth()))
     assert second.width() != 1440
@@ -59,7 +59,7 @@ def test_it_opens_as_it_was_closed(open_window: OpenWindow) -> None:
 def test_enter_presses_a_tile(open_window: OpenWindow) -> None:
     person = open_window()
     person.window.show_start()
-    tile = person.window.start.empty_tile
+    tile = person.window.start_page.empty_tile
     tile.setFocus()
     QTest.keyClick(tile, Qt.Key.Key_Return)
     assert not person.window.at_start
@@ -70,7 +70,7 @@ def test_the_focus_stays_after_an_export(open_window: OpenWindow, tmp_path: Path
     person.session.open(sample.project(), None)
     person.wait()
     button = next(
-        made for made in person.window.top.findChildren(window_behaviour.QToolButton) if made.text() == "Export"
+        made for made in person.window.top_bar.findChildren(window_behaviour.QToolButton) if made.text() == "Export"
     )
     for at in (button, person.line("customer.name")):
         at.setFocus()
@@ -84,14 +84,14 @@ def test_find_leads_from_place_to_place_and_escape_ends_it(open_window: OpenWind
     at = person.line("customer.name")
     at.setFocus()
     person.press("Ctrl+F")
-    bar = person.window.content._find
+    bar = person.window.content._find_bar
     assert bar is not None
     assert bar.isVisible()
-    QTest.keyClicks(bar.line, "contact")
-    assert bar.said.text().startswith("1 of")
-    QTest.keyClicks(bar.line, "zzz")
-    assert bar.said.text() == "not found"
-    QTest.keyClick(bar.line, Qt.Key.Key_Escape)
+    QTest.keyClicks(bar.search_field, "contact")
+    assert bar.result_label.text().startswith("1 of")
+    QTest.keyClicks(bar.search_field, "zzz")
+    assert bar.result_label.text() == "not found"
+    QTest.keyClick(bar.search_field, Qt.Key.Key_Escape)
     assert not bar.isVisible()
     assert person.window.focusWidget() is at
 
@@ -117,28 +117,30 @@ def test_what_can_be_undone_looks_so_in_the_dark(open_window: OpenWindow) -> Non
     person = open_window()
 
     def strength(mode: QIcon.Mode) -> int:
-        image = line_icon("undo").pixmap(16, 16, mode).toImage()
+        image = monochrome_icon("undo").pixmap(16, 16, mode).toImage()
         colours = [image.pixelColor(x, y) for x in range(16) for y in range(16)]
         return max((colour.lightness() for colour in colours if colour.alpha() > 200), default=0)
 
     theme = person.window._theme
     try:
-        theme.choose(Mode.DARK)
+        theme.set_mode(ThemeMode.DARK)
         assert strength(QIcon.Mode.Normal) > strength(QIcon.Mode.Disabled) + 60
-        theme.choose(Mode.LIGHT)
+        theme.set_mode(ThemeMode.LIGHT)
         assert strength(QIcon.Mode.Normal) < strength(QIcon.Mode.Disabled) - 60
     finally:
-        theme.choose(Mode.LIGHT)
+        theme.set_mode(ThemeMode.LIGHT)
 
 
 def test_the_language_stays_where_it_is(open_window: OpenWindow) -> None:
     person = open_window()
-    before = person.window.top.language_button.mapTo(person.window, person.window.top.language_button.rect().center())
+    before = person.window.top_bar.language_button.mapTo(
+        person.window, person.window.top_bar.language_button.rect().center()
+    )
     person.window.show_start()
-    person.window.show_steps()
+    person.window.show_project()
     person.session.set_plain(plain=True)
     person.rest()
-    button = person.window.top.language_button
+    button = person.window.top_bar.language_button
     assert button.mapTo(person.window, button.rect().center()) == before
 
 
@@ -152,7 +154,7 @@ def test_an_offer_opens_for_who_makes_it(open_window: OpenWindow, tmp_path: Path
     person.session.set_plain(plain=True)
     person.rest()
     for path, plain in ((asked, True), (offered, False)):
-        person.window.files.read(path)
+        person.window.files.load_project(path)
         person.wait()
         person.rest()
         assert person.session.plain is plain

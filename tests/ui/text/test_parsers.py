@@ -15,16 +15,16 @@ from wizard.model.text import ENGLISH, Language
 from wizard.model.units import GIB
 from wizard.persistence.languages import language
 from wizard.ui.text.parsers import (
-    GUEST_SIZE,
-    CodeEntry,
-    DateEntry,
-    DecimalEntry,
-    Entry,
-    MoneyEntry,
-    NumberEntry,
-    SizeEntry,
-    TextEntry,
-    write_number,
+    GUEST_SIZE_CODEC,
+    DateCodec,
+    DecimalCodec,
+    FieldCodec,
+    MoneyCodec,
+    NumberCodec,
+    SizeCodec,
+    TextCodec,
+    UpperCaseCodec,
+    format_exact_number,
 )
 
 GERMAN = language("de")
@@ -32,7 +32,7 @@ ASKED = "can be"
 """Where a text has two meanings, the reader is asked."""
 TB = 10**12
 
-WHOLE, NUMBER, SHARE, MONEY, ARRAY = NumberEntry(whole=True), NumberEntry(), NumberEntry("%"), MoneyEntry(), SizeEntry()
+WHOLE, NUMBER, SHARE, MONEY, ARRAY = NumberCodec(whole=True), NumberCodec(), NumberCodec("%"), MoneyCodec(), SizeCodec()
 
 
 @pytest.mark.parametrize("words", [ENGLISH, GERMAN], ids=["en", "de"])
@@ -67,10 +67,10 @@ WHOLE, NUMBER, SHARE, MONEY, ARRAY = NumberEntry(whole=True), NumberEntry(), Num
         (WHOLE, "14.0", 14),
         (WHOLE, "1.5", "whole"),
         (WHOLE, "1 5", "not a number"),
-        (NumberEntry("IOPS", whole=True), "10.000 IOPS", 10_000),
-        (NumberEntry("vCPU", whole=True), "8 vCPU", 8),
-        (NumberEntry("years", whole=True), "5 Jahre", 5),
-        (NumberEntry("years", whole=True), "3 years", 3),
+        (NumberCodec("IOPS", whole=True), "10.000 IOPS", 10_000),
+        (NumberCodec("vCPU", whole=True), "8 vCPU", 8),
+        (NumberCodec("years", whole=True), "5 Jahre", 5),
+        (NumberCodec("years", whole=True), "3 years", 3),
         # fractions, whichever mark they have
         (NUMBER, "1,5", Fraction(3, 2)),
         (NUMBER, "1.5", Fraction(3, 2)),
@@ -85,34 +85,34 @@ WHOLE, NUMBER, SHARE, MONEY, ARRAY = NumberEntry(whole=True), NumberEntry(), Num
         (SHARE, "10%", 10),
         (SHARE, "2,5 %", Fraction(5, 2)),
         (SHARE, "33.333", Fraction(33_333, 1000)),
-        (NumberEntry("min"), "2 h", 120),
-        (NumberEntry("min"), "15 Minuten", 15),
-        (NumberEntry("min"), "1 Tag", 1440),
-        (NumberEntry("h"), "90 min", Fraction(3, 2)),
-        (NumberEntry("min"), "1.440", ASKED),
-        (NumberEntry("Gbit/s"), "10 GbE", 10),
-        (NumberEntry("Mbit/s"), "1 Gbit/s", 1000),
-        (DecimalEntry(), "0,2945", Decimal("0.2945")),
-        (DecimalEntry(), "0.2945", Decimal("0.2945")),
-        (DecimalEntry(), "1.125", Decimal("1.125")),
-        (DecimalEntry(large=True), "17.234", ASKED),
-        (DecimalEntry(large=True), "0,93451234", Decimal("0.93451234")),
+        (NumberCodec("min"), "2 h", 120),
+        (NumberCodec("min"), "15 Minuten", 15),
+        (NumberCodec("min"), "1 Tag", 1440),
+        (NumberCodec("h"), "90 min", Fraction(3, 2)),
+        (NumberCodec("min"), "1.440", ASKED),
+        (NumberCodec("Gbit/s"), "10 GbE", 10),
+        (NumberCodec("Mbit/s"), "1 Gbit/s", 1000),
+        (DecimalCodec(), "0,2945", Decimal("0.2945")),
+        (DecimalCodec(), "0.2945", Decimal("0.2945")),
+        (DecimalCodec(), "1.125", Decimal("1.125")),
+        (DecimalCodec(large=True), "17.234", ASKED),
+        (DecimalCodec(large=True), "0,93451234", Decimal("0.93451234")),
         # memory and disks of guests are counted in powers of two, whatever the letters say
-        (GUEST_SIZE, "16", 16 * GIB),
-        (GUEST_SIZE, "16GB", 16 * GIB),
-        (GUEST_SIZE, "64G", 64 * GIB),
-        (GUEST_SIZE, "16 GiB", 16 * GIB),
-        (GUEST_SIZE, "65536 MB", 64 * GIB),
-        (GUEST_SIZE, "512 MByte", GIB // 2),
-        (GUEST_SIZE, "1,5 TB", 1536 * GIB),
-        (GUEST_SIZE, "1.5 TB", 1536 * GIB),
-        (GUEST_SIZE, "2.000 GB", 2000 * GIB),
-        (GUEST_SIZE, "2,000 GB", 2000 * GIB),
-        (GUEST_SIZE, "1.024", 1024 * GIB),
-        (GUEST_SIZE, "1 To", 1024 * GIB),
-        (GUEST_SIZE, "1.234 TB", ASKED),
-        (GUEST_SIZE, "30k", "not a size"),
-        (GUEST_SIZE, "16 apples", "not a size"),
+        (GUEST_SIZE_CODEC, "16", 16 * GIB),
+        (GUEST_SIZE_CODEC, "16GB", 16 * GIB),
+        (GUEST_SIZE_CODEC, "64G", 64 * GIB),
+        (GUEST_SIZE_CODEC, "16 GiB", 16 * GIB),
+        (GUEST_SIZE_CODEC, "65536 MB", 64 * GIB),
+        (GUEST_SIZE_CODEC, "512 MByte", GIB // 2),
+        (GUEST_SIZE_CODEC, "1,5 TB", 1536 * GIB),
+        (GUEST_SIZE_CODEC, "1.5 TB", 1536 * GIB),
+        (GUEST_SIZE_CODEC, "2.000 GB", 2000 * GIB),
+        (GUEST_SIZE_CODEC, "2,000 GB", 2000 * GIB),
+        (GUEST_SIZE_CODEC, "1.024", 1024 * GIB),
+        (GUEST_SIZE_CODEC, "1 To", 1024 * GIB),
+        (GUEST_SIZE_CODEC, "1.234 TB", ASKED),
+        (GUEST_SIZE_CODEC, "30k", "not a size"),
+        (GUEST_SIZE_CODEC, "16 apples", "not a size"),
         # arrays and drives are sold in decimal units, and a number alone says nothing of them
         (ARRAY, "40 TB", 40 * TB),
         (ARRAY, "3,84 TB", 3_840_000_000_000),
@@ -123,7 +123,9 @@ WHOLE, NUMBER, SHARE, MONEY, ARRAY = NumberEntry(whole=True), NumberEntry(), Num
         (ARRAY, "GiB", "not a size"),
     ],
 )
-def test_that_both_languages_read_what_people_write(entry: Entry, text: str, value: object, words: Language) -> None:
+def test_that_both_languages_read_what_people_write(
+    entry: FieldCodec, text: str, value: object, words: Language
+) -> None:
     if isinstance(value, str):
         with pytest.raises(InputFault, match=value):
             entry.parse(text, words)
@@ -137,7 +139,7 @@ def test_that_the_question_names_both_readings_in_a_form_that_is_read() -> None:
     with pytest.raises(InputFault, match=r"“1.500 TB” can be 1500 TB or 1.5 TB"):
         ARRAY.parse("1.500 TB", ENGLISH)
     with pytest.raises(InputFault, match="can be 2026-04-03 or 2026-03-04"):
-        DateEntry().parse("3/4/2026", ENGLISH)
+        DateCodec().parse("3/4/2026", ENGLISH)
 
 
 @pytest.mark.parametrize("text", ["a", "1..2", "1e5", "٣", "1.5.2", "0x10", "∞", "9" * 5000])
@@ -146,41 +148,43 @@ def test_other_texts_are_refused(text: str) -> None:
         NUMBER.parse(text, ENGLISH)
 
 
-@pytest.mark.parametrize("entry", [NumberEntry("ms"), NumberEntry(whole=True), MoneyEntry(), SizeEntry(), CodeEntry()])
+@pytest.mark.parametrize(
+    "entry", [NumberCodec("ms"), NumberCodec(whole=True), MoneyCodec(), SizeCodec(), UpperCaseCodec()]
+)
 @pytest.mark.parametrize("text", ["", "  ", "?", "unknown", "–"])
-def test_unknown_is_none_and_never_zero(entry: NumberEntry, text: str) -> None:
+def test_unknown_is_none_and_never_zero(entry: NumberCodec, text: str) -> None:
     assert entry.parse(text, ENGLISH) is None
-    assert entry.write(None, ENGLISH) == ""
+    assert entry.to_text(None, ENGLISH) == ""
 
 
 def test_codes_and_words_are_read() -> None:
-    assert CodeEntry().parse("at ", ENGLISH) == "AT"
-    assert TextEntry(optional=True).parse(" ", ENGLISH) is None
+    assert UpperCaseCodec().parse("at ", ENGLISH) == "AT"
+    assert TextCodec(optional=True).parse(" ", ENGLISH) is None
 
 
 @given(st.integers(min_value=1, max_value=2**62), st.sampled_from([ENGLISH, GERMAN]))
 @example(1_234 * 10**9, ENGLISH)
 @example(10**12, GERMAN)
 def test_sizes_are_written_exactly(size: int, words: Language) -> None:
-    for entry in (ARRAY, GUEST_SIZE):
-        assert entry.parse(entry.write(size, words), words) == size
+    for entry in (ARRAY, GUEST_SIZE_CODEC):
+        assert entry.parse(entry.to_text(size, words), words) == size
 
 
 @given(st.decimals(min_value=-(10**6), max_value=10**6, places=8), st.sampled_from([ENGLISH, GERMAN]))
 @example(Decimal("1.234"), ENGLISH)
 def test_numbers_are_written_exactly(number: Decimal, words: Language) -> None:
-    for entry in (NUMBER, SHARE, DecimalEntry(), DecimalEntry(large=True)):
-        assert entry.parse(write_number(number, words), words) == number
+    for entry in (NUMBER, SHARE, DecimalCodec(), DecimalCodec(large=True)):
+        assert entry.parse(format_exact_number(number, words), words) == number
 
 
 @given(st.decimals(min_value=0, max_value=10**9, places=2), st.sampled_from([ENGLISH, GERMAN]))
 def test_money_is_written_exactly(amount: Decimal, words: Language) -> None:
-    assert MoneyEntry().parse(MoneyEntry().write(amount, words), words) == amount
+    assert MoneyCodec().parse(MoneyCodec().to_text(amount, words), words) == amount
 
 
 def test_sizes_read_well() -> None:
-    write = SizeEntry().write
-    assert GUEST_SIZE.write(GUEST_SIZE.parse("16GB", ENGLISH), GERMAN) == "16 GiB"
+    write = SizeCodec().to_text
+    assert GUEST_SIZE_CODEC.to_text(GUEST_SIZE_CODEC.parse("16GB", ENGLISH), GERMAN) == "16 GiB"
     assert write(16 * GIB, ENGLISH) == "16 GiB"
     assert write(1536 * GIB, GERMAN) == "1,5 TiB"
     assert write(3_840_000_000_000, ENGLISH) == "3.84 TB"
@@ -201,15 +205,15 @@ def test_sizes_read_well() -> None:
     ],
 )
 def test_days_are_read_in_any_usual_form(text: str) -> None:
-    assert DateEntry().parse(text, ENGLISH) == date(2026, 12, 31)
+    assert DateCodec().parse(text, ENGLISH) == date(2026, 12, 31)
 
 
 @pytest.mark.parametrize("text", ["soon", "2026-13-01", "31.02.2026", "1" * 10_000])
 def test_what_is_no_day_is_refused(text: str) -> None:
     with pytest.raises(InputFault, match="is not a date"):
-        DateEntry().parse(text, ENGLISH)
+        DateCodec().parse(text, ENGLISH)
 
 
 def test_an_amount_beyond_all_sense_is_refused() -> None:
     with pytest.raises(InputFault, match="too large"):
-        MoneyEntry().parse("9" * 40, ENGLISH)
+        MoneyCodec().parse("9" * 40, ENGLISH)

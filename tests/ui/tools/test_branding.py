@@ -18,22 +18,22 @@ from tests.ui import fakes
 from tests.ui.at_offer import DAY, EXAMPLE
 from tests.ui.person import Person
 from wizard import app
-from wizard.assets import Assets, folder
-from wizard.flow.export.branding import BrandDesk, own_brand
-from wizard.flow.guided.steps import STEPS, StepId
-from wizard.flow.project.answers import changed
+from wizard.assets import AssetKind, asset_folder
+from wizard.flow.export.branding import BrandingService, configured_brand
+from wizard.flow.guided.steps import WIZARD_STEPS, StepId
+from wizard.flow.project.answers import validated_copy
 from wizard.model.brand import Brand
 from wizard.persistence import files
 from wizard.persistence.brands import read_brand
 from wizard.persistence.projects import read_project
 from wizard.persistence.settings import read_settings
-from wizard.ui.files.dialogs import Unsaved
+from wizard.ui.files.dialogs import UnsavedChoice
 from wizard.ui.state import step_status
 from wizard.ui.state.session import Session
 from wizard.ui.tools.branding import BrandingTool
 
 OpenWindow = Callable[..., Person]
-FONTS = folder(Assets.RESOURCES) / "fonts"
+FONTS = asset_folder(AssetKind.RESOURCES) / "fonts"
 
 
 def tool(person: Person) -> BrandingTool:
@@ -60,32 +60,32 @@ def test_the_offer_is_seen_in_the_look_that_is_typed_and_kept(open_window: OpenW
     person.wait()
     made = tool(person)
     person.qtbot.waitUntil(lambda: pages(made) > 3, timeout=30_000)
-    made.look.company.setFocus()
+    made.appearance.company.setFocus()
     person.write("Muster & Söhne <GmbH> (invented)")
-    made.look.letterhead.setFocus()
+    made.appearance.letterhead.setFocus()
     person.write("Street 1")
-    QTest.keyClick(made.look.letterhead, Qt.Key.Key_Return)
+    QTest.keyClick(made.appearance.letterhead, Qt.Key.Key_Return)
     person.write("Town")
-    made.look.colours[0].line.setFocus()
+    made.appearance.colours[0].line.setFocus()
     person.write("#7a1f5c")
     person.settle(made)
     assert made.problems == ()
     person.click(made.use_button)
     person.settle(made)
-    brand = own_brand()
+    brand = configured_brand()
     assert brand is not None
     assert (brand.name, brand.accent) == ("Muster & Söhne <GmbH> (invented)", "#7A1F5C")
     assert brand.letterhead == ("Street 1", "Town")
-    assert read_settings().brand == str(BrandDesk().proposal)
+    assert read_settings().brand == str(BrandingService().default_path)
     person.press("Esc")
     assert person.window.tools.current is None
     assert person.answers.asked == 0
     again = tool(person)
-    assert again.look.company.text() == brand.name
+    assert again.appearance.company.text() == brand.name
     person.click(again.plain_button)
     person.settle(again)
-    assert own_brand() is None
-    assert read_brand(BrandDesk().proposal).accent == "#7A1F5C", "the files stay"
+    assert configured_brand() is None
+    assert read_brand(BrandingService().default_path).accent == "#7A1F5C", "the files stay"
 
 
 def test_the_example_is_shown_where_there_is_no_offer(open_window: OpenWindow) -> None:
@@ -95,7 +95,7 @@ def test_the_example_is_shown_where_there_is_no_offer(open_window: OpenWindow) -
 
 
 def test_the_export_is_written_in_it(open_window: OpenWindow, tmp_path: Path) -> None:
-    person = open_window(app.services(), fakes.Answers(directory=tmp_path))
+    person = open_window(app.build_services(), fakes.Answers(directory=tmp_path))
     person.session.open(read_project(Path("templates/examples/branch-shop.json")), None)
     person.wait()
     made = tool(person)
@@ -109,39 +109,39 @@ def test_the_export_is_written_in_it(open_window: OpenWindow, tmp_path: Path) ->
     person.go(StepId.OFFER)
     person.wait()
     person.window.actions_["export"].trigger()
-    person.qtbot.waitUntil(lambda: person.window.exports.written is not None, timeout=60_000)
+    person.qtbot.waitUntil(lambda: person.window.exports.written_files is not None, timeout=60_000)
     (path,) = tmp_path.glob("*.pdf")
     assert "Example Systems Ltd" in pdf_text(path.read_bytes())
 
 
 def test_a_fault_of_a_template_stands_at_its_line(open_window: OpenWindow) -> None:
-    person = open_window(answers=fakes.Answers(leaving=Unsaved.DISCARD))
+    person = open_window(answers=fakes.Answers(leaving=UnsavedChoice.DISCARD))
     made = tool(person)
     template(person, made, "Dear {{ contact }},\n\n{{ nobody }}")
-    assert "letter.en.txt:3: 'nobody' is undefined" in made.texts.fault.text()
+    assert "letter.en.txt:3: 'nobody' is undefined" in made.texts.error_label.text()
     (mark,) = made.texts.editor.extraSelections()
     assert mark.cursor.block().text() == "{{ nobody }}"  # type: ignore[attr-defined]
     assert not made.use_button.isEnabled()
     made.texts.language.setCurrentIndex(made.texts.language.findData("de"))
     person.settle(made)
     assert made.texts.editor.toPlainText() == ""
-    assert "letter.en.txt:3" in made.texts.others.text(), "a fault of another text is not forgotten"
+    assert "letter.en.txt:3" in made.texts.other_errors_label.text(), "a fault of another text is not forgotten"
     made.texts.language.setCurrentIndex(made.texts.language.findData("en"))
     template(person, made, "{% for a in [1,2] %}x")
-    assert "letter.en.txt:" in made.texts.fault.text()
+    assert "letter.en.txt:" in made.texts.error_label.text()
     template(person, made, "{{ ''.__class__.__mro__ }}")
-    assert "letter.en.txt:1" in made.texts.fault.text()
+    assert "letter.en.txt:1" in made.texts.error_label.text()
     template(person, made, "{{ 9**9**9**9 }}")
-    assert "not allowed" in made.texts.fault.text()
+    assert "not allowed" in made.texts.error_label.text()
     template(person, made, "Dear {{ contact }}")
-    assert made.texts.fault.text() == ""
+    assert made.texts.error_label.text() == ""
     assert made.use_button.isEnabled()
 
 
 def test_a_value_is_inserted_by_name(open_window: OpenWindow) -> None:
-    person = open_window(answers=fakes.Answers(leaving=Unsaved.DISCARD))
+    person = open_window(answers=fakes.Answers(leaving=UnsavedChoice.DISCARD))
     made = tool(person)
-    made.texts.value.setCurrentIndex(made.texts.value.findData("total_net"))
+    made.texts.placeholder_combo.setCurrentIndex(made.texts.placeholder_combo.findData("total_net"))
     person.click(person.found(QPushButton, "insert-value"))
     assert made.texts.editor.toPlainText() == "{{ total_net }}"
     person.press("Ctrl+Z")
@@ -152,9 +152,9 @@ def test_a_value_is_inserted_by_name(open_window: OpenWindow) -> None:
 
 @pytest.mark.parametrize(("colour", "said"), [("#FFDD00", "Too light"), ("#12345", "write a colour as"), ("red", "wr")])
 def test_a_colour_that_cannot_be_read_is_said(open_window: OpenWindow, colour: str, said: str) -> None:
-    person = open_window(answers=fakes.Answers(leaving=Unsaved.DISCARD))
+    person = open_window(answers=fakes.Answers(leaving=UnsavedChoice.DISCARD))
     made = tool(person)
-    field = made.look.colours[1]
+    field = made.appearance.colours[1]
     field.line.setFocus()
     person.write(colour)
     person.settle(made)
@@ -169,26 +169,26 @@ def test_a_colour_that_cannot_be_read_is_said(open_window: OpenWindow, colour: s
 
 
 def test_a_colour_is_picked(open_window: OpenWindow) -> None:
-    person = open_window(answers=fakes.Answers(colouring="#102030", leaving=Unsaved.DISCARD))
+    person = open_window(answers=fakes.Answers(colouring="#102030", leaving=UnsavedChoice.DISCARD))
     made = tool(person)
     person.click(person.found(QPushButton, "pick-accent"))
     assert made.editor.brand.accent == "#102030"
-    assert made.look.colours[0].line.text() == "#102030"
+    assert made.appearance.colours[0].line.text() == "#102030"
 
 
 def test_names_and_letterheads_that_are_too_long_are_refused_and_stay(open_window: OpenWindow) -> None:
-    person = open_window(answers=fakes.Answers(leaving=Unsaved.DISCARD))
+    person = open_window(answers=fakes.Answers(leaving=UnsavedChoice.DISCARD))
     made = tool(person)
-    made.look.company.setText("x" * 10_000)
-    made.look.company.textEdited.emit(made.look.company.text())
-    made.look.letterhead.setFocus()
+    made.appearance.company.setText("x" * 10_000)
+    made.appearance.company.textEdited.emit(made.appearance.company.text())
+    made.appearance.letterhead.setFocus()
     for _ in range(7):
         person.write("line")
-        QTest.keyClick(made.look.letterhead, Qt.Key.Key_Return)
+        QTest.keyClick(made.appearance.letterhead, Qt.Key.Key_Return)
     person.settle(made)
-    assert "200" in made.look.company_field.message
-    assert "6" in made.look.letterhead_field.message
-    assert len(made.look.company.text()) == 10_000
+    assert "200" in made.appearance.company_field.message
+    assert "6" in made.appearance.letterhead_field.message
+    assert len(made.appearance.company.text()) == 10_000
     assert not made.use_button.isEnabled()
 
 
@@ -198,38 +198,38 @@ def test_logo_and_fonts_are_chosen_tried_and_removed(open_window: OpenWindow, tm
     logo, broken = tmp_path / "Logo <&>.png", tmp_path / "broken.png"
     logo.write_bytes(content.getvalue())
     broken.write_bytes(b"\x89PNG no picture")
-    person = open_window(answers=fakes.Answers(picking=broken, leaving=Unsaved.DISCARD))
+    person = open_window(answers=fakes.Answers(picking=broken, leaving=UnsavedChoice.DISCARD))
     made = tool(person)
-    person.click(made.look.logo.choose)
+    person.click(made.appearance.logo.choose_button)
     person.settle(made)
-    assert "broken.png" in made.look.logo_fault.text()
+    assert "broken.png" in made.appearance.logo_error.text()
     person.answers.picking = logo
-    person.click(made.look.logo.choose)
+    person.click(made.appearance.logo.choose_button)
     person.settle(made)
-    assert not made.look.logo_fault.isVisible()
-    assert made.look.logo.picture.isVisible()
+    assert not made.appearance.logo_error.isVisible()
+    assert made.appearance.logo.picture.isVisible()
     person.answers.picking = FONTS / "Inter-Bold.ttf"
-    person.click(made.look.regular.choose)
+    person.click(made.appearance.regular.choose_button)
     person.settle(made)
-    assert "choose both fonts" in made.look.fonts_fault.text()
-    person.click(made.look.semibold.choose)
+    assert "choose both fonts" in made.appearance.fonts_error.text()
+    person.click(made.appearance.semibold.choose_button)
     person.settle(made)
     assert made.problems == ()
     person.answers.picking = tmp_path / "gone.png"
-    person.click(made.look.logo.choose)
+    person.click(made.appearance.logo.choose_button)
     person.settle(made)
     assert person.answers.shown_faults[-1][0] == "The file cannot be read."
     assert made.editor.brand.logo is not None
-    person.click(made.look.logo.remove)
+    person.click(made.appearance.logo.remove_button)
     assert made.editor.brand.logo is None
     person.press("Ctrl+Z")
     assert made.editor.brand.logo is not None
 
 
 def test_a_full_disk_keeps_everything(open_window: OpenWindow, monkeypatch: pytest.MonkeyPatch) -> None:
-    person = open_window(answers=fakes.Answers(leaving=Unsaved.DISCARD))
+    person = open_window(answers=fakes.Answers(leaving=UnsavedChoice.DISCARD))
     made = tool(person)
-    made.look.company.setFocus()
+    made.appearance.company.setFocus()
     person.write("Kept")
     person.settle(made)
 
@@ -244,12 +244,12 @@ def test_a_full_disk_keeps_everything(open_window: OpenWindow, monkeypatch: pyte
     assert title == "The branding cannot be saved."
     assert "No space left on device" in lines[0]
     assert made.editor.dirty
-    assert made.look.company.text() == "Kept"
-    assert own_brand() is None
+    assert made.appearance.company.text() == "Kept"
+    assert configured_brand() is None
 
 
 def test_a_branding_in_use_that_is_gone_is_said(open_window: OpenWindow, tmp_path: Path) -> None:
-    BrandDesk().use(tmp_path / "gone")
+    BrandingService().activate_brand(tmp_path / "gone")
     person = open_window(answers=fakes.Answers(directory=tmp_path))
     made = tool(person)
     assert person.answers.shown_faults[0][0] == "The current branding cannot be read."
@@ -260,46 +260,46 @@ def test_a_branding_in_use_that_is_gone_is_said(open_window: OpenWindow, tmp_pat
     assert person.window.tools.current is None
 
 
-@pytest.mark.parametrize("answer", list(Unsaved))
-def test_closing_asks_about_changes(open_window: OpenWindow, answer: Unsaved) -> None:
+@pytest.mark.parametrize("answer", list(UnsavedChoice))
+def test_closing_asks_about_changes(open_window: OpenWindow, answer: UnsavedChoice) -> None:
     person = open_window(answers=fakes.Answers(leaving=answer))
     made = tool(person)
-    made.look.company.setFocus()
+    made.appearance.company.setFocus()
     person.write("Example Ltd")
     person.settle(made)
     person.press("Esc")
-    person.qtbot.waitUntil(lambda: (person.window.tools.current is None) is (answer is not Unsaved.CANCEL))
+    person.qtbot.waitUntil(lambda: (person.window.tools.current is None) is (answer is not UnsavedChoice.CANCEL))
     assert person.answers.asked == 1
-    assert (own_brand() is not None) is (answer is Unsaved.SAVE)
-    person.answers.leaving = Unsaved.DISCARD
+    assert (configured_brand() is not None) is (answer is UnsavedChoice.SAVE)
+    person.answers.leaving = UnsavedChoice.DISCARD
 
 
 def test_f1_opens_its_page_of_the_guide(open_window: OpenWindow) -> None:
-    from wizard.ui.help.guide import Guide
+    from wizard.ui.help.guide import GuideDialog
 
     person = open_window()
     made = tool(person)
     person.press("F1")
-    (guide,) = made.findChildren(Guide)
-    assert guide.list.currentItem().text() == "Branding"
+    (guide,) = made.findChildren(GuideDialog)
+    assert guide.page_list.currentItem().text() == "Branding"
     assert guide.isVisible()
     guide.close()
 
 
 def test_the_company_of_the_branding_is_not_asked_again() -> None:
-    behind = app.services()
-    session, offer = Session(behind), next(step for step in STEPS if step.id is StepId.OFFER)
+    behind = app.build_services()
+    session, offer = Session(behind), next(step for step in WIZARD_STEPS if step.id is StepId.OFFER)
 
     def missing() -> list[str]:
-        return [problem.field for problem in step_status.problems(session, offer)]
+        return [problem.field for problem in step_status.step_problems(session, offer)]
 
     assert missing() == ["offer.vendor"]
-    behind.brands().keep(Brand(name="Systemhaus Beispiel GmbH"), None, use=True)
-    assert (behind.particulars("en").vendor, missing()) == ("Systemhaus Beispiel GmbH", [])
+    behind.load_branding().save_brand(Brand(name="Systemhaus Beispiel GmbH"), None, activate=True)
+    assert (behind.vendor_details("en").vendor, missing()) == ("Systemhaus Beispiel GmbH", [])
     project = read_project(EXAMPLE)
     sized = behind.size(project, DAY)
     assert behind.make_offer(project, sized, on=DAY, view="customer").vendor == "Systemhaus Beispiel GmbH"
-    own = changed(project, offer=changed(project.offer, vendor="Muster IT KG"))
+    own = validated_copy(project, offer=validated_copy(project.offer, vendor="Muster IT KG"))
     assert behind.make_offer(own, sized, on=DAY, view="customer").vendor == "Muster IT KG"
-    behind.brands().use(None)
+    behind.load_branding().activate_brand(None)
     assert missing() == ["offer.vendor"]

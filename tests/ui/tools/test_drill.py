@@ -14,14 +14,14 @@ from PySide6.QtWidgets import QPushButton, QWidget
 from tests.ui.at_offer import DAY
 from tests.ui.person import Person
 from tests.ui.waiting import wait_while
-from wizard.app import services
+from wizard.app import build_services
 from wizard.flow.guided.steps import StepId
-from wizard.flow.project.examples import TEMPLATES
-from wizard.flow.results.drill import drill_of
-from wizard.model.failures import NO_DRILL
+from wizard.flow.project.examples import PROJECT_TEMPLATES
+from wizard.flow.results.drill import build_drill
+from wizard.model.failures import NO_DRILL_NOTICE
 from wizard.persistence.projects import read_project
 from wizard.ui.drill.board import DeviceButton
-from wizard.ui.drill.layout import site_of
+from wizard.ui.drill.layout import site_number
 from wizard.ui.text import screen_reader
 from wizard.ui.tools.drill import DrillTool
 
@@ -29,7 +29,7 @@ from wizard.ui.tools.drill import DrillTool
 class Player:
     def __init__(self, person: Person, example: str) -> None:
         self.person = person
-        person.session.open(read_project(next(one.path for one in TEMPLATES if one.path.stem == example)), None)
+        person.session.open(read_project(next(one.path for one in PROJECT_TEMPLATES if one.path.stem == example)), None)
         person.go(StepId.CUSTOMER)
         person.wait()
         person.press("Ctrl+Shift+D")
@@ -44,7 +44,7 @@ class Player:
         self.person.rest()
 
     def device(self, key: str) -> DeviceButton:
-        return next(one for one in self.tool.stage.board.buttons if one.spot.key == key)
+        return next(one for one in self.tool.failure_view.board.buttons if one.placement.key == key)
 
     def click(self, part: QWidget, at: QPoint | None = None) -> None:
         place = part.mapTo(self.tool, at or part.rect().center())
@@ -61,8 +61,8 @@ class Player:
             self.wait()
 
     def row(self, title: str) -> int:
-        matrix = self.tool.stage.matrix
-        number = next(n for n, one in enumerate(matrix.records.shown()) if str(one.title) == title)
+        matrix = self.tool.failure_view.failure_table
+        number = next(n for n, one in enumerate(matrix.records.all_records()) if str(one.title) == title)
         matrix.scrollTo(index := matrix.records.index(number, 0))
         self.click(matrix.viewport(), matrix.visualRect(index).center())
         return number
@@ -72,7 +72,7 @@ class Player:
 
 
 def handle(device: DeviceButton) -> QPoint:
-    way = device.spot.way
+    way = device.placement.route
     return way[0] + QPoint(0, 4 if way[1].y() > way[0].y() else -4) if way else QPoint(8, 12)
 
 
@@ -81,19 +81,19 @@ Play = Callable[[str], Player]
 
 @pytest.fixture
 def play(open_window: Callable[..., Person]) -> Play:
-    return lambda example: Player(open_window(replace(services(), today=lambda: DAY)), example)
+    return lambda example: Player(open_window(replace(build_services(), today=lambda: DAY)), example)
 
 
 def test_a_hundred_guests_with_the_mouse(play: Play) -> None:
     me = play("vmware-replacement")
-    matrix = me.tool.stage.matrix
+    matrix = me.tool.failure_view.failure_table
     assert "100 VMs run on." in me.words()
     me.switch("node-2")
-    assert [me.device(key).dark for key in ("node-1", "node-2", "node-2/drive-1")] == [False, True, True]
+    assert [me.device(key).is_off for key in ("node-1", "node-2", "node-2/drive-1")] == [False, True, True]
     assert "taken over" in me.device("node-1").accessibleDescription()
     assert "Yes, after a brief outage" in me.words()
-    assert [str(matrix.records.shown()[row].title) for row in matrix.rows()] == ["One node"]
-    me.click(me.tool.stage.consequences.details)
+    assert [str(matrix.records.all_records()[row].title) for row in matrix.selected_rows()] == ["One node"]
+    me.click(me.tool.failure_view.consequences.details_button)
     assert me.tool.failure.nodes[0].taken_names[-1] in me.words()
     me.press("Esc")
     me.switch("node-3")
@@ -101,25 +101,25 @@ def test_a_hundred_guests_with_the_mouse(play: Play) -> None:
     me.switch("node-2", "cable-1", "node-1/drive-2")
     assert me.tool.failure.devices == ("node-3", "cable-1", "node-1/drive-2")
     me.row("One network card")
-    cut = [one.spot for one in me.tool.stage.board.buttons if one.isChecked()]
+    cut = [one.placement for one in me.tool.failure_view.board.buttons if one.isChecked()]
     assert [one.network for one in cut] == ["ceph"] * 3
     assert "Switch the affected node off" in me.words()
     me.row("Backup server")
-    assert [one.spot.key for one in me.tool.stage.board.buttons if one.isChecked()] == ["backup"]
+    assert [one.placement.key for one in me.tool.failure_view.board.buttons if one.isChecked()] == ["backup"]
     me.press("Esc")
-    assert not any(one.dark for one in me.tool.stage.board.buttons)
-    assert not matrix.rows()
+    assert not any(one.is_off for one in me.tool.failure_view.board.buttons)
+    assert not matrix.selected_rows()
     me.person.press("Esc")
     assert me.person.window.tools.current is None
 
 
 def test_keyboard_and_screen_reader(play: Play, monkeypatch: pytest.MonkeyPatch) -> None:
     me, said = play("small-company-ha"), []
-    monkeypatch.setattr(screen_reader, "say", lambda words, about="": said.append(words))
+    monkeypatch.setattr(screen_reader, "announce", lambda words, about="": said.append(words))
     me.press("Right", "Right", "Right", "Down", "Space")
     assert said[-1].startswith("Node 1, drive 1. Do we still work? Yes.")
     me.press("Tab")
-    assert me.person.focus() is me.tool.stage.consequences.details
+    assert me.person.focus() is me.tool.failure_view.consequences.details_button
     me.press("Shift+Tab", "Return")
     assert me.tool.failure.devices == ()
     QAccessible.queryAccessibleInterface(me.device("node-2")).actionInterface().doAction("Toggle")
@@ -132,34 +132,34 @@ def test_keyboard_and_screen_reader(play: Play, monkeypatch: pytest.MonkeyPatch)
 @pytest.mark.parametrize("example", ["two-sites", "san-reuse", "fleet"])
 def test_everything_that_can_fail_can_be_hit(play: Play, example: str) -> None:
     me = play(example)
-    session, buttons = me.person.session, me.tool.stage.board.buttons
-    devices = drill_of(session.project, session.assessment.best.design).devices
-    assert {one.spot.key for one in buttons} == {key for key in devices if site_of(key) in (None, 1)}
+    session, buttons = me.person.session, me.tool.failure_view.board.buttons
+    devices = build_drill(session.project, session.assessment.best.design).devices
+    assert {one.placement.key for one in buttons} == {key for key in devices if site_number(key) in (None, 1)}
     for one in buttons:
-        assert one.parentWidget().childAt(one.mapToParent(handle(one))) is one, one.spot
-        assert ("cable" in one.spot.key) == bool(one.spot.way)
+        assert one.parentWidget().childAt(one.mapToParent(handle(one))) is one, one.placement
+        assert ("cable" in one.placement.key) == bool(one.placement.route)
     if example == "fleet":
         me.row("Branch 1: One node")
-        assert me.device("2:node-1").dark
+        assert me.device("2:node-1").is_off
 
 
 def test_a_standstill_has_its_price_and_its_minutes(play: Play) -> None:
     me = play("branch-shop")
-    assert "stand in for each other: " in me.tool.stage.matrix.records.index(me.row("One node"), 5).data()
+    assert "stand in for each other: " in me.tool.failure_view.failure_table.records.index(me.row("One node"), 5).data()
     me.click(me.person.found(QPushButton, "tab-downtime"))
-    page = me.tool.minutes
-    before = page.range.text()
-    me.click(page.rules.lines["downtime.node_failures"])
+    page = me.tool.downtime_page
+    before = page.range_label.text()
+    me.click(page.rules.edits["downtime.node_failures"])
     me.press("Ctrl+A")
     me.person.write("0.5")
     me.wait()
     assert me.person.session.project.rules == {"downtime.node_failures": 0.5}
-    assert page.range.text() != before
+    assert page.range_label.text() != before
     me.press("Ctrl+Z")
-    assert page.range.text() == before
+    assert page.range_label.text() == before
 
 
 def test_existing_servers_are_not_shown_as_new_ones(play: Play) -> None:
     me = play("server-check")
-    assert str(NO_DRILL) in me.words()
-    assert not me.tool.stage.isVisible()
+    assert str(NO_DRILL_NOTICE) in me.words()
+    assert not me.tool.failure_view.isVisible()

@@ -8,8 +8,8 @@ from tests.flow.handover.built_files import printed, saved
 from tests.flow.handover.test_as_built import ON, example
 from tests.ui import fakes
 from tests.ui.tool_scenes import rest
-from wizard.app import services
-from wizard.ui.tools.handover_entries import VALUE
+from wizard.app import build_services
+from wizard.ui.tools.handover_entries import VALUE_COLUMN
 
 
 @pytest.fixture
@@ -19,7 +19,7 @@ def answers(tmp_path):
 
 @pytest.fixture
 def person(open_window, answers):
-    made = open_window(replace(services(), today=lambda: ON), answers)
+    made = open_window(replace(build_services(), today=lambda: ON), answers)
     yield made
     made.window.tools.current.reject()
     made.window.tools.finish()
@@ -37,7 +37,7 @@ def opened(person, name):
 def edit(person, key, text):
     tool = person.window.tools.current
     tool.view.setFocus()
-    tool.view.setCurrentIndex(tool.model.index([one.key for one in tool.model.plan.entries].index(key), VALUE))
+    tool.view.setCurrentIndex(tool.model.index([one.key for one in tool.model.plan.entries].index(key), VALUE_COLUMN))
     person.press("F2")
     person.press("Ctrl+A")
     person.write(text)

@@ -14,7 +14,7 @@ from wizard.persistence.projects import read_project
 
 
 def test_a_product_is_named_once_and_what_it_lacks_becomes_an_item(open_window: OpenWindow) -> None:
-    person = open_window(app.services(), fakes.Answers())
+    person = open_window(app.build_services(), fakes.Answers())
     show(person, read_project(EXAMPLE))
     lines = person.session.make_offer().lines
     server = lines[0].part

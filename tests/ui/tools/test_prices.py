@@ -22,16 +22,16 @@ from tests.ui import fakes
 from tests.ui.person import Person
 from wizard import app
 from wizard.flow.guided.steps import StepId
-from wizard.flow.prices.service import PriceDesk
+from wizard.flow.prices.service import CatalogueService
 from wizard.persistence import files
 from wizard.persistence.catalogues import bundled_catalogue, read_catalogue
 from wizard.persistence.languages import language
 from wizard.persistence.projects import read_project
 from wizard.persistence.settings import read_settings
-from wizard.ui.files.dialogs import Unsaved
+from wizard.ui.files.dialogs import UnsavedChoice
 from wizard.ui.text import i18n
 from wizard.ui.tools.prices import PricesTool
-from wizard.ui.widgets.base import Combo
+from wizard.ui.widgets.base import ComboBox
 from wizard.ui.widgets.tables.table_view import CellPainter
 
 OpenWindow = Callable[..., Person]
@@ -91,16 +91,16 @@ def rows(made: PricesTool) -> list[tuple[str, str]]:
 
 def mean(person: Person, heading: str, words: str) -> None:
     """Choose what a column means with the arrow keys, past the meanings that other columns have."""
-    combo = person.found(Combo, f"meaning-{heading}")
+    combo = person.found(ComboBox, f"meaning-{heading}")
     go_to(combo, combo.findText(words))
 
 
-def choose(combo: Combo, data: object) -> None:
+def choose(combo: ComboBox, data: object) -> None:
     """Choose an entry with the keyboard."""
     go_to(combo, combo.findData(data))
 
 
-def go_to(combo: Combo, index: int) -> None:
+def go_to(combo: ComboBox, index: int) -> None:
     combo.setFocus()
     move = index - combo.currentIndex()
     for _ in range(abs(move)):
@@ -117,8 +117,8 @@ def test_a_list_is_shown_row_by_row_before_anything_is_kept(open_window: OpenWin
     person.click(person.found(QPushButton, "tab-list"))
     person.click(person.found(QPushButton, "choose-list"))
     person.settle(made)
-    assert person.found(Combo, "meaning-Artikelnummer").currentText() == "Part number"
-    assert f"its heading. {PART}, 4711" in person.found(Combo, "meaning-Artikelnummer").accessibleDescription()
+    assert person.found(ComboBox, "meaning-Artikelnummer").currentText() == "Part number"
+    assert f"its heading. {PART}, 4711" in person.found(ComboBox, "meaning-Artikelnummer").accessibleDescription()
     assert rows(made) == [
         (PART, "Taken"),
         ("4711", "Unknown part"),
@@ -128,9 +128,9 @@ def test_a_list_is_shown_row_by_row_before_anything_is_kept(open_window: OpenWin
         ("ssd-sata-ri-0.96tb", "Unreadable"),
     ]
     assert made.price_list.report.summary.text().startswith("1 of 6 rows taken, 1 price changes")
-    choose(made.price_list.report.kind, "unknown-part")
+    choose(made.price_list.report.kind_combo, "unknown-part")
     assert rows(made) == [("4711", "Unknown part")]
-    choose(made.price_list.report.kind, "")
+    choose(made.price_list.report.kind_combo, "")
     made.price_list.report.search.setFocus()
     person.write("chf")
     assert rows(made) == [("boot-m2-480gb", "Other currency")]
@@ -140,7 +140,7 @@ def test_a_list_is_shown_row_by_row_before_anything_is_kept(open_window: OpenWin
 
 
 def test_these_prices_are_used_at_once_and_given_back(open_window: OpenWindow, listing: Path) -> None:
-    behind = app.services()
+    behind = app.build_services()
     person = open_window(behind, fakes.Answers(listing=listing))
     project = read_project(Path("templates/examples/branch-shop.json"))
     person.session.open(project, None)
@@ -151,7 +151,7 @@ def test_these_prices_are_used_at_once_and_given_back(open_window: OpenWindow, l
     cpu = next(iter(cheapest & {part.id for part in bundled_catalogue().cpus}))
     listing.write_text(f"SKU;Netto\n{cpu};1,00\n", encoding="utf-8")
     made = tool(person)
-    made.take([listing])
+    made.handle_files([listing])
     person.settle(made)
     person.click(person.found(QPushButton, "use-prices"))
     person.settle(made)
@@ -162,7 +162,7 @@ def test_these_prices_are_used_at_once_and_given_back(open_window: OpenWindow, l
     line = next(line for line in after.best.design.bill if line.part == cpu)  # type: ignore[union-attr]
     assert line.unit_net == Decimal("1.00")
     assert line.price_source == listing.name
-    own = PriceDesk().proposal
+    own = CatalogueService().default_path
     assert read_settings().catalogue == str(own)
     assert read_catalogue(own).parts[cpu].price.net == Decimal("1.00")
     assert read_settings().price_lists[0].columns == {"part": "SKU", "purchase": "Netto"}
@@ -177,37 +177,37 @@ def test_these_prices_are_used_at_once_and_given_back(open_window: OpenWindow, l
 def test_columns_aliases_and_terms_are_answered_and_remembered(open_window: OpenWindow, listing: Path) -> None:
     person = open_window()
     made = tool(person)
-    made.take([listing])
+    made.handle_files([listing])
     person.settle(made)
     form = made.price_list.form
     mean(person, "Listenpreis", "Ignored")
     person.settle(made)
     assert (PART, "Price missing") in rows(made), "without the column of the list price there is no price"
     mean(person, "Listenpreis", "List price")
-    assert "as you specified" in person.found(Combo, "meaning-Listenpreis").accessibleDescription()
-    form.lines["markup_percent"].control.setFocus()
+    assert "as you specified" in person.found(ComboBox, "meaning-Listenpreis").accessibleDescription()
+    form.term_fields["markup_percent"].control.setFocus()
     person.write("12.5x")
-    assert "not a number" in form.lines["markup_percent"].message
+    assert "not a number" in form.term_fields["markup_percent"].message
     person.press("Backspace")
     person.settle(made)
     report = made.price_list.report
     report.table.selectRow(1)
-    report.ours.setCurrentIndex(report.ours.findData("ram-udimm-48"))
+    report.part_combo.setCurrentIndex(report.part_combo.findData("ram-udimm-48"))
     person.click(report.assign_button)
     person.settle(made)
     assert ("4711", "Conflict") in rows(made)
     person.click(made.price_list.use_button)
     person.settle(made)
-    kept = read_catalogue(PriceDesk().proposal)
+    kept = read_catalogue(CatalogueService().default_path)
     price = kept.parts["ram-udimm-48"].price
     assert (price.list_net, price.purchase_net, price.net) == (Decimal("1000.00"), Decimal("850.00"), Decimal("956.25"))
     (mapping,) = read_settings().price_lists
     assert mapping.aliases == {"4711": "ram-udimm-48"}
     assert mapping.markup_percent == Decimal("12.5")
-    made.take([listing])
+    made.handle_files([listing])
     person.settle(made)
     assert ("4711", "Conflict") in rows(made), "the second list of this supplier needs no words"
-    assert "same as last time" in person.found(Combo, "meaning-Listenpreis").accessibleDescription()
+    assert "same as last time" in person.found(ComboBox, "meaning-Listenpreis").accessibleDescription()
 
 
 def test_the_part_has_to_be_named_first(open_window: OpenWindow, tmp_path: Path) -> None:
@@ -215,9 +215,9 @@ def test_the_part_has_to_be_named_first(open_window: OpenWindow, tmp_path: Path)
     path.write_text("Their,Much\nepyc-4245p,100\n", encoding="utf-8")
     person = open_window()
     made = tool(person)
-    made.take([path])
+    made.handle_files([path])
     person.settle(made)
-    assert made.price_list.fault.isVisible()
+    assert made.price_list.error_notice.isVisible()
     assert not made.price_list.use_button.isEnabled()
     mean(person, "Their", "Part number")
     person.settle(made)
@@ -252,18 +252,18 @@ def test_a_hostile_file_gives_an_error_and_loses_nothing(
 ) -> None:
     person = open_window()
     made = tool(person)
-    made.take([listing])
+    made.handle_files([listing])
     person.settle(made)
     before = rows(made)
     path = tmp_path / name
     path.write_bytes(content)
-    made.take([path])
+    made.handle_files([path])
     person.settle(made)
     ((title, lines),) = person.answers.shown_faults
     assert title == "The price list cannot be read."
     assert words in lines[0]
     assert rows(made) == before
-    made.take([tmp_path / "gone.csv"])
+    made.handle_files([tmp_path / "gone.csv"])
     person.settle(made)
     assert len(person.answers.shown_faults) == 2
 
@@ -271,10 +271,10 @@ def test_a_hostile_file_gives_an_error_and_loses_nothing(
 def test_the_reason_is_said_in_the_language_of_the_window(open_window: OpenWindow, tmp_path: Path) -> None:
     path = tmp_path / "leer.csv"
     path.write_bytes(b"")
-    i18n.use(language("de"))
+    i18n.set_language(language("de"))
     person = open_window()
     made = tool(person)
-    made.take([path])
+    made.handle_files([path])
     person.settle(made)
     ((_, lines),) = person.answers.shown_faults
     assert lines == ("leer.csv: enthält keine Zeilen",)
@@ -283,18 +283,18 @@ def test_the_reason_is_said_in_the_language_of_the_window(open_window: OpenWindo
 def test_reading_can_be_cancelled_and_the_tool_closed_meanwhile(open_window: OpenWindow, listing: Path) -> None:
     gate = threading.Event()
 
-    class Slow(PriceDesk):
+    class Slow(CatalogueService):
         def open_list(self, path: Path) -> Any:
             gate.wait(10)
             return super().open_list(path)
 
     person = open_window(replace(fakes.services(), prices=Slow()))
     made = tool(person)
-    made.take([listing])
+    made.handle_files([listing])
     person.qtbot.waitUntil(made.busy_bar.isVisible)
     person.click(made.busy_bar.cancel_button)
     assert not made.busy_bar.isVisible()
-    made.take([listing])
+    made.handle_files([listing])
     person.press("Esc")
     assert person.window.tools.current is None
     gate.set()
@@ -302,7 +302,7 @@ def test_reading_can_be_cancelled_and_the_tool_closed_meanwhile(open_window: Ope
     again.show_page(1)
     person.settle(again)
     assert rows(again) == []
-    again.take([listing])
+    again.handle_files([listing])
     person.settle(again)
     assert len(rows(again)) == 6
 
@@ -313,19 +313,19 @@ def test_a_long_list_ends_where_its_reading_is_cancelled(open_window: OpenWindow
     path.write_text(f"SKU;Net price\n{lines}", encoding="utf-8")
     begun, read = threading.Event(), threading.Event()
 
-    class Telling(PriceDesk):
+    class Telling(CatalogueService):
         def take(self, opened: Any, mapping: Any, catalogue: Any, on: Any) -> Any:
             begun.set()
-            made = super().take(opened, mapping, catalogue, on)
+            made = super().preview_import(opened, mapping, catalogue, on)
             read.set()
             return made
 
     person = open_window(replace(fakes.services(), prices=Telling()))
     made = tool(person)
-    made.take([path])
+    made.handle_files([path])
     person.qtbot.waitUntil(begun.is_set, timeout=20_000)
     person.click(made.busy_bar.cancel_button)
-    person.window.tools.finish()
+    person.window.tools.shut_down()
     assert not read.is_set()
 
 
@@ -338,7 +338,7 @@ def test_names_of_any_length_are_shown_as_they_are(open_window: OpenWindow, tmp_
             sheet.write_row(row, 0, ["<i>", f"{'n' * 10_000}{row}", "🚀" * 2_000, row])
     person = open_window()
     made = tool(person)
-    made.take([path])
+    made.handle_files([path])
     person.settle(made)
     assert len(rows(made)) == 399
     assert made.width() <= person.window.width()
@@ -360,14 +360,14 @@ def test_a_part_is_found_edited_undone_and_kept(open_window: OpenWindow) -> None
     assert shown(made, PART, "state") == ""
     cell(person, made, PART, "net", "950")
     person.press("Ctrl+Z")
-    assert shown(made, PART, "net") == i18n.current().money(bundled_catalogue().parts[PART].price.net)
+    assert shown(made, PART, "net") == i18n.current_language().money(bundled_catalogue().parts[PART].price.net)
     person.press("Ctrl+Y")
     assert shown(made, PART, "net") == "950.00"
     cell(person, made, PART, "valid_until", "2027-03-31")
     assert person.found(QPushButton, "save-catalogue").isEnabled()
     person.press("Ctrl+S")
     person.settle(made)
-    price = read_catalogue(PriceDesk().proposal).parts[PART].price
+    price = read_catalogue(CatalogueService().default_path).parts[PART].price
     assert (price.net, price.purchase_net, price.valid_until) == (Decimal(950), Decimal(800), date(2027, 3, 31))
     assert not made.editor.dirty
     assert "Now in use. The project is being recalculated." in person.words(made)
@@ -377,7 +377,7 @@ def test_a_part_is_found_edited_undone_and_kept(open_window: OpenWindow) -> None
 
 
 def test_a_change_draws_its_own_row_only(open_window: OpenWindow) -> None:
-    person = open_window(answers=fakes.Answers(leaving=Unsaved.DISCARD))
+    person = open_window(answers=fakes.Answers(leaving=UnsavedChoice.DISCARD))
     made = tool(person)
     drawn: list[tuple[int, int]] = []
     model = made.parts.model
@@ -389,7 +389,7 @@ def test_a_change_draws_its_own_row_only(open_window: OpenWindow) -> None:
         assert shown(made, PART, "net") == {"950": "950.00", "960": "960.00"}.get(text, text)
     for _ in range(2):
         person.press("Ctrl+Z")
-    assert shown(made, PART, "net") == i18n.current().money(bundled_catalogue().parts[PART].price.net)
+    assert shown(made, PART, "net") == i18n.current_language().money(bundled_catalogue().parts[PART].price.net)
     assert len(drawn) >= 5
     assert set(drawn) == {(row, row)}
 
@@ -411,7 +411,7 @@ def test_a_change_draws_its_own_row_only(open_window: OpenWindow) -> None:
 def test_a_refused_value_stays_in_its_cell_with_the_reason(
     open_window: OpenWindow, column: str, text: str, reason: str
 ) -> None:
-    person = open_window(answers=fakes.Answers(leaving=Unsaved.DISCARD))
+    person = open_window(answers=fakes.Answers(leaving=UnsavedChoice.DISCARD))
     made = tool(person)
     before = made.editor.catalogue
     cell(person, made, PART, column, text)
@@ -427,7 +427,7 @@ def test_a_refused_value_stays_in_its_cell_with_the_reason(
 
 
 def test_a_copy_is_added_renamed_and_removed(open_window: OpenWindow) -> None:
-    person = open_window(answers=fakes.Answers(leaving=Unsaved.DISCARD))
+    person = open_window(answers=fakes.Answers(leaving=UnsavedChoice.DISCARD))
     made = tool(person)
     made.parts.show_part(PART)
     assert not made.parts.remove_button.isEnabled(), "what travels with the program is not removed"
@@ -443,7 +443,7 @@ def test_a_copy_is_added_renamed_and_removed(open_window: OpenWindow) -> None:
 
 
 def test_a_part_is_taken_off_the_list_by_keyboard(open_window: OpenWindow) -> None:
-    person = open_window(answers=fakes.Answers(leaving=Unsaved.DISCARD))
+    person = open_window(answers=fakes.Answers(leaving=UnsavedChoice.DISCARD))
     made = tool(person)
     view, model = made.parts.view, made.parts.model
     column = [one.key for one in model.columns].index("available")
@@ -455,25 +455,25 @@ def test_a_part_is_taken_off_the_list_by_keyboard(open_window: OpenWindow) -> No
     QApplication.processEvents()
     assert not made.editor.catalogue.parts[PART].available
     assert "not available" in shown(made, PART, "state")
-    made.parts.states.setCurrentIndex(made.parts.states.findText("not available"))
+    made.parts.filter_combo.setCurrentIndex(made.parts.filter_combo.findText("not available"))
     assert made.parts.model.rowCount() == 1
 
 
-@pytest.mark.parametrize("answer", list(Unsaved))
-def test_closing_asks_about_changes(open_window: OpenWindow, answer: Unsaved) -> None:
+@pytest.mark.parametrize("answer", list(UnsavedChoice))
+def test_closing_asks_about_changes(open_window: OpenWindow, answer: UnsavedChoice) -> None:
     person = open_window(answers=fakes.Answers(leaving=answer))
     made = tool(person)
     cell(person, made, PART, "net", "950")
     person.press("Esc")
-    person.qtbot.waitUntil(lambda: (person.window.tools.current is None) is (answer is not Unsaved.CANCEL))
+    person.qtbot.waitUntil(lambda: (person.window.tools.current is None) is (answer is not UnsavedChoice.CANCEL))
     assert person.answers.asked == 1
-    assert (person.window.tools.current is None) is (answer is not Unsaved.CANCEL)
-    assert PriceDesk().proposal.exists() is (answer is Unsaved.SAVE)
-    person.answers.leaving = Unsaved.DISCARD
+    assert (person.window.tools.current is None) is (answer is not UnsavedChoice.CANCEL)
+    assert CatalogueService().default_path.exists() is (answer is UnsavedChoice.SAVE)
+    person.answers.leaving = UnsavedChoice.DISCARD
 
 
 def test_a_full_disk_keeps_everything(open_window: OpenWindow, monkeypatch: pytest.MonkeyPatch) -> None:
-    person = open_window(answers=fakes.Answers(leaving=Unsaved.DISCARD))
+    person = open_window(answers=fakes.Answers(leaving=UnsavedChoice.DISCARD))
     made = tool(person)
     cell(person, made, PART, "net", "950")
 
@@ -505,7 +505,7 @@ def test_a_broken_catalogue_of_ones_own_is_said(open_window: OpenWindow, tmp_pat
 
 
 def test_the_pins_know_a_part_that_was_added(open_window: OpenWindow) -> None:
-    person = open_window(app.services())
+    person = open_window(app.build_services())
     person.session.open(sample.project(), None)
     person.wait()
     person.go(StepId.RECOMMENDATION)
@@ -516,7 +516,7 @@ def test_the_pins_know_a_part_that_was_added(open_window: OpenWindow) -> None:
     person.settle(made)
     person.press("Esc")
     person.wait()
-    parts = person.session.services.offered(person.session.project, "cpu")
+    parts = person.session.services.offered_parts(person.session.project, "cpu")
     assert any("(copy)" in part.name for part in parts)
 
 
@@ -526,4 +526,4 @@ def test_the_name_of_a_part_is_read_whole(open_window: OpenWindow) -> None:
     assert isinstance(painter, CellPainter)
     name = "RI SATA 3.84TB (PM893/5400 PRO class)"
     (found,) = model.match(model.index(0, 1), Qt.ItemDataRole.DisplayRole, name, 1, Qt.MatchFlag.MatchContains)
-    assert painter.words(found.data(), view.columnWidth(1), numeric=False).text() == found.data()
+    assert painter.shaped_text(found.data(), view.columnWidth(1), numeric=False).text() == found.data()

@@ -17,31 +17,31 @@ from tests.flow.tender.test_tender import ROWS, buyers_workbook, firm_sizer
 from tests.ui import fakes
 from tests.ui.person import Person
 from tests.ui.tool_scenes import rest
-from wizard.app import services
-from wizard.assets import Assets, folder
+from wizard.app import build_services
+from wizard.assets import AssetKind, asset_folder
 from wizard.flow.offer.positions import change_terms
-from wizard.flow.tender.service import TenderDesk
+from wizard.flow.tender.service import TenderService
 from wizard.persistence.projects import read_project
 from wizard.persistence.settings import read_settings
 from wizard.ui.tools.tender import TenderTool
-from wizard.ui.tools.tender_answers import columns
+from wizard.ui.tools.tender_answers import answer_columns
 
 OpenWindow = Callable[..., Person]
-EXAMPLE = folder(Assets.TEMPLATES) / "examples" / "vmware-replacement.json"
-COLUMNS = [column.key for column in columns()]
+EXAMPLE = asset_folder(AssetKind.TEMPLATES) / "examples" / "vmware-replacement.json"
+COLUMNS = [column.key for column in answer_columns()]
 
 
 @pytest.fixture
 def person(open_window: OpenWindow, tmp_path: Path) -> Iterator[Person]:
     buyers = buyers_workbook(tmp_path / "Anlage 3 – Kriterien für Ü.xlsx")
     answers = fakes.Answers(directory=tmp_path / "bid", picking=buyers)
-    made = open_window(replace(services(), today=lambda: date(2026, 11, 22)), answers)
+    made = open_window(replace(build_services(), today=lambda: date(2026, 11, 22)), answers)
     made.session.open(read_project(EXAMPLE), None)
     made.wait()
     made.press("Ctrl+Shift+T")
     yield made
     tool(made).reject()
-    made.window.tools.finish()
+    made.window.tools.shut_down()
 
 
 def tool(person: Person) -> TenderTool:
@@ -51,7 +51,7 @@ def tool(person: Person) -> TenderTool:
 def settled(person: Person) -> None:
     """Wait for the list, then for the pages that prove its answers."""
     here = tool(person)
-    person.qtbot.waitUntil(lambda: not here.busy and not here._quiet.isActive(), timeout=60_000)
+    person.qtbot.waitUntil(lambda: not here.busy and not here._debounce_timer.isActive(), timeout=60_000)
     rest(here)
 
 
@@ -99,7 +99,7 @@ def test_the_list_is_answered_and_the_buyers_words_stay(person: Person) -> None:
     assert cell(here, 4, "status") == "not answered"
     assert cell(here, 3, "status") == "not answered", "no is said by the bidder alone"
     here.view.setCurrentIndex(here.model.index(3, 0))
-    assert "The design has: Usable storage" in here.words.text()
+    assert "The design has: Usable storage" in here.requirement_label.text()
     assert "p. " in cell(here, 0, "evidence") or "S. " in cell(here, 0, "evidence")
     assert "open exclusion criteria: 1" in cast("QLabel", here.findChild(QLabel, "tender-counts")).text()
     assert not here.write_button.isEnabled()
@@ -165,8 +165,8 @@ def test_columns_are_corrected_and_remembered(person: Person, tmp_path: Path) ->
     path.write_text("Lfd;Was wir wollen;Urteil;Anmerkung\n1;Mindestens 3 Server;;\n2;Ein Pferd;;\n", encoding="utf-8")
     person.answers.picking = path
     here = opened(person)
-    assert here.opened is not None
-    assert here.opened.listed is None
+    assert here.opened_list is not None
+    assert here.opened_list.requirement_list is None
     assert here.columns_fold.is_open
     for words, heading in (("Requirement", "Was wir wollen"), ("Your answer", "Urteil")):
         combo = person.found(QComboBox, f"meaning-{heading}")
@@ -182,9 +182,9 @@ def test_columns_are_corrected_and_remembered(person: Person, tmp_path: Path) ->
     person.click(person.found(QPushButton, "no-classes"))
     settled(person)
     assert cell(here, 0, "klass") == "✓\u00a0exclusion criterion", "the list has no classes, says the bidder"
-    here.take([path])
+    here.handle_files([path])
     settled(person)
-    assert here.opened.remembered
+    assert here.opened_list.uses_saved_mapping
     assert here.model.rowCount() == 2
 
 
@@ -193,14 +193,14 @@ def test_a_list_that_cannot_be_read_changes_nothing(person: Person, tmp_path: Pa
     here = opened(person)
     path = tmp_path / "hostile.xlsx"
     path.write_bytes(content)
-    here.take([path])
+    here.handle_files([path])
     settled(person)
     assert not person.answers.reports
     unreadable = bool(person.answers.shown_faults)
     # Either it is refused with a sentence, or its columns are asked for.
     assert unreadable or here.columns_fold.is_open
     assert (here.model.rowCount() == len(ROWS)) == unreadable
-    here.take([tmp_path / "gone.xlsx"])
+    here.handle_files([tmp_path / "gone.xlsx"])
     settled(person)
     assert person.answers.shown_faults
 
@@ -209,7 +209,7 @@ def test_ten_thousand_requirements_and_the_longest_words(person: Person, tmp_pat
     path = tmp_path / "long.csv"
     rows = "".join(f"{n};A;Mindestens {n} Server <b> & =x 😀 {'W' * 200};;\n" for n in range(1, 5001))
     path.write_text("Nr;Art;Anforderung;Erfüllt;Bemerkung\n" + rows, encoding="utf-8")
-    tool(person).take([path])
+    tool(person).handle_files([path])
     person.qtbot.waitUntil(lambda: tool(person).model.rowCount() == 5000, timeout=60_000)
     assert cell(tool(person), 0, "status") == "not answered"
     tool(person).cancel()
@@ -220,7 +220,7 @@ def test_writing_is_cancelled_and_leaves_nothing(person: Person, tmp_path: Path)
     here = opened(person)
     person.click(here.draft_button)
     here.cancel()
-    person.window.tools.finish()
+    person.window.tools.shut_down()
     rest(here)
     assert not (tmp_path / "bid").exists()
     assert not person.answers.reports
@@ -232,7 +232,9 @@ def test_a_bid_that_may_go_out_is_written_for_upload(open_window: OpenWindow, tm
     buyers = tmp_path / "Kriterien.csv"
     buyers.write_text("Nr;Art;Anforderung;Antwort\n1;A;Mindestens 3 Server;\n2;A;Ein Pferd;\n", encoding="utf-8")
     sizer = firm_sizer()
-    behind = replace(services(), size=sizer.size, tender=TenderDesk(sizer.size), today=lambda: date(2026, 11, 22))
+    behind = replace(
+        build_services(), size=sizer.size, tender=TenderService(sizer.size), today=lambda: date(2026, 11, 22)
+    )
     person = open_window(behind, fakes.Answers(directory=tmp_path / "bid", picking=buyers))
     project = change_terms(read_project(EXAMPLE), vendor="Bieter GmbH", binding_until=date(2027, 2, 28))
     person.session.open(project, None)
@@ -252,7 +254,7 @@ def test_a_bid_that_may_go_out_is_written_for_upload(open_window: OpenWindow, tm
     assert "upload" not in buyers.read_text(encoding="utf-8")
     assert (tmp_path / "bid" / "Pruefliste.txt").exists()
     here.reject()
-    person.window.tools.finish()
+    person.window.tools.shut_down()
 
 
 def test_the_answers_share_the_room_with_what_is_asked(person: Person) -> None:
@@ -261,7 +263,7 @@ def test_the_answers_share_the_room_with_what_is_asked(person: Person) -> None:
     settled(person)
     widths = {key: here.view.columnWidth(number) for number, key in enumerate(COLUMNS)}
     assert sum(widths.values()) == here.view.viewport().width()
-    more = {key: widths[key] - column.width for key, column in zip(COLUMNS, columns(), strict=True)}
+    more = {key: widths[key] - column.width for key, column in zip(COLUMNS, answer_columns(), strict=True)}
     assert more["evidence"] == more["comment"] > 50
     assert 0 <= more["text"] - more["evidence"] < 3
     assert {more[key] for key in ("id", "klass", "status", "value")} == {0}

@@ -16,20 +16,20 @@ from tests.ui import fakes
 from tests.ui.at_offer import EXAMPLE
 from tests.ui.person import Person, in_turns
 from tests.ui.tool_scenes import LIST, REQUIREMENTS
-from wizard.app import services
+from wizard.app import build_services
 from wizard.persistence.projects import read_project
-from wizard.ui.files.dialogs import Unsaved
+from wizard.ui.files.dialogs import UnsavedChoice
 from wizard.ui.tools.branding import BrandingTool
 from wizard.ui.tools.price_list import PriceListPage
 from wizard.ui.tools.prices import PricesTool
 from wizard.ui.tools.tender import TenderTool
-from wizard.ui.tools.tool import Tool
+from wizard.ui.tools.tool import ToolDialog
 
 OpenWindow = Callable[..., Person]
 KEYS = {"P": "Prices and parts", "B": "Branding", "T": "Tender"}
 
 
-def being_made(person: Person, letter: str) -> Tool:
+def being_made(person: Person, letter: str) -> ToolDialog:
     """Open a tool by its keys, and wait for no more than that it has the keyboard."""
     person.window.activateWindow()
     person.qtbot.waitUntil(person.window.isActiveWindow)
@@ -39,16 +39,16 @@ def being_made(person: Person, letter: str) -> Tool:
     assert tool is not None
     while not tool.isActiveWindow():
         QApplication.processEvents()
-    assert not tool.made
+    assert not tool.is_ready
     return tool
 
 
-def rested(person: Person, tool: Tool) -> None:
+def rested(person: Person, tool: ToolDialog) -> None:
     person.qtbot.waitUntil(lambda: not tool.busy and not tool.waiting, timeout=60_000)
     person.rest()
 
 
-def drop(tool: Tool, path: Path) -> None:
+def drop(tool: ToolDialog, path: Path) -> None:
     data = QMimeData()
     data.setUrls([QUrl.fromLocalFile(str(path))])
     buttons, keys = Qt.MouseButton.LeftButton, Qt.KeyboardModifier.NoModifier
@@ -56,11 +56,11 @@ def drop(tool: Tool, path: Path) -> None:
 
 
 def test_what_is_typed_while_a_tool_is_made_is_typed_into_its_first_field(open_window: OpenWindow) -> None:
-    person = open_window(answers=fakes.Answers(leaving=Unsaved.DISCARD))
+    person = open_window(answers=fakes.Answers(leaving=UnsavedChoice.DISCARD))
     prices = cast("PricesTool", being_made(person, "P"))
     QTest.keyClicks(person.focus(), "4245")
     for _ in range(3):
-        assert not prices.made
+        assert not prices.is_ready
         QTest.keyClick(person.focus(), Qt.Key.Key_F, Qt.KeyboardModifier.ControlModifier)
         QTest.keyClick(person.focus(), Qt.Key.Key_Z, Qt.KeyboardModifier.ControlModifier)
         QApplication.processEvents()
@@ -70,7 +70,7 @@ def test_what_is_typed_while_a_tool_is_made_is_typed_into_its_first_field(open_w
     rested(person, prices)
     assert prices.parts.search.text() == "4245p"
     assert prices.parts.model.rowCount() == 1
-    assert person.focus() is prices.parts.states, "Tab leads on from the field"
+    assert person.focus() is prices.parts.filter_combo, "Tab leads on from the field"
     person.press("Esc")
     branding = cast("BrandingTool", being_made(person, "B"))
     QTest.keyClicks(person.focus(), "Example")
@@ -78,7 +78,7 @@ def test_what_is_typed_while_a_tool_is_made_is_typed_into_its_first_field(open_w
     QTest.keyClicks(person.focus(), "Ltd")
     rested(person, branding)
     assert branding.editor.brand.name == "Ltd", "undo comes in its order"
-    assert person.focus() is branding.look.company
+    assert person.focus() is branding.appearance.company
 
 
 @pytest.mark.parametrize("letter", KEYS)
@@ -95,7 +95,7 @@ def test_escape_closes_a_tool_that_is_being_made(open_window: OpenWindow, letter
     person.wait()
     again = being_made(person, letter)
     rested(person, again)
-    assert again.made
+    assert again.is_ready
     person.press("Esc")
     assert person.window.tools.current is None
     assert not person.answers.reports
@@ -108,7 +108,7 @@ def test_the_window_closes_while_a_tool_is_made(open_window: OpenWindow, letter:
     QApplication.processEvents()
     person.window.close()
     assert not in_turns(person.window)
-    assert not tool.made
+    assert not tool.is_ready
     QApplication.processEvents()
     assert not person.answers.reports
 
@@ -123,8 +123,8 @@ def test_a_screen_reader_hears_the_title_first_and_then_the_control_that_the_wor
     heard = QAccessible.queryAccessibleInterface(person.focus())
     assert heard.text(QAccessible.Text.Name) == title
     rested(person, tool)
-    assert person.focus() is tool.first
-    assert tool.first.isVisible()
+    assert person.focus() is tool.initial_focus
+    assert tool.initial_focus.isVisible()
 
 
 def test_a_list_that_is_dropped_on_prices_while_they_are_made_is_read(open_window: OpenWindow, tmp_path: Path) -> None:
@@ -135,20 +135,20 @@ def test_a_list_that_is_dropped_on_prices_while_they_are_made_is_read(open_windo
     rested(person, tool)
     assert tool.price_list.isVisible()
     assert tool.price_list.report.table.model().rowCount() == 8
-    tool.take([path])
+    tool.handle_files([path])
     assert tool.busy
     person.press("Esc")
     assert person.window.tools.current is None
 
 
 def test_a_list_that_is_dropped_on_a_tender_while_it_is_made_is_read(open_window: OpenWindow, tmp_path: Path) -> None:
-    person, path = open_window(services()), tmp_path / "criteria.csv"
+    person, path = open_window(build_services()), tmp_path / "criteria.csv"
     person.session.open(read_project(EXAMPLE), None)
     person.wait()
     path.write_text(REQUIREMENTS, encoding="utf-8")
     tool = cast("TenderTool", being_made(person, "T"))
     drop(tool, path)
-    person.qtbot.waitUntil(lambda: tool.opened is not None, timeout=20_000)
+    person.qtbot.waitUntil(lambda: tool.opened_list is not None, timeout=20_000)
     person.rest()
     assert tool.model.rowCount() == 5
     tool.cancel()

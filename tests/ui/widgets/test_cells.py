@@ -12,18 +12,18 @@ from PySide6.QtWidgets import QApplication, QLineEdit, QTableView, QVBoxLayout, 
 from tests.documents import sample
 from tests.ui.person import Person
 from wizard.flow.guided.steps import StepId
-from wizard.flow.project.answers import answered
+from wizard.flow.project.answers import with_answer
 from wizard.model.project import GuestGroup, Project
 from wizard.model.text import Text
 from wizard.model.units import GIB
-from wizard.ui.models.positions import PositionsModel
-from wizard.ui.models.records import Field
+from wizard.ui.models.positions import OfferItemsModel
+from wizard.ui.models.records import RecordColumn
 from wizard.ui.state.services import Services
 from wizard.ui.state.session import Session
 from wizard.ui.theme import Theme
-from wizard.ui.widgets.base import Combo
+from wizard.ui.widgets.base import ComboBox
 from wizard.ui.widgets.scroll import ScrollPage
-from wizard.ui.widgets.tables.edited import EditedView
+from wizard.ui.widgets.tables.edited import EditableRecordsView
 from wizard.ui.widgets.tables.records import RecordsTable
 
 OpenWindow = Callable[..., Person]
@@ -99,7 +99,7 @@ def test_a_value_that_is_typed_goes_with_its_guest_while_the_rows_are_sorted(gue
     table = guests.table(GUESTS)
     click(table.view, table.model.index(7, VCPU))
     strike("4")
-    table.sheet.sort(VCPU, descending=True)
+    table.controller.sort_by_column(VCPU, descending=True)
     QApplication.processEvents()
     strike("8")
     enter()
@@ -112,7 +112,7 @@ def test_the_focus_goes_with_its_guest_when_others_come_and_go(guests: Person) -
     table, session = guests.table(GUESTS), guests.session
     click(table.view, table.model.index(7, VCPU))
     rows = session.project.workload.groups
-    session.change(answered(session.project, GUESTS, (rows[9], *rows[2:8])), Text("Others"))
+    session.apply_change(with_answer(session.project, GUESTS, (rows[9], *rows[2:8])), Text("Others"))
     guests.rest()
     strike("48")
     enter()
@@ -135,7 +135,7 @@ def test_undo_in_a_cell_takes_back_what_is_written_there(guests: Person) -> None
 
 def test_a_row_that_is_edited_stays_in_sight_of_the_filter(guests: Person) -> None:
     table = guests.table(GUESTS)
-    table.filter.setText("64")
+    table.filter_edit.setText("64")
     guests.rest()
     cell = table.model.index(7, VCPU)
     click(table.view, cell)
@@ -151,8 +151,8 @@ def test_a_row_that_is_edited_stays_in_sight_of_the_filter(guests: Person) -> No
 def test_no_hidden_row_has_the_focus(guests: Person) -> None:
     table = guests.table(GUESTS)
     click(table.view, table.model.index(0, VCPU))
-    table.filter.setFocus()
-    table.filter.setText("vm7")
+    table.filter_edit.setFocus()
+    table.filter_edit.setText("vm7")
     guests.rest()
     table.view.setFocus()
     strike("48")
@@ -164,11 +164,11 @@ def test_no_hidden_row_has_the_focus(guests: Person) -> None:
 
 
 @pytest.fixture
-def bill(theme: Theme, quiet: Services) -> EditedView:
+def bill(theme: Theme, quiet: Services) -> EditableRecordsView:
     session = Session(quiet)
     session.open(sample.project(), None)
-    model = PositionsModel(session)
-    view = EditedView(session, "Bill", model, stretch=1)
+    model = OfferItemsModel(session)
+    view = EditableRecordsView(session, "Bill", model, stretch=1)
     view.show_records(sample.offer().lines)
     view.resize(900, 400)
     view.show()
@@ -184,16 +184,18 @@ def quiet() -> Services:
     return services()
 
 
-def test_a_price_that_is_typed_outlives_a_calculation(bill: EditedView) -> None:
-    session = bill.edited.session
+def test_a_price_that_is_typed_outlives_a_calculation(bill: EditableRecordsView) -> None:
+    session = bill.records_model.session
     row = next(row for row, line in enumerate(sample.offer().lines) if line.priced)
-    quantity = bill.edited.index(row, 2)
+    quantity = bill.records_model.index(row, 2)
     click(bill, quantity)
     strike("3")
     QTest.keyClick(QApplication.focusWidget(), Qt.Key.Key_Tab)
     strike("12")
     # The offer of the new quantity arrives: every sum is another one.
-    bill.edited.dataChanged.emit(bill.edited.index(0, 0), bill.edited.index(bill.edited.rowCount() - 1, 6))
+    bill.records_model.dataChanged.emit(
+        bill.records_model.index(0, 0), bill.records_model.index(bill.records_model.rowCount() - 1, 6)
+    )
     bill.show_records(sample.offer().lines)
     strike("50")
     enter()
@@ -201,18 +203,18 @@ def test_a_price_that_is_typed_outlives_a_calculation(bill: EditedView) -> None:
     assert (edit.quantity, edit.unit_net) == (3, 1250)
 
 
-def test_tab_leads_from_one_cell_that_can_be_edited_to_the_next(bill: EditedView) -> None:
-    bill.setCurrentIndex(bill.edited.index(0, 3))
+def test_tab_leads_from_one_cell_that_can_be_edited_to_the_next(bill: EditableRecordsView) -> None:
+    bill.setCurrentIndex(bill.records_model.index(0, 3))
     strike("5")
     QTest.keyClick(QApplication.focusWidget(), Qt.Key.Key_Tab)
-    assert bill.edited.columns[bill.currentIndex().column()].key == "discount_percent"
+    assert bill.records_model.columns[bill.currentIndex().column()].key == "discount_percent"
 
 
 def test_an_editor_that_nobody_wrote_in_shows_and_leaves_the_newest_value(guests: Person) -> None:
     table, session = guests.table(GUESTS), guests.session
     click(table.view, table.model.index(7, VCPU))
     QTest.keyClick(table.view, Qt.Key.Key_F2)
-    session.change(answered(session.project, f"{GUESTS}.7.vcpus", 12), Text("vCPU"))
+    session.apply_change(with_answer(session.project, f"{GUESTS}.7.vcpus", 12), Text("vCPU"))
     guests.rest()
     editor = QApplication.focusWidget()
     assert isinstance(editor, QLineEdit)
@@ -233,7 +235,7 @@ def turn(widget: QWidget, notches: int) -> None:
 
 @pytest.mark.parametrize("focused", [False, True])
 def test_the_wheel_changes_no_choice(theme: Theme, focused: bool) -> None:
-    combo = Combo()
+    combo = ComboBox()
     combo.addItems(["a", "b", "c"])
     combo.setCurrentIndex(1)
     combo.show()
@@ -248,7 +250,7 @@ def test_the_wheel_changes_no_choice(theme: Theme, focused: bool) -> None:
 def test_the_wheel_scrolls_a_table_and_then_the_page(qapp: QApplication, theme: Theme) -> None:
     page, inner = ScrollPage(), QWidget()
     column = QVBoxLayout(inner)
-    table: RecordsTable[int] = RecordsTable("Numbers", [Field(Text("Number"), str)], most_rows=5)
+    table: RecordsTable[int] = RecordsTable("Numbers", [RecordColumn(Text("Number"), str)], max_rows=5)
     table.show_records(range(8))
     for part in (table, QWidget()):
         part.setMinimumHeight(200)

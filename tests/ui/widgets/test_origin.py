@@ -13,7 +13,7 @@ from wizard.flow.guided.steps import StepId
 from wizard.persistence.languages import language
 from wizard.ui.text import i18n
 from wizard.ui.widgets.notice import Notice
-from wizard.ui.widgets.origin import Origin
+from wizard.ui.widgets.origin import SourceLabel
 
 OpenWindow = Callable[..., Person]
 CLUSTER = 'Proxmox VE Administration Guide, "Cluster Manager", Requirements'
@@ -22,9 +22,9 @@ ADDRESS = "https://pve.proxmox.com/pve-docs/chapter-pvecm.html"
 
 def test_a_source_with_an_address_is_opened_with_the_keyboard(open_window: OpenWindow, opened_pages: list[str]) -> None:
     person = open_window()
-    made = Origin()
+    made = SourceLabel()
     made.setParent(person.window)
-    made.tell(("cluster.nodes", CLUSTER))
+    made.show_sources(("cluster.nodes", CLUSTER))
     made.resize(600, 40)
     made.show()
     made.setFocus(Qt.FocusReason.TabFocusReason)
@@ -36,12 +36,12 @@ def test_a_source_with_an_address_is_opened_with_the_keyboard(open_window: OpenW
 
 def test_one_without_an_address_is_said_in_the_language_of_the_window(open_window: OpenWindow) -> None:
     open_window()
-    i18n.use(language("de"))
-    made = Origin()
-    made.tell(("", "Planning value; no vendor source"))
+    i18n.set_language(language("de"))
+    made = SourceLabel()
+    made.show_sources(("", "Planning value; no vendor source"))
     assert made.text() == "Planungswert; keine Herstellerangabe"
     assert made.focusPolicy() is Qt.FocusPolicy.NoFocus
-    made.tell(("", "a <b> & c"))
+    made.show_sources(("", "a <b> & c"))
     assert made.text() == "a &lt;b&gt; &amp; c"
 
 

@@ -65,23 +65,23 @@ def test_a_list_is_added_with_all_its_columns(person: Person, text: str, languag
     person.rest()
     table = paste(person, text)
     assert pasted(person) == [DC, SQL]
-    assert table.pasted.isVisible()
-    assert not table.pasted.missing.isVisible()
+    assert table.paste_report.isVisible()
+    assert not table.paste_report.missing_label.isVisible()
     person.press("Ctrl+Z")
     assert pasted(person) == []
-    assert not table.pasted.isVisible()
+    assert not table.paste_report.isVisible()
 
 
 def test_what_was_not_taken_is_said_and_can_be_said_better(person: Person) -> None:
     table = paste(person, "VM\tOwner\tRechenwerk\tRAM\nDC01\tAnna\t2\t8 GiB\nSQL01\tBob\t8\t64 GiB")
-    assert table.pasted.missing.text() == (
+    assert table.paste_report.missing_label.text() == (
         "Not taken: Owner, Rechenwerk\nNot in the table, and assumed for every row: vCPU 2, Disk / VM 40 GiB"
     )
     press(person, "pasted-columns")
     mean(person, "Rechenwerk", "vCPU")
     press(person, "list-take")
     assert [row[1] for row in pasted(person)] == [2, 8]
-    assert "Rechenwerk" not in table.pasted.missing.text()
+    assert "Rechenwerk" not in table.paste_report.missing_label.text()
     person.press("Ctrl+Z")
     assert pasted(person) == [], "however it was read, it is one paste"
     # The next table of this sender is read like that.

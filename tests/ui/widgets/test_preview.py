@@ -18,7 +18,7 @@ from tests.ui.at_offer import page
 from tests.ui.person import Person
 from wizard.flow.guided.steps import new_project
 from wizard.ui.state.session import Session
-from wizard.ui.widgets.graphics.preview import Preview, page_images
+from wizard.ui.widgets.graphics.preview import PdfPreview, render_page_images
 
 
 class _Pdfium:
@@ -60,7 +60,7 @@ def test_two_threads_never_draw_at_once(monkeypatch: pytest.MonkeyPatch) -> None
 
     def draw() -> None:
         together.wait()
-        page_images(b"", 10)
+        render_page_images(b"", 10)
 
     threads = [Thread(target=draw) for _ in range(4)]
     for thread in threads:
@@ -76,12 +76,12 @@ def test_the_library_is_used_in_one_place() -> None:
     assert users == [Path("wizard/documents/pdfium.py")]
 
 
-def _pages(preview: Preview) -> list[QLabel]:
+def _pages(preview: PdfPreview) -> list[QLabel]:
     return [page for page in preview.findChildren(QLabel, "preview-page") if page.isVisible()]
 
 
 def test_old_pages_go_before_the_new_ones_are_drawn(qtbot: QtBot) -> None:
-    preview = Preview(Session(fakes.services()))
+    preview = PdfPreview(Session(fakes.services()))
     qtbot.addWidget(preview)
     preview.show()
     content = fakes.write_pdf(None, None, None)  # type: ignore[arg-type]
@@ -94,7 +94,7 @@ def test_old_pages_go_before_the_new_ones_are_drawn(qtbot: QtBot) -> None:
 
 
 def test_pages_that_come_late_are_not_shown_for_another_offer(qtbot: QtBot) -> None:
-    preview = Preview(Session(fakes.services()))
+    preview = PdfPreview(Session(fakes.services()))
     qtbot.addWidget(preview)
     preview.show()
     content = fakes.write_pdf(None, None, None)  # type: ignore[arg-type]
@@ -117,11 +117,11 @@ def test_nothing_of_the_project_before_stays_in_sight(person: Person, tmp_path: 
     """Its pages, its chosen topology, a filter, the folder of its files, and its tender are no longer there at once."""
     shown = page(person)
     person.qtbot.waitUntil(lambda: bool(_pages(shown.preview)), timeout=60_000)
-    person.session.requirements = tmp_path / "tender.csv"
-    person.window.exports._folder = tmp_path
+    person.session.requirements_path = tmp_path / "tender.csv"
+    person.window.exports._last_folder = tmp_path
     person.session.open(new_project("en"), None)
     assert not _pages(shown.preview)
-    assert person.session.requirements is None
+    assert person.session.requirements_path is None
     assert person.window.exports._folder is None
     person.rest()
     words = person.words()

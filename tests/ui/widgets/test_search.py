@@ -14,10 +14,10 @@ from tests.ui.at_offer import tab
 from tests.ui.person import Person
 from wizard.flow.guided.steps import StepId
 from wizard.flow.offers import vat_countries
-from wizard.flow.project.answers import answered
+from wizard.flow.project.answers import with_answer
 from wizard.persistence.languages import language
 from wizard.ui.text import i18n
-from wizard.ui.text.countries import countries, currencies
+from wizard.ui.text.countries import country_names, currency_codes
 from wizard.ui.widgets.fields.search import SearchField
 
 OpenWindow = Callable[..., Person]
@@ -47,7 +47,7 @@ def test_a_country_is_found_by_the_letters_of_its_name(german: Person) -> None:
     field = search(german, "customer.country")
     field.edit.setFocus()
     german.write("schw")
-    found = field.combo.found.popup()
+    found = field.combo.search_completer.popup()
     assert isinstance(found, QListView)
     assert found.isVisible()
     names = [found.model().index(row, 0).data() for row in range(found.model().rowCount())]
@@ -73,7 +73,7 @@ def test_a_name_is_chosen_from_what_was_found(german: Person) -> None:
     field = search(german, "customer.country")
     field.edit.setFocus()
     german.write("land")
-    found = field.combo.found.popup()
+    found = field.combo.search_completer.popup()
     names = [found.model().index(row, 0).data() for row in range(found.model().rowCount())]
     row = names.index("Finnland")
     for _ in range(row + 1):
@@ -107,7 +107,7 @@ def test_what_could_be_several_is_said_when_the_field_is_left(open_window: OpenW
 
 def test_a_project_opens_with_the_codes_that_it_has(open_window: OpenWindow) -> None:
     person = open_window()
-    project = answered(answered(sample.project(), "customer.country", "QQ"), "budget.currency", "USD")
+    project = with_answer(with_answer(sample.project(), "customer.country", "QQ"), "budget.currency", "USD")
     person.session.open(project, None)
     person.rest()
     assert person.line("customer.country").text() == "QQ"
@@ -142,18 +142,18 @@ def test_a_country_without_a_known_rate_needs_one_to_be_said(person: Person) -> 
 
 def test_names_are_those_of_the_language() -> None:
     for code, name in (("en", "Czechia"), ("de", "Tschechien")):
-        i18n.use(language(code))
-        known, others = countries(vat_countries())
+        i18n.set_language(language(code))
+        known, others = country_names(vat_countries())
         assert known["CZ"] == name
         assert len(known) == len(vat_countries())
         assert len(others) > 200
     english = set()
-    i18n.use(language("en"))
-    for group in countries():
+    i18n.set_language(language("en"))
+    for group in country_names():
         english |= set(group.values())
     german = {one for one in language("de").messages if one in english}
     assert len(german) > 140
 
 
 def test_currencies_are_those_of_the_countries() -> None:
-    assert currencies(("DE", "AT", "CH", "LI", "CZ")) == ("EUR", "CHF", "CZK")
+    assert currency_codes(("DE", "AT", "CH", "LI", "CZ")) == ("EUR", "CHF", "CZK")

@@ -9,13 +9,13 @@ import pytest
 from tests.documents import sample
 from tests.ui.person import Person
 from wizard.flow.guided.steps import StepId
-from wizard.flow.project.answers import answered, remove_sites, rename_site
+from wizard.flow.project.answers import remove_sites, rename_site, with_answer
 from wizard.model.project import Server
 from wizard.model.text import ENGLISH
 from wizard.model.units import GIB
 from wizard.persistence.languages import language
-from wizard.ui.text.equipment import DrivesEntry, PortsEntry
-from wizard.ui.text.parsers import REFUSALS, Entry
+from wizard.ui.text.equipment import DrivesCodec, PortsCodec
+from wizard.ui.text.parsers import INPUT_ERRORS, FieldCodec
 
 PATH = "existing.servers"
 
@@ -23,22 +23,22 @@ PATH = "existing.servers"
 @pytest.mark.parametrize(
     ("entry", "typed", "written"),
     [
-        (DrivesEntry(), "8x3,84TB NVMe SSDs, 2 * 12 TB SATA hdd", "8 × 3.84 TB SSD + 2 × 12 TB HDD"),
-        (DrivesEntry(), "960 GB +", "1 × 960 GB"),
-        (DrivesEntry(), "?", ""),
-        (PortsEntry(), "2x25GbE,4 x 2,5 Gbit/s", "2 × 25 + 4 × 2.5"),
+        (DrivesCodec(), "8x3,84TB NVMe SSDs, 2 * 12 TB SATA hdd", "8 × 3.84 TB SSD + 2 × 12 TB HDD"),
+        (DrivesCodec(), "960 GB +", "1 × 960 GB"),
+        (DrivesCodec(), "?", ""),
+        (PortsCodec(), "2x25GbE,4 x 2,5 Gbit/s", "2 × 25 + 4 × 2.5"),
     ],
 )
-def test_equipment_is_read_as_people_write_it(entry: Entry, typed: str, written: str) -> None:
+def test_equipment_is_read_as_people_write_it(entry: FieldCodec, typed: str, written: str) -> None:
     value, german = entry.parse(typed, ENGLISH), language("de")
-    assert entry.write(value, ENGLISH) == written
-    assert entry.parse(entry.write(value, german), german) == value
+    assert entry.to_text(value, ENGLISH) == written
+    assert entry.parse(entry.to_text(value, german), german) == value
 
 
-@pytest.mark.parametrize("entry", [DrivesEntry(), PortsEntry()])
+@pytest.mark.parametrize("entry", [DrivesCodec(), PortsCodec()])
 @pytest.mark.parametrize("typed", ["8 x", "8 x SSD", "0 x 1 GB", "2 x 0 GB", "2 x ?", "2 x 1 TB SSD HDD"])
-def test_half_an_answer_is_refused(entry: Entry, typed: str) -> None:
-    with pytest.raises(REFUSALS):
+def test_half_an_answer_is_refused(entry: FieldCodec, typed: str) -> None:
+    with pytest.raises(INPUT_ERRORS):
         entry.parse(typed, ENGLISH)
 
 
@@ -75,6 +75,6 @@ def test_details_stay_with_their_row(open_window: Callable[..., Person], plain: 
 
 def test_servers_follow_their_site() -> None:
     project = sample.project()
-    project = answered(project, PATH, (Server(count=1, cores=8, memory=GIB, site=project.sites[0].name),))
+    project = with_answer(project, PATH, (Server(count=1, cores=8, memory=GIB, site=project.sites[0].name),))
     assert rename_site(project, 0, "Cellar").existing.servers[0].site == "Cellar"
     assert remove_sites(project, {0}).existing.servers[0].site is None

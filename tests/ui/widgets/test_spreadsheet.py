@@ -14,11 +14,11 @@ from tests.documents import sample
 from tests.ui import fakes
 from tests.ui.person import Person
 from wizard.flow.guided.steps import StepId
-from wizard.flow.project.answers import answered
+from wizard.flow.project.answers import with_answer
 from wizard.model.project import GuestGroup, Project
 from wizard.model.text import Text
 from wizard.model.units import GIB, MIB
-from wizard.ui.widgets.base import Combo
+from wizard.ui.widgets.base import ComboBox
 
 OpenWindow = Callable[..., Person]
 PATH = "workload.groups"
@@ -92,19 +92,19 @@ def test_rows_are_sorted_and_what_is_unknown_stands_last(person: Person) -> None
 
 def test_a_filter_hides_rows_and_protects_them(person: Person) -> None:
     table = person.table(PATH)
-    table.filter.setFocus()
+    table.filter_edit.setFocus()
     person.write("alph")
-    assert table.count.text() == "2 of 7 rows"
+    assert table.count_label.text() == "2 of 7 rows"
     assert [row for row in range(7) if not table.view.isRowHidden(row)] == [1, 5]
     table.view.setFocus()
     table.view.selectAll()
     QTest.keyClick(table.view, Qt.Key.Key_Delete)
     assert names(person) == ["delta", "echo", "bravo", "charlie", "golf"]
     assert person.found(QLabel, "total-guests").text() == "5"
-    table.filter.setFocus()
+    table.filter_edit.setFocus()
     person.press("Ctrl+A")
     person.press("Del")
-    assert table.count.text() == ""
+    assert table.count_label.text() == ""
     assert not any(table.view.isRowHidden(row) for row in range(5))
 
 
@@ -135,9 +135,9 @@ def test_ten_thousand_rows_are_pasted_scrolled_and_filtered(open_window: OpenWin
         top = table.view.rowAt(0)
         bottom = table.view.rowAt(table.view.viewport().height() - 1)
         assert top <= row <= (bottom if bottom >= 0 else 10_000)
-    table.filter.setFocus()
+    table.filter_edit.setFocus()
     person.write("vm99")
-    person.qtbot.waitUntil(lambda: table.count.text() == "111 of 10,001 rows")
+    person.qtbot.waitUntil(lambda: table.count_label.text() == "111 of 10,001 rows")
     person.press("Ctrl+Z")
     QApplication.processEvents(QEventLoop.ProcessEventsFlag.AllEvents)
 
@@ -159,10 +159,10 @@ def test_thousands_of_rows_are_copied_filled_and_sorted_beside_the_window(open_w
     select(person, 0, 1_999, 2, 2)
     person.press("Ctrl+D")
     # What is typed meanwhile is not lost: the work is done once more on the rows as they are by then.
-    person.session.change(answered(person.session.project, f"{PATH}.5.name", "typed"), Text("Name"))
+    person.session.apply_change(with_answer(person.session.project, f"{PATH}.5.name", "typed"), Text("Name"))
     person.qtbot.waitUntil(lambda: {group.vcpus for group in person.session.project.workload.groups} == {1})
     assert names(person)[5] == "typed"
-    table.sheet.sort(0, descending=True)
+    table.controller.sort_by_column(0, descending=True)
     person.qtbot.waitUntil(lambda: names(person)[0] == "vm999")
     assert names(person)[-2:] == ["vm0", "typed"]
     # The text that could not be read moved with its row.
@@ -188,7 +188,7 @@ def test_after_an_import_the_guests_are_counted_in_another_way(open_window: Open
     person.wait()
     assert person.session.project.workload.groups[0].count == 9
     assert not person.found(QCheckBox, "include-off").isChecked()
-    assert person.found(Combo, "storage-basis").currentText() == "virtual disks"
+    assert person.found(ComboBox, "storage-basis").currentText() == "virtual disks"
     person.press("Ctrl+Z")
     # Undo leads back to the other way of counting, and to the time before.
     assert person.session.project.workload.groups[0].count == 10
@@ -201,8 +201,8 @@ def test_after_an_import_the_guests_are_counted_in_another_way(open_window: Open
 def test_only_sums_are_entered_where_there_is_no_list(open_window: OpenWindow) -> None:
     person = open_window()
     person.go(StepId.WORKLOAD)
-    sums = person.window.view.stack.currentWidget().sums_card
-    lines = {line.objectName(): line for line in sums.findChildren(type(person.table(PATH).filter))}
+    sums = person.window.view.stack.currentWidget().totals_card
+    lines = {line.objectName(): line for line in sums.findChildren(type(person.table(PATH).filter_edit))}
     for name, text in (("sum-guests", "40"), ("sum-vcpus", "160"), ("sum-memory", "640 GiB"), ("sum-disk", "4 TB")):
         lines[name].setFocus()
         person.write(text)
@@ -248,7 +248,7 @@ def test_an_inventory_asks_what_becomes_of_the_guests(
     person = open_window()
     person.session.open(project_of("a", "b"), None)
     person.go(StepId.WORKLOAD)
-    person.window.files.take([tmp_path / "rv.xlsx"], anew=False)
+    person.window.files.handle_files([tmp_path / "rv.xlsx"], as_new_project=False)
     person.wait()
     person.click(person.found(QPushButton, "list-take"))
     assert person.focus() is person.found(QPushButton, "question-guests-0"), "neither is chosen beforehand"

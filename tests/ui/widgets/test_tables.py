@@ -7,8 +7,8 @@ from PySide6.QtCore import QRect, Qt
 from PySide6.QtWidgets import QApplication
 
 from wizard.model.text import Text
-from wizard.ui.models.records import Field
-from wizard.ui.theme import Mode, Theme, load_fonts
+from wizard.ui.models.records import RecordColumn
+from wizard.ui.theme import Theme, ThemeMode, load_fonts
 from wizard.ui.widgets.tables.records import RecordsTable
 from wizard.ui.widgets.tables.table_view import ROW_HEIGHT, CellPainter
 
@@ -17,10 +17,10 @@ LONG = "Samsung/Micron RI SATA 7.68TB (PM893/5400 PRO class)"
 
 def table(qapp: QApplication, *, wrap: bool) -> RecordsTable[tuple[str, str]]:
     load_fonts(qapp)
-    Theme(qapp, Mode.LIGHT)
+    Theme(qapp, ThemeMode.LIGHT)
     fields = [
-        Field[tuple[str, str]](Text("What"), lambda record: record[0], 160),
-        Field[tuple[str, str]](Text("Sum"), lambda record: record[1], 160, numeric=True),
+        RecordColumn[tuple[str, str]](Text("What"), lambda record: record[0], 160),
+        RecordColumn[tuple[str, str]](Text("Sum"), lambda record: record[1], 160, numeric=True),
     ]
     made: RecordsTable[tuple[str, str]] = RecordsTable("Parts", fields, wrap=wrap)
     made.resize(330, 300)
@@ -59,8 +59,8 @@ def test_a_row_is_as_high_as_its_words_where_they_wrap(qapp: QApplication) -> No
     assert made.rowHeight(0) > 2 * 16
     words = made.itemDelegate()
     assert isinstance(words, CellPainter)
-    assert words.words(LONG, made.columnWidth(0), numeric=False).text() == LONG
-    one, two = (words.words(text, 160, numeric=False).size().height() for text in ("two lines", "two\nlines"))
+    assert words.shaped_text(LONG, made.columnWidth(0), numeric=False).text() == LONG
+    one, two = (words.shaped_text(text, 160, numeric=False).size().height() for text in ("two lines", "two\nlines"))
     assert two == 2 * one
 
 
@@ -68,7 +68,7 @@ def test_what_does_not_fit_into_one_line_ends_in_an_ellipsis(qapp: QApplication)
     made = table(qapp, wrap=False)
     words = made.itemDelegate()
     assert isinstance(words, CellPainter)
-    assert words.words(LONG, 160, numeric=False).text().endswith("…")
-    assert words.words("two\nlines", 160, numeric=False).text() == "two lines"
-    assert words.words("x" * 10_000, 160, numeric=False).size().width() <= 160
+    assert words.shaped_text(LONG, 160, numeric=False).text().endswith("…")
+    assert words.shaped_text("two\nlines", 160, numeric=False).text() == "two lines"
+    assert words.shaped_text("x" * 10_000, 160, numeric=False).size().width() <= 160
     assert made.records.index(0, 0).data(Qt.ItemDataRole.DisplayRole) == LONG

@@ -6,20 +6,20 @@ from PySide6.QtWidgets import QLabel
 
 from tests.ui.person import Person
 from wizard.flow.guided.steps import StepId
-from wizard.flow.project.answers import answered
+from wizard.flow.project.answers import with_answer
 from wizard.model.project import GuestGroup, Measured
 from wizard.model.text import Text
 from wizard.model.units import GIB, TIB
-from wizard.ui.widgets.inventory.use_card import UseCard
+from wizard.ui.widgets.inventory.use_card import MeasuredUsageCard
 
 
 def test_the_switch_is_there_where_something_was_measured(person: Person) -> None:
     person.go(StepId.WORKLOAD)
-    (card,) = person.window.findChildren(UseCard)
+    (card,) = person.window.findChildren(MeasuredUsageCard)
     assert not card.isVisible()
     used = Measured(cpu_percent=10, memory=4 * GIB, days=7)
     group = GuestGroup(name="all", count=100, vcpus=4, memory=16 * GIB, disk=TIB // 10, measured=used)
-    person.session.change(answered(person.session.project, "workload.groups", (group,)), Text("VMs"))
+    person.session.apply_change(with_answer(person.session.project, "workload.groups", (group,)), Text("VMs"))
     person.wait()
     said = " ".join(one.text() for one in card.findChildren(QLabel)).replace("\xa0", " ")
     assert "In use: 10 % of 400 vCPUs, 400 GiB of 1.56 TiB of memory; measured for 7 days" in said

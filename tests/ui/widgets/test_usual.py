@@ -7,7 +7,7 @@ from decimal import Decimal
 
 from tests.ui.person import Person
 from wizard.flow.guided.steps import StepId
-from wizard.flow.project.answers import answered
+from wizard.flow.project.answers import with_answer
 from wizard.ui.widgets.fields.form import LineField
 
 OpenWindow = Callable[..., Person]
@@ -49,8 +49,8 @@ def test_every_field_says_what_is_usual(open_window: OpenWindow) -> None:
 
 def test_what_is_usual_follows_the_other_answers_and_the_rules_of_the_project(open_window: OpenWindow) -> None:
     person = open_window()
-    project = answered(answered(person.session.project, "availability.ha", False), "backup.keep.daily", 14)
-    person.session.change(answered(project, "rules", {"default.growth_percent": 12.5}), None)
+    project = with_answer(with_answer(person.session.project, "availability.ha", False), "backup.keep.daily", 14)
+    person.session.apply_change(with_answer(project, "rules", {"default.growth_percent": 12.5}), None)
     person.go(StepId.WORKLOAD)
     assert shown(person, "workload.growth_percent_per_year") == "as usual: 12.5"
     person.go(StepId.AVAILABILITY)

@@ -7,20 +7,20 @@ import zipfile
 from collections.abc import Callable
 from xml.parsers import expat
 
-from wizard.documents.buyers.sheet import unfillable
+from wizard.documents.buyers.sheet import unfillable_file_fault
 
-WORKBOOK = "xl/workbook.xml"
-_CALCULATION = re.compile(rb"<((?:\w+:)?)calcPr\b([^>]*?)(/?)>")
-_FULL = re.compile(rb'\s+fullCalcOnLoad="[^"]*"')
-_BEFORE = re.compile(
+WORKBOOK_PART = "xl/workbook.xml"
+_CALC_PROPERTIES = re.compile(rb"<((?:\w+:)?)calcPr\b([^>]*?)(/?)>")
+_FULL_CALC_ATTRIBUTE = re.compile(rb'\s+fullCalcOnLoad="[^"]*"')
+_AFTER_CALC_PROPERTIES = re.compile(
     rb"<(?:\w+:)?(?:oleSize|customWorkbookViews|pivotCaches|smartTagPr|smartTagTypes|webPublishing|fileRecoveryPr"
     rb"|webPublishObjects|extLst)\b|</(?:\w+:)?workbook>"
 )
 """The elements that follow ``calcPr`` in a workbook."""
-Tag = Callable[[str, dict[str, str]], None]
+TagHandler = Callable[[str, dict[str, str]], None]
 
 
-def each_tag(content: bytes, handler: Tag) -> None:
+def visit_tags(content: bytes, handler: TagHandler) -> None:
     """Call a handler with the name and attributes of each element.
 
     Raises
@@ -33,7 +33,7 @@ def each_tag(content: bytes, handler: Tag) -> None:
     try:
         parser.Parse(content, True)
     except expat.ExpatError as error:
-        raise unfillable(error) from error
+        raise unfillable_file_fault(error) from error
 
 
 def sheet_parts(package: zipfile.ZipFile) -> dict[str, str]:
@@ -50,57 +50,59 @@ def sheet_parts(package: zipfile.ZipFile) -> dict[str, str]:
         if name.rpartition(":")[2] == "Relationship" and attributes.get("Type", "").endswith("/worksheet"):
             targets[attributes.get("Id", "")] = attributes.get("Target", "")
 
-    each_tag(package.read(WORKBOOK), workbook_tag)
-    each_tag(package.read("xl/_rels/workbook.xml.rels"), relation_tag)
-    found = {name: targets[key] for name, key in ids.items() if key in targets}
-    return {name: part.removeprefix("/") if part.startswith("/") else f"xl/{part}" for name, part in found.items()}
+    visit_tags(package.read(WORKBOOK_PART), workbook_tag)
+    visit_tags(package.read("xl/_rels/workbook.xml.rels"), relation_tag)
+    parts = {name: targets[key] for name, key in ids.items() if key in targets}
+    return {name: part.removeprefix("/") if part.startswith("/") else f"xl/{part}" for name, part in parts.items()}
 
 
 def defined_names(package: zipfile.ZipFile) -> dict[str, str]:
     """Return the defined names' formulas by case-folded name; a name on several sheets has all joined."""
-    found: dict[str, str] = {}
-    words: list[str] = []
-    inside = ""
+    formulas: dict[str, str] = {}
+    chunks: list[str] = []
+    current_name = ""
 
-    def begin(name: str, attributes: dict[str, str]) -> None:
-        nonlocal inside
-        inside = attributes.get("name", "").casefold() if name.rpartition(":")[2] == "definedName" else ""
-        words.clear()
+    def on_start(name: str, attributes: dict[str, str]) -> None:
+        nonlocal current_name
+        current_name = attributes.get("name", "").casefold() if name.rpartition(":")[2] == "definedName" else ""
+        chunks.clear()
 
-    def end(name: str) -> None:
-        nonlocal inside
-        if inside:
-            found[inside] = ",".join(part for part in (found.get(inside, ""), "".join(words)) if part)
-        inside = ""
+    def on_end(name: str) -> None:
+        nonlocal current_name
+        if current_name:
+            formulas[current_name] = ",".join(
+                part for part in (formulas.get(current_name, ""), "".join(chunks)) if part
+            )
+        current_name = ""
 
     parser = expat.ParserCreate()
-    parser.StartElementHandler, parser.EndElementHandler = begin, end
-    parser.CharacterDataHandler = words.append
+    parser.StartElementHandler, parser.EndElementHandler = on_start, on_end
+    parser.CharacterDataHandler = chunks.append
     try:
-        parser.Parse(package.read(WORKBOOK), True)
+        parser.Parse(package.read(WORKBOOK_PART), True)
     except expat.ExpatError as error:
-        raise unfillable(error) from error
-    return found
+        raise unfillable_file_fault(error) from error
+    return formulas
 
 
-def recalculating(workbook: bytes) -> bytes:
+def with_full_recalculation(workbook: bytes) -> bytes:
     """Return the workbook part with the flag set that forces a full recalculation on opening.
 
     Examples
     --------
-    >>> recalculating(b'<workbook><sheets/><calcPr calcId="1"/></workbook>')
+    >>> with_full_recalculation(b'<workbook><sheets/><calcPr calcId="1"/></workbook>')
     b'<workbook><sheets/><calcPr calcId="1" fullCalcOnLoad="1"/></workbook>'
     """
-    match = _CALCULATION.search(workbook)
+    match = _CALC_PROPERTIES.search(workbook)
     if match is not None:
         if b'fullCalcOnLoad="1"' in match[2]:
             return workbook
-        said = _FULL.sub(b"", match[2])
-        made = b'<%scalcPr%s fullCalcOnLoad="1"%s>' % (match[1], said.rstrip(), match[3])
-        return workbook[: match.start()] + made + workbook[match.end() :]
-    place = _BEFORE.search(workbook)
-    if place is None:
-        raise unfillable(WORKBOOK)
+        attributes = _FULL_CALC_ATTRIBUTE.sub(b"", match[2])
+        element = b'<%scalcPr%s fullCalcOnLoad="1"%s>' % (match[1], attributes.rstrip(), match[3])
+        return workbook[: match.start()] + element + workbook[match.end() :]
+    successor = _AFTER_CALC_PROPERTIES.search(workbook)
+    if successor is None:
+        raise unfillable_file_fault(WORKBOOK_PART)
     prefix = re.match(rb"[^<]*(?:<\?[^>]*>\s*)?<((?:\w+:)?)workbook\b", workbook)
-    made = b'<%scalcPr fullCalcOnLoad="1"/>' % (prefix[1] if prefix else b"")
-    return workbook[: place.start()] + made + workbook[place.start() :]
+    element = b'<%scalcPr fullCalcOnLoad="1"/>' % (prefix[1] if prefix else b"")
+    return workbook[: successor.start()] + element + workbook[successor.start() :]

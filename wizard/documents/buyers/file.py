@@ -14,21 +14,28 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from xml.sax.saxutils import escape
 
-from wizard.documents.buyers.book import WORKBOOK, defined_names, each_tag, recalculating, sheet_parts
-from wizard.documents.buyers.formulas import stale_formulas
-from wizard.documents.buyers.sheet import REFERENCE, BuyerSheet, SheetCell, column_name, column_number, unfillable
+from wizard.documents.buyers.book import WORKBOOK_PART, defined_names, sheet_parts, visit_tags, with_full_recalculation
+from wizard.documents.buyers.formulas import find_stale_formulas
+from wizard.documents.buyers.sheet import (
+    CELL_REFERENCE,
+    BuyerSheet,
+    SheetCell,
+    column_name,
+    column_number,
+    unfillable_file_fault,
+)
 from wizard.model.text import Text
 
-Piece = tuple[int, int, bytes]
+ByteEdit = tuple[int, int, bytes]
 """A start offset, an end offset and the replacement."""
-Cells = Mapping[tuple[int, int], str]
+CellTexts = Mapping[tuple[int, int], str]
 """Texts by row (from 1) and column (from 0)."""
-CONTROL = re.compile("[\x00-\x08\x0b\x0c\x0e-\x1f\ufffe\uffff\ud800-\udfff]")
-_LARGEST = 200 * 2**20
+CONTROL_CHARACTERS = re.compile("[\x00-\x08\x0b\x0c\x0e-\x1f\ufffe\uffff\ud800-\udfff]")
+_MAX_SHEET_BYTES = 200 * 2**20
 
 
 @dataclass
-class Filled:
+class FilledFile:
     """The file with the answers, and the cells that could not be written, with reasons."""
 
     content: bytes
@@ -39,12 +46,12 @@ class Filled:
     """The number of dependent formulas on any sheet, which are recalculated when the file is opened."""
 
     @property
-    def written(self) -> int:
+    def written_count(self) -> int:
         """The number of cells written."""
         return len(self.cells)
 
 
-def fill_workbook(content: bytes, sheet: str, cells: Cells) -> Filled:
+def fill_workbook(content: bytes, sheet: str, cells: CellTexts) -> FilledFile:
     """Return the workbook with the given texts written into the cells of one sheet.
 
     The cached results of dependent formulas are removed and the file is flagged for recalculation on opening, so a
@@ -59,43 +66,47 @@ def fill_workbook(content: bytes, sheet: str, cells: Cells) -> Filled:
         with zipfile.ZipFile(io.BytesIO(content)) as package:
             parts = sheet_parts(package)
             if sheet not in parts:
-                raise unfillable(sheet)
-            sheets = {name: _read(package, part) for name, part in parts.items() if part in package.namelist()}
-            filled, pieces = _fill(sheets[sheet], cells, _locked_styles(package))
-            changes = {sheet: pieces}
-            if filled.written:
-                stale = stale_formulas(sheets, defined_names(package), sheet, filled.cells)
-                for name, places in stale.items():
-                    changes[name] = [*changes.get(name, []), *_without_values(sheets[name], places)]
-                filled.recalculated = sum(len(places) for places in stale.values())
-            replaced = {parts[name]: _changed(sheets[name].content, each) for name, each in changes.items() if each}
+                raise unfillable_file_fault(sheet)
+            sheets = {name: _read_sheet(package, part) for name, part in parts.items() if part in package.namelist()}
+            filled, edits = _plan_cell_edits(sheets[sheet], cells, _locked_styles(package))
+            changes = {sheet: edits}
+            if filled.written_count:
+                stale = find_stale_formulas(sheets, defined_names(package), sheet, filled.cells)
+                for name, positions in stale.items():
+                    changes[name] = [*changes.get(name, []), *_clear_cached_values(sheets[name], positions)]
+                filled.recalculated = sum(len(positions) for positions in stale.values())
+            replaced = {
+                parts[name]: _apply_edits(sheets[name].content, sheet_edits)
+                for name, sheet_edits in changes.items()
+                if sheet_edits
+            }
             if filled.recalculated:
-                replaced[WORKBOOK] = recalculating(package.read(WORKBOOK))
-            filled.content = _repacked(package, replaced)
+                replaced[WORKBOOK_PART] = with_full_recalculation(package.read(WORKBOOK_PART))
+            filled.content = _repack(package, replaced)
     except (zipfile.BadZipFile, KeyError) as error:
-        raise unfillable(error) from error
+        raise unfillable_file_fault(error) from error
     return filled
 
 
-def _read(package: zipfile.ZipFile, part: str) -> BuyerSheet:
-    if package.getinfo(part).file_size > _LARGEST:
-        raise unfillable(part)
+def _read_sheet(package: zipfile.ZipFile, part: str) -> BuyerSheet:
+    if package.getinfo(part).file_size > _MAX_SHEET_BYTES:
+        raise unfillable_file_fault(part)
     return BuyerSheet(package.read(part))
 
 
-def _without_values(sheet: BuyerSheet, places: Iterable[tuple[int, int]]) -> list[Piece]:
+def _clear_cached_values(sheet: BuyerSheet, positions: Iterable[tuple[int, int]]) -> list[ByteEdit]:
     """Return the edits that remove the cached results of the given formula cells."""
-    values = (sheet.rows[row].cells[column].value for row, column in places)
+    values = (sheet.rows[row].cells[column].value_span for row, column in positions)
     return [(*value, b"") for value in values if value is not None]
 
 
-def _changed(content: bytes, pieces: Sequence[Piece]) -> bytes:
-    for start, end, made in sorted(pieces, key=lambda piece: (piece[0], piece[1]), reverse=True):
-        content = content[:start] + made + content[end:]
+def _apply_edits(content: bytes, edits: Sequence[ByteEdit]) -> bytes:
+    for start, end, replacement in sorted(edits, key=lambda edit: (edit[0], edit[1]), reverse=True):
+        content = content[:start] + replacement + content[end:]
     return content
 
 
-def choices(content: bytes, sheet: str) -> tuple[tuple[str, str], ...]:
+def read_dropdown_lists(content: bytes, sheet: str) -> tuple[tuple[str, str], ...]:
     """Return each list-validated range of a sheet with its options, as a quoted list or a cell range.
 
     Raises
@@ -106,10 +117,12 @@ def choices(content: bytes, sheet: str) -> tuple[tuple[str, str], ...]:
     with zipfile.ZipFile(io.BytesIO(content)) as package:
         parts = sheet_parts(package)
         if sheet not in parts:
-            raise unfillable(sheet)
+            raise unfillable_file_fault(sheet)
         names = defined_names(package)
-        found = BuyerSheet(package.read(parts[sheet]))
-    return tuple((area.replace("$", ""), names.get(formula.casefold(), formula)) for area, formula in found.lists)
+        parsed = BuyerSheet(package.read(parts[sheet]))
+    return tuple(
+        (area.replace("$", ""), names.get(formula.casefold(), formula)) for area, formula in parsed.dropdown_lists
+    )
 
 
 def _locked_styles(package: zipfile.ZipFile) -> list[bool]:
@@ -117,7 +130,7 @@ def _locked_styles(package: zipfile.ZipFile) -> list[bool]:
     locked: list[bool] = []
     inside = False
 
-    def begin(name: str, attributes: dict[str, str]) -> None:
+    def on_start(name: str, attributes: dict[str, str]) -> None:
         nonlocal inside
         name = name.rpartition(":")[2]
         if name == "cellXfs":
@@ -130,41 +143,41 @@ def _locked_styles(package: zipfile.ZipFile) -> list[bool]:
             inside = False
 
     if "xl/styles.xml" in package.namelist():
-        each_tag(package.read("xl/styles.xml"), begin)
+        visit_tags(package.read("xl/styles.xml"), on_start)
     return locked
 
 
-def _fill(sheet: BuyerSheet, cells: Cells, locked: Sequence[bool]) -> tuple[Filled, list[Piece]]:
-    filled = Filled(b"")
-    pieces: list[Piece] = []
+def _plan_cell_edits(sheet: BuyerSheet, cells: CellTexts, locked: Sequence[bool]) -> tuple[FilledFile, list[ByteEdit]]:
+    filled = FilledFile(b"")
+    edits: list[ByteEdit] = []
     added: dict[int, list[tuple[int, bytes]]] = {}
     for (row, column), text in sorted(cells.items()):
         name = f"{column_name(column)}{row}"
-        known = sheet.rows[row].cells.get(column) if row in sheet.rows else None
-        style = known.style if known is not None else _column_style(sheet, column)
-        if (reason := _refusal(sheet, known, style, locked, row, column)) is not None:
+        existing = sheet.rows[row].cells.get(column) if row in sheet.rows else None
+        style = existing.style if existing is not None else _column_style(sheet, column)
+        if (reason := _refusal_reason(sheet, existing, style, locked, row, column)) is not None:
             filled.refused.append(Text("{cell}: {reason}", cell=name, reason=reason))
             continue
-        made = _cell_text(name, style, text)
-        if known is not None:
-            pieces.append((known.start, known.end, made))
+        xml = _cell_xml(name, style, text)
+        if existing is not None:
+            edits.append((existing.start, existing.end, xml))
         else:
-            added.setdefault(row, []).append((column, made))
+            added.setdefault(row, []).append((column, xml))
         filled.cells.append((row, column))
-    return filled, [*pieces, *_additions(sheet, added)]
+    return filled, [*edits, *_insertion_edits(sheet, added)]
 
 
-def _refusal(
-    sheet: BuyerSheet, known: SheetCell | None, style: str | None, locked: Sequence[bool], row: int, column: int
+def _refusal_reason(
+    sheet: BuyerSheet, existing: SheetCell | None, style: str | None, locked: Sequence[bool], row: int, column: int
 ) -> Text | None:
-    if known is not None and known.formula is not None:
+    if existing is not None and existing.formula is not None:
         return Text("contains a formula")
-    number = int(style or 0)
-    if sheet.protected and (number >= len(locked) or locked[number]):
+    style_index = int(style or 0)
+    if sheet.protected and (style_index >= len(locked) or locked[style_index]):
         return Text("is locked")
-    for area in sheet.merged:
+    for area in sheet.merged_ranges:
         left, _, right = area.partition(":")
-        first, last = REFERENCE.fullmatch(left), REFERENCE.fullmatch(right or left)
+        first, last = CELL_REFERENCE.fullmatch(left), CELL_REFERENCE.fullmatch(right or left)
         if first is None or last is None:
             continue
         inside = int(first[2]) <= row <= int(last[2])
@@ -175,42 +188,44 @@ def _refusal(
 
 
 def _column_style(sheet: BuyerSheet, column: int) -> str | None:
-    return next((style for first, last, style in sheet.columns if first <= column <= last), None)
+    return next((style for first, last, style in sheet.column_styles if first <= column <= last), None)
 
 
-def _cell_text(name: str, style: str | None, text: str) -> bytes:
-    clean = escape(CONTROL.sub("", text)[:32_000])
-    look = f' s="{style}"' if style is not None else ""
-    return f'<c r="{name}"{look} t="inlineStr"><is><t xml:space="preserve">{clean}</t></is></c>'.encode()
+def _cell_xml(name: str, style: str | None, text: str) -> bytes:
+    clean = escape(CONTROL_CHARACTERS.sub("", text)[:32_000])
+    style_attribute = f' s="{style}"' if style is not None else ""
+    return f'<c r="{name}"{style_attribute} t="inlineStr"><is><t xml:space="preserve">{clean}</t></is></c>'.encode()
 
 
-def _additions(sheet: BuyerSheet, added: Mapping[int, list[tuple[int, bytes]]]) -> list[Piece]:
+def _insertion_edits(sheet: BuyerSheet, added: Mapping[int, list[tuple[int, bytes]]]) -> list[ByteEdit]:
     """Return the edits that insert missing cells in column order, adding rows in order where needed."""
-    pieces: list[Piece] = []
+    edits: list[ByteEdit] = []
     for row, cells in added.items():
-        known = sheet.rows.get(row)
-        if known is None:
-            after = min((one.start for number, one in sheet.rows.items() if number > row), default=sheet.data_end)
-            made = b"".join(made for _, made in cells)
-            pieces.append((after, after, b'<row r="%d">%s</row>' % (row, made)))
-        elif known.content < 0:
-            head = sheet.content[known.start : known.end].removesuffix(b"/>")
-            made = b"".join(made for _, made in cells)
-            pieces.append((known.start, known.end, head + b">" + made + b"</row>"))
+        existing = sheet.rows.get(row)
+        if existing is None:
+            after = min(
+                (later_row.start for number, later_row in sheet.rows.items() if number > row), default=sheet.data_end
+            )
+            xml = b"".join(xml for _, xml in cells)
+            edits.append((after, after, b'<row r="%d">%s</row>' % (row, xml)))
+        elif existing.content_start < 0:
+            head = sheet.content[existing.start : existing.end].removesuffix(b"/>")
+            xml = b"".join(xml for _, xml in cells)
+            edits.append((existing.start, existing.end, head + b">" + xml + b"</row>"))
         else:
-            for column, made in cells:
-                later = [cell.start for place, cell in known.cells.items() if place > column]
-                at = min(later, default=known.end)
-                pieces.append((at, at, made))
-    return pieces
+            for column, xml in cells:
+                later = [cell.start for other_column, cell in existing.cells.items() if other_column > column]
+                offset = min(later, default=existing.end)
+                edits.append((offset, offset, xml))
+    return edits
 
 
-def _repacked(package: zipfile.ZipFile, replaced: Mapping[str, bytes]) -> bytes:
+def _repack(package: zipfile.ZipFile, replaced: Mapping[str, bytes]) -> bytes:
     """Return the package with some parts replaced, keeping the other parts, their order and their dates."""
     target = io.BytesIO()
-    with zipfile.ZipFile(target, "w") as made:
-        made.comment = package.comment
+    with zipfile.ZipFile(target, "w") as output:
+        output.comment = package.comment
         for info in package.infolist():
             content = replaced.get(info.filename) or package.read(info)
-            made.writestr(info, content, compress_type=info.compress_type)
+            output.writestr(info, content, compress_type=info.compress_type)
     return target.getvalue()

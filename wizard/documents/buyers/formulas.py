@@ -16,24 +16,24 @@ from openpyxl.formula.translate import Translator
 
 from wizard.documents.buyers.sheet import BuyerSheet, column_name, column_number
 
-_AREA = re.compile(
+_RANGE_REFERENCE = re.compile(
     r"(?:(?P<sheet>'(?:[^']|'')+'|[^'!]+)!)?"
     r"\$?(?P<left>[A-Z]{1,3})?\$?(?P<top>\d+)?(?::\$?(?P<right>[A-Z]{1,3})?\$?(?P<bottom>\d+)?)?",
     re.IGNORECASE,
 )
-_ELSEWHERE = re.compile(r"'?[^\[\]!]*\[\d+\][^!]*!")
-_INDIRECT = ("INDIRECT(", "OFFSET(", "CELL(", "GETPIVOTDATA(")
+_EXTERNAL_REFERENCE = re.compile(r"'?[^\[\]!]*\[\d+\][^!]*!")
+_INDIRECT_FUNCTIONS = ("INDIRECT(", "OFFSET(", "CELL(", "GETPIVOTDATA(")
 _LAST_ROW, _LAST_COLUMN = 1_048_576, 16_384
-_FEW = 64
+_MAX_INDEXED_CELLS = 64
 """A formula that reads at most this many cells is indexed by each of them."""
-_DEEPEST = 20
+_MAX_NAME_DEPTH = 20
 """The maximum depth to which nested defined names are resolved."""
-Place = tuple[int, int]
+CellPosition = tuple[int, int]
 """Row (from 1) and column (from 0)."""
 
 
 @dataclass(frozen=True, slots=True)
-class _Area:
+class _CellRange:
     sheet: str
     top: int
     bottom: int
@@ -44,31 +44,31 @@ class _Area:
     def size(self) -> int:
         return (self.bottom - self.top + 1) * (self.right - self.left + 1)
 
-    def places(self) -> Iterator[Place]:
+    def positions(self) -> Iterator[CellPosition]:
         yield from (
             (row, column) for row in range(self.top, self.bottom + 1) for column in range(self.left, self.right + 1)
         )
 
-    def holds(self, place: Place) -> bool:
-        return self.top <= place[0] <= self.bottom and self.left <= place[1] <= self.right
+    def contains(self, position: CellPosition) -> bool:
+        return self.top <= position[0] <= self.bottom and self.left <= position[1] <= self.right
 
 
 @dataclass(frozen=True, slots=True)
-class _Reader:
+class _FormulaCell:
     """A formula cell and the ranges that it reads; None if they cannot be determined."""
 
     sheet: str
-    place: Place
-    fills: _Area | None
-    areas: tuple[_Area, ...] | None
+    position: CellPosition
+    array_range: _CellRange | None
+    ranges: tuple[_CellRange, ...] | None
 
-    def reads(self, sheet: str, place: Place) -> bool:
-        return any(area.sheet == sheet and area.holds(place) for area in self.areas or ())
+    def depends_on(self, sheet: str, position: CellPosition) -> bool:
+        return any(cell_range.sheet == sheet and cell_range.contains(position) for cell_range in self.ranges or ())
 
 
-def stale_formulas(
-    sheets: Mapping[str, BuyerSheet], names: Mapping[str, str], changed: str, cells: Iterable[Place]
-) -> dict[str, list[Place]]:
+def find_stale_formulas(
+    sheets: Mapping[str, BuyerSheet], names: Mapping[str, str], changed: str, cells: Iterable[CellPosition]
+) -> dict[str, list[CellPosition]]:
     """Return the cells whose formulas must be recalculated, by sheet.
 
     Parameters
@@ -80,56 +80,62 @@ def stale_formulas(
     changed, cells
         The modified sheet and its modified cells.
     """
-    index = _Index(reader for name, sheet in sheets.items() for reader in _readers(name, sheet, names))
-    news = [(changed.casefold(), place) for place in cells]
-    stale: dict[str, list[Place]] = {}
-    for reader in index.found(news):
-        stale.setdefault(reader.sheet, []).append(reader.place)
+    index = _DependencyIndex(
+        formula for name, sheet in sheets.items() for formula in _iter_formula_cells(name, sheet, names)
+    )
+    changed_cells = [(changed.casefold(), position) for position in cells]
+    stale: dict[str, list[CellPosition]] = {}
+    for formula in index.iter_dependents(changed_cells):
+        stale.setdefault(formula.sheet, []).append(formula.position)
     return stale
 
 
-class _Index:
+class _DependencyIndex:
     """Finds the formulas that read a cell: small ranges by lookup, large ones by scanning."""
 
-    def __init__(self, readers: Iterable[_Reader]) -> None:
-        self._unknown: list[_Reader] = []
-        self._wide: list[_Reader] = []
-        self._by_place: dict[tuple[str, Place], list[_Reader]] = {}
-        for reader in readers:
-            if reader.areas is None:
-                self._unknown.append(reader)
-            elif sum(area.size for area in reader.areas) > _FEW:
-                self._wide.append(reader)
+    def __init__(self, formulas: Iterable[_FormulaCell]) -> None:
+        self._unresolved: list[_FormulaCell] = []
+        self._wide: list[_FormulaCell] = []
+        self._by_position: dict[tuple[str, CellPosition], list[_FormulaCell]] = {}
+        for formula in formulas:
+            if formula.ranges is None:
+                self._unresolved.append(formula)
+            elif sum(cell_range.size for cell_range in formula.ranges) > _MAX_INDEXED_CELLS:
+                self._wide.append(formula)
             else:
-                for area in reader.areas:
-                    for place in area.places():
-                        self._by_place.setdefault((area.sheet, place), []).append(reader)
+                for cell_range in formula.ranges:
+                    for position in cell_range.positions():
+                        self._by_position.setdefault((cell_range.sheet, position), []).append(formula)
 
-    def found(self, news: list[tuple[str, Place]]) -> Iterator[_Reader]:
+    def iter_dependents(self, changed_cells: list[tuple[str, CellPosition]]) -> Iterator[_FormulaCell]:
         """Yield each formula that depends on one of the cells, directly or transitively."""
         seen: set[int] = set()
-        waiting = list(news)
-        for reader in self._unknown:
-            seen.add(id(reader))
-            yield reader
-            waiting += ((reader.sheet.casefold(), place) for place in _filled(reader))
-        while waiting:
-            sheet, place = waiting.pop()
-            wide = (each for each in self._wide if id(each) not in seen and each.reads(sheet, place))
-            for reader in (*self._by_place.get((sheet, place), ()), *wide):
-                if id(reader) not in seen:
-                    seen.add(id(reader))
-                    yield reader
-                    waiting += ((reader.sheet.casefold(), filled) for filled in _filled(reader))
+        pending = list(changed_cells)
+        for formula in self._unresolved:
+            seen.add(id(formula))
+            yield formula
+            pending += ((formula.sheet.casefold(), position) for position in _output_cells(formula))
+        while pending:
+            sheet, position = pending.pop()
+            wide = (
+                candidate
+                for candidate in self._wide
+                if id(candidate) not in seen and candidate.depends_on(sheet, position)
+            )
+            for formula in (*self._by_position.get((sheet, position), ()), *wide):
+                if id(formula) not in seen:
+                    seen.add(id(formula))
+                    yield formula
+                    pending += ((formula.sheet.casefold(), output) for output in _output_cells(formula))
 
 
-def _filled(reader: _Reader) -> Iterator[Place]:
-    yield reader.place
-    if reader.fills is not None:
-        yield from reader.fills.places()
+def _output_cells(formula: _FormulaCell) -> Iterator[CellPosition]:
+    yield formula.position
+    if formula.array_range is not None:
+        yield from formula.array_range.positions()
 
 
-def _readers(name: str, sheet: BuyerSheet, names: Mapping[str, str]) -> Iterator[_Reader]:
+def _iter_formula_cells(name: str, sheet: BuyerSheet, names: Mapping[str, str]) -> Iterator[_FormulaCell]:
     """Yield the formulas of a sheet, expanding shared formulas for each cell."""
     shared: dict[str, tuple[str, str]] = {}
     for number, row in sheet.rows.items():
@@ -137,64 +143,66 @@ def _readers(name: str, sheet: BuyerSheet, names: Mapping[str, str]) -> Iterator
             formula = cell.formula
             if formula is None:
                 continue
-            here, text = f"{column_name(column)}{number}", f"={formula.text}"
-            if formula.shared is not None and formula.text:
-                shared[formula.shared] = (text, here)
-            elif formula.shared is not None:
-                text = _translated(*shared.get(formula.shared, ("", here)), here)
-            fills = _area(formula.array, name) if formula.array else None
-            yield _Reader(name, (number, column), fills, _areas(text, name, names))
+            address, text = f"{column_name(column)}{number}", f"={formula.text}"
+            if formula.shared_index is not None and formula.text:
+                shared[formula.shared_index] = (text, address)
+            elif formula.shared_index is not None:
+                text = _shift_formula(*shared.get(formula.shared_index, ("", address)), address)
+            array_range = _parse_range(formula.array_range, name) if formula.array_range else None
+            yield _FormulaCell(name, (number, column), array_range, _referenced_ranges(text, name, names))
 
 
-def _translated(text: str, origin: str, here: str) -> str:
+def _shift_formula(text: str, origin: str, address: str) -> str:
     try:
-        return str(Translator(text, origin).translate_formula(here)) if text else ""
+        return str(Translator(text, origin).translate_formula(address)) if text else ""
     except Exception:  # noqa: BLE001 - a formula that the library cannot shift is unresolvable
         return ""
 
 
-def _areas(formula: str, sheet: str, names: Mapping[str, str], depth: int = 0) -> tuple[_Area, ...] | None:
+def _referenced_ranges(
+    formula: str, sheet: str, names: Mapping[str, str], depth: int = 0
+) -> tuple[_CellRange, ...] | None:
     """Return the ranges that a formula reads, or None if they cannot be resolved."""
-    if len(formula) < 2 or depth > _DEEPEST:
+    if len(formula) < 2 or depth > _MAX_NAME_DEPTH:
         return None
     try:
         tokens = Tokenizer(formula).items
     except Exception:  # noqa: BLE001 - a formula that cannot be tokenised is unresolvable
         return None
-    found: list[_Area] = []
+    ranges: list[_CellRange] = []
     for token in tokens:
-        if token.type == Token.FUNC and token.value.upper().endswith(_INDIRECT):
+        if token.type == Token.FUNC and token.value.upper().endswith(_INDIRECT_FUNCTIONS):
             return None
         if token.type == Token.OPERAND and token.subtype == Token.RANGE:
-            areas = _of_operand(token.value, sheet, names, depth)
-            if areas is None:
+            operand_ranges = _operand_ranges(token.value, sheet, names, depth)
+            if operand_ranges is None:
                 return None
-            found += areas
-    return tuple(found)
+            ranges += operand_ranges
+    return tuple(ranges)
 
 
-def _of_operand(value: str, sheet: str, names: Mapping[str, str], depth: int) -> tuple[_Area, ...] | None:
-    if _ELSEWHERE.match(value):
+def _operand_ranges(value: str, sheet: str, names: Mapping[str, str], depth: int) -> tuple[_CellRange, ...] | None:
+    if _EXTERNAL_REFERENCE.match(value):
         return ()  # another file: no answer changes it, and only its cached result is available
-    area = _area(value, sheet)
-    if area is not None:
-        return (area,)
+    cell_range = _parse_range(value, sheet)
+    if cell_range is not None:
+        return (cell_range,)
     name = value.rpartition("!")[2].casefold()
-    return _areas(f"={names[name]}", sheet, names, depth + 1) if name in names else None
+    return _referenced_ranges(f"={names[name]}", sheet, names, depth + 1) if name in names else None
 
 
-def _area(reference: str, sheet: str) -> _Area | None:
+def _parse_range(reference: str, sheet: str) -> _CellRange | None:
     """Parse a range reference; whole rows and columns extend to the edge of the sheet."""
-    match = _AREA.fullmatch(reference)
+    match = _RANGE_REFERENCE.fullmatch(reference)
     if match is None or not (match["left"] or match["top"]) or ":" in (match["sheet"] or ""):
         return None
-    whole = not (match["left"] and match["top"])
-    if whole and not (match["right"] or match["bottom"]):
+    unbounded = not (match["left"] and match["top"])
+    if unbounded and not (match["right"] or match["bottom"]):
         return None  # a name or a number, not a reference
-    named = (match["sheet"] or sheet).strip("'").replace("''", "'").casefold()
+    sheet_name = (match["sheet"] or sheet).strip("'").replace("''", "'").casefold()
     top = int(match["top"] or 1)
     left = column_number(match["left"].upper()) if match["left"] else 0
     single = ":" not in reference.rpartition("!")[2]
     bottom = top if single else int(match["bottom"] or _LAST_ROW)
     right = left if single else column_number(match["right"].upper()) if match["right"] else _LAST_COLUMN
-    return _Area(named, min(top, bottom), max(top, bottom), min(left, right), max(left, right))
+    return _CellRange(sheet_name, min(top, bottom), max(top, bottom), min(left, right), max(left, right))

@@ -9,10 +9,10 @@ from xml.parsers import expat
 from wizard.model.faults import FileFault
 from wizard.model.text import Text
 
-REFERENCE = re.compile(r"([A-Z]{1,3})(\d+)")
+CELL_REFERENCE = re.compile(r"([A-Z]{1,3})(\d+)")
 
 
-def unfillable(reason: object) -> FileFault:
+def unfillable_file_fault(reason: object) -> FileFault:
     """Return the fault for a buyer's file that lacks the structure found when it was imported."""
     return FileFault.inside(Text("the answers cannot be written to this file ({error})", error=str(reason)))
 
@@ -41,12 +41,12 @@ def column_number(letters: str) -> int:
 
 
 @dataclass
-class Formula:
+class CellFormula:
     """A formula as stored in the file; only the first cell of a shared formula has its text."""
 
     text: str
-    shared: str | None
-    array: str
+    shared_index: str | None
+    array_range: str
     """The range that an array formula fills."""
 
 
@@ -57,8 +57,8 @@ class SheetCell:
     start: int
     end: int
     style: str | None
-    formula: Formula | None = None
-    value: tuple[int, int] | None = None
+    formula: CellFormula | None = None
+    value_span: tuple[int, int] | None = None
 
 
 @dataclass
@@ -67,7 +67,7 @@ class SheetRow:
 
     number: int
     start: int
-    content: int
+    content_start: int
     """The offset at which its cells start; -1 for a self-closing row."""
     end: int
     cells: dict[int, SheetCell] = field(default_factory=dict)
@@ -80,102 +80,105 @@ class BuyerSheet:
         self.content = content
         self.rows: dict[int, SheetRow] = {}
         self.protected = False
-        self.merged: list[str] = []
-        self.lists: list[tuple[str, str]] = []
+        self.merged_ranges: list[str] = []
+        self.dropdown_lists: list[tuple[str, str]] = []
         """The list-validated ranges with their formulas."""
-        self.columns: list[tuple[int, int, str]] = []
+        self.column_styles: list[tuple[int, int, str]] = []
         self.data_end = -1
-        self.formulas = 0
+        self.formula_count = 0
         self._row: SheetRow | None = None
         self._cell: tuple[int, SheetCell] | None = None
-        self._words: list[str] | None = None
+        self._text_chunks: list[str] | None = None
         self._parser = expat.ParserCreate()
-        self._parser.StartElementHandler = self._begin
-        self._parser.EndElementHandler = self._end
-        self._parser.CharacterDataHandler = self._text
-        self._area = ""
+        self._parser.StartElementHandler = self._on_start
+        self._parser.EndElementHandler = self._on_end
+        self._parser.CharacterDataHandler = self._on_text
+        self._validation_range = ""
         try:
             self._parser.Parse(content, True)
         except expat.ExpatError as error:
-            raise unfillable(error) from error
+            raise unfillable_file_fault(error) from error
 
     def _tag_end(self) -> int:
         """Return the end offset of the tag at the parser's current position."""
-        at, quote = self._parser.CurrentByteIndex, b""
+        offset, quote = self._parser.CurrentByteIndex, b""
         while True:
-            sign = self.content[at : at + 1]
+            char = self.content[offset : offset + 1]
             if quote:
-                quote = b"" if sign == quote else quote
-            elif sign in (b'"', b"'"):
-                quote = sign
-            elif sign == b">" or not sign:
-                return at + 1
-            at += 1
+                quote = b"" if char == quote else quote
+            elif char in (b'"', b"'"):
+                quote = char
+            elif char == b">" or not char:
+                return offset + 1
+            offset += 1
 
-    def _begin(self, name: str, attributes: dict[str, str]) -> None:
+    def _on_start(self, name: str, attributes: dict[str, str]) -> None:
         name = name.rpartition(":")[2]
-        here = self._parser.CurrentByteIndex
+        offset = self._parser.CurrentByteIndex
         if name == "row":
             number = int(attributes.get("r", max(self.rows, default=0) + 1))
             end = self._tag_end()
             closed = self.content[end - 2 : end] == b"/>"
-            self._row = self.rows[number] = SheetRow(number, here, -1 if closed else end, end)
+            self._row = self.rows[number] = SheetRow(number, offset, -1 if closed else end, end)
         elif name == "c" and self._row is not None:
-            match = REFERENCE.fullmatch(attributes.get("r", ""))
+            match = CELL_REFERENCE.fullmatch(attributes.get("r", ""))
             column = column_number(match[1]) if match else max(self._row.cells, default=-1) + 1
-            self._cell = (column, SheetCell(here, self._tag_end(), attributes.get("s")))
+            self._cell = (column, SheetCell(offset, self._tag_end(), attributes.get("s")))
         elif name == "f":
-            self.formulas += 1
+            self.formula_count += 1
             if self._cell is not None:
                 array = attributes.get("ref", "") if attributes.get("t") in ("array", "dataTable") else ""
-                self._cell[1].formula = Formula("", attributes.get("si"), array)
-                self._words = []
+                self._cell[1].formula = CellFormula("", attributes.get("si"), array)
+                self._text_chunks = []
         elif name == "v" and self._cell is not None:
-            self._cell[1].value = (here, here)
+            self._cell[1].value_span = (offset, offset)
         elif name == "sheetProtection":
             self.protected = attributes.get("sheet", "0") in ("1", "true")
         elif name == "mergeCell":
-            self.merged.append(attributes.get("ref", ""))
+            self.merged_ranges.append(attributes.get("ref", ""))
         elif name == "col" and "style" in attributes:
-            self.columns.append((int(attributes["min"]) - 1, int(attributes["max"]) - 1, attributes["style"]))
+            self.column_styles.append((int(attributes["min"]) - 1, int(attributes["max"]) - 1, attributes["style"]))
         elif name == "dataValidation" and attributes.get("type") == "list":
-            self._area, self._words = attributes.get("sqref", ""), None
-        elif name == "formula1" and self._area:
-            self._words = []
+            self._validation_range, self._text_chunks = attributes.get("sqref", ""), None
+        elif name == "formula1" and self._validation_range:
+            self._text_chunks = []
 
-    def _text(self, text: str) -> None:
-        if self._words is not None:
-            self._words.append(text)
+    def _on_text(self, text: str) -> None:
+        if self._text_chunks is not None:
+            self._text_chunks.append(text)
 
-    def _end(self, name: str) -> None:
+    def _on_end(self, name: str) -> None:
         name = name.rpartition(":")[2]
-        here = self._parser.CurrentByteIndex
+        offset = self._parser.CurrentByteIndex
         if name == "c" and self._cell is not None and self._row is not None:
             column, cell = self._cell
             closed = self.content[cell.end - 2 : cell.end] == b"/>"
-            cell.end = cell.end if closed else here + len(self._closing(here))
+            cell.end = cell.end if closed else offset + len(self._closing_tag(offset))
             self._row.cells[column] = cell
             self._cell = None
         elif name == "row" and self._row is not None:
-            if self._row.content >= 0:
-                self._row.end = here
+            if self._row.content_start >= 0:
+                self._row.end = offset
             self._row = None
         elif name == "f" and self._cell is not None and self._cell[1].formula is not None:
-            self._cell[1].formula.text = "".join(self._words or ())
-            self._words = None
-        elif name == "v" and self._cell is not None and self._cell[1].value is not None:
-            start = self._cell[1].value[0]
-            closed = here == start
-            self._cell[1].value = (start, self._closed(start) if closed else here + len(self._closing(here)))
-        elif name == "formula1" and self._words is not None and self._area:
-            self.lists.append((self._area, "".join(self._words)))
-            self._words, self._area = None, ""
+            self._cell[1].formula.text = "".join(self._text_chunks or ())
+            self._text_chunks = None
+        elif name == "v" and self._cell is not None and self._cell[1].value_span is not None:
+            start = self._cell[1].value_span[0]
+            closed = offset == start
+            self._cell[1].value_span = (
+                start,
+                self._empty_element_end(start) if closed else offset + len(self._closing_tag(offset)),
+            )
+        elif name == "formula1" and self._text_chunks is not None and self._validation_range:
+            self.dropdown_lists.append((self._validation_range, "".join(self._text_chunks)))
+            self._text_chunks, self._validation_range = None, ""
         elif name == "sheetData":
-            self.data_end = here
+            self.data_end = offset
 
-    def _closed(self, at: int) -> int:
+    def _empty_element_end(self, offset: int) -> int:
         """Return the end offset of the empty element that starts at ``offset``."""
-        return self.content.index(b">", at) + 1
+        return self.content.index(b">", offset) + 1
 
-    def _closing(self, at: int) -> bytes:
-        return self.content[at : self.content.index(b">", at) + 1]
+    def _closing_tag(self, offset: int) -> bytes:
+        return self.content[offset : self.content.index(b">", offset) + 1]

@@ -2,87 +2,103 @@
 
 from __future__ import annotations
 
-from wizard.documents.drawings.scene import Label, Line, Measure, Rect, Role, Scene, Shape, fit
-from wizard.documents.words import Voice
+from wizard.documents.drawings.scene import ColourRole, Label, Line, Rect, Scene, Shape, TextMeasurer, elide_text
+from wizard.documents.words import Formatter
 from wizard.model.assessment import Storage
-from wizard.model.names import POOLS
+from wizard.model.names import POOL_LABELS
 from wizard.model.text import Text
 
-_TITLE, _BAR_TOP, _BAR, _SIZE = 12.0, 18.0, 20.0, 7.0
+_TITLE_HEIGHT, _BAR_TOP, _BAR_HEIGHT, _FONT_SIZE = 12.0, 18.0, 20.0, 7.0
 
 
-def capacity_scene(storage: Storage, voice: Voice, measure: Measure, width: float = 480.0) -> Scene:
+def capacity_scene(storage: Storage, formatter: Formatter, measure: TextMeasurer, width: float = 480.0) -> Scene:
     """Draw usable space, the failure and balancing reserve, and redundant copies, to scale.
 
     The demand mark uses the same scale and counts one copy of the data. Each pool has its own bar.
     """
-    pools, shapes, bottom = _pools(storage), list[Shape](), 0.0
+    pools, shapes, bottom = _pools_to_draw(storage), list[Shape](), 0.0
     for pool in pools:
         if len(pools) > 1:
-            shapes.append(Label(0, bottom + _TITLE, voice.name(POOLS, pool.medium), _SIZE, "ink", "semibold"))
-            bottom += _TITLE + 2
-        drawn, bottom = _bar(pool, bottom, voice, measure, width)
-        shapes += drawn
+            shapes.append(
+                Label(
+                    0,
+                    bottom + _TITLE_HEIGHT,
+                    formatter.label_for(POOL_LABELS, pool.medium),
+                    _FONT_SIZE,
+                    "ink",
+                    "semibold",
+                )
+            )
+            bottom += _TITLE_HEIGHT + 2
+        bar, bottom = _draw_bar(pool, bottom, formatter, measure, width)
+        shapes += bar
     return Scene(width, bottom, tuple(shapes))
 
 
-def _pools(storage: Storage) -> tuple[Storage, ...]:
+def _pools_to_draw(storage: Storage) -> tuple[Storage, ...]:
     return storage.pools if len(storage.pools) > 1 else (storage,)
 
 
-def _bar(storage: Storage, above: float, voice: Voice, measure: Measure, width: float) -> tuple[list[Shape], float]:
-    segments = capacity_segments(storage, voice)
+def _draw_bar(
+    storage: Storage, y: float, formatter: Formatter, measure: TextMeasurer, width: float
+) -> tuple[list[Shape], float]:
+    segments = capacity_segments(storage, formatter)
     total = max(sum(size for _, size, _, _ in segments), storage.needed_bytes, 1)
-    top = above + _BAR_TOP
-    shapes: list[Shape] = [Rect(0, top, width, _BAR, "surface", None, 3)]
+    top = y + _BAR_TOP
+    shapes: list[Shape] = [Rect(0, top, width, _BAR_HEIGHT, "surface", None, 3)]
     x = 0.0
     for role, size, name, ink in segments:
         length = width * size / total
-        shapes.append(Rect(x, top, length, _BAR, role, None, 0))
-        words = f"{name} {voice.size(size)}"
-        if measure(words, _SIZE, "semibold") <= length - 10:
-            shapes.append(Label(x + 6, top + _BAR / 2 + 2.5, words, _SIZE, ink, "semibold"))
+        shapes.append(Rect(x, top, length, _BAR_HEIGHT, role, None, 0))
+        label = f"{name} {formatter.size(size)}"
+        if measure(label, _FONT_SIZE, "semibold") <= length - 10:
+            shapes.append(Label(x + 6, top + _BAR_HEIGHT / 2 + 2.5, label, _FONT_SIZE, ink, "semibold"))
         x += length
-    at = width * storage.needed_bytes / total
-    shapes.append(Line(((at, top - 4), (at, top + _BAR + 4)), "red", 1.4))
-    needed = voice.say(Text("required at the end of the planning period: {needed:size}", needed=storage.needed_bytes))
-    needed = fit(needed, width, _SIZE, "semibold", measure)
-    half = measure(needed, _SIZE, "semibold") / 2
-    centre = min(max(at, half), width - half)
-    shapes.append(Label(centre, top - 8, needed, _SIZE, "red", "semibold", "middle"))
-    legend, bottom = _legend(segments, top + _BAR, width, voice, measure)
+    mark_x = width * storage.needed_bytes / total
+    shapes.append(Line(((mark_x, top - 4), (mark_x, top + _BAR_HEIGHT + 4)), "red", 1.4))
+    mark_label = formatter.render(
+        Text("required at the end of the planning period: {needed:size}", needed=storage.needed_bytes)
+    )
+    mark_label = elide_text(mark_label, width, _FONT_SIZE, "semibold", measure)
+    half = measure(mark_label, _FONT_SIZE, "semibold") / 2
+    centre = min(max(mark_x, half), width - half)
+    shapes.append(Label(centre, top - 8, mark_label, _FONT_SIZE, "red", "semibold", "middle"))
+    legend, bottom = _draw_legend(segments, top + _BAR_HEIGHT, width, formatter, measure)
     return [*shapes, *legend], bottom
 
 
-def capacity_segments(storage: Storage, voice: Voice) -> list[tuple[Role, int, str, Role]]:
+def capacity_segments(storage: Storage, formatter: Formatter) -> list[tuple[ColourRole, int, str, ColourRole]]:
     """Return each segment's fill colour, size, name and text colour. The sizes add up to the raw capacity."""
     if not storage.raw_bytes:
-        return [("accent", storage.usable_bytes, voice.say(Text("usable")), "paper")]
-    parts: list[tuple[Role, int, str, Role]] = [
-        ("accent", storage.usable_bytes, voice.say(Text("usable")), "paper"),
+        return [("accent", storage.usable_bytes, formatter.render(Text("usable")), "paper")]
+    parts: list[tuple[ColourRole, int, str, ColourRole]] = [
+        ("accent", storage.usable_bytes, formatter.render(Text("usable")), "paper"),
         (
             "reserve",
             storage.nominal_bytes - storage.usable_bytes,
-            voice.say(Text("reserve for failures and balancing")),
+            formatter.render(Text("reserve for failures and balancing")),
             "ink",
         ),
-        ("copies", storage.raw_bytes - storage.nominal_bytes, voice.say(Text("replicas and parity")), "ink"),
+        ("copies", storage.raw_bytes - storage.nominal_bytes, formatter.render(Text("replicas and parity")), "ink"),
     ]
     return [part for part in parts if part[1] > 0]
 
 
-def capacity_words(storage: Storage, voice: Voice) -> str:
+def capacity_alt_text(storage: Storage, formatter: Formatter) -> str:
     """Return the alt text of the capacity bars."""
-    pools = _pools(storage)
-    told = [_bar_words(pool, voice) for pool in pools]
+    pools = _pools_to_draw(storage)
+    descriptions = [_describe_bar(pool, formatter) for pool in pools]
     if len(pools) == 1:
-        return told[0]
-    return " ".join(f"{voice.name(POOLS, pool.medium)}: {words}" for pool, words in zip(pools, told, strict=True))
+        return descriptions[0]
+    return " ".join(
+        f"{formatter.label_for(POOL_LABELS, pool.medium)}: {text}"
+        for pool, text in zip(pools, descriptions, strict=True)
+    )
 
 
-def _bar_words(storage: Storage, voice: Voice) -> str:
-    parts = "; ".join(f"{name}: {voice.size(size)}" for _, size, name, _ in capacity_segments(storage, voice))
-    return voice.say(
+def _describe_bar(storage: Storage, formatter: Formatter) -> str:
+    parts = "; ".join(f"{name}: {formatter.size(size)}" for _, size, name, _ in capacity_segments(storage, formatter))
+    return formatter.render(
         Text(
             "Storage bar, to scale, from left to right: {parts}. A marker shows the capacity required at the end of "
             "the planning period: {needed:size}.",
@@ -92,17 +108,21 @@ def _bar_words(storage: Storage, voice: Voice) -> str:
     )
 
 
-def _legend(
-    segments: list[tuple[Role, int, str, Role]], above: float, width: float, voice: Voice, measure: Measure
+def _draw_legend(
+    segments: list[tuple[ColourRole, int, str, ColourRole]],
+    bar_bottom: float,
+    width: float,
+    formatter: Formatter,
+    measure: TextMeasurer,
 ) -> tuple[list[Shape], float]:
     shapes: list[Shape] = []
-    x, y = 0.0, above + 17
+    x, y = 0.0, bar_bottom + 17
     for role, size, name, _ in segments:
-        words = fit(f"{name}: {voice.size(size)}", width - 14, _SIZE, "regular", measure)
-        needed = 13 + measure(words, _SIZE, "regular")
-        if x and x + needed > width:
+        label = elide_text(f"{name}: {formatter.size(size)}", width - 14, _FONT_SIZE, "regular", measure)
+        entry_width = 13 + measure(label, _FONT_SIZE, "regular")
+        if x and x + entry_width > width:
             x, y = 0.0, y + 12
         shapes.append(Rect(x, y - 6.5, 8, 8, role, None, 1.5))
-        shapes.append(Label(x + 13, y, words, _SIZE, "quiet"))
-        x += needed + 18
+        shapes.append(Label(x + 13, y, label, _FONT_SIZE, "quiet"))
+        x += entry_width + 18
     return shapes, y + 5

@@ -6,21 +6,21 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from fractions import Fraction
 
-from wizard.documents.drawings.scene import Label, Measure, Rect, Scene, Shape, fit
-from wizard.documents.words import NAME, Voice
+from wizard.documents.drawings.scene import Label, Rect, Scene, Shape, TextMeasurer, elide_text
+from wizard.documents.words import MAX_NAME_LENGTH, Formatter
 from wizard.model.bought import NodeSet
 from wizard.model.existing import Extension
-from wizard.model.names import ROLES
+from wizard.model.names import ROLE_LABELS
 from wizard.model.project import Server
 from wizard.model.text import Text
 from wizard.model.units import TB
 
-_ACROSS, _ONE_BY_ONE, _MOST = 4, 8, 16
-_GAP, _LINE, _SIZE = 8.0, 12.0, 7.0
+_CARDS_PER_ROW, _MAX_INDIVIDUAL_CARDS, _MAX_CARDS = 4, 8, 16
+_GAP, _LINE_HEIGHT, _FONT_SIZE = 8.0, 12.0, 7.0
 
 
 @dataclass(frozen=True, slots=True)
-class Card:
+class MachineCard:
     """A group of identical machines: their final specification and the parts added to them."""
 
     count: int
@@ -35,82 +35,114 @@ class Card:
         return self.name if self.count == 1 else f"{self.count} × {self.name}"
 
 
-def drive_words(server: Server, voice: Voice) -> str:
+def format_server_drives(server: Server, formatter: Formatter) -> str:
     """Format a server's drives by count and size in decimal TB, as sold."""
-    return ", ".join(f"{one.count} × {voice.number(Fraction(one.size, TB))}\u00a0TB" for one in server.drives)
+    return ", ".join(
+        f"{drives.count} × {formatter.number(Fraction(drives.size, TB))}\u00a0TB" for drives in server.drives
+    )
 
 
-def cards(way: Extension, today: Sequence[Server], voice: Voice) -> list[Card]:
+def build_machine_cards(extension: Extension, existing: Sequence[Server], formatter: Formatter) -> list[MachineCard]:
     """Return cards for the retained servers, followed by the new ones."""
-    kept = [_kept(one, today, voice) for one in way.kept]
-    if not today:
-        kept = [Card(1, voice.say(Text("Existing servers")), False, (voice.say(Text("unchanged")),))]
-    return [*kept, *(_bought(one, voice) for one in way.nodes)]
+    kept = [_kept_server_card(server, existing, formatter) for server in extension.kept]
+    if not existing:
+        kept = [
+            MachineCard(1, formatter.render(Text("Existing servers")), False, (formatter.render(Text("unchanged")),))
+        ]
+    return [*kept, *(_new_server_card(nodes, formatter) for nodes in extension.nodes)]
 
 
-def _kept(server: Server, today: Sequence[Server], voice: Voice) -> Card:
-    size = f"{voice.counted(server.cores, 'cores')}, {voice.size(server.memory)}"
-    lines = (voice.say(Text("stays")), size, drive_words(server, voice))
+def _kept_server_card(server: Server, existing: Sequence[Server], formatter: Formatter) -> MachineCard:
+    size = f"{formatter.quantity(server.cores, 'cores')}, {formatter.size(server.memory)}"
+    lines = (formatter.render(Text("stays")), size, format_server_drives(server, formatter))
     # If the servers cannot be told apart, only the bill lists their upgrades.
-    same = (
-        one for one in today if (one.name, one.cores) == (server.name, server.cores) and one.site in (None, server.site)
+    matches = (
+        old
+        for old in existing
+        if (old.name, old.cores) == (server.name, server.cores) and old.site in (None, server.site)
     )
-    gains = {tuple(map(voice.say, _gained(one, server))) for one in same}
-    name = server.name[:NAME] or voice.say(Text("Server"))
-    return Card(
-        server.count, _at(name, server.site), False, tuple(filter(None, lines)), gains.pop() if len(gains) == 1 else ()
+    upgrades = {tuple(map(formatter.render, _describe_upgrades(old, server))) for old in matches}
+    name = server.name[:MAX_NAME_LENGTH] or formatter.render(Text("Server"))
+    return MachineCard(
+        server.count,
+        _name_with_site(name, server.site),
+        False,
+        tuple(filter(None, lines)),
+        upgrades.pop() if len(upgrades) == 1 else (),
     )
 
 
-def _at(name: str, site: str | None) -> str:
-    return f"{name}, {site[:NAME]}" if site else name
+def _name_with_site(name: str, site: str | None) -> str:
+    return f"{name}, {site[:MAX_NAME_LENGTH]}" if site else name
 
 
-def _gained(before: Server, after: Server) -> Iterator[Text]:
+def _describe_upgrades(before: Server, after: Server) -> Iterator[Text]:
     if after.memory > before.memory:
         yield Text("{size:size} of new memory", size=after.memory - before.memory)
-    if (drives := sum(one.count for one in after.drives) - sum(one.count for one in before.drives)) > 0:
+    if (drives := sum(group.count for group in after.drives) - sum(group.count for group in before.drives)) > 0:
         yield Text("{n:new drive|new drives}", n=drives)
-    if (ports := sum(one.count for one in after.ports) - sum(one.count for one in before.ports)) > 0:
+    if (ports := sum(group.count for group in after.ports) - sum(group.count for group in before.ports)) > 0:
         yield Text("{n:new port|new ports}", n=ports)
 
 
-def _bought(nodes: NodeSet, voice: Voice) -> Card:
-    size = f"{voice.counted(nodes.cores, 'cores')}, {voice.size(nodes.memory_bytes)}" if nodes.cores else ""
-    lines = (voice.say(Text("new")), size, voice.part(nodes.platform_text)[:NAME])
-    return Card(nodes.count, _at(voice.name(ROLES, nodes.role), nodes.site), True, tuple(filter(None, lines)))
+def _new_server_card(nodes: NodeSet, formatter: Formatter) -> MachineCard:
+    size = f"{formatter.quantity(nodes.cores, 'cores')}, {formatter.size(nodes.memory_bytes)}" if nodes.cores else ""
+    lines = (formatter.render(Text("new")), size, formatter.part_name(nodes.platform_text)[:MAX_NAME_LENGTH])
+    return MachineCard(
+        nodes.count,
+        _name_with_site(formatter.label_for(ROLE_LABELS, nodes.role), nodes.site),
+        True,
+        tuple(filter(None, lines)),
+    )
 
 
-def extension_scene(every: Sequence[Card], voice: Voice, measure: Measure, width: float = 480.0) -> Scene:
+def extension_scene(
+    cards: Sequence[MachineCard], formatter: Formatter, measure: TextMeasurer, width: float = 480.0
+) -> Scene:
     """Draw a card per machine, or per type if there are many; new machines are always shown."""
-    shown = list(every)
-    if sum(one.count for one in every) <= _ONE_BY_ONE:
-        shown = [replace(one, count=1) for one in every for _ in range(one.count)]
-    elif len(every) > _MOST:
-        rest = sum(one.count for one in every[: 1 - _MOST])
-        shown = [Card(rest, voice.say(Text("Server")), False, (voice.say(Text("stays")),)), *every[1 - _MOST :]]
-    wide = (width - 2 - _GAP * (_ACROSS - 1)) / _ACROSS
-    high = _LINE * (2 + max(len(one.lines) + len(one.added) for one in shown))
+    shown = list(cards)
+    if sum(card.count for card in cards) <= _MAX_INDIVIDUAL_CARDS:
+        shown = [replace(card, count=1) for card in cards for _ in range(card.count)]
+    elif len(cards) > _MAX_CARDS:
+        rest = sum(card.count for card in cards[: 1 - _MAX_CARDS])
+        shown = [
+            MachineCard(rest, formatter.render(Text("Server")), False, (formatter.render(Text("stays")),)),
+            *cards[1 - _MAX_CARDS :],
+        ]
+    card_width = (width - 2 - _GAP * (_CARDS_PER_ROW - 1)) / _CARDS_PER_ROW
+    card_height = _LINE_HEIGHT * (2 + max(len(card.lines) + len(card.added) for card in shown))
     shapes: list[Shape] = []
-    for number, one in enumerate(shown):
-        row, column = divmod(number, _ACROSS)
-        shapes += _card(one, Rect(1 + column * (wide + _GAP), 1 + row * (high + _GAP), wide, high, radius=4), measure)
-    return Scene(width, (row + 1) * (high + _GAP), tuple(shapes))
+    for number, card in enumerate(shown):
+        row, column = divmod(number, _CARDS_PER_ROW)
+        shapes += _draw_card(
+            card,
+            Rect(1 + column * (card_width + _GAP), 1 + row * (card_height + _GAP), card_width, card_height, radius=4),
+            measure,
+        )
+    return Scene(width, (row + 1) * (card_height + _GAP), tuple(shapes))
 
 
-def _card(one: Card, box: Rect, measure: Measure) -> Iterator[Shape]:
-    yield replace(box, fill="accent-soft" if one.new else "copies", stroke="accent" if one.new else "line")
-    x, y, room = box.x + _GAP, box.y + _LINE + 2, box.width - 2 * _GAP
-    yield Label(x, y, fit(one.title, room, _SIZE + 1, "semibold", measure), _SIZE + 1, "ink", "semibold")
-    for words in one.lines:
-        y += _LINE
-        yield Label(x, y, fit(words, room, _SIZE, "regular", measure), _SIZE, "accent" if one.new else "slate")
-    for words in one.added:
-        y += _LINE
-        yield Rect(x - 3, y - 7, room + 6, _LINE - 1, "accent", None, 2)
-        yield Label(x, y + 1, fit(words, room, _SIZE, "regular", measure), _SIZE, "paper")
+def _draw_card(card: MachineCard, box: Rect, measure: TextMeasurer) -> Iterator[Shape]:
+    yield replace(box, fill="accent-soft" if card.new else "copies", stroke="accent" if card.new else "line")
+    x, y, text_width = box.x + _GAP, box.y + _LINE_HEIGHT + 2, box.width - 2 * _GAP
+    yield Label(
+        x, y, elide_text(card.title, text_width, _FONT_SIZE + 1, "semibold", measure), _FONT_SIZE + 1, "ink", "semibold"
+    )
+    for line in card.lines:
+        y += _LINE_HEIGHT
+        yield Label(
+            x,
+            y,
+            elide_text(line, text_width, _FONT_SIZE, "regular", measure),
+            _FONT_SIZE,
+            "accent" if card.new else "slate",
+        )
+    for line in card.added:
+        y += _LINE_HEIGHT
+        yield Rect(x - 3, y - 7, text_width + 6, _LINE_HEIGHT - 1, "accent", None, 2)
+        yield Label(x, y + 1, elide_text(line, text_width, _FONT_SIZE, "regular", measure), _FONT_SIZE, "paper")
 
 
-def extension_words(every: Sequence[Card]) -> str:
+def extension_alt_text(cards: Sequence[MachineCard]) -> str:
     """Return the alt text of the machine cards."""
-    return " ".join(f"{one.title}: {', '.join((*one.lines, *one.added))}." for one in every[-_MOST:])
+    return " ".join(f"{card.title}: {', '.join((*card.lines, *card.added))}." for card in cards[-_MAX_CARDS:])

@@ -4,14 +4,14 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence
 
-from wizard.documents.drawings.scene import Label, Line, Measure, Rect, Role, Shape, Weight, fit
+from wizard.documents.drawings.scene import ColourRole, Label, Line, Rect, Shape, TextMeasurer, Weight, elide_text
 
-Style = tuple[Role, tuple[float, ...]]
-SMALL, TITLE, LEADING = 7.0, 8.0, 9.2
+LineStyle = tuple[ColourRole, tuple[float, ...]]
+SMALL_FONT_SIZE, TITLE_FONT_SIZE, LEADING = 7.0, 8.0, 9.2
 """Font sizes, and the line height of small text."""
-ON_EDGE = 1.3
+PORT_OFFSET = 1.3
 """Half the port size: a port straddles the edge of its device, clear of the name inside."""
-_KNOWN: Mapping[str, Style] = {
+_NETWORK_STYLES: Mapping[str, LineStyle] = {
     "ceph": ("accent", ()),
     "ceph-public": ("accent", ()),
     "ceph-cluster": ("accent", (9, 2)),
@@ -29,7 +29,7 @@ _KNOWN: Mapping[str, Style] = {
     "peer": ("ink", ()),
     "uplink": ("ink", (4, 4)),
 }
-_FURTHER: Sequence[Style] = (
+_FALLBACK_STYLES: Sequence[LineStyle] = (
     ("violet", ()),
     ("red", (2, 2)),
     ("blue", (2, 4)),
@@ -39,87 +39,93 @@ _FURTHER: Sequence[Style] = (
 )
 
 
-def styles(networks: Iterable[str]) -> dict[str, Style]:
+def network_styles(networks: Iterable[str]) -> dict[str, LineStyle]:
     """Return each network's line style; unknown networks cycle through the fallback styles."""
-    found: dict[str, Style] = {}
-    others = 0
+    styles: dict[str, LineStyle] = {}
+    fallback_count = 0
     for network in dict.fromkeys(networks):
-        if network in _KNOWN:
-            found[network] = _KNOWN[network]
+        if network in _NETWORK_STYLES:
+            styles[network] = _NETWORK_STYLES[network]
         else:
-            found[network] = _FURTHER[others % len(_FURTHER)]
-            others += 1
-    return found
+            styles[network] = _FALLBACK_STYLES[fallback_count % len(_FALLBACK_STYLES)]
+            fallback_count += 1
+    return styles
 
 
 def draw_legend(
-    entries: Sequence[tuple[Role, tuple[float, ...], str]], width: float, y: float, measure: Measure
+    entries: Sequence[tuple[ColourRole, tuple[float, ...], str]], width: float, y: float, measure: TextMeasurer
 ) -> tuple[list[Shape], float]:
     """Draw the legend in as many rows as needed; return its shapes and bottom edge."""
     shapes: list[Shape] = []
     x = 0.0
     for role, dash, text in entries:
-        words = fit(text, width - 28, SMALL, "regular", measure)
-        needed = 28 + measure(words, SMALL, "regular")
-        if x and x + needed > width:
+        label = elide_text(text, width - 28, SMALL_FONT_SIZE, "regular", measure)
+        entry_width = 28 + measure(label, SMALL_FONT_SIZE, "regular")
+        if x and x + entry_width > width:
             x, y = 0.0, y + LEADING + 3
         shapes.append(Line(((x, y - 2.4), (x + 22, y - 2.4)), role, 1.6, dash))
-        shapes.append(Label(x + 27, y, words, SMALL, "quiet"))
-        x += needed + 14
+        shapes.append(Label(x + 27, y, label, SMALL_FONT_SIZE, "quiet"))
+        x += entry_width + 14
     return shapes, y + 4
 
 
-def wrapped(parts: Sequence[str], width: float, size: float, measure: Measure, between: str = " · ") -> list[str]:
+def wrap_parts(
+    parts: Sequence[str], width: float, size: float, measure: TextMeasurer, separator: str = " · "
+) -> list[str]:
     """Join the parts into lines, as many per line as fit."""
     lines: list[str] = []
     for part in parts:
-        longer = f"{lines[-1]}{between}{part[:400]}" if lines else part
+        longer = f"{lines[-1]}{separator}{part[:400]}" if lines else part
         if lines and measure(longer, size, "regular") <= width:
             lines[-1] = longer
         else:
-            lines += two_lines(part, width, size, "regular", measure)
+            lines += wrap_to_two_lines(part, width, size, "regular", measure)
     return lines
 
 
-def two_lines(words: str, room: float, size: float, weight: Weight, measure: Measure) -> list[str]:
+def wrap_to_two_lines(text: str, width: float, size: float, weight: Weight, measure: TextMeasurer) -> list[str]:
     """Fit a name on one line, or on two balanced lines if that shows all of it; otherwise truncate it."""
-    if measure(words, size, weight) <= room or " " not in words:
-        return [fit(words, room, size, weight, measure)]
-    best = min(_halves(words), key=lambda pair: max(measure(half, size, weight) for half in pair))
-    fits = all(measure(half, size, weight) <= room for half in best)
-    return list(best) if fits else [fit(words, room, size, weight, measure)]
+    if measure(text, size, weight) <= width or " " not in text:
+        return [elide_text(text, width, size, weight, measure)]
+    best = min(_two_line_splits(text), key=lambda pair: max(measure(half, size, weight) for half in pair))
+    fits = all(measure(half, size, weight) <= width for half in best)
+    return list(best) if fits else [elide_text(text, width, size, weight, measure)]
 
 
-def least_width(words: str, size: float, weight: Weight, measure: Measure) -> float:
+def min_wrapped_width(text: str, size: float, weight: Weight, measure: TextMeasurer) -> float:
     """Return the width that a name needs on two lines, or on one if it is a single word."""
-    return min(max(measure(half, size, weight) for half in pair) for pair in _halves(words))
+    return min(max(measure(half, size, weight) for half in pair) for pair in _two_line_splits(text))
 
 
-def _halves(words: str) -> list[tuple[str, str]]:
+def _two_line_splits(text: str) -> list[tuple[str, str]]:
     """Return every split of a name into two lines; the first leaves it on one line."""
-    pieces = words.split(" ")
-    return [(" ".join(pieces[:at]), " ".join(pieces[at:])) for at in range(len(pieces))]
+    words = text.split(" ")
+    return [(" ".join(words[:index]), " ".join(words[index:])) for index in range(len(words))]
 
 
-def shared_widths(needs: Sequence[float], free: float, most: float, shares: Sequence[float] = ()) -> list[float]:
+def distribute_width(
+    min_widths: Sequence[float], free: float, max_share_width: float, shares: Sequence[float] = ()
+) -> list[float]:
     """Divide a width equally or by ``shares``, giving each item at least its minimum where possible.
 
     ``max_share_width`` limits the width of one share.
     """
-    shares = shares or [1.0] * len(needs)
-    if needs and sum(needs) > free:
-        return [min(free / sum(shares), most) * share for share in shares]
-    wide: set[int] = set()
+    shares = shares or [1.0] * len(min_widths)
+    if min_widths and sum(min_widths) > free:
+        return [min(free / sum(shares), max_share_width) * share for share in shares]
+    fixed: set[int] = set()
     while True:
-        rest = free - sum(needs[n] for n in wide)
-        each = min(rest / max(sum(share for n, share in enumerate(shares) if n not in wide), 1.0), most)
-        wider = {n for n, need in enumerate(needs) if n not in wide and need > each * shares[n]}
-        if not wider:
-            return [needs[n] if n in wide else each * share for n, share in enumerate(shares)]
-        wide |= wider
+        rest = free - sum(min_widths[n] for n in fixed)
+        share_width = min(
+            rest / max(sum(share for n, share in enumerate(shares) if n not in fixed), 1.0), max_share_width
+        )
+        too_narrow = {n for n, need in enumerate(min_widths) if n not in fixed and need > share_width * shares[n]}
+        if not too_narrow:
+            return [min_widths[n] if n in fixed else share_width * share for n, share in enumerate(shares)]
+        fixed |= too_narrow
 
 
-def ports(x: float, y: float, count: int, size: float = 2.6) -> list[Shape]:
+def draw_ports(x: float, y: float, count: int, size: float = 2.6) -> list[Shape]:
     """Draw a row of small squares, one per port, centred on ``x``."""
     shown = min(count, 8)
     left = x - (shown * (size + 0.9) - 0.9) / 2

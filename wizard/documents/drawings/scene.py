@@ -11,7 +11,7 @@ from typing import Literal
 
 Weight = Literal["regular", "semibold"]
 Anchor = Literal["start", "middle", "end"]
-Role = Literal[
+ColourRole = Literal[
     "paper",
     "surface",
     "line",
@@ -29,10 +29,10 @@ Role = Literal[
     "reserve",
     "copies",
 ]
-Measure = Callable[[str, float, Weight], float]
+TextMeasurer = Callable[[str, float, Weight], float]
 """Returns the width of a text in points, given its size and weight."""
 
-PALETTE: dict[Role, str] = {
+PALETTE: dict[ColourRole, str] = {
     "paper": "#FFFFFF",
     "surface": "#F5F7F9",
     "line": "#C6CDD6",
@@ -61,8 +61,8 @@ class Rect:
     y: float
     width: float
     height: float
-    fill: Role | None = None
-    stroke: Role | None = None
+    fill: ColourRole | None = None
+    stroke: ColourRole | None = None
     radius: float = 0.0
     stroke_width: float = 0.75
     dash: tuple[float, ...] = ()
@@ -73,7 +73,7 @@ class Line:
     """A polyline."""
 
     points: tuple[tuple[float, float], ...]
-    role: Role
+    role: ColourRole
     width: float = 1.0
     dash: tuple[float, ...] = ()
 
@@ -86,7 +86,7 @@ class Label:
     y: float
     text: str
     size: float = 7.0
-    role: Role = "ink"
+    role: ColourRole = "ink"
     weight: Weight = "regular"
     anchor: Anchor = "start"
 
@@ -95,14 +95,14 @@ Shape = Rect | Line | Label
 
 
 @dataclass(frozen=True, slots=True)
-class Area:
+class HoverArea:
     """A region of a drawing with the description shown when it is pointed at."""
 
     x: float
     y: float
     width: float
     height: float
-    words: str
+    description: str
 
 
 @dataclass(frozen=True, slots=True)
@@ -112,10 +112,10 @@ class Scene:
     width: float
     height: float
     shapes: tuple[Shape, ...]
-    areas: tuple[Area, ...] = ()
+    areas: tuple[HoverArea, ...] = ()
 
 
-def fit(text: str, width: float, size: float, weight: Weight, measure: Measure) -> str:
+def elide_text(text: str, width: float, size: float, weight: Weight, measure: TextMeasurer) -> str:
     """Return ``text``, truncated with an ellipsis if it is wider than ``width``."""
     text = " ".join(text[:400].split())
     if measure(text, size, weight) <= width:
@@ -130,11 +130,11 @@ def fit(text: str, width: float, size: float, weight: Weight, measure: Measure) 
     return text[:low].rstrip() + "…"
 
 
-def fit_first(texts: Iterable[str], width: float, size: float, weight: Weight, measure: Measure) -> str:
+def first_fitting_text(texts: Iterable[str], width: float, size: float, weight: Weight, measure: TextMeasurer) -> str:
     """Return the first text that fits ``width``, or the last one truncated."""
-    shown = ""
+    candidate = ""
     for text in texts:
-        shown = " ".join(text[:400].split())
-        if measure(shown, size, weight) <= width:
-            return shown
-    return fit(shown, width, size, weight, measure)
+        candidate = " ".join(text[:400].split())
+        if measure(candidate, size, weight) <= width:
+            return candidate
+    return elide_text(candidate, width, size, weight, measure)

@@ -5,104 +5,137 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import dataclass, field
 
-from wizard.documents.drawings.block import UNIT, Block
-from wizard.documents.drawings.fleet import fleet_cells
-from wizard.documents.drawings.lines import LEADING, ON_EDGE, SMALL, Style, draw_legend, ports, styles
-from wizard.documents.drawings.plan import Ground, Plan, Wire, merged, plan
-from wizard.documents.drawings.scene import Area, Label, Line, Measure, Rect, Scene, Shape, fit
-from wizard.documents.drawings.words import network_words
-from wizard.documents.words import Voice
+from wizard.documents.drawings.block import RACK_UNIT_HEIGHT, SiteLayout
+from wizard.documents.drawings.fleet import lay_out_fleet
+from wizard.documents.drawings.lines import (
+    LEADING,
+    PORT_OFFSET,
+    SMALL_FONT_SIZE,
+    LineStyle,
+    draw_legend,
+    draw_ports,
+    network_styles,
+)
+from wizard.documents.drawings.plan import (
+    DiagramSite,
+    TopologyGraph,
+    Wire,
+    build_topology_graph,
+    collapse_identical_nodes,
+)
+from wizard.documents.drawings.scene import HoverArea, Label, Line, Rect, Scene, Shape, TextMeasurer, elide_text
+from wizard.documents.drawings.words import network_legend_label
+from wizard.documents.words import Formatter
 from wizard.model.assessment import Design
 from wizard.model.text import Text
 
-WIDTH = 480.0
+SCENE_WIDTH = 480.0
 """Width of a scene: the text width of an A4 page."""
-PAGE = 600.0
+MAX_SCENE_HEIGHT = 600.0
 """Maximum height at which a scene fits on a page unscaled."""
-_INSET, _LANE, _BETWEEN = 8.0, 4.6, 16.0
-_LEAST_SITE = 200.0
-_WITNESS = 200.0
-_REACHED: Style = ("slate", (2, 3))
+_INSET, _LANE_SPACING, _SITE_GAP = 8.0, 4.6, 16.0
+_MIN_SITE_WIDTH = 200.0
+_WITNESS_WIDTH = 200.0
+_WITNESS_LINK_STYLE: LineStyle = ("slate", (2, 3))
 
 
 @dataclass
-class _Sheet:
+class _SceneLayers:
     """The shapes of a whole drawing, in layers."""
 
     width: float
-    below: list[Shape] = field(default_factory=list)
+    background: list[Shape] = field(default_factory=list)
     lines: list[Shape] = field(default_factory=list)
     boxes: list[Shape] = field(default_factory=list)
-    above: list[Shape] = field(default_factory=list)
-    areas: list[Area] = field(default_factory=list)
-    reached: bool = False
+    foreground: list[Shape] = field(default_factory=list)
+    areas: list[HoverArea] = field(default_factory=list)
+    has_witness_link: bool = False
     """Whether a third site is linked to the others over existing networks."""
 
-    def take(self, block: Block) -> None:
+    def add_site(self, layout: SiteLayout) -> None:
         """Add the shapes of a laid-out site."""
-        self.below += block.below
-        self.lines += block.lines
-        self.boxes += block.boxes
-        self.above += block.above
-        self.areas += block.areas
+        self.background += layout.background
+        self.lines += layout.lines
+        self.boxes += layout.boxes
+        self.foreground += layout.foreground
+        self.areas += layout.areas
 
-    def scene(self, height: float) -> Scene:
-        return Scene(self.width, height, (*self.below, *self.lines, *self.boxes, *self.above), tuple(self.areas))
+    def to_scene(self, height: float) -> Scene:
+        return Scene(
+            self.width, height, (*self.background, *self.lines, *self.boxes, *self.foreground), tuple(self.areas)
+        )
 
 
-def topology_scene(design: Design, voice: Voice, measure: Measure, width: float = WIDTH, room: float = PAGE) -> Scene:
+def topology_scene(
+    design: Design,
+    formatter: Formatter,
+    measure: TextMeasurer,
+    width: float = SCENE_WIDTH,
+    max_height: float = MAX_SCENE_HEIGHT,
+) -> Scene:
     """Draw every switch, node and cable of a design, with machines at their rack height.
 
     If the drawing would exceed ``max_height``, identical nodes and identical fleet sites are drawn once, and a note
     states this.
     """
-    drawn = plan(design, voice)
-    stacks = Plan(tuple(merged(ground, voice) for ground in drawn.grounds), drawn.across)
-    tries = ((drawn, False, False), (drawn, True, False), (stacks, False, True))
-    for shown, dense, grouped in tries:
-        scene = _draw(shown, voice, measure, width, room, dense=dense, grouped=grouped)
-        if scene.height <= room:
+    graph = build_topology_graph(design, formatter)
+    collapsed = TopologyGraph(
+        tuple(collapse_identical_nodes(site, formatter) for site in graph.sites), graph.inter_site_wires
+    )
+    attempts = ((graph, False, False), (graph, True, False), (collapsed, False, True))
+    for candidate, dense, grouped in attempts:
+        scene = _draw_topology(candidate, formatter, measure, width, max_height, dense=dense, grouped=grouped)
+        if scene.height <= max_height:
             break
     return scene
 
 
-def _draw(
-    drawn: Plan, voice: Voice, measure: Measure, width: float, room: float, *, dense: bool, grouped: bool
+def _draw_topology(
+    graph: TopologyGraph,
+    formatter: Formatter,
+    measure: TextMeasurer,
+    width: float,
+    max_height: float,
+    *,
+    dense: bool,
+    grouped: bool,
 ) -> Scene:
-    sheet = _Sheet(width)
-    wires = list(drawn.wires)
-    look = styles(wire.network for wire in wires)
-    fleet = len(drawn.grounds) > 1 and any(ground.note for ground in drawn.grounds)
-    if fleet or drawn.grounds[0].note:
-        blocks, bottom, more = fleet_cells(drawn.grounds, voice, measure, look, width, room)
-        for block in blocks:
-            sheet.take(block)
-        grouped = grouped or more
+    layers = _SceneLayers(width)
+    wires = list(graph.wires)
+    line_styles = network_styles(wire.network for wire in wires)
+    is_fleet = len(graph.sites) > 1 and any(site.note for site in graph.sites)
+    if is_fleet or graph.sites[0].note:
+        layouts, bottom, sites_merged = lay_out_fleet(graph.sites, formatter, measure, line_styles, width, max_height)
+        for layout in layouts:
+            layers.add_site(layout)
+        grouped = grouped or sites_merged
     else:
-        bottom = _sites(sheet, drawn, voice, measure, look, dense=dense)
-    entries = [(*look[network], network_words(network, wires, voice)) for network in look]
-    if sheet.reached:
-        entries.append((*_REACHED, voice.say(Text("via existing networks"))))
+        bottom = _draw_sites(layers, graph, formatter, measure, line_styles, dense=dense)
+    entries = [(*line_styles[network], network_legend_label(network, wires, formatter)) for network in line_styles]
+    if layers.has_witness_link:
+        entries.append((*_WITNESS_LINK_STYLE, formatter.render(Text("via existing networks"))))
     legend, height = draw_legend(entries, width, bottom + 14, measure)
-    sheet.above += legend
-    return sheet.scene(_scale(sheet, height + UNIT, voice, measure, grouped=grouped))
+    layers.foreground += legend
+    return layers.to_scene(_draw_scale_note(layers, height + RACK_UNIT_HEIGHT, formatter, measure, grouped=grouped))
 
 
-def _scale(sheet: _Sheet, y: float, voice: Voice, measure: Measure, *, grouped: bool) -> float:
+def _draw_scale_note(
+    layers: _SceneLayers, y: float, formatter: Formatter, measure: TextMeasurer, *, grouped: bool
+) -> float:
     """Draw the notes on scale and on merged machines or sites; return their bottom edge."""
-    sheet.above.append(Rect(0.5, y - UNIT + 4, 6, UNIT, "surface", "slate", 0, 0.8))
+    layers.foreground.append(Rect(0.5, y - RACK_UNIT_HEIGHT + 4, 6, RACK_UNIT_HEIGHT, "surface", "slate", 0, 0.8))
     lines = [
-        voice.say(
+        formatter.render(
             Text(
                 "Heights to scale; the box on the left is one rack unit. Small square: port. Dashed: not rack-mounted."
             )
         )
     ]
     if grouped:
-        lines.append(voice.say(Text("Identical machines and sites are drawn once, with their quantity.")))
+        lines.append(formatter.render(Text("Identical machines and sites are drawn once, with their quantity.")))
     for line in lines:
-        text = fit(line, sheet.width - 12, SMALL, "regular", measure)
-        sheet.above.append(Label(11, y, text, SMALL, "quiet"))
+        text = elide_text(line, layers.width - 12, SMALL_FONT_SIZE, "regular", measure)
+        layers.foreground.append(Label(11, y, text, SMALL_FONT_SIZE, "quiet"))
         y += LEADING
     return y - LEADING + 5
 
@@ -110,76 +143,92 @@ def _scale(sheet: _Sheet, y: float, voice: Voice, measure: Measure, *, grouped: 
 # --- sites of one cluster ---------------------------------------------------------------------------------------------
 
 
-def _sites(sheet: _Sheet, drawn: Plan, voice: Voice, measure: Measure, look: dict[str, Style], *, dense: bool) -> float:
+def _draw_sites(
+    layers: _SceneLayers,
+    graph: TopologyGraph,
+    formatter: Formatter,
+    measure: TextMeasurer,
+    line_styles: dict[str, LineStyle],
+    *,
+    dense: bool,
+) -> float:
     """Draw the data sites side by side, sites without nodes below them and inter-site cables above."""
-    if len(drawn.grounds) == 1 and not drawn.grounds[0].name:
-        block = Block(drawn.grounds[0], voice, measure, look, dense=dense)
-        bottom = block.lay_out(0.0, 0.0, sheet.width)
-        sheet.take(block)
+    if len(graph.sites) == 1 and not graph.sites[0].name:
+        layout = SiteLayout(graph.sites[0], formatter, measure, line_styles, dense=dense)
+        bottom = layout.lay_out(0.0, 0.0, layers.width)
+        layers.add_site(layout)
         return bottom
-    data = [ground for ground in drawn.grounds if any(machine.kind == "node" for machine in ground.machines)]
-    others = [ground for ground in drawn.grounds if ground not in data]
-    y = _LANE * (len(drawn.across) + 1) + (LEADING if drawn.across else 0)
-    first = y
-    frames: dict[Ground, Rect] = {}
-    for row in (*_rows(data, sheet.width), *_rows(others, sheet.width)):
-        widest = _WITNESS if row[0] in others else sheet.width
-        each = min((sheet.width - _BETWEEN * (len(row) - 1)) / len(row), widest)
-        x = (sheet.width - each * len(row) - _BETWEEN * (len(row) - 1)) / 2
-        blocks = []
+    data_sites = [site for site in graph.sites if any(machine.kind == "node" for machine in site.machines)]
+    witness_sites = [site for site in graph.sites if site not in data_sites]
+    y = _LANE_SPACING * (len(graph.inter_site_wires) + 1) + (LEADING if graph.inter_site_wires else 0)
+    top = y
+    frames: dict[DiagramSite, Rect] = {}
+    for row in (*_split_into_rows(data_sites, layers.width), *_split_into_rows(witness_sites, layers.width)):
+        max_width = _WITNESS_WIDTH if row[0] in witness_sites else layers.width
+        site_width = min((layers.width - _SITE_GAP * (len(row) - 1)) / len(row), max_width)
+        x = (layers.width - site_width * len(row) - _SITE_GAP * (len(row) - 1)) / 2
+        layouts = []
         bottom = y
-        for ground in row:
-            block = Block(ground, voice, measure, look, dense=dense)
-            bottom = max(bottom, block.lay_out(x + _INSET, y + _INSET, each - 2 * _INSET) + _INSET)
-            blocks.append((block, x))
-            x += each + _BETWEEN
-        for block, left in blocks:
-            frames[block.ground] = Rect(left, y, each, bottom - y, "surface", "line", 5, 0.75, (2, 2))
-            sheet.take(block)
-        y = bottom + _BETWEEN
-    sheet.below[:0] = frames.values()
-    _across(sheet, drawn.across, voice, measure, look)
-    _reached([frames[ground] for ground in others], [frames[ground] for ground in data], sheet)
-    return max(y - _BETWEEN, first)
+        for site in row:
+            layout = SiteLayout(site, formatter, measure, line_styles, dense=dense)
+            bottom = max(bottom, layout.lay_out(x + _INSET, y + _INSET, site_width - 2 * _INSET) + _INSET)
+            layouts.append((layout, x))
+            x += site_width + _SITE_GAP
+        for layout, left in layouts:
+            frames[layout.site] = Rect(left, y, site_width, bottom - y, "surface", "line", 5, 0.75, (2, 2))
+            layers.add_site(layout)
+        y = bottom + _SITE_GAP
+    layers.background[:0] = frames.values()
+    _draw_inter_site_wires(layers, graph.inter_site_wires, formatter, measure, line_styles)
+    _draw_witness_links([frames[site] for site in witness_sites], [frames[site] for site in data_sites], layers)
+    return max(y - _SITE_GAP, top)
 
 
-def _rows(grounds: Sequence[Ground], width: float) -> list[list[Ground]]:
-    most = max(int(width // _LEAST_SITE), 1)
-    return [list(grounds[start : start + most]) for start in range(0, len(grounds), most)]
+def _split_into_rows(sites: Sequence[DiagramSite], width: float) -> list[list[DiagramSite]]:
+    per_row = max(int(width // _MIN_SITE_WIDTH), 1)
+    return [list(sites[start : start + per_row]) for start in range(0, len(sites), per_row)]
 
 
-def _across(sheet: _Sheet, wires: Sequence[Wire], voice: Voice, measure: Measure, look: dict[str, Style]) -> None:
+def _draw_inter_site_wires(
+    layers: _SceneLayers,
+    wires: Sequence[Wire],
+    formatter: Formatter,
+    measure: TextMeasurer,
+    line_styles: dict[str, LineStyle],
+) -> None:
     """Draw each inter-site cable as a line above the sites."""
     if not wires:
         return
-    words = fit(voice.say(Text("Between sites")), sheet.width, SMALL, "semibold", measure)
-    sheet.above.append(Label(sheet.width / 2, SMALL, words, SMALL, "quiet", "semibold", "middle"))
+    label = elide_text(formatter.render(Text("Between sites")), layers.width, SMALL_FONT_SIZE, "semibold", measure)
+    layers.foreground.append(
+        Label(layers.width / 2, SMALL_FONT_SIZE, label, SMALL_FONT_SIZE, "quiet", "semibold", "middle")
+    )
     for number, wire in enumerate(wires):
-        role, dash = look[wire.network]
-        level = LEADING + _LANE * (number + 1)
+        role, dash = line_styles[wire.network]
+        level = LEADING + _LANE_SPACING * (number + 1)
         shift = 5.0 + 3.5 * (number % 3)
         points = [(device.x + device.width - shift, device.y) for device in wire.ends]
-        (start, top), (end, other) = points
-        sheet.lines.append(Line(((start, top), (start, level), (end, level), (end, other)), role, 1.0, dash))
-        for at, edge in points:
-            sheet.above += ports(at, edge - ON_EDGE, wire.count)
+        (start, start_y), (end, end_y) = points
+        layers.lines.append(Line(((start, start_y), (start, level), (end, level), (end, end_y)), role, 1.0, dash))
+        for x, edge in points:
+            layers.foreground += draw_ports(x, edge - PORT_OFFSET, wire.count)
 
 
-def _reached(others: Sequence[Rect], data: Sequence[Rect], sheet: _Sheet) -> None:
+def _draw_witness_links(witness_frames: Sequence[Rect], data_frames: Sequence[Rect], layers: _SceneLayers) -> None:
     """Link a third site to the sites it votes for, which it reaches over existing networks."""
-    role, dash = _REACHED
-    sheet.reached = bool(others and data)
-    for frame in others:
-        for site in data:
-            inside = site.x + site.width / 2
-            start = min(max(inside, frame.x), frame.x + frame.width)
+    role, dash = _WITNESS_LINK_STYLE
+    layers.has_witness_link = bool(witness_frames and data_frames)
+    for frame in witness_frames:
+        for site in data_frames:
+            centre_x = site.x + site.width / 2
+            start = min(max(centre_x, frame.x), frame.x + frame.width)
             if start in (frame.x, frame.x + frame.width):
                 middle = frame.y + frame.height / 2
                 points: tuple[tuple[float, float], ...] = (
                     (start, middle),
-                    (inside, middle),
-                    (inside, site.y + site.height),
+                    (centre_x, middle),
+                    (centre_x, site.y + site.height),
                 )
             else:
                 points = ((start, frame.y), (start, site.y + site.height))
-            sheet.lines.append(Line(points, role, 1.0, dash))
+            layers.lines.append(Line(points, role, 1.0, dash))

@@ -4,164 +4,201 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from wizard.documents.handover.steps import Part, Step, ask, every, run, zpool
+from wizard.documents.handover.steps import (
+    RunbookStep,
+    StepAction,
+    interval_schedule,
+    prompt_command,
+    run_on,
+    zpool_commands,
+)
 from wizard.model.backup import BackupDesign, ObjectCopy, RemovableCopy, TapeCopy
-from wizard.model.handover import Installation, Machine, Plan, Target
+from wizard.model.handover import HandoverPlan, Installation, Machine, Target
 from wizard.model.text import Text
 from wizard.model.units import HOURS_PER_DAY, MINUTES_PER_HOUR
 
-PBS = "proxmox-backup-manager"
-_START = 21
+PBS_MANAGER = "proxmox-backup-manager"
+_BACKUP_START_HOUR = 21
 """Hour at which the daily backup begins."""
-_TRUST = (ask("FINGERPRINT"), ask("SECRET", secret=True))
-_LOGIN = '--fingerprint "$FINGERPRINT" --password "$SECRET"'
-_RAN = Text("Each job ends with TASK OK when started with “Run now” in the web interface.")
+_CREDENTIAL_PROMPTS = (prompt_command("FINGERPRINT"), prompt_command("SECRET", secret=True))
+_CREDENTIAL_OPTIONS = '--fingerprint "$FINGERPRINT" --password "$SECRET"'
+_JOBS_SUCCEED = Text("Each job ends with TASK OK when started with “Run now” in the web interface.")
 
 
-def backup(plan: Plan) -> Iterator[Step]:
+def backup_steps(plan: HandoverPlan) -> Iterator[RunbookStep]:
     """Yield the steps of all backup servers."""
     design, servers = plan.offer.design.backup, plan.having("backup")
     if design is None or not servers:
         return
-    targets = [one for cluster in plan.installations for one in cluster.targets]
-    stores, near = list(dict.fromkeys(one.store for one in targets)), servers[: design.side_by_side]
-    yield _datastores(plan, design, stores)
-    yield from (_jobs(cluster, design, plan) for cluster in plan.installations)
-    copies = [part for n, one in enumerate(targets, 1) if one.copy for part in _sync(f"copy{n}", one, one.copy, design)]
+    targets = [target for cluster in plan.installations for target in cluster.targets]
+    stores, local_servers = list(dict.fromkeys(target.store for target in targets)), servers[: design.side_by_side]
+    yield _datastores_step(plan, design, stores)
+    yield from (_backup_jobs_step(cluster, design, plan) for cluster in plan.installations)
+    copies = [
+        part
+        for n, target in enumerate(targets, 1)
+        if target.copy
+        for part in _sync_job_actions(f"copy{n}", target, target.copy, design)
+    ]
     if copies:
         if design.offsite_copy is not None and design.offsite_copy.ship:
             copies.append(
                 Text("The initial copy would take too long over the link: seed it with a removable datastore.")
             )
-        yield Step(Text("Copy to the other server"), copies, _RAN)
+        yield RunbookStep(Text("Copy to the other server"), copies, _JOBS_SUCCEED)
     elif design.offsite == "hosted":
-        yield _hosted(near, stores, sorted({one.namespace for one in targets}), design)
+        yield _hosted_copy_step(local_servers, stores, sorted({target.namespace for target in targets}), design)
     if design.tape is not None:
-        yield _tape(near, stores, design.tape)
+        yield _tape_step(local_servers, stores, design.tape)
     if design.removable is not None:
-        yield _removable(near, stores, design.removable, plan)
+        yield _removable_disk_step(local_servers, stores, design.removable, plan)
     if design.object_store is not None:
-        yield _objects(near, stores, design.object_store, design, plan)
+        yield _object_store_step(local_servers, stores, design.object_store, design, plan)
 
 
-def _afterwards(design: BackupDesign) -> str:
+def _follow_up_schedule(design: BackupDesign) -> str:
     """Return the schedule option for jobs that run after the daily backup."""
-    return f"--schedule {(_START + 1 + design.backup_window_minutes // MINUTES_PER_HOUR) % HOURS_PER_DAY:02}:00"
+    return (
+        f"--schedule "
+        f"{(_BACKUP_START_HOUR + 1 + design.backup_window_minutes // MINUTES_PER_HOUR) % HOURS_PER_DAY:02}:00"
+    )
 
 
-def _prune(store: str, plan: Plan) -> str:
+def _prune_job_command(store: str, plan: HandoverPlan) -> str:
     keep = " ".join(f"--keep-{period} {number}" for period, number in plan.keep if number)
-    return f"{PBS} prune-job create prune-{store} --store {store} --schedule 12:00 {keep}"
+    return f"{PBS_MANAGER} prune-job create prune-{store} --store {store} --schedule 12:00 {keep}"
 
 
-def _datastore(store: str, plan: Plan) -> str:
+def _create_datastore_command(store: str, plan: HandoverPlan) -> str:
     weekly = plan.rules("backup.gc_days") >= plan.rules("backup.days_per_week")
-    return f"{PBS} datastore create {store} /backup/{store} --gc-schedule '{'sat ' * weekly}13:00'"
+    return f"{PBS_MANAGER} datastore create {store} /backup/{store} --gc-schedule '{'sat ' * weekly}13:00'"
 
 
-def _datastores(plan: Plan, design: BackupDesign, stores: list[str]) -> Step:
+def _datastores_step(plan: HandoverPlan, design: BackupDesign, stores: list[str]) -> RunbookStep:
     servers = plan.having("backup")
-    drives = {one.use: one for one in servers[0].drives}
-    lines = list(zpool("backup", design.layout, drives["backup"], drives.get("special"), plan))
-    again = f"--ignore-verified true --outdated-after {int(plan.rules('backup.verify_days'))}"
+    drives = {drive.use: drive for drive in servers[0].drives}
+    lines = list(zpool_commands("backup", design.layout, drives["backup"], drives.get("special"), plan))
+    reverify = f"--ignore-verified true --outdated-after {int(plan.rules('backup.verify_days'))}"
     for store in stores:
-        lines += [f"zfs create backup/{store} && {_datastore(store, plan)}", _prune(store, plan)]
-        lines.append(f"{PBS} verify-job create verify-{store} --store {store} --schedule 07:00 {again}")
+        lines += [
+            f"zfs create backup/{store} && {_create_datastore_command(store, plan)}",
+            _prune_job_command(store, plan),
+        ]
+        lines.append(f"{PBS_MANAGER} verify-job create verify-{store} --store {store} --schedule 07:00 {reverify}")
     expected = Text(
         "The pool is ONLINE as {layout}; each datastore has a prune job and a verify job.", layout=design.layout
     )
-    check = run(servers, "zpool status backup", f"{PBS} prune-job list", f"{PBS} verify-job list")
-    first = [Text("Take out the removable disks first.")] if design.removable else []
-    return Step(Text("Create the datastores"), [*first, run(servers, *lines)], expected, [check])
+    check = run_on(servers, "zpool status backup", f"{PBS_MANAGER} prune-job list", f"{PBS_MANAGER} verify-job list")
+    preparation = [Text("Take out the removable disks first.")] if design.removable else []
+    return RunbookStep(Text("Create the datastores"), [*preparation, run_on(servers, *lines)], expected, [check])
 
 
-def _namespace(store: str, name: str) -> str:
+def _create_namespace_command(store: str, name: str) -> str:
     return f"proxmox-backup-debug api create /admin/datastore/{store}/namespace --name {name} --output-format json"
 
 
-def token(user: str, path: str, role: str) -> Iterator[str]:
+def api_token_commands(user: str, path: str, role: str) -> Iterator[str]:
     """Yield the commands for a passwordless user and its token, whose rights cannot exceed the user's."""
-    yield from (f"{PBS} user create {user}@pbs", f"{PBS} user generate-token {user}@pbs api")
-    yield from (f"{PBS} acl update {path} {role} --auth-id '{user}@pbs{end}'" for end in ("", "!api"))
-    yield f"{PBS} cert info | grep Fingerprint"
+    yield from (f"{PBS_MANAGER} user create {user}@pbs", f"{PBS_MANAGER} user generate-token {user}@pbs api")
+    yield from (f"{PBS_MANAGER} acl update {path} {role} --auth-id '{user}@pbs{suffix}'" for suffix in ("", "!api"))
+    yield f"{PBS_MANAGER} cert info | grep Fingerprint"
 
 
-def _jobs(cluster: Installation, design: BackupDesign, plan: Plan) -> Step:
+def _backup_jobs_step(cluster: Installation, design: BackupDesign, plan: HandoverPlan) -> RunbookStep:
     first, several = cluster.nodes[0], len(cluster.targets) > 1
     minutes = MINUTES_PER_HOUR if plan.keep.hourly else int(plan.rules("recovery.backup_interval_minutes"))
-    schedule = f"{_START}:00" if minutes >= HOURS_PER_DAY * MINUTES_PER_HOUR else every(minutes)
-    work: list[Part] = [
+    schedule = f"{_BACKUP_START_HOUR}:00" if minutes >= HOURS_PER_DAY * MINUTES_PER_HOUR else interval_schedule(minutes)
+    actions: list[StepAction] = [
         Text(
             "The token can back up and restore, but not delete. Its secret is shown only once, as “value”; the node "
             "prompts for it and for the fingerprint."
         )
     ]
-    for one in cluster.targets:
-        user, path = f"{one.namespace}-{one.store}", f"/datastore/{one.store}/{one.namespace}"
-        where = f"--server {one.server.address} --datastore {one.store} --namespace {one.namespace}"
-        add = f"pvesm add pbs {one.name} {where} --username '{user}@pbs!api' {_LOGIN}"
-        job = f"pvesh create /cluster/backup --id {one.name} --storage {one.name} --mode snapshot --schedule {schedule}"
-        jobs = [f"pveum pool add {one.name}", f"{job} --pool {one.name}"] if several else [f"{job} --all 1"]
-        work.append(run(one.server, _namespace(one.store, one.namespace), *token(user, path, "DatastoreBackup")))
-        work.append(run(first, *_TRUST, add + " --encryption-key autogen" * design.encrypted, *jobs))
+    for target in cluster.targets:
+        user, path = f"{target.namespace}-{target.store}", f"/datastore/{target.store}/{target.namespace}"
+        location = f"--server {target.server.address} --datastore {target.store} --namespace {target.namespace}"
+        add = f"pvesm add pbs {target.name} {location} --username '{user}@pbs!api' {_CREDENTIAL_OPTIONS}"
+        job = (
+            f"pvesh create /cluster/backup --id {target.name} --storage "
+            f"{target.name} --mode snapshot --schedule {schedule}"
+        )
+        jobs = [f"pveum pool add {target.name}", f"{job} --pool {target.name}"] if several else [f"{job} --all 1"]
+        actions.append(
+            run_on(
+                target.server,
+                _create_namespace_command(target.store, target.namespace),
+                *api_token_commands(user, path, "DatastoreBackup"),
+            )
+        )
+        actions.append(run_on(first, *_CREDENTIAL_PROMPTS, add + " --encryption-key autogen" * design.encrypted, *jobs))
     if several:
-        work.append(
+        actions.append(
             Text(
                 "Each job backs up the resource pool of the same name. guests.sh populates the pools; edit it if a VM "
                 "belongs in another datastore. Every VM created later must be added to a pool."
             )
         )
     if design.encrypted:
-        work.append(Text("No backup can be read without its key. Store the key in the safe and print it:"))
-        work.append(
-            run(
+        actions.append(Text("No backup can be read without its key. Store the key in the safe and print it:"))
+        actions.append(
+            run_on(
                 first,
                 *(
-                    f"proxmox-backup-client key paperkey /etc/pve/priv/storage/{one.name}.enc --output-format text"
-                    for one in cluster.targets
+                    f"proxmox-backup-client key paperkey /etc/pve/priv/storage/{target.name}.enc --output-format text"
+                    for target in cluster.targets
                 ),
             )
         )
-    expected = Text("Active on every node: {names}.", names=", ".join(one.name for one in cluster.targets))
-    return Step(Text("{name}: set up backups", name=cluster.name), work, expected, [run(cluster.nodes, "pvesm status")])
-
-
-def _sync(job: str, target: Target, copy: Machine, design: BackupDesign) -> Iterator[Part]:
-    """Yield the actions that sync one namespace. Backups deleted at the source are kept on the replica."""
-    store, space = target.store, target.namespace
-    path, way = f"/datastore/{store}/{space}", "pull" if design.offsite_copy is None else design.offsite_copy.sync
-    ends = [(copy, "DatastoreBackup"), (target.server, "DatastoreReader")]
-    (starter, own), (other, given) = ends if way == "pull" else ends[::-1]
-    operator = "RemoteSyncOperator" if way == "pull" else "RemoteSyncPushOperator"
-    both = f"--store {store} --ns {space} --remote {job} --remote-store {store} --remote-ns {space}"
-    yield run(copy, _namespace(store, space))
-    yield run(other, *token(job, path, given))
-    yield run(
-        starter,
-        *_TRUST,
-        f"{PBS} remote create {job} --host {other.address} --auth-id '{job}@pbs!api' {_LOGIN}",
-        f"{PBS} user create {job}@pbs",
-        f"{PBS} acl update {path} {own} --auth-id {job}@pbs",
-        f"{PBS} acl update /remote/{job}/{store} {operator} --auth-id {job}@pbs",
-        f"{PBS} sync-job create {job} {both} --owner {job}@pbs --sync-direction {way} {_afterwards(design)}",
+    expected = Text("Active on every node: {names}.", names=", ".join(target.name for target in cluster.targets))
+    return RunbookStep(
+        Text("{name}: set up backups", name=cluster.name), actions, expected, [run_on(cluster.nodes, "pvesm status")]
     )
 
 
-def _hosted(servers: tuple[Machine, ...], stores: list[str], spaces: list[str], design: BackupDesign) -> Step:
-    words = Text(
+def _sync_job_actions(job: str, target: Target, replica: Machine, design: BackupDesign) -> Iterator[StepAction]:
+    """Yield the actions that sync one namespace. Backups deleted at the source are kept on the replica."""
+    store, namespace = target.store, target.namespace
+    path, direction = (
+        f"/datastore/{store}/{namespace}",
+        "pull" if design.offsite_copy is None else design.offsite_copy.sync,
+    )
+    ends = [(replica, "DatastoreBackup"), (target.server, "DatastoreReader")]
+    (initiator, initiator_role), (remote, remote_role) = ends if direction == "pull" else ends[::-1]
+    operator = "RemoteSyncOperator" if direction == "pull" else "RemoteSyncPushOperator"
+    endpoints = f"--store {store} --ns {namespace} --remote {job} --remote-store {store} --remote-ns {namespace}"
+    yield run_on(replica, _create_namespace_command(store, namespace))
+    yield run_on(remote, *api_token_commands(job, path, remote_role))
+    yield run_on(
+        initiator,
+        *_CREDENTIAL_PROMPTS,
+        f"{PBS_MANAGER} remote create {job} --host {remote.address} --auth-id '{job}@pbs!api' {_CREDENTIAL_OPTIONS}",
+        f"{PBS_MANAGER} user create {job}@pbs",
+        f"{PBS_MANAGER} acl update {path} {initiator_role} --auth-id {job}@pbs",
+        f"{PBS_MANAGER} acl update /remote/{job}/{store} {operator} --auth-id {job}@pbs",
+        f"{PBS_MANAGER} sync-job create {job} {endpoints} --owner "
+        f"{job}@pbs --sync-direction {direction} {_follow_up_schedule(design)}",
+    )
+
+
+def _hosted_copy_step(
+    servers: tuple[Machine, ...], stores: list[str], namespaces: list[str], design: BackupDesign
+) -> RunbookStep:
+    instructions = Text(
         "The provider supplies the host, account and datastore. Ask for the same retention there, and for an account "
         "that cannot delete. Such an account cannot create namespaces either, so request these: {names}.",
-        names=", ".join(spaces),
+        names=", ".join(namespaces),
     )
-    lines = [*map(ask, ("SERVER", "LOGIN", "DATASTORE")), *_TRUST]
-    lines.append(f'{PBS} remote create provider --host "$SERVER" --auth-id "$LOGIN" {_LOGIN}')
-    there = f'--remote provider --remote-store "$DATASTORE" --sync-direction push {_afterwards(design)}'
-    lines += (f"{PBS} sync-job create provider-{store} --store {store} {there}" for store in stores)
-    return Step(Text("Copy to the provider"), [words, run(servers, *lines)], _RAN)
+    lines = [*map(prompt_command, ("SERVER", "LOGIN", "DATASTORE")), *_CREDENTIAL_PROMPTS]
+    lines.append(f'{PBS_MANAGER} remote create provider --host "$SERVER" --auth-id "$LOGIN" {_CREDENTIAL_OPTIONS}')
+    remote_options = (
+        f'--remote provider --remote-store "$DATASTORE" --sync-direction push {_follow_up_schedule(design)}'
+    )
+    lines += (f"{PBS_MANAGER} sync-job create provider-{store} --store {store} {remote_options}" for store in stores)
+    return RunbookStep(Text("Copy to the provider"), [instructions, run_on(servers, *lines)], _JOBS_SUCCEED)
 
 
-def _tape(servers: tuple[Machine, ...], stores: list[str], tape: TapeCopy) -> Step:
-    words = Text(
+def _tape_step(servers: tuple[Machine, ...], stores: list[str], tape: TapeCopy) -> RunbookStep:
+    instructions = Text(
         "Connect the {name:part}. Weekly sets: {sets}, with {n:cartridge|cartridges} each. Under Tape Backup, label "
         "the cartridges for the pool “weekly”, and store written sets off site. Leave CHANGER_PATH empty if the scan "
         "finds no changer.",
@@ -169,14 +206,17 @@ def _tape(servers: tuple[Machine, ...], stores: list[str], tape: TapeCopy) -> St
         sets=tape.sets,
         n=tape.per_set,
     )
-    lines = ["proxmox-tape changer scan", ask("CHANGER_PATH")]
+    lines = ["proxmox-tape changer scan", prompt_command("CHANGER_PATH")]
     lines += [
         '[ -z "$CHANGER_PATH" ] || proxmox-tape changer create library --path "$CHANGER_PATH"',
         "proxmox-tape drive scan",
     ]
     for number in range(tape.drives):
         changer = f"${{CHANGER_PATH:+--changer library --changer-drivenum {number}}}"
-        lines += [ask("DRIVE_PATH"), f'proxmox-tape drive create drive{number} --path "$DRIVE_PATH" {changer}']
+        lines += [
+            prompt_command("DRIVE_PATH"),
+            f'proxmox-tape drive create drive{number} --path "$DRIVE_PATH" {changer}',
+        ]
     # A set is protected from the start of the next one and must be free on the day before it is reused.
     retention = f"{(tape.sets - 1) * 7 - 1}d" if tape.sets > 1 else "overwrite"
     lines.append(f"proxmox-tape pool create weekly --allocation sat --retention {retention}")
@@ -192,11 +232,13 @@ def _tape(servers: tuple[Machine, ...], stores: list[str], tape: TapeCopy) -> St
         store=stores[-1],
     )
     spare = [Text("Jobs write to drive0 only; the other drives are free for restores.")] if tape.drives > 1 else []
-    return Step(Text("Copy to tape"), [words, run(servers, *lines), offline, *spare], _RAN)
+    return RunbookStep(Text("Copy to tape"), [instructions, run_on(servers, *lines), offline, *spare], _JOBS_SUCCEED)
 
 
-def _removable(servers: tuple[Machine, ...], stores: list[str], disks: RemovableCopy, plan: Plan) -> Step:
-    words = Text(
+def _removable_disk_step(
+    servers: tuple[Machine, ...], stores: list[str], disks: RemovableCopy, plan: HandoverPlan
+) -> RunbookStep:
+    instructions = Text(
         "Under Storage / Disks > Directory, set up each removable disk as a removable ext4 datastore: disk1, disk2 "
         "and so on. Run the commands for each NUMBER. Sets: {sets}, with {n:disk|disks} each; if a set has several "
         "disks, split the VMs between them using the jobs’ group filters.",
@@ -204,35 +246,40 @@ def _removable(servers: tuple[Machine, ...], stores: list[str], disks: Removable
         n=disks.per_set,
     )
     disk = "disk$NUMBER"
-    lines = [ask("NUMBER"), f"{PBS} datastore update {disk} --gc-on-unmount true", _prune(disk, plan)]
+    lines = [
+        prompt_command("NUMBER"),
+        f"{PBS_MANAGER} datastore update {disk} --gc-on-unmount true",
+        _prune_job_command(disk, plan),
+    ]
     lines += (
-        f"{PBS} sync-job create {disk}-{one} --store {disk} --remote-store {one} "
+        f"{PBS_MANAGER} sync-job create {disk}-{store} --store {disk} --remote-store {store} "
         "--run-on-mount true --unmount-on-done true"
-        for one in stores
+        for store in stores
     )
     prune = Text("A disk is pruned only while mounted: run its prune job before it fills up.")
-    return Step(Text("Copy to removable disks"), [words, run(servers, *lines), prune], _RAN)
+    return RunbookStep(Text("Copy to removable disks"), [instructions, run_on(servers, *lines), prune], _JOBS_SUCCEED)
 
 
-def _objects(
-    servers: tuple[Machine, ...], stores: list[str], copy: ObjectCopy, design: BackupDesign, plan: Plan
-) -> Step:
-    words = Text(
+def _object_store_step(
+    servers: tuple[Machine, ...], stores: list[str], copy: ObjectCopy, design: BackupDesign, plan: HandoverPlan
+) -> RunbookStep:
+    instructions = Text(
         "Each server needs its own empty bucket, with no object lock and no dot in its name. ENDPOINT is the host "
         "name only, without https://. Add --port to the command if the port is not 443, and --fingerprint for a "
         "self-signed certificate."
     )
     access = '--endpoint "$ENDPOINT" --region "$REGION" --access-key "$ACCESS_KEY" --secret-key "$SECRET"'
     lines = [
-        *map(ask, ("ENDPOINT", "REGION", "BUCKET", "ACCESS_KEY")),
-        ask("SECRET", secret=True),
-        f"{PBS} s3 endpoint create objects {access} --path-style true",
+        *map(prompt_command, ("ENDPOINT", "REGION", "BUCKET", "ACCESS_KEY")),
+        prompt_command("SECRET", secret=True),
+        f"{PBS_MANAGER} s3 endpoint create objects {access} --path-style true",
         f"zfs create -o quota={copy.cache_bytes} backup/objects",
-        f'{_datastore("objects", plan)} --backend "type=s3,client=objects,bucket=$BUCKET"',
-        _prune("objects", plan),
+        f'{_create_datastore_command("objects", plan)} --backend "type=s3,client=objects,bucket=$BUCKET"',
+        _prune_job_command("objects", plan),
         *(
-            f"{PBS} sync-job create objects-{one} --store objects --remote-store {one} {_afterwards(design)}"
-            for one in stores
+            f"{PBS_MANAGER} sync-job create objects-"
+            f"{store} --store objects --remote-store {store} {_follow_up_schedule(design)}"
+            for store in stores
         ),
     ]
-    return Step(Text("Copy to the object store"), [words, run(servers, *lines)], _RAN)
+    return RunbookStep(Text("Copy to the object store"), [instructions, run_on(servers, *lines)], _JOBS_SUCCEED)

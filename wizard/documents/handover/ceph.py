@@ -4,125 +4,142 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from wizard.documents.handover.machines import pings
-from wizard.documents.handover.steps import HOME, Part, Step, drive_kind, names, pick, run
-from wizard.model.handover import Installation, Machine, Plan, Pool
+from wizard.documents.handover.machines import ping_commands
+from wizard.documents.handover.steps import (
+    HANDOVER_DIR,
+    RunbookStep,
+    StepAction,
+    drive_kind,
+    join_machine_names,
+    run_on,
+    select_drives_commands,
+)
+from wizard.model.handover import HandoverPlan, Installation, Machine, Pool
 from wizard.model.text import Text
 from wizard.model.units import GIB
 
 
-def ceph(cluster: Installation, plan: Plan) -> Iterator[Step]:
+def ceph_steps(cluster: Installation, plan: HandoverPlan) -> Iterator[RunbookStep]:
     """Yield the steps of a hyper-converged cluster."""
     if cluster.nodes[0].leg("ceph").meshed:
-        yield _mesh(cluster)
-    yield _monitors(cluster, plan)
-    yield _osds(cluster, plan)
+        yield _mesh_step(cluster)
+    yield _monitors_step(cluster, plan)
+    yield _osds_step(cluster, plan)
     if cluster.tie_breaker is not None:
-        yield _stretch(cluster, cluster.tie_breaker)
-    yield _pools(cluster, plan)
+        yield _stretch_mode_step(cluster, cluster.tie_breaker)
+    yield _pools_step(cluster, plan)
 
 
-def _mesh(cluster: Installation) -> Step:
+def _mesh_step(cluster: Installation) -> RunbookStep:
     first, create = cluster.nodes[0], "pvesh create /cluster/sdn/fabrics"
     # With the default intervals, an unresponsive neighbour is detected only after half a minute.
-    quick = "--hello_interval 1 --csnp_interval 2"
-    lines = [f"{create}/fabric --id ceph --protocol openfabric --ip_prefix {first.leg('ceph').subnet.prefix} {quick}"]
+    fast_timers = "--hello_interval 1 --csnp_interval 2"
+    lines = [
+        f"{create}/fabric --id ceph --protocol openfabric --ip_prefix {first.leg('ceph').subnet.prefix} {fast_timers}"
+    ]
     for node in cluster.nodes:
         leg = node.leg("ceph")
-        ports = " ".join(f"--interfaces name={one.name},hello_multiplier=2" for one in leg.ports)
+        ports = " ".join(f"--interfaces name={port.name},hello_multiplier=2" for port in leg.ports)
         lines.append(f"{create}/node/ceph --node_id {node.name} --protocol openfabric --ip {leg.address} {ports}")
-    work = [run(cluster.nodes, "apt install frr frr-pythontools"), run(first, *lines, "pvesh set /cluster/sdn")]
-    check = run(
-        cluster.nodes, "vtysh -c 'show openfabric neighbor'", *pings([one.leg("ceph") for one in cluster.nodes])
+    actions = [
+        run_on(cluster.nodes, "apt install frr frr-pythontools"),
+        run_on(first, *lines, "pvesh set /cluster/sdn"),
+    ]
+    check = run_on(
+        cluster.nodes,
+        "vtysh -c 'show openfabric neighbor'",
+        *ping_commands([node.leg("ceph") for node in cluster.nodes]),
     )
     expected = Text("All other nodes are listed as neighbours, and every ping reports ok.")
-    return Step(Text("Set up the mesh as an SDN fabric"), work, expected, [check])
+    return RunbookStep(Text("Set up the mesh as an SDN fabric"), actions, expected, [check])
 
 
-def _monitors(cluster: Installation, plan: Plan) -> Step:
+def _monitors_step(cluster: Installation, plan: HandoverPlan) -> RunbookStep:
     first, storage = cluster.nodes[0], cluster.design.storage
     repository = "manual" if plan.offer.project.air_gapped else "enterprise"
     sizes = f"--size {storage.copies} --min_size {storage.min_size}"
-    work: list[Part] = [
-        run(cluster.hosts, f"pveceph install --repository {repository}"),
-        run(first, f"pveceph init --network {first.leg('ceph').subnet.prefix} {sizes}"),
+    actions: list[StepAction] = [
+        run_on(cluster.hosts, f"pveceph install --repository {repository}"),
+        run_on(first, f"pveceph init --network {first.leg('ceph').subnet.prefix} {sizes}"),
     ]
-    for one in cluster.monitors:
-        if one not in cluster.members:
-            work += _outside(one, first)
+    for monitor in cluster.monitors:
+        if monitor not in cluster.members:
+            actions += _external_monitor_actions(monitor, first)
             continue
         # Creating the first monitor also creates its manager.
-        manager = ["pveceph mgr create"] if one is not first and one.role == "compute" else []
-        work.append(run(one, f"pveceph mon create --mon-address {one.leg('ceph').address}", *manager))
-    expected = Text("The quorum consists of {names}, and one manager is active.", names=names(cluster.monitors, ", "))
-    return Step(Text("Install Ceph and its monitors"), work, expected, [run(first, "ceph status")])
+        manager = ["pveceph mgr create"] if monitor is not first and monitor.role == "compute" else []
+        actions.append(run_on(monitor, f"pveceph mon create --mon-address {monitor.leg('ceph').address}", *manager))
+    expected = Text(
+        "The quorum consists of {names}, and one manager is active.", names=join_machine_names(cluster.monitors, ", ")
+    )
+    return RunbookStep(Text("Install Ceph and its monitors"), actions, expected, [run_on(first, "ceph status")])
 
 
-def _outside(monitor: Machine, first: Machine) -> Iterator[Part]:
-    there, home = f"ssh root@{first.address}", f"/var/lib/ceph/mon/ceph-{monitor.name}"
+def _external_monitor_actions(monitor: Machine, first: Machine) -> Iterator[StepAction]:
+    ssh, data_dir = f"ssh root@{first.address}", f"/var/lib/ceph/mon/ceph-{monitor.name}"
     yield Text(
         "{name} is not a cluster member, so its monitor is added manually. Ask Proxmox support to confirm this setup.",
         name=monitor.name,
     )
-    yield run(first, f"sed -i '/mon_host/s/$/ {monitor.leg('ceph').address}/' /etc/pve/ceph.conf")
-    yield run(
+    yield run_on(first, f"sed -i '/mon_host/s/$/ {monitor.leg('ceph').address}/' /etc/pve/ceph.conf")
+    yield run_on(
         monitor,
-        f"{there} cat /etc/pve/ceph.conf > /etc/ceph/ceph.conf",
+        f"{ssh} cat /etc/pve/ceph.conf > /etc/ceph/ceph.conf",
         f"printf '[mon.{monitor.name}]\\npublic_addr = {monitor.leg('ceph').address}\\n' >> /etc/ceph/ceph.conf",
-        f"mkdir -p {home}",
-        f"{there} ceph auth get mon. > /root/mon.keyring",
-        f"{there} ceph mon getmap > /root/monmap",
+        f"mkdir -p {data_dir}",
+        f"{ssh} ceph auth get mon. > /root/mon.keyring",
+        f"{ssh} ceph mon getmap > /root/monmap",
         f"ceph-mon -i {monitor.name} --mkfs --monmap /root/monmap --keyring /root/mon.keyring",
         "rm /root/mon.keyring /root/monmap",
-        f"chown -R ceph:ceph {home}",
+        f"chown -R ceph:ceph {data_dir}",
         f"systemctl enable --now ceph-mon@{monitor.name}",
     )
 
 
-def _class(pool: Pool, plan: Plan) -> str:
+def _device_class(pool: Pool, plan: HandoverPlan) -> str:
     """Return the device class that separates a pool's drives from those of the other pool."""
     if pool.drives is not None and drive_kind(pool.drives, plan) == "hdd":
         return "hdd"
     return "ssd" if pool.held.medium == "flash" else pool.name
 
 
-def _osds(cluster: Installation, plan: Plan) -> Step:
+def _osds_step(cluster: Installation, plan: HandoverPlan) -> RunbookStep:
     lines, count = [], 0
     for pool in cluster.pools:
         assert pool.drives is not None
         count += pool.drives.count * len(cluster.nodes)
-        create = f'pveceph osd create "${{D[i]}}" --crush-device-class {_class(pool, plan)}'
+        create = f'pveceph osd create "${{D[i]}}" --crush-device-class {_device_class(pool, plan)}'
         if (db := pool.special) is not None:
-            sharing = -(-pool.drives.count // db.count)
+            osds_per_db = -(-pool.drives.count // db.count)
             # LVM reserves a small part of the drive.
-            create += f' --db_dev "${{M[i%{db.count}]:?}}" --db_dev_size {(db.bytes - GIB) // sharing // GIB}'
-        lines += [*pick(pool.drives, db, plan), 'for i in "${!D[@]}"', f"do {create}; done"]
-    work, first = [run(cluster.nodes, *lines)], cluster.nodes[0]
-    if buckets := list(_buckets(cluster)):
-        work.append(run(first, *buckets))
+            create += f' --db_dev "${{M[i%{db.count}]:?}}" --db_dev_size {(db.bytes - GIB) // osds_per_db // GIB}'
+        lines += [*select_drives_commands(pool.drives, db, plan), 'for i in "${!D[@]}"', f"do {create}; done"]
+    actions, first = [run_on(cluster.nodes, *lines)], cluster.nodes[0]
+    if buckets := list(_bucket_commands(cluster)):
+        actions.append(run_on(first, *buckets))
     expected = Text("The tree shows {n:OSD|OSDs} as up, the same number on each node.", n=count)
-    return Step(Text("Create the OSDs"), work, expected, [run(first, "ceph osd df tree")])
+    return RunbookStep(Text("Create the OSDs"), actions, expected, [run_on(first, "ceph osd df tree")])
 
 
-def _domain(cluster: Installation) -> str:
+def _failure_domain(cluster: Installation) -> str:
     return "datacenter" if cluster.tie_breaker is not None else "rack" if cluster.design.racks > 1 else "host"
 
 
-def _bucket(node: Machine, cluster: Installation) -> str:
+def _crush_bucket(node: Machine, cluster: Installation) -> str:
     """Return a node's site or rack bucket in the CRUSH map. The underscore avoids clashes with host names."""
-    places = list(dict.fromkeys((one.site, one.rack) for one in cluster.nodes))
-    return f"{_domain(cluster)}_{places.index((node.site, node.rack)) + 1}"
+    locations = list(dict.fromkeys((member.site, member.rack) for member in cluster.nodes))
+    return f"{_failure_domain(cluster)}_{locations.index((node.site, node.rack)) + 1}"
 
 
-def _buckets(cluster: Installation) -> Iterator[str]:
-    kind = _domain(cluster)
-    buckets = {one.name: _bucket(one, cluster) for one in cluster.nodes if kind != "host"}
+def _bucket_commands(cluster: Installation) -> Iterator[str]:
+    kind = _failure_domain(cluster)
+    buckets = {node.name: _crush_bucket(node, cluster) for node in cluster.nodes if kind != "host"}
     for bucket in dict.fromkeys(buckets.values()):
         yield from (f"ceph osd crush add-bucket {bucket} {kind}", f"ceph osd crush move {bucket} root=default")
     yield from (f"ceph osd crush move {name} {kind}={bucket}" for name, bucket in buckets.items())
 
 
-def stretch_rule(cluster: Installation) -> Iterator[str]:
+def stretch_rule_lines(cluster: Installation) -> Iterator[str]:
     """Yield the CRUSH rule that keeps half of the copies at each site. Stretch mode supports no device class."""
     (pool,) = cluster.pools
     yield from (f"rule {pool.name}_rule {{", "\tid 1", "\ttype replicated")
@@ -130,33 +147,39 @@ def stretch_rule(cluster: Installation) -> Iterator[str]:
     yield from (f"\tstep chooseleaf firstn {pool.held.copies // 2} type host", "\tstep emit", "}")
 
 
-def _stretch(cluster: Installation, third: Machine) -> Step:
+def _stretch_mode_step(cluster: Installation, tie_breaker: Machine) -> RunbookStep:
     """Return the step for Ceph's "Entering Stretch Mode". The third location must not be a CRUSH bucket."""
     first = cluster.nodes[0]
-    words = Text(
+    explanation = Text(
         "The rule places half of the replicas at each site. While a site is down, Ceph automatically lowers min_size "
         "to 1."
     )
-    places = {one.name: "third_location" if one is third else _bucket(one, cluster) for one in cluster.monitors}
-    commands = run(
+    locations = {
+        monitor.name: "third_location" if monitor is tie_breaker else _crush_bucket(monitor, cluster)
+        for monitor in cluster.monitors
+    }
+    commands = run_on(
         first,
         "ceph osd getcrushmap -o crush.bin && crushtool -d crush.bin -o crush.txt",
-        f"cat {HOME}/clusters/{cluster.name}/crush-rules.txt >> crush.txt",
+        f"cat {HANDOVER_DIR}/clusters/{cluster.name}/crush-rules.txt >> crush.txt",
         "crushtool -c crush.txt -o crush.new && ceph osd setcrushmap -i crush.new",
         "ceph mon set election_strategy connectivity",
-        *(f"ceph mon set_location {name} datacenter={place}" for name, place in places.items()),
-        f"ceph mon enable_stretch_mode {third.name} {cluster.pools[0].name}_rule datacenter",
+        *(f"ceph mon set_location {name} datacenter={location}" for name, location in locations.items()),
+        f"ceph mon enable_stretch_mode {tie_breaker.name} {cluster.pools[0].name}_rule datacenter",
     )
     expected = Text("The output shows stretch_mode_enabled true.")
-    return Step(Text("Enable stretch mode"), [words, commands], expected, [run(first, "ceph osd dump | grep stretch")])
+    return RunbookStep(
+        Text("Enable stretch mode"), [explanation, commands], expected, [run_on(first, "ceph osd dump | grep stretch")]
+    )
 
 
-def _pools(cluster: Installation, plan: Plan) -> Step:
+def _pools_step(cluster: Installation, plan: HandoverPlan) -> RunbookStep:
     first, storage = cluster.nodes[0], cluster.design.storage
     lines: list[str] = []
     if cluster.tie_breaker is None:
         lines += (
-            f"ceph osd crush rule create-replicated {pool.name}_rule default {_domain(cluster)} {_class(pool, plan)}"
+            f"ceph osd crush rule create-replicated {pool.name}_rule default "
+            f"{_failure_domain(cluster)} {_device_class(pool, plan)}"
             for pool in cluster.pools
         )
         # The autoscaler stops while one pool has a rule without a device class.
@@ -167,10 +190,12 @@ def _pools(cluster: Installation, plan: Plan) -> Step:
             f"pveceph pool create {pool.name} {sizes} --pg_autoscale_mode on --target_size_ratio 1 --add_storages 1"
         )
         if cluster.tie_breaker is not None:
-            lines.append(f"pvesm set {pool.name} --nodes {names(cluster.nodes)}")
+            lines.append(f"pvesm set {pool.name} --nodes {join_machine_names(cluster.nodes)}")
     expected = Text(
         "HEALTH_OK, with about {raw:size} raw. Keep VM data below {usable:size}: the rest is reserved for failures.",
         raw=storage.raw_bytes,
         usable=storage.usable_bytes,
     )
-    return Step(Text("Create the pools"), [run(first, *lines)], expected, [run(first, "ceph health", "ceph df")])
+    return RunbookStep(
+        Text("Create the pools"), [run_on(first, *lines)], expected, [run_on(first, "ceph health", "ceph df")]
+    )

@@ -5,15 +5,15 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import Final
 
-from wizard.model.handover import Installation, Leg, Machine, Plan
+from wizard.model.handover import HandoverPlan, Installation, Machine, SubnetInterface
 from wizard.model.units import MIB
 
-LINKS: Final = (("corosync", 20), ("production", 10))
+COROSYNC_LINKS: Final = (("corosync", 20), ("production", 10))
 """Corosync's links with their priorities: the higher one is used first."""
-_GROUPS: Final = {"backup": "pbs", "qdevice": "qdevice", "manager": "pdm"}
+_ANSIBLE_GROUPS: Final = {"backup": "pbs", "qdevice": "qdevice", "manager": "pdm"}
 
 
-def answer(machine: Machine, plan: Plan) -> Iterator[str]:
+def answer_file_lines(machine: Machine, plan: HandoverPlan) -> Iterator[str]:
     """Yield the lines of an ``answer.toml``. Until its placeholders are filled, it matches and erases no drive."""
     yield "[global]"
     yield f'fqdn = "{plan.fqdn(machine)}"'
@@ -30,64 +30,76 @@ def answer(machine: Machine, plan: Plan) -> Iterator[str]:
     yield from ("", "[network.interface-name-pinning.mapping]")
     ports = [port for port in machine.ports if port.name.startswith("nic")]
     for number, port in enumerate(ports):
-        where = f"card {port.card}, port {port.port}: {port.cable.network}, {port.cable.gbps} Gbit/s"
-        yield f'"00:00:00:00:00:{number:02x}" = "{port.name}"  # FILL-IN the MAC of {where}'
+        description = f"card {port.card}, port {port.port}: {port.cable.network}, {port.cable.gbps} Gbit/s"
+        yield f'"00:00:00:00:00:{number:02x}" = "{port.name}"  # FILL-IN the MAC of {description}'
     yield f"# Every other Ethernet port, those on the board too, needs a line as well: nic{len(ports)} and so on."
     boot = machine.drives[0]
     yield from ("", "[disk-setup]", 'filesystem = "zfs"', f'zfs.raid = "raid{int(boot.count > 1)}"')
     if machine.role != "backup":
-        yield f"zfs.arc-max = {_cache(machine, plan) // MIB}"
+        yield f"zfs.arc-max = {_zfs_arc_bytes(machine, plan) // MIB}"
     yield f'filter.ID_SERIAL = "*FILL-IN*"  # matches the boot drives ({boot.count}) and no other: they are erased'
 
 
-def _cache(machine: Machine, plan: Plan) -> int:
+def _zfs_arc_bytes(machine: Machine, plan: HandoverPlan) -> int:
     """Return the ZFS ARC size from the sizing, or the minimum if ZFS holds only the system [bytes]."""
     for cluster in plan.installations:
         if machine in cluster.nodes and cluster.design.storage.kind in ("zfs", "single-disk"):
-            reserved = next(one for one in cluster.design.calculations if one.key == "compute.reserved_memory")
+            reserved = next(
+                calculation
+                for calculation in cluster.design.calculations
+                if calculation.key == "compute.reserved_memory"
+            )
             return int(reserved.result or 0) - plan.rules.whole("host.memory")
     return plan.rules.whole("host.arc_base")
 
 
-def interfaces(machine: Machine) -> Iterator[str]:
+def interfaces_lines(machine: Machine) -> Iterator[str]:
     """Yield the lines of ``/etc/network/interfaces``: ports, bonds, then the bridge and its VLANs."""
     stanzas: dict[str, list[str]] = {port.name: [] for port in machine.ports if port.name.startswith("nic")}
     for leg in machine.legs:
         mtu = [] if leg.subnet.mtu == "1500" else [f"mtu {leg.subnet.mtu}"]
         stanzas |= {port.name: [*mtu] for port in leg.ports}
         if leg.bond:
-            stanzas[_carrier(machine, leg)] = [*_bond(leg), *mtu]
+            stanzas[_underlying_interface(machine, leg)] = [*_bond_options(leg), *mtu]
     for leg in machine.legs:
         if leg.meshed:  # the SDN fabric assigns its address
             continue
-        name = interface(machine, leg)
+        name = interface_name(machine, leg)
         gateway = [f"gateway {machine.gateway}"] if leg is machine.legs[0] else []
         stanzas[name] = [f"address {leg.cidr}", *gateway, *stanzas.get(name, ())]
         if name == "vmbr0":
-            stanzas[name] += [f"bridge-ports {_carrier(machine, leg)}", "bridge-stp off", "bridge-fd 0"]
+            stanzas[name] += [f"bridge-ports {_underlying_interface(machine, leg)}", "bridge-stp off", "bridge-fd 0"]
             stanzas[name] += ["bridge-vlan-aware yes", "bridge-vids 2-4094"]
     notes = {port.name: f"#{port.cable.network}: card {port.card}, port {port.port}" for port in machine.ports}
     yield from ("auto lo", "iface lo inet loopback", "")
     for name, options in stanzas.items():
         method = "static" if options and options[0].startswith("address") else "manual"
-        yield from (f"auto {name}", f"iface {name} inet {method}", *(f"\t{one}" for one in options))
+        yield from (f"auto {name}", f"iface {name} inet {method}", *(f"\t{option}" for option in options))
         yield from (notes[name], "") if name in notes else ("",)
     yield "source /etc/network/interfaces.d/*"
 
 
-def interface(machine: Machine, leg: Leg) -> str:
+def interface_name(machine: Machine, leg: SubnetInterface) -> str:
     """Return the name of the interface that carries a leg's address."""
     if not leg.ports:
         return f"vmbr0.{leg.subnet.vlan}"
-    return "vmbr0" if leg.subnet.network == "production" and machine.role != "backup" else _carrier(machine, leg)
+    return (
+        "vmbr0"
+        if leg.subnet.network == "production" and machine.role != "backup"
+        else _underlying_interface(machine, leg)
+    )
 
 
-def _carrier(machine: Machine, leg: Leg) -> str:
-    return f"bond{[one for one in machine.legs if one.bond].index(leg)}" if leg.bond else leg.ports[0].name
+def _underlying_interface(machine: Machine, leg: SubnetInterface) -> str:
+    return (
+        f"bond{[candidate for candidate in machine.legs if candidate.bond].index(leg)}"
+        if leg.bond
+        else leg.ports[0].name
+    )
 
 
-def _bond(leg: Leg) -> Iterator[str]:
-    yield from (f"bond-slaves {' '.join(one.name for one in leg.ports)}", "bond-miimon 100", f"bond-mode {leg.bond}")
+def _bond_options(leg: SubnetInterface) -> Iterator[str]:
+    yield from (f"bond-slaves {' '.join(port.name for port in leg.ports)}", "bond-miimon 100", f"bond-mode {leg.bond}")
     if leg.bond == "802.3ad":
         # At the slow rate, a dead link is detected only after HA has fenced the node.
         yield from ("bond-xmit-hash-policy layer3+4", "bond-lacp-rate fast")
@@ -95,64 +107,69 @@ def _bond(leg: Leg) -> Iterator[str]:
         yield f"bond-primary {leg.ports[0].name}"
 
 
-def corosync(cluster: Installation) -> Iterator[str]:
+def corosync_conf_lines(cluster: Installation) -> Iterator[str]:
     """Yield the ``corosync.conf`` lines that the runbook's commands should produce."""
     nodes: list[str] = []
-    for number, one in enumerate(cluster.members, 1):
-        rings = (f"ring{link}_addr: {one.leg(network).address}" for link, (network, _) in enumerate(LINKS))
-        nodes += _section("node", f"name: {one.name}", f"nodeid: {number}", "quorum_votes: 1", *rings)
+    for number, node in enumerate(cluster.members, 1):
+        rings = (f"ring{link}_addr: {node.leg(network).address}" for link, (network, _) in enumerate(COROSYNC_LINKS))
+        nodes += _corosync_section("node", f"name: {node.name}", f"nodeid: {number}", "quorum_votes: 1", *rings)
     links: list[str] = []
-    for link, (_, priority) in enumerate(LINKS):
-        links += _section("interface", f"knet_link_priority: {priority}", f"linknumber: {link}")
+    for link, (_, priority) in enumerate(COROSYNC_LINKS):
+        links += _corosync_section("interface", f"knet_link_priority: {priority}", f"linknumber: {link}")
     device = []
     if cluster.qdevice is not None:
-        net = _section("net", "algorithm: ffsplit", f"host: {cluster.qdevice.address}", "tls: on")
-        device = _section("device", "model: net", *net, "votes: 1")
+        net = _corosync_section("net", "algorithm: ffsplit", f"host: {cluster.qdevice.address}", "tls: on")
+        device = _corosync_section("device", "model: net", *net, "votes: 1")
     yield "# To compare with /etc/pve/corosync.conf. pvecm writes that file: do not install this one."
-    yield from _section("nodelist", *nodes)
-    yield from _section("quorum", *device, "provider: corosync_votequorum")
-    rest = ("ip_version: ipv4-6", "link_mode: passive", "secauth: on", "version: 2")
-    yield from _section("totem", f"cluster_name: {cluster.name}", *links, *rest)
+    yield from _corosync_section("nodelist", *nodes)
+    yield from _corosync_section("quorum", *device, "provider: corosync_votequorum")
+    totem_options = ("ip_version: ipv4-6", "link_mode: passive", "secauth: on", "version: 2")
+    yield from _corosync_section("totem", f"cluster_name: {cluster.name}", *links, *totem_options)
 
 
-def _section(name: str, *lines: str) -> list[str]:
+def _corosync_section(name: str, *lines: str) -> list[str]:
     return [f"{name} {{", *(f"  {line}" for line in lines), "}"]
 
 
-def inventory(plan: Plan) -> Iterator[str]:
+def ansible_inventory_lines(plan: HandoverPlan) -> Iterator[str]:
     """Yield the lines of an Ansible inventory. It has no free text, which Ansible could run as a template."""
     yield from ("[all:vars]", "ansible_user=root")
     yield from (f"pve_{key}={plan.values[key]}" for key in ("domain", "dns", "ntp", "mailto", "timezone"))
-    groups = {f"cluster_{one.name.replace('-', '_')}": one for one in plan.installations}
+    groups = {f"cluster_{cluster.name.replace('-', '_')}": cluster for cluster in plan.installations}
     for group, cluster in groups.items():
-        yield from ("", f"[{group}]", *map(_host, cluster.hosts), "", f"[{group}:vars]")
+        yield from ("", f"[{group}]", *map(_ansible_host_line, cluster.hosts), "", f"[{group}:vars]")
         storage = cluster.design.storage
         variables = {
             "cluster_name": cluster.name,
-            "cluster_members": [one.name for one in cluster.members],
-            "corosync_priorities": dict(LINKS) if len(cluster.members) > 1 else None,
+            "cluster_members": [node.name for node in cluster.members],
+            "corosync_priorities": dict(COROSYNC_LINKS) if len(cluster.members) > 1 else None,
             "qdevice_address": cluster.qdevice and cluster.qdevice.address,
             "storage_kind": storage.kind,
-            "storage_pools": [one.name for one in cluster.pools],
+            "storage_pools": [pool.name for pool in cluster.pools],
             "storage_copies": int(storage.copies),
             "ceph_min_size": storage.min_size and int(storage.min_size),
-            "ceph_monitors": [one.name for one in cluster.monitors],
+            "ceph_monitors": [monitor.name for monitor in cluster.monitors],
             "backup_targets": [
-                {"id": one.name, "server": one.server.address, "datastore": one.store, "namespace": one.namespace}
-                for one in cluster.targets
+                {
+                    "id": target.name,
+                    "server": target.server.address,
+                    "datastore": target.store,
+                    "namespace": target.namespace,
+                }
+                for target in cluster.targets
             ],
         }
         yield from (f"{name}={value}" for name, value in variables.items() if value)
     yield from ("", "[pve:children]", *groups)
-    for role, group in _GROUPS.items():
-        if machines := [one for one in plan.machines if one.role == role]:
-            yield from ("", f"[{group}]", *map(_host, machines))
+    for role, group in _ANSIBLE_GROUPS.items():
+        if machines := [machine for machine in plan.machines if machine.role == role]:
+            yield from ("", f"[{group}]", *map(_ansible_host_line, machines))
 
 
-def _host(machine: Machine) -> str:
-    words = [machine.name, f"ansible_host={machine.address}", f"gateway={machine.gateway}"]
+def _ansible_host_line(machine: Machine) -> str:
+    fields = [machine.name, f"ansible_host={machine.address}", f"gateway={machine.gateway}"]
     for leg in (*machine.legs, *filter(None, [machine.bmc])):
-        said = {"cidr": leg.cidr, "vlan": leg.subnet.vlan, "bond": leg.bond}
-        said["ports"] = ",".join(one.name for one in leg.ports)
-        words += (f"{leg.subnet.network.replace('-', '_')}_{key}={value}" for key, value in said.items() if value)
-    return " ".join([*words, *([f"rack={machine.rack}"] if machine.rack else [])])
+        variables = {"cidr": leg.cidr, "vlan": leg.subnet.vlan, "bond": leg.bond}
+        variables["ports"] = ",".join(port.name for port in leg.ports)
+        fields += (f"{leg.subnet.network.replace('-', '_')}_{key}={value}" for key, value in variables.items() if value)
+    return " ".join([*fields, *([f"rack={machine.rack}"] if machine.rack else [])])

@@ -6,55 +6,58 @@ import csv
 import io
 from collections.abc import Iterable, Iterator
 
-from wizard.assets import Assets, folder
-from wizard.documents.bill_files import csv_text
+from wizard.assets import AssetKind, asset_folder
+from wizard.documents.bill_files import escape_formula
 from wizard.documents.handover import configs, listings
-from wizard.documents.handover.ceph import stretch_rule
-from wizard.documents.handover.cluster import script
-from wizard.documents.handover.runbook import cells, markdown, runbook
-from wizard.documents.handover.steps import Listing
-from wizard.documents.pdf.document import document_pdf
-from wizard.documents.words import Voice
-from wizard.model.handover import Plan
+from wizard.documents.handover.ceph import stretch_rule_lines
+from wizard.documents.handover.cluster import guest_script_lines
+from wizard.documents.handover.runbook import build_runbook, listing_rows, markdown_lines
+from wizard.documents.handover.steps import RunbookTable
+from wizard.documents.pdf.document import render_pdf
+from wizard.documents.words import Formatter
+from wizard.model.handover import HandoverPlan
 from wizard.model.text import Language
 
 
-def contents(plan: Plan, language: Language) -> dict[str, bytes]:
+def handover_files(plan: HandoverPlan, language: Language) -> dict[str, bytes]:
     """Return all files, the PDF first; the same plan gives the same bytes."""
-    pdf = document_pdf(runbook(plan, Voice(language, plan.offer.currency)))
-    return {"runbook.pdf": pdf} | {name: text.encode() for name, text in texts(plan, language).items()}
+    pdf = render_pdf(build_runbook(plan, Formatter(language, plan.offer.currency)))
+    return {"runbook.pdf": pdf} | {name: text.encode() for name, text in handover_text_files(plan, language).items()}
 
 
-def texts(plan: Plan, language: Language) -> dict[str, str]:
+def handover_text_files(plan: HandoverPlan, language: Language) -> dict[str, str]:
     """Return the text files, with Linux line endings on every platform."""
-    return {name: "\n".join(lines) + "\n" for name, lines in _lines(plan, Voice(language, plan.offer.currency))}
+    return {
+        name: "\n".join(lines) + "\n"
+        for name, lines in _iter_text_files(plan, Formatter(language, plan.offer.currency))
+    }
 
 
-def _lines(plan: Plan, voice: Voice) -> Iterator[tuple[str, Iterable[str]]]:
-    yield "runbook.md", markdown(runbook(plan, voice))
-    yield "hosts", (f"{one.address} {plan.fqdn(one)} {one.name}" for one in plan.machines)
-    yield "inventory.ini", configs.inventory(plan)
-    yield "cables.csv", _csv(listings.cables(plan, voice), voice)
-    yield "subscriptions.csv", _csv(listings.subscriptions(plan), voice)
+def _iter_text_files(plan: HandoverPlan, formatter: Formatter) -> Iterator[tuple[str, Iterable[str]]]:
+    yield "runbook.md", markdown_lines(build_runbook(plan, formatter))
+    yield "hosts", (f"{machine.address} {plan.fqdn(machine)} {machine.name}" for machine in plan.machines)
+    yield "inventory.ini", configs.ansible_inventory_lines(plan)
+    yield "cables.csv", _csv_lines(listings.cable_listing(plan, formatter), formatter)
+    yield "subscriptions.csv", _csv_lines(listings.subscription_listing(plan), formatter)
     for name in ("make-iso", "free-drives"):
-        yield name, (folder(Assets.TEMPLATES) / "handover" / name).read_text(encoding="utf-8").splitlines()
+        yield name, (asset_folder(AssetKind.TEMPLATES) / "handover" / name).read_text(encoding="utf-8").splitlines()
     for machine in plan.having("compute", "tie-breaker", "backup", "manager"):
-        yield f"machines/{machine.name}/answer.toml", configs.answer(machine, plan)
+        yield f"machines/{machine.name}/answer.toml", configs.answer_file_lines(machine, plan)
         if machine.ports:
-            yield f"machines/{machine.name}/interfaces", configs.interfaces(machine)
+            yield f"machines/{machine.name}/interfaces", configs.interfaces_lines(machine)
     for cluster in plan.installations:
-        home = f"clusters/{cluster.name}"
-        yield f"{home}/guests.csv", _csv(listings.guests(cluster), voice)
-        yield f"{home}/guests.sh", script(cluster)
+        cluster_dir = f"clusters/{cluster.name}"
+        yield f"{cluster_dir}/guests.csv", _csv_lines(listings.guest_listing(cluster), formatter)
+        yield f"{cluster_dir}/guests.sh", guest_script_lines(cluster)
         if len(cluster.members) > 1:
-            yield f"{home}/corosync.conf", configs.corosync(cluster)
+            yield f"{cluster_dir}/corosync.conf", configs.corosync_conf_lines(cluster)
         if cluster.tie_breaker is not None:
-            yield f"{home}/crush-rules.txt", stretch_rule(cluster)
+            yield f"{cluster_dir}/crush-rules.txt", stretch_rule_lines(cluster)
 
 
-def _csv(listing: Listing, voice: Voice) -> list[str]:
+def _csv_lines(listing: RunbookTable, formatter: Formatter) -> list[str]:
     """Return a table as CSV in the dialect of the reader's locale."""
-    written = io.StringIO()
-    writer = csv.writer(written, delimiter=";" if voice.language.usage.decimal == "," else ",")
-    writer.writerows(map(csv_text, row) for row in cells(listing, voice))
-    return f"\ufeff{written.getvalue()}".splitlines()
+    output = io.StringIO()
+    writer = csv.writer(output, delimiter=";" if formatter.language.usage.decimal == "," else ",")
+    writer.writerows(map(escape_formula, row) for row in listing_rows(listing, formatter))
+    return f"\ufeff{output.getvalue()}".splitlines()

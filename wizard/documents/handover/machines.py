@@ -5,53 +5,66 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from wizard.documents.handover import listings
-from wizard.documents.handover.steps import HOME, Listing, Part, Run, Step, ask, names, run
-from wizard.documents.words import Voice
-from wizard.model.handover import Leg, Machine, Plan
+from wizard.documents.handover.steps import (
+    HANDOVER_DIR,
+    RunbookStep,
+    RunbookTable,
+    ShellCommands,
+    StepAction,
+    join_machine_names,
+    prompt_command,
+    run_on,
+)
+from wizard.documents.words import Formatter
+from wizard.model.handover import HandoverPlan, Machine, SubnetInterface
 from wizard.model.judgement import Level
 from wizard.model.text import Text
 
-_ICMP_HEADERS = 28
+_ICMP_HEADER_BYTES = 28
 
 
-def servers(plan: Plan) -> tuple[Machine, ...]:
+def physical_servers(plan: HandoverPlan) -> tuple[Machine, ...]:
     """Return the physical machines on which a Proxmox installer runs."""
     return plan.having("compute", "tie-breaker", "backup")
 
 
-def preparation(plan: Plan, voice: Voice) -> Iterator[Step]:
+def preparation_steps(plan: HandoverPlan, formatter: Formatter) -> Iterator[RunbookStep]:
     """Yield the steps that precede the installation."""
-    yield _agreed(plan)
-    mount: list[Part] = [
-        listings.machines(plan, voice),
+    yield _agree_addresses_step(plan)
+    actions: list[StepAction] = [
+        listings.machine_listing(plan, formatter),
         Text(
             "Label each machine with its name and connect its power supplies to separate feeds. Connect its BMC to "
             "the BMC network and assign the address below. Update the firmware. In the BIOS, enable UEFI, "
             "virtualisation, IOMMU and power-on after power loss. Boot, ZFS and Ceph drives must not be in a hardware "
             "RAID."
         ),
-        listings.addresses(plan),
+        listings.address_listing(plan),
     ]
-    yield Step(
-        Text("Rack the machines"), mount, Text("Each BMC shows the processors, memory and drives listed in the table.")
+    yield RunbookStep(
+        Text("Rack the machines"),
+        actions,
+        Text("Each BMC shows the processors, memory and drives listed in the table."),
     )
-    yield Step(
+    yield RunbookStep(
         Text("Connect the cables and configure the switches"),
-        [*_switches(plan), listings.cables(plan, voice)],
+        [*_switch_instructions(plan), listings.cable_listing(plan, formatter)],
         Text("Every cable is labelled at both ends, and the switch configurations are saved."),
     )
 
 
-def _agreed(plan: Plan) -> Step:
-    general = [one for one in plan.entries if "." not in one.key and one.key not in ("prefix", "name")]
-    rows = [(one.label, plan.values[one.key], Text("entered") if one.own else Text("proposed")) for one in general]
-    work: list[Part] = [
+def _agree_addresses_step(plan: HandoverPlan) -> RunbookStep:
+    general = [entry for entry in plan.entries if "." not in entry.key and entry.key not in ("prefix", "name")]
+    rows = [
+        (entry.label, plan.values[entry.key], Text("entered") if entry.own else Text("proposed")) for entry in general
+    ]
+    actions: list[StepAction] = [
         Text(
             "Confirm these values and networks with the customer. If one is wrong, have it changed in Rackwright and "
             "the folder regenerated, as it appears in several files. The hosts file contains the DNS records."
         ),
-        Listing(((Text("Setting"), 2), (Text("Value"), 2), (Text("Source"), 1)), rows),
-        listings.networks(plan),
+        RunbookTable(((Text("Setting"), 2), (Text("Value"), 2), (Text("Source"), 1)), rows),
+        listings.network_listing(plan),
         Text(
             "Networks with a gateway are routed to each other; the others are not routed. Firewalls between them must "
             "allow TCP 22, 8006 (Proxmox VE), 8007 (Backup Server), 8443 (Datacenter Manager) and {port} (QDevice), "
@@ -64,16 +77,18 @@ def _agreed(plan: Plan) -> Step:
             "repository). Ask the customer for the mail relay and the VM VLANs."
         ),
     ]
-    if warnings := [(one.text,) for one in plan.offer.findings if one.level is not Level.ADVICE]:
-        work.append(Listing(((Text("Design warnings"), 1),), warnings))
+    if warnings := [(finding.text,) for finding in plan.offer.findings if finding.level is not Level.ADVICE]:
+        actions.append(RunbookTable(((Text("Design warnings"), 1),), warnings))
     first = plan.machines[0]
     expected = Text(
         "None of the addresses is already in use, and the name resolves to {address}.", address=first.address
     )
-    return Step(Text("Agree on names and addresses"), work, expected, [run((), f"getent hosts {plan.fqdn(first)}")])
+    return RunbookStep(
+        Text("Agree on names and addresses"), actions, expected, [run_on((), f"getent hosts {plan.fqdn(first)}")]
+    )
 
 
-def _switches(plan: Plan) -> Iterator[Text]:
+def _switch_instructions(plan: HandoverPlan) -> Iterator[Text]:
     yield Text(
         "Cables are numbered as in the offer; cables.csv contains the same rows for a label printer. Identify the "
         "cards by their cables, and number identical cards in slot order. A port’s VLAN is untagged. A trunk to a "
@@ -84,26 +99,26 @@ def _switches(plan: Plan) -> Iterator[Text]:
         "management port of a new switch or storage system: assign it a free address in the BMC network. Enable "
         "spanning tree before connecting uplinks."
     )
-    if any(leg.bond == "802.3ad" for one in plan.machines for leg in one.legs):
+    if any(leg.bond == "802.3ad" for machine in plan.machines for leg in machine.legs):
         yield Text(
             "LACP: a machine’s ports in the same network form one group across both switches (MLAG), with the fast "
             "LACP rate. Do not enable the groups until the step “Set up the network”: until then, each machine uses a "
             "single port."
         )
-    if any(one.rack for one in plan.machines):
+    if any(machine.rack for machine in plan.machines):
         yield Text("Mount the two switches of each pair in different racks.")
-    for one in plan.having("tie-breaker"):
+    for tie_breaker in plan.having("tie-breaker"):
         yield Text(
             "The VLANs span both sites, and those of {name} reach the third location over a separate path from each "
             "site. Its trunk carries Ceph VLAN {vlan}, tagged.",
-            name=one.name,
-            vlan=one.leg("ceph").subnet.vlan,
+            name=tie_breaker.name,
+            vlan=tie_breaker.leg("ceph").subnet.vlan,
         )
 
 
-def installation(plan: Plan) -> Iterator[Step]:
+def installation_steps(plan: HandoverPlan) -> Iterator[RunbookStep]:
     """Yield the installation steps common to all servers."""
-    yield _images(plan)
+    yield _images_step(plan)
     boot = Text(
         "Boot each machine from the image named after it, mounted as BMC virtual media. The installer erases the boot "
         "drives without prompting, installs and powers off. Remove the image and power on. Delete the images "
@@ -112,92 +127,103 @@ def installation(plan: Plan) -> Iterator[Step]:
     expected = Text(
         "The name is correct, rpool is ONLINE on the boot drives only, and the ports are named nic0, nic1 and so on."
     )
-    yield Step(
-        Text("Install"), [boot], expected, [run(servers(plan), "hostname -f", "zpool status rpool", "ip -br link")]
+    yield RunbookStep(
+        Text("Install"),
+        [boot],
+        expected,
+        [run_on(physical_servers(plan), "hostname -f", "zpool status rpool", "ip -br link")],
     )
-    yield _network(plan)
-    yield _updates(plan)
+    yield _network_step(plan)
+    yield _subscriptions_step(plan)
 
 
-def _images(plan: Plan) -> Step:
-    words = Text(
+def _images_step(plan: HandoverPlan) -> RunbookStep:
+    instructions = Text(
         "In machines/NAME/answer.toml, complete the lines marked FILL-IN: the MAC addresses in lower case, and a part "
         "of ID_SERIAL that is unique to the boot drives, such as their model. Both are shown by the BMC and by "
         "“proxmox-auto-install-assistant device-info” in the installer’s debug shell. Leave the password line "
         "unchanged: make-iso prompts for the root password. Use different passwords for backup servers and nodes."
     )
     products = {"ve": plan.having("compute", "tie-breaker"), "backup-server": plan.having("backup")}
-    lines = [f"bash make-iso ../proxmox-{iso}_*.iso {names(some, ' ')}" for iso, some in products.items() if some]
-    place = Text("Place one ISO image per product next to this folder.")
-    return Step(
+    lines = [
+        f"bash make-iso ../proxmox-{iso}_*.iso {join_machine_names(machines, ' ')}"
+        for iso, machines in products.items()
+        if machines
+    ]
+    iso_location = Text("Place one ISO image per product next to this folder.")
+    return RunbookStep(
         Text("Build the installation images"),
-        [words, place, run((), *lines)],
+        [instructions, iso_location, run_on((), *lines)],
         Text("There is an image for each of these names."),
-        [run((), "ls ../*.iso")],
+        [run_on((), "ls ../*.iso")],
     )
 
 
-def _network(plan: Plan) -> Step:
-    every = servers(plan)
-    copy = f"do tar -c . | ssh root@$a 'mkdir -p {HOME} && tar -xoC {HOME}'; done"
-    work: list[Part] = [
-        run((), f"for a in {' '.join(one.address for one in every)}", copy),
+def _network_step(plan: HandoverPlan) -> RunbookStep:
+    hosts = physical_servers(plan)
+    copy = f"do tar -c . | ssh root@$a 'mkdir -p {HANDOVER_DIR} && tar -xoC {HANDOVER_DIR}'; done"
+    actions: list[StepAction] = [
+        run_on((), f"for a in {' '.join(host.address for host in hosts)}", copy),
         Text(
             "Use the BMC console, as the connection may drop. For each 802.3ad bond, enable its LACP group on the "
             "switches immediately afterwards."
         ),
-        run(
-            every,
-            f'grep -v " $(hostname -s)$" {HOME}/hosts >> /etc/hosts',
+        run_on(
+            hosts,
+            f'grep -v " $(hostname -s)$" {HANDOVER_DIR}/hosts >> /etc/hosts',
             f"echo 'server {plan.values['ntp']} iburst' > /etc/chrony/sources.d/site.sources",
-            f"cp -b {HOME}/machines/$(hostname -s)/interfaces /etc/network/interfaces",
+            f"cp -b {HANDOVER_DIR}/machines/$(hostname -s)/interfaces /etc/network/interfaces",
             "ifup -a -s && ifreload -a && systemctl restart chrony",
         ),
     ]
-    check = [run(every, "ip -br address", "chronyc tracking"), *_reach(plan)]
+    check = [run_on(hosts, "ip -br address", "chronyc tracking"), *_reachability_checks(plan)]
     expected = Text("Every cabled port is UP, the leap status is Normal, and every ping reports ok.")
-    return Step(Text("Set up the network"), work, expected, check)
+    return RunbookStep(Text("Set up the network"), actions, expected, check)
 
 
-def _reach(plan: Plan) -> Iterator[Run]:
+def _reachability_checks(plan: HandoverPlan) -> Iterator[ShellCommands]:
     for cluster in plan.installations:
         first = cluster.nodes[0]
-        legs = [leg for one in cluster.hosts[1:] for leg in one.legs if not leg.meshed and not leg.portals]
-        yield run(first, *pings([*legs, *(one.legs[0] for one in plan.having("backup"))], first.gateway))
+        legs = [leg for host in cluster.hosts[1:] for leg in host.legs if not leg.meshed and not leg.portals]
+        yield run_on(
+            first, *ping_commands([*legs, *(server.legs[0] for server in plan.having("backup"))], first.gateway)
+        )
 
 
-def pings(legs: list[Leg], *others: str) -> Iterator[str]:
+def ping_commands(legs: list[SubnetInterface], *extra_addresses: str) -> Iterator[str]:
     """Yield commands that ping each address, with full-size packets on jumbo frame networks."""
-    by_mtu = {"1500": list(others)}
+    by_mtu = {"1500": list(extra_addresses)}
     for leg in legs:
         by_mtu.setdefault(leg.subnet.mtu, []).append(leg.address)
     for mtu, addresses in by_mtu.items():
-        size = "" if mtu == "1500" else f" -M do -s {int(mtu) - _ICMP_HEADERS}"
+        size = "" if mtu == "1500" else f" -M do -s {int(mtu) - _ICMP_HEADER_BYTES}"
         if addresses:
             yield f"for a in {' '.join(addresses)}"
             yield f"do ping -c1 -W2{size} $a >/dev/null && echo $a ok || echo $a FAILED; done"
 
 
-def _updates(plan: Plan) -> Step:
+def _subscriptions_step(plan: HandoverPlan) -> RunbookStep:
     tools = (
         ("pvesubscription", plan.having("compute", "tie-breaker")),
         ("proxmox-backup-manager subscription", plan.having("backup")),
     )
-    work: list[Part] = [
+    actions: list[StepAction] = [
         Text("Record which key goes where, either here or in subscriptions.csv."),
-        listings.subscriptions(plan),
+        listings.subscription_listing(plan),
     ]
     if plan.offer.project.air_gapped:
-        work += [
+        actions += [
             Text(
                 "Register the keys in Proxmox Offline Mirror with each server’s ID, as shown by the check commands. "
                 "Mount a medium containing the Debian, Proxmox and Ceph repositories, and disable the online "
                 "repositories."
             ),
-            run(servers(plan), "proxmox-offline-mirror-helper setup"),
+            run_on(physical_servers(plan), "proxmox-offline-mirror-helper setup"),
         ]
     else:
-        work += [run(some, ask("KEY"), f'{tool} set "$KEY"') for tool, some in tools if some]
-    work.append(run(servers(plan), "apt update && apt full-upgrade && reboot"))
-    check = [run(some, f"{tool} get") for tool, some in tools if some]
-    return Step(Text("Activate the subscriptions and update"), work, Text("The status is active."), check)
+        actions += [
+            run_on(machines, prompt_command("KEY"), f'{tool} set "$KEY"') for tool, machines in tools if machines
+        ]
+    actions.append(run_on(physical_servers(plan), "apt update && apt full-upgrade && reboot"))
+    check = [run_on(machines, f"{tool} get") for tool, machines in tools if machines]
+    return RunbookStep(Text("Activate the subscriptions and update"), actions, Text("The status is active."), check)

@@ -6,39 +6,39 @@ import re
 from collections.abc import Iterator
 
 from wizard.documents.blocks import (
-    BOX,
+    CHECKBOX,
     Block,
-    Code,
+    CodeBlock,
     Column,
-    Contents,
+    ContentsBlock,
     Document,
     Heading,
-    Note,
+    NoteBlock,
     PageBreak,
     Paragraph,
     Row,
     Table,
-    cut,
+    truncate_line,
 )
-from wizard.documents.handover.backup import backup
-from wizard.documents.handover.cluster import guests, quorum
-from wizard.documents.handover.machines import installation, preparation
-from wizard.documents.handover.operation import acceptance, failures, operation
-from wizard.documents.handover.steps import Listing, Part, Run, Step, names
-from wizard.documents.handover.storage import storage
-from wizard.documents.words import Voice
-from wizard.model.faults import cleaned
-from wizard.model.handover import Plan
-from wizard.model.names import TOPOLOGIES
+from wizard.documents.handover.backup import backup_steps
+from wizard.documents.handover.cluster import guest_steps, quorum_steps
+from wizard.documents.handover.machines import installation_steps, preparation_steps
+from wizard.documents.handover.operation import acceptance_steps, failure_test_step, operation_steps
+from wizard.documents.handover.steps import RunbookStep, RunbookTable, ShellCommands, StepAction, join_machine_names
+from wizard.documents.handover.storage import storage_steps
+from wizard.documents.words import Formatter
+from wizard.model.faults import sanitise_line
+from wizard.model.handover import HandoverPlan
+from wizard.model.names import TOPOLOGY_LABELS
 from wizard.model.text import Text
 
-_LINE = 100
+_MAX_LINE_LENGTH = 100
 """The number of command characters that fit on a line of the page."""
-_WORD = re.compile(r"""(?:--\S+ (?!-))?(?:'[^']*'|"[^"]*"|\$\{[^}]*\}|\S)+""")
+_SHELL_WORD = re.compile(r"""(?:--\S+ (?!-))?(?:'[^']*'|"[^"]*"|\$\{[^}]*\}|\S)+""")
 """An unbreakable unit: a shell word with any option that precedes it."""
 _MARKUP = re.compile(r"[\\`*_\[\]<>|&#~$]")
 _CHECKED = Text("Checked")
-_HOW = Text(
+_INTRODUCTION = Text(
     "For Proxmox VE 9.1 and Backup Server 4.2 or later. Work from top to bottom, and continue only when each check "
     "passes. Run the commands as root in bash; copy them one at a time from runbook.md. “read” prompts for values "
     "that only you know: this folder contains no passwords. free-drives selects empty drives by type and size; wipe "
@@ -46,102 +46,125 @@ _HOW = Text(
 )
 
 
-def chapters(plan: Plan, voice: Voice) -> Iterator[tuple[Text, list[Step]]]:
+def runbook_chapters(plan: HandoverPlan, formatter: Formatter) -> Iterator[tuple[Text, list[RunbookStep]]]:
     """Yield each chapter's heading and steps."""
-    yield Text("Preparation"), list(preparation(plan, voice))
-    yield Text("Base installation"), list(installation(plan))
-    for one in plan.installations:
-        trial = [failures(one)] if len(one.nodes) > 1 else []
-        about = cut(one.site or "", 60) or TOPOLOGIES[plan.offer.topology]
-        yield Text("{name}: {about}", name=one.name, about=about), [*quorum(one), *storage(one, plan), *trial]
-    if steps := list(backup(plan)):
+    yield Text("Preparation"), list(preparation_steps(plan, formatter))
+    yield Text("Base installation"), list(installation_steps(plan))
+    for cluster in plan.installations:
+        failure_tests = [failure_test_step(cluster)] if len(cluster.nodes) > 1 else []
+        about = truncate_line(cluster.site or "", 60) or TOPOLOGY_LABELS[plan.offer.topology]
+        yield (
+            Text("{name}: {about}", name=cluster.name, about=about),
+            [*quorum_steps(cluster), *storage_steps(cluster, plan), *failure_tests],
+        )
+    if steps := list(backup_steps(plan)):
         yield Text("Backup"), steps
-    yield Text("VMs"), [step for one in plan.installations for step in guests(one)]
-    yield Text("Operations"), list(operation(plan))
-    yield Text("Testing and acceptance"), list(acceptance(plan))
+    yield Text("VMs"), [step for cluster in plan.installations for step in guest_steps(cluster)]
+    yield Text("Operations"), list(operation_steps(plan))
+    yield Text("Testing and acceptance"), list(acceptance_steps(plan))
 
 
-def runbook(plan: Plan, voice: Voice) -> Document:
+def build_runbook(plan: HandoverPlan, formatter: Formatter) -> Document:
     """Build the runbook document, which contains no prices."""
-    say, offer = voice.say, plan.offer
-    title, number = say(Text("Runbook")), say(Text("Offer {number}", number=cut(offer.number, 60)))
-    about = " · ".join(filter(None, (number, cut(offer.project.customer.name, 80), cut(offer.project.title, 80))))
-    blocks: list[Block] = [Heading(1, title, "runbook", front=True), Paragraph(about, "strong"), Paragraph(say(_HOW))]
-    blocks.append(Contents(say(Text("Contents"))))
-    for major, (heading, steps) in enumerate(chapters(plan, voice), 1):
+    render, offer = formatter.render, plan.offer
+    title, number = render(Text("Runbook")), render(Text("Offer {number}", number=truncate_line(offer.number, 60)))
+    subtitle = " · ".join(
+        filter(None, (number, truncate_line(offer.project.customer.name, 80), truncate_line(offer.project.title, 80)))
+    )
+    blocks: list[Block] = [
+        Heading(1, title, "runbook", front_matter=True),
+        Paragraph(subtitle, "strong"),
+        Paragraph(render(_INTRODUCTION)),
+    ]
+    blocks.append(ContentsBlock(render(Text("Contents"))))
+    for major, (heading, steps) in enumerate(runbook_chapters(plan, formatter), 1):
         blocks.append(PageBreak(soft=True))
-        blocks.append(Heading(1, f"{major} {say(heading)}", f"step-{major}"))
+        blocks.append(Heading(1, f"{major} {render(heading)}", f"step-{major}"))
         for minor, step in enumerate(steps, 1):
-            blocks.append(Heading(2, f"{major}.{minor} {say(step.title)}", f"step-{major}-{minor}"))
-            blocks += (_block(part, voice) for part in step.work)
-            blocks += (_code(one, Text("Check: {where}", where=_where(one)), voice) for one in step.check)
-            blocks.append(Note("advice", f"{BOX} {say(_CHECKED)}", say(step.expected)))
-    pages = voice.language.translate("Page {page} of {pages}")
+            blocks.append(Heading(2, f"{major}.{minor} {render(step.title)}", f"step-{major}-{minor}"))
+            blocks += (_action_block(action, formatter) for action in step.actions)
+            blocks += (
+                _code_block(commands, Text("Check: {where}", where=_host_label(commands)), formatter)
+                for commands in step.checks
+            )
+            blocks.append(NoteBlock("advice", f"{CHECKBOX} {render(_CHECKED)}", render(step.expected)))
+    pages = formatter.language.translate("Page {page} of {pages}")
     return Document(
-        f"{title} · {about}", offer.vendor, about, title, about, pages, offer.date, voice.language, tuple(blocks)
+        f"{title} · {subtitle}",
+        offer.vendor,
+        subtitle,
+        title,
+        subtitle,
+        pages,
+        offer.date,
+        formatter.language,
+        tuple(blocks),
     )
 
 
-def cells(listing: Listing, voice: Voice) -> Iterator[list[str]]:
+def listing_rows(listing: RunbookTable, formatter: Formatter) -> Iterator[list[str]]:
     """Yield the header row of a listing, then its rows, as strings."""
     for row in ([title for title, _ in listing.columns], *listing.rows):
-        yield [cleaned(cut(voice.say(one) if isinstance(one, Text) else one, 1000)) for one in row]
+        yield [
+            sanitise_line(truncate_line(formatter.render(cell) if isinstance(cell, Text) else cell, 1000))
+            for cell in row
+        ]
 
 
-def _block(part: Part, voice: Voice) -> Block:
-    if isinstance(part, Run):
-        return _code(part, _where(part), voice)
-    if isinstance(part, Text):
-        return Paragraph(voice.say(part))
-    titles, *rows = cells(part, voice)
-    columns = (Column(title, weight=weight) for title, (_, weight) in zip(titles, part.columns, strict=True))
+def _action_block(action: StepAction, formatter: Formatter) -> Block:
+    if isinstance(action, ShellCommands):
+        return _code_block(action, _host_label(action), formatter)
+    if isinstance(action, Text):
+        return Paragraph(formatter.render(action))
+    titles, *rows = listing_rows(action, formatter)
+    columns = (Column(title, weight=weight) for title, (_, weight) in zip(titles, action.columns, strict=True))
     return Table(tuple(columns), tuple(Row(tuple(row)) for row in rows), heading_column=0)
 
 
-def _where(commands: Run) -> Text:
-    if not commands.on:
+def _host_label(commands: ShellCommands) -> Text:
+    if not commands.machines:
         return Text("On your computer, in this folder")
-    return Text("On {names}", names=names(commands.on, ", "))
+    return Text("On {names}", names=join_machine_names(commands.machines, ", "))
 
 
-def _code(commands: Run, label: Text, voice: Voice) -> Code:
-    return Code(voice.say(label), tuple(part for line in commands.lines for part in folded(line)))
+def _code_block(commands: ShellCommands, label: Text, formatter: Formatter) -> CodeBlock:
+    return CodeBlock(formatter.render(label), tuple(part for line in commands.lines for part in wrap_command(line)))
 
 
-def folded(command: str) -> Iterator[str]:
+def wrap_command(command: str) -> Iterator[str]:
     """Wrap a command into lines joined by shell continuations."""
-    line, *words = _WORD.findall(command)
+    line, *words = _SHELL_WORD.findall(command)
     for word in words:
-        if len(line) + len(word) >= _LINE:
+        if len(line) + len(word) >= _MAX_LINE_LENGTH:
             yield f"{line} \\"
             line = " "
         line += f" {word}"
     yield line
 
 
-def markdown(document: Document) -> Iterator[str]:
+def markdown_lines(document: Document) -> Iterator[str]:
     """Yield a runbook as Markdown lines, escaping any markup in its text."""
     for block in document.blocks:
         match block:
             case Heading():
-                yield f"{'#' * (1 if block.front else block.level + 1)} {_plain(block.text)}"
+                yield f"{'#' * (1 if block.front_matter else block.level + 1)} {_escape_markdown(block.text)}"
             case Paragraph():
-                yield _plain(block.text)
-            case Code():
-                yield from (f"**{_plain(block.label)}**", "", "```bash", *block.lines, "```")
-            case Note():
-                yield f"- [ ] **{block.label.removeprefix(BOX).strip()}:** {_plain(block.text)}"
+                yield _escape_markdown(block.text)
+            case CodeBlock():
+                yield from (f"**{_escape_markdown(block.label)}**", "", "```bash", *block.lines, "```")
+            case NoteBlock():
+                yield f"- [ ] **{block.label.removeprefix(CHECKBOX).strip()}:** {_escape_markdown(block.text)}"
             case Table():
                 rows = (
-                    [one.title for one in block.columns],
+                    [column.title for column in block.columns],
                     ["---"] * len(block.columns),
                     *(row.cells for row in block.rows),
                 )
-                yield from (f"| {' | '.join(_plain(str(cell)) for cell in row)} |" for row in rows)
+                yield from (f"| {' | '.join(_escape_markdown(str(cell)) for cell in row)} |" for row in rows)
             case _:
                 continue
         yield ""
 
 
-def _plain(words: str) -> str:
-    return _MARKUP.sub(r"\\\g<0>", cleaned(words))
+def _escape_markdown(text: str) -> str:
+    return _MARKUP.sub(r"\\\g<0>", sanitise_line(text))

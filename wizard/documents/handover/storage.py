@@ -4,45 +4,55 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from wizard.documents.handover.ceph import ceph
-from wizard.documents.handover.steps import HOME, Listing, Part, Step, ask, run, zpool
-from wizard.model.handover import Installation, Plan, Pool
-from wizard.model.names import joined
+from wizard.documents.handover.ceph import ceph_steps
+from wizard.documents.handover.steps import (
+    HANDOVER_DIR,
+    RunbookStep,
+    RunbookTable,
+    StepAction,
+    prompt_command,
+    run_on,
+    zpool_commands,
+)
+from wizard.model.handover import HandoverPlan, Installation, Pool
+from wizard.model.names import join_texts
 from wizard.model.text import Text
 
-_CONTENT = "--content images,rootdir"
-_BLOCK = ("iscsi", "fc", "sas")
+_CONTENT_OPTION = "--content images,rootdir"
+_BLOCK_PROTOCOLS = ("iscsi", "fc", "sas")
 
 
-def storage(cluster: Installation, plan: Plan) -> Iterator[Step]:
+def storage_steps(cluster: Installation, plan: HandoverPlan) -> Iterator[RunbookStep]:
     """Yield the steps that create a storage entry for each pool."""
-    held = cluster.design.storage
-    if held.kind == "ceph-replicated":
-        yield from ceph(cluster, plan)
+    storage = cluster.design.storage
+    if storage.kind == "ceph-replicated":
+        yield from ceph_steps(cluster, plan)
         return
-    if held.kind == "external":
-        yield _system(cluster, plan)
-        if held.layout in _BLOCK:
-            yield _multipath(cluster)
-    work = [part for pool in cluster.pools for part in _pool(pool, cluster, plan)]
-    sizes = joined(Text("{name} ({size:size})", name=one.name, size=one.held.usable_bytes) for one in cluster.pools)
+    if storage.kind == "external":
+        yield _storage_system_step(cluster, plan)
+        if storage.layout in _BLOCK_PROTOCOLS:
+            yield _multipath_step(cluster)
+    actions = [action for pool in cluster.pools for action in _pool_actions(pool, cluster, plan)]
+    sizes = join_texts(
+        Text("{name} ({size:size})", name=pool.name, size=pool.held.usable_bytes) for pool in cluster.pools
+    )
     expected = Text(
         "Active on every node: {pools}. The size is the design limit for the combined data of all VMs.",
         pools=sizes,
     )
-    yield Step(Text("Create the VM storage"), work, expected, [run(cluster.nodes, "pvesm status")])
+    yield RunbookStep(Text("Create the VM storage"), actions, expected, [run_on(cluster.nodes, "pvesm status")])
 
 
-def _pool(pool: Pool, cluster: Installation, plan: Plan) -> Iterator[Part]:
+def _pool_actions(pool: Pool, cluster: Installation, plan: HandoverPlan) -> Iterator[StepAction]:
     first, name = cluster.nodes[0], pool.name
-    block = f"--blocksize {plan.rules.whole('zfs.volblocksize_kib')}k"
+    blocksize = f"--blocksize {plan.rules.whole('zfs.volblocksize_kib')}k"
     if pool.drives is None:
-        yield from _external(name, cluster, plan)
+        yield from _external_storage_actions(name, cluster, plan)
     elif pool.held.kind == "single-disk":
-        yield run(first, f"pvesm set {name} {block}")
+        yield run_on(first, f"pvesm set {name} {blocksize}")
     elif pool.held.kind == "zfs":
-        yield run(cluster.nodes, *zpool(name, pool.held.layout, pool.drives, pool.special, plan))
-        yield run(first, f"pvesm add zfspool {name} --pool {name} --sparse 1 {block} {_CONTENT}")
+        yield run_on(cluster.nodes, *zpool_commands(name, pool.held.layout, pool.drives, pool.special, plan))
+        yield run_on(first, f"pvesm add zfspool {name} --pool {name} --sparse 1 {blocksize} {_CONTENT_OPTION}")
     else:
         yield Text(
             "On the RAID controller, create one volume: {layout} of {name:part}, with the protected write cache "
@@ -50,33 +60,33 @@ def _pool(pool: Pool, cluster: Installation, plan: Plan) -> Iterator[Part]:
             layout=pool.held.layout,
             name=pool.drives.text,
         )
-        yield run(
+        yield run_on(
             first,
-            f"D=$(bash {HOME}/free-drives 1 any {pool.held.nominal_bytes})",
+            f"D=$(bash {HANDOVER_DIR}/free-drives 1 any {pool.held.nominal_bytes})",
             f'pvesh create /nodes/{first.name}/disks/lvmthin --name {name} --device "$D" --add_storage 1',
         )
 
 
-def _system(cluster: Installation, plan: Plan) -> Step:
+def _storage_system_step(cluster: Installation, plan: HandoverPlan) -> RunbookStep:
     design = cluster.design
     rows = [
         (
-            one.name,
-            "–" if design.storage.existing else one.held.layout,
-            Text("{size:size}", size=one.held.nominal_bytes),
+            pool.name,
+            "–" if design.storage.existing else pool.held.layout,
+            Text("{size:size}", size=pool.held.nominal_bytes),
         )
-        for one in cluster.pools
+        for pool in cluster.pools
     ]
-    work: list[Part] = [
+    actions: list[StepAction] = [
         Text(
             "On the storage system, create these empty volumes, shares or pools as described in the manufacturer’s "
             "manual, and give all nodes full access."
         ),
-        Listing(((Text("Name"), 1), (Text("RAID"), 1), (Text("Size"), 1)), rows),
+        RunbookTable(((Text("Name"), 1), (Text("RAID"), 1), (Text("Size"), 1)), rows),
     ]
     if (system := design.storage_system) is not None:
-        drives = joined(Text("{n} × {name:part}", n=one.count, name=one.text) for one in system.drives)
-        work.append(
+        drives = join_texts(Text("{n} × {name:part}", n=drive.count, name=drive.text) for drive in system.drives)
+        actions.append(
             Text(
                 "The system is the {name:part} with {drives}. Hot spares per pool: {n}.",
                 name=system.text,
@@ -84,100 +94,110 @@ def _system(cluster: Installation, plan: Plan) -> Step:
                 n=plan.rules.whole("array.spares"),
             )
         )
-    if design.storage.existing and design.storage.layout in _BLOCK:
-        work.append(Text("Put the nodes in their own host group: they must not see any volume used by other hosts."))
-    work += _access(cluster)
-    return Step(Text("Prepare the storage system"), work, Text("It reports no faults and lists every node as allowed."))
+    if design.storage.existing and design.storage.layout in _BLOCK_PROTOCOLS:
+        actions.append(Text("Put the nodes in their own host group: they must not see any volume used by other hosts."))
+    actions += _storage_access_actions(cluster)
+    return RunbookStep(
+        Text("Prepare the storage system"), actions, Text("It reports no faults and lists every node as allowed.")
+    )
 
 
-def _access(cluster: Installation) -> list[Part]:
+def _storage_access_actions(cluster: Installation) -> list[StepAction]:
     """Return the portal addresses and initiator names that connect the nodes and the storage system."""
     design, first = cluster.design, cluster.nodes[0]
-    work: list[Part] = []
+    actions: list[StepAction] = []
     portals = [
-        (one.name, leg.subnet.title, ", ".join(leg.portals)) for one in cluster.nodes for leg in one.legs if leg.portals
+        (node.name, leg.subnet.title, ", ".join(leg.portals))
+        for node in cluster.nodes
+        for leg in node.legs
+        if leg.portals
     ]
     if portals:
-        work.append(
+        actions.append(
             Text(
                 "Assign each address to the port that this node reaches on this network; if there are two, each "
                 "controller gets one."
             )
         )
-        work.append(Listing(((Text("Node"), 1), (Text("Network"), 1), (Text("Storage system addresses"), 2)), portals))
-    known = {
+        actions.append(
+            RunbookTable(((Text("Node"), 1), (Text("Network"), 1), (Text("Storage system addresses"), 2)), portals)
+        )
+    initiator_commands = {
         "iscsi": ("apt install open-iscsi && systemctl start iscsid", "grep ^Init /etc/iscsi/initiatorname.iscsi"),
         "fc": ("cat /sys/class/fc_host/host*/port_name",),
         "sas": ("sort -u /sys/class/sas_phy/*/sas_address",),
     }
-    if design.storage.layout in known:
-        work += [
+    if design.storage.layout in initiator_commands:
+        actions += [
             Text("Initiators for the host group and any zoning:"),
-            run(cluster.nodes, *known[design.storage.layout]),
+            run_on(cluster.nodes, *initiator_commands[design.storage.layout]),
         ]
     else:
-        work.append(Text("It needs a free address in {prefix}.", prefix=str(first.leg("storage").subnet.prefix)))
-    return work
+        actions.append(Text("It needs a free address in {prefix}.", prefix=str(first.leg("storage").subnet.prefix)))
+    return actions
 
 
-def _multipath(cluster: Installation) -> Step:
-    work: list[Part] = [run(cluster.nodes, "apt install multipath-tools lsscsi sg3-utils")]
-    portals = {one.name: " ".join(portal for leg in one.legs for portal in leg.portals) for one in cluster.nodes}
-    for same in filter(None, dict.fromkeys(portals.values())):
+def _multipath_step(cluster: Installation) -> RunbookStep:
+    actions: list[StepAction] = [run_on(cluster.nodes, "apt install multipath-tools lsscsi sg3-utils")]
+    portals = {node.name: " ".join(portal for leg in node.legs for portal in leg.portals) for node in cluster.nodes}
+    for portal_list in filter(None, dict.fromkeys(portals.values())):
         login = (
-            f"for p in {same}; do",
+            f"for p in {portal_list}; do",
             "iscsiadm -m discovery -t sendtargets -p $p -o new",
             "iscsiadm -m node -p $p -o update -n node.startup -v automatic",
             "iscsiadm -m node -p $p --login; done",
         )
-        work.append(run((one for one in cluster.nodes if portals[one.name] == same), *login))
+        actions.append(run_on((node for node in cluster.nodes if portals[node.name] == portal_list), *login))
     lines = ["rescan-scsi-bus.sh", "lsscsi --scsi_id --size"]
     for pool in cluster.pools:
-        lines += [ask(f"WWID_{pool.name}"), f'multipath -a "$WWID_{pool.name}"']
-    work += [
+        lines += [prompt_command(f"WWID_{pool.name}"), f'multipath -a "$WWID_{pool.name}"']
+    actions += [
         Text(
             "Add the manufacturer’s settings to /etc/multipath.conf. The list shows each volume once per path, with "
             "its WWID."
         ),
-        run(cluster.nodes, *lines, "multipath -r", "reboot"),
+        run_on(cluster.nodes, *lines, "multipath -r", "reboot"),
     ]
     expected = Text("After the reboot, each volume has at least two active and ready paths.")
-    return Step(Text("Set up multipath"), work, expected, [run(cluster.nodes, "multipath -ll")])
+    return RunbookStep(Text("Set up multipath"), actions, expected, [run_on(cluster.nodes, "multipath -ll")])
 
 
-def _external(name: str, cluster: Installation, plan: Plan) -> Iterator[Part]:
+def _external_storage_actions(name: str, cluster: Installation, plan: HandoverPlan) -> Iterator[StepAction]:
     first, kind = cluster.nodes[0], cluster.design.storage.layout
-    add = f"pvesm add {kind} {name} {_CONTENT}"
-    if kind in _BLOCK:
+    add = f"pvesm add {kind} {name} {_CONTENT_OPTION}"
+    if kind in _BLOCK_PROTOCOLS:
         group = f'vgcreate {name} "/dev/disk/by-id/dm-uuid-mpath-$WWID_{name}"'
         chain = " --snapshot-as-volume-chain 1" * bool(plan.rules("lvm.chain.snapshots"))
         yield Text(
             "Check the WWID against that of the new volume on the storage system. If vgcreate finds partitions or "
             "offers to wipe a signature, stop: the volume contains data."
         )
-        yield run(
-            first, ask(f"WWID_{name}"), group, f"pvesm add lvm {name} --vgname {name} --shared 1 {_CONTENT}{chain}"
+        yield run_on(
+            first,
+            prompt_command(f"WWID_{name}"),
+            group,
+            f"pvesm add lvm {name} --vgname {name} --shared 1 {_CONTENT_OPTION}{chain}",
         )
     elif kind == "nfs":
-        yield run(
+        yield run_on(
             first,
-            ask("SERVER"),
+            prompt_command("SERVER"),
             'pvesm scan nfs "$SERVER"',
-            ask("EXPORT"),
+            prompt_command("EXPORT"),
             f'{add} --server "$SERVER" --export "$EXPORT"',
         )
     elif kind == "cifs":
-        yield run(
+        yield run_on(
             first,
-            *map(ask, ("SERVER", "SHARE", "LOGIN")),
+            *map(prompt_command, ("SERVER", "SHARE", "LOGIN")),
             f'{add} --server "$SERVER" --share "$SHARE" --username "$LOGIN" --password',
         )
     elif kind == "ceph":
         access = '--monhost "$MONITORS" --username "$LOGIN" --keyring "$KEYRING_FILE"'
-        yield run(
+        yield run_on(
             first,
-            *map(ask, ("MONITORS", "LOGIN", "KEYRING_FILE")),
-            f"pvesm add rbd {name} --pool {name} {_CONTENT} {access}",
+            *map(prompt_command, ("MONITORS", "LOGIN", "KEYRING_FILE")),
+            f"pvesm add rbd {name} --pool {name} {_CONTENT_OPTION} {access}",
         )
     else:
         yield Text(

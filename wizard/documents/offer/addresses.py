@@ -6,23 +6,23 @@ import tomllib
 from collections.abc import Mapping
 from functools import cache
 
-from wizard.assets import Assets, folder
+from wizard.assets import AssetKind, asset_folder
 
 
-def address_of(source: str) -> str | None:
+def source_url(source: str) -> str | None:
     """Return the URL of the document cited in ``source``, if it is known.
 
     Examples
     --------
-    >>> address_of('Proxmox VE Administration Guide, "Cluster Manager", Requirements')
+    >>> source_url('Proxmox VE Administration Guide, "Cluster Manager", Requirements')
     'https://pve.proxmox.com/pve-docs/chapter-pvecm.html'
-    >>> address_of("Planning value; no vendor source")
+    >>> source_url("Planning value; no vendor source")
     """
-    plain = source.replace('"', "")
-    named = [title for title in _addresses() if title in plain]
-    return _addresses()[max(named, key=len)] if named else None
+    unquoted = source.replace('"', "")
+    titles = [title for title in _load_source_urls() if title in unquoted]
+    return _load_source_urls()[max(titles, key=len)] if titles else None
 
 
 @cache
-def _addresses() -> Mapping[str, str]:
-    return tomllib.loads((folder(Assets.RESOURCES) / "sources.toml").read_text(encoding="utf-8"))
+def _load_source_urls() -> Mapping[str, str]:
+    return tomllib.loads((asset_folder(AssetKind.RESOURCES) / "sources.toml").read_text(encoding="utf-8"))

@@ -10,279 +10,325 @@ from wizard.documents.blocks import (
     Column,
     Derivation,
     Heading,
-    Note,
+    NoteBlock,
     Paragraph,
     Row,
     Table,
     calculation_anchor,
-    cut,
     price_anchor,
     rule_anchor,
+    truncate_line,
 )
-from wizard.documents.offer.addresses import address_of
-from wizard.documents.offer.choices import choices, lettered, remedy_words
-from wizard.documents.offer.mishaps import mishaps
-from wizard.documents.offer.price import mark_words
-from wizard.documents.offer.same_sites import site_key
-from wizard.documents.offer.source import Source
-from wizard.documents.words import NAME
+from wizard.documents.offer.addresses import source_url
+from wizard.documents.offer.choices import assign_letters, list_choices, remedy_label
+from wizard.documents.offer.mishaps import failure_scenarios
+from wizard.documents.offer.price import price_mark_legend
+from wizard.documents.offer.same_sites import split_site_key
+from wizard.documents.offer.source import DocumentSource
+from wizard.documents.words import MAX_NAME_LENGTH
 from wizard.model.assessment import Finding, JudgedTopology, Level, Reason
 from wizard.model.calculation import Calculation
-from wizard.model.names import TOPOLOGIES, VERDICTS, listed
+from wizard.model.names import TOPOLOGY_LABELS, VERDICT_LABELS, abbreviate_names
 from wizard.model.text import Text
 
-MOST_FINDINGS = 80
+MAX_FINDINGS = 80
 
 
-def findings(source: Source) -> Iterable[Block]:
+def findings_chapter(source: DocumentSource) -> Iterable[Block]:
     """Yield the findings chapter: warnings with their remedies, accepted findings and advice."""
-    say, rows = source.voice.say, tuple(_finding_rows(source))
-    if not rows and not source.has("advice"):
+    render, rows = source.formatter.render, tuple(_finding_rows(source))
+    if not rows and not source.has_chapter("advice"):
         return
-    yield Heading(1, say(Text("Warnings and advice")), "findings")
+    yield Heading(1, render(Text("Warnings and advice")), "findings")
     if not rows:
-        yield Paragraph(say(Text("All checks passed: no warnings, no advice.")))
+        yield Paragraph(render(Text("All checks passed: no warnings, no advice.")))
         return
-    count = 2 if source.has("calculations") else 1
-    columns = (Column("", weight=3), Column("", quiet=True))
-    yield Table(columns[:count], tuple(replace(row, cells=row.cells[:count], links=row.links[:count]) for row in rows))
+    column_count = 2 if source.has_chapter("calculations") else 1
+    columns = (Column("", weight=3), Column("", muted=True))
+    yield Table(
+        columns[:column_count],
+        tuple(replace(row, cells=row.cells[:column_count], links=row.links[:column_count]) for row in rows),
+    )
 
 
-def _finding_rows(source: Source) -> Iterator[Row]:
-    offer, say = source.offer, source.voice.say
-    remedies = [(letter, one, one.remedy.mends) for letter, one in lettered(choices(source)) if one.remedy]
+def _finding_rows(source: DocumentSource) -> Iterator[Row]:
+    offer, render = source.offer, source.formatter.render
+    remedies = [
+        (letter, choice, choice.remedy.mends)
+        for letter, choice in assign_letters(list_choices(source))
+        if choice.remedy
+    ]
 
-    told = {one.remedy for one in mishaps(offer)} if source.decides and not source.has("advice") else set()
+    covered_keys = (
+        {scenario.remedy for scenario in failure_scenarios(offer)}
+        if source.has_decision_pages and not source.has_chapter("advice")
+        else set()
+    )
     # Editions without the technical advice already report these findings on the first page, in plain language.
-    known = [found for one in offer.remedies if one.key in told for found in one.mends]
+    already_reported = [finding for remedy in offer.remedies if remedy.key in covered_keys for finding in remedy.mends]
 
-    def of(level: Level) -> Iterator[tuple[Finding, str]]:
-        for found in offer.findings:
-            if found.level is level and found not in known:
-                said = (
-                    remedy_words(source, letter if source.decides else f"({one.title})", one)
-                    for letter, one, mends in remedies
-                    if found in mends
+    def findings_at(level: Level) -> Iterator[tuple[Finding, str]]:
+        for finding in offer.findings:
+            if finding.level is level and finding not in already_reported:
+                remedy_texts = (
+                    remedy_label(source, letter if source.has_decision_pages else f"({choice.title})", choice)
+                    for letter, choice, resolved in remedies
+                    if finding in resolved
                 )
-                yield found, " · ".join(said)
+                yield finding, " · ".join(remedy_texts)
 
-    accepted = [(one.finding, say(Text("Reason: {reason}", reason=one.reason))) for one in offer.accepted]
-    for title, members in (
-        (Text("To be resolved before installation"), list(of(Level.BLOCKER))),
-        (Text("Please note"), list(of(Level.WARNING))),
+    accepted = [
+        (acceptance.finding, render(Text("Reason: {reason}", reason=acceptance.reason)))
+        for acceptance in offer.accepted
+    ]
+    for title, entries in (
+        (Text("To be resolved before installation"), list(findings_at(Level.BLOCKER))),
+        (Text("Please note"), list(findings_at(Level.WARNING))),
         (Text("Accepted risks"), accepted),
-        (Text("Installation advice"), list(of(Level.ADVICE)) if source.has("advice") else []),
+        (Text("Installation advice"), list(findings_at(Level.ADVICE)) if source.has_chapter("advice") else []),
     ):
-        if members:
-            yield Row((say(title), ""), "group")
-        for found, more in members[:MOST_FINDINGS]:
-            words = f"{source.sentence(found.text)} {more}".rstrip()
-            yield Row((words, found.rule), links=(None, rule_anchor(found.rule)))
-        if len(members) > MOST_FINDINGS:
-            yield Row((say(Text("and {n:more|more}", n=len(members) - MOST_FINDINGS)), ""))
+        if entries:
+            yield Row((render(title), ""), "group")
+        for finding, detail in entries[:MAX_FINDINGS]:
+            text = f"{source.format_sentence(finding.text)} {detail}".rstrip()
+            yield Row((text, finding.rule), links=(None, rule_anchor(finding.rule)))
+        if len(entries) > MAX_FINDINGS:
+            yield Row((render(Text("and {n:more|more}", n=len(entries) - MAX_FINDINGS)), ""))
 
 
-def topologies(source: Source) -> Iterable[Block]:
+def topologies_chapter(source: DocumentSource) -> Iterable[Block]:
     """Yield the chapter that compares all evaluated topologies."""
-    assessment, say = source.offer.assessment, source.voice.say
-    yield Heading(1, say(Text("Reasons for choosing this topology")), "topologies")
+    assessment, render = source.offer.assessment, source.formatter.render
+    yield Heading(1, render(Text("Reasons for choosing this topology")), "topologies")
     if source.offer.topology != assessment.recommended:
-        yield Note(
+        yield NoteBlock(
             "warning",
-            say(Text("Chosen on request")),
-            say(
+            render(Text("Chosen on request")),
+            render(
                 Text(
                     "A different topology was recommended. {recommendation}",
-                    recommendation=source.sentence(assessment.recommendation),
+                    recommendation=source.format_sentence(assessment.recommendation),
                 )
             ),
         )
-    rows = tuple(_judged(judged, source) for judged in assessment.topologies)
-    currency = source.voice.currency
-    price = (
+    rows = tuple(_topology_row(judged, source) for judged in assessment.topologies)
+    currency = source.formatter.currency
+    price_heading = (
         Text("Total, net ({currency})", currency=currency)
         if source.offer.as_sized
         else Text("Machines and subscriptions, net ({currency})", currency=currency)
     )
     columns = (
-        Column(say(Text("Topology")), weight=1.3),
-        Column(say(Text("Verdict"))),
-        Column(say(price), "money"),
-        Column(say(Text("Reason")), weight=3),
+        Column(render(Text("Topology")), weight=1.3),
+        Column(render(Text("Verdict"))),
+        Column(render(price_heading), "money"),
+        Column(render(Text("Reason")), weight=3),
     )
     yield Table(columns, rows)
 
 
-def _judged(judged: JudgedTopology, source: Source) -> Row:
-    voice, say = source.voice, source.voice.say
-    verdict = voice.name(VERDICTS, judged.verdict)
+def _topology_row(judged: JudgedTopology, source: DocumentSource) -> Row:
+    formatter, render = source.formatter, source.formatter.render
+    verdict = formatter.label_for(VERDICT_LABELS, judged.verdict)
     chosen = judged.id == source.offer.topology
-    words = list(_against(judged.reasons[:4], source))
-    if judged.ranking is not None and not voice.coarse:  # The ranking quotes prices to the cent.
-        words.insert(0, source.sentence(judged.ranking))
+    sentences = list(_format_reasons(judged.reasons[:4], source))
+    if judged.ranking is not None and not formatter.approximate:  # The ranking quotes prices to the cent.
+        sentences.insert(0, source.format_sentence(judged.ranking))
     if judged.missing_net is not None:
-        amount = voice.money(judged.missing_net)
-        short = Text("The budget is exceeded by {amount}.", amount=amount)
+        amount = formatter.money(judged.missing_net)
+        shortfall = Text("The budget is exceeded by {amount}.", amount=amount)
         if not source.offer.as_sized:
-            short = Text("Including the other items in the offer, the budget is exceeded by {amount}.", amount=amount)
-        words.append(say(short))
-    taken = say(Text("recommended") if source.self_assessed else Text("offered"))
-    price = source.total_of(judged)
-    title = voice.name(TOPOLOGIES, judged.id)
+            shortfall = Text(
+                "Including the other items in the offer, the budget is exceeded by {amount}.", amount=amount
+            )
+        sentences.append(render(shortfall))
+    chosen_label = render(Text("recommended") if source.is_self_assessment else Text("offered"))
+    price = source.topology_total(judged)
+    title = formatter.label_for(TOPOLOGY_LABELS, judged.id)
     return Row(
-        (title, taken if chosen else verdict, source.amount(price), cut(" ".join(words), 690) or "–"),
+        (
+            title,
+            chosen_label if chosen else verdict,
+            source.money_cell(price),
+            truncate_line(" ".join(sentences), 690) or "–",
+        ),
         "total" if chosen else "body",
-        links=(None, None, source.link(price)),
+        links=(None, None, source.link_to(price)),
     )
 
 
-def _against(reasons: Iterable[Reason], source: Source) -> Iterable[str]:
+def _format_reasons(reasons: Iterable[Reason], source: DocumentSource) -> Iterable[str]:
     """Yield the reasons as sentences, grouped under one citation per source if the edition cites sources."""
-    if not source.has("calculations"):
-        yield from (source.sentence(reason.text) for reason in reasons)
+    if not source.has_chapter("calculations"):
+        yield from (source.format_sentence(reason.text) for reason in reasons)
         return
-    said: dict[str, list[str]] = {}
+    by_origin: dict[str, list[str]] = {}
     for reason in reasons:
-        said.setdefault(cut(source.voice.origin(reason.source), 160), []).append(source.sentence(reason.text))
-    yield from (f"{' '.join(sentences)} ({origin})" for origin, sentences in said.items())
-
-
-def assumptions(source: Source) -> Iterable[Block]:
-    """Yield the chapter on assumptions and overridden rules."""
-    assessment, say = source.offer.assessment, source.voice.say
-    yield Heading(1, say(Text("Assumptions and changed rules")), "assumptions")
-    if assessment.assumptions:
-        yield Paragraph(say(Text("The request left these points open, so the following was assumed:")))
-        rows = tuple(
-            Row((source.sentence(each.text), cut(source.assumed(each.value), 120))) for each in assessment.assumptions
+        by_origin.setdefault(truncate_line(source.formatter.rule_source(reason.source), 160), []).append(
+            source.format_sentence(reason.text)
         )
-        yield Table((Column(say(Text("Assumption")), weight=4), Column(say(Text("Value")))), rows)
+    yield from (f"{' '.join(sentences)} ({origin})" for origin, sentences in by_origin.items())
+
+
+def assumptions_chapter(source: DocumentSource) -> Iterable[Block]:
+    """Yield the chapter on assumptions and overridden rules."""
+    assessment, render = source.offer.assessment, source.formatter.render
+    yield Heading(1, render(Text("Assumptions and changed rules")), "assumptions")
+    if assessment.assumptions:
+        yield Paragraph(render(Text("The request left these points open, so the following was assumed:")))
+        rows = tuple(
+            Row(
+                (
+                    source.format_sentence(assumption.text),
+                    truncate_line(source.format_assumed_value(assumption.value), 120),
+                )
+            )
+            for assumption in assessment.assumptions
+        )
+        yield Table((Column(render(Text("Assumption")), weight=4), Column(render(Text("Value")))), rows)
     else:
-        yield Paragraph(say(Text("No assumptions: every question was answered.")))
-    yield Heading(2, say(Text("Changed rules")), "changed-rules")
+        yield Paragraph(render(Text("No assumptions: every question was answered.")))
+    yield Heading(2, render(Text("Changed rules")), "changed-rules")
     if not assessment.rules_changed:
-        yield Paragraph(say(Text("No rules were changed for this project.")))
+        yield Paragraph(render(Text("No rules were changed for this project.")))
         return
     rows = tuple(
-        Row((source.sentence(each.text), cut(source.assumed(each.value), 120), each.key))
-        for each in assessment.rules_changed
+        Row(
+            (
+                source.format_sentence(override.text),
+                truncate_line(source.format_assumed_value(override.value), 120),
+                override.key,
+            )
+        )
+        for override in assessment.rules_changed
     )
     yield Table(
         (
-            Column(say(Text("Rule")), weight=3),
-            Column(say(Text("Value"))),
-            Column(say(Text("ID")), quiet=True, weight=1.5),
+            Column(render(Text("Rule")), weight=3),
+            Column(render(Text("Value"))),
+            Column(render(Text("ID")), muted=True, weight=1.5),
         ),
         rows,
     )
 
 
-def calculation_chapter(source: Source) -> Iterable[Block]:
+def calculation_chapter(source: DocumentSource) -> Iterable[Block]:
     """Yield the chapter that lists every calculation."""
-    say = source.voice.say
-    yield Heading(1, say(Text("Calculations")), "calculations")
-    yield Paragraph(say(Text("Every figure in this offer, with its formula, inputs and underlying rules.")))
+    render = source.formatter.render
+    yield Heading(1, render(Text("Calculations")), "calculations")
+    yield Paragraph(render(Text("Every figure in this offer, with its formula, inputs and underlying rules.")))
     if not source.offer.as_sized:
-        words = Text(
+        note = Text(
             "Price totals here cover machines and subscriptions only, excluding the other items and discounts in the "
             "offer."
         )
-        yield Paragraph(say(words), "small")
-    words = Text(
+        yield Paragraph(render(note), "small")
+    note = Text(
         "Fingerprint {print}. The same project, parts, prices and rules always give the same fingerprint. Its first "
         "characters appear on every page.",
         print=source.offer.assessment.fingerprint,
     )
-    yield Paragraph(say(words), "small")
-    own: dict[int | None, list[Calculation]] = {}
-    for each in source.calculations:
-        own.setdefault(site_key(each.key)[0], []).append(each)
-    yield from _derivations(own.pop(None, []), source)
-    for number, calculations in own.items():
-        if number is None or source.alike.get(number, number) != number:
+    yield Paragraph(render(note), "small")
+    by_site: dict[int | None, list[Calculation]] = {}
+    for calculation in source.calculations:
+        by_site.setdefault(split_site_key(calculation.key)[0], []).append(calculation)
+    yield from _derivation_blocks(by_site.pop(None, []), source)
+    for number, calculations in by_site.items():
+        if number is None or source.representative_sites.get(number, number) != number:
             continue
-        names = [cut(name, NAME) for name in source.alike_names(number)]
-        yield Heading(2, say(listed(names)), f"calculations-{number}")
+        names = [truncate_line(name, MAX_NAME_LENGTH) for name in source.identical_site_names(number)]
+        yield Heading(2, render(abbreviate_names(names)), f"calculations-{number}")
         if len(names) > 1:
-            yield Paragraph(source.alike_words(names))
-        yield from _derivations(calculations, source)
+            yield Paragraph(source.identical_sites_note(names))
+        yield from _derivation_blocks(calculations, source)
 
 
-def _derivations(calculations: Iterable[Calculation], source: Source) -> Iterable[Derivation]:
-    voice = source.voice
+def _derivation_blocks(calculations: Iterable[Calculation], source: DocumentSource) -> Iterable[Derivation]:
+    formatter = source.formatter
     seen: set[str] = set()
-    for each in calculations:
-        inputs = tuple(voice.inputs(each))
-        result = voice.figure(each.result, each.unit)
-        anchor = calculation_anchor(each.key) if each.key not in seen else None
-        seen.add(each.key)
-        yield Derivation(cut(voice.say(each.title), 200), each.formula, inputs, result, each.rules, anchor)
+    for calculation in calculations:
+        inputs = tuple(formatter.calculation_inputs(calculation))
+        result = formatter.value_with_unit(calculation.result, calculation.unit)
+        anchor = calculation_anchor(calculation.key) if calculation.key not in seen else None
+        seen.add(calculation.key)
+        yield Derivation(
+            truncate_line(formatter.render(calculation.title), 200),
+            calculation.formula,
+            inputs,
+            result,
+            calculation.rules,
+            anchor,
+        )
 
 
-def used_rules(source: Source) -> list[tuple[str, str, str | None]]:
+def used_rules(source: DocumentSource) -> list[tuple[str, str, str | None]]:
     """Return the id, source and URL of each distinct rule that the calculations use."""
-    ids = dict.fromkeys(rule for each in source.calculations for rule in each.rules)
+    ids = dict.fromkeys(rule for calculation in source.calculations for rule in calculation.rules)
     sources = source.offer.assessment.rule_sources
-    named = ((rule, sources.get(rule, "–")) for rule in sorted(ids))
-    return [(rule, source.voice.origin(origin), address_of(origin)) for rule, origin in named]
+    origins = ((rule, sources.get(rule, "–")) for rule in sorted(ids))
+    return [(rule, source.formatter.rule_source(origin), source_url(origin)) for rule, origin in origins]
 
 
-def rules(source: Source) -> Iterable[Block]:
+def rules_chapter(source: DocumentSource) -> Iterable[Block]:
     """Yield the chapter on the rules and their sources."""
-    say = source.voice.say
-    found = {one.rule: one.source for one in source.offer.sized.findings}
-    named = [(rule, source.voice.origin(origin), address_of(origin)) for rule, origin in found.items()]
-    used = sorted({row[0]: row for row in (*named, *used_rules(source))}.values())
+    render = source.formatter.render
+    origins = {finding.rule: finding.source for finding in source.offer.sized.findings}
+    finding_rules = [
+        (rule, source.formatter.rule_source(origin), source_url(origin)) for rule, origin in origins.items()
+    ]
+    used = sorted({row[0]: row for row in (*finding_rules, *used_rules(source))}.values())
     if not used:
         return
-    yield Heading(1, say(Text("Rules and their sources")), "rules")
-    rows = tuple(Row((rule, origin), anchor=rule_anchor(rule), links=(None, address)) for rule, origin, address in used)
-    yield Table((Column(say(Text("Rule")), weight=1.4), Column(say(Text("Source")), weight=2)), rows)
+    yield Heading(1, render(Text("Rules and their sources")), "rules")
+    rows = tuple(Row((rule, origin), anchor=rule_anchor(rule), links=(None, url)) for rule, origin, url in used)
+    yield Table((Column(render(Text("Rule")), weight=1.4), Column(render(Text("Source")), weight=2)), rows)
 
 
-def prices(source: Source) -> Iterable[Block]:
+def price_validity_chapter(source: DocumentSource) -> Iterable[Block]:
     """Yield the chapter on each price's date and validity. Price sources appear only in the internal view."""
-    say = source.voice.say
-    yield Heading(1, say(Text("Price dates and validity")), "prices")
+    render = source.formatter.render
+    yield Heading(1, render(Text("Price dates and validity")), "prices")
     label = source.offer.assessment.catalogue_label
-    intro = [source.voice.language.translate(label)] if source.internal else []
-    intro += mark_words(source)
+    intro = [source.formatter.language.translate(label)] if source.is_internal else []
+    intro += price_mark_legend(source)
     if intro:
-        yield Paragraph(cut(" ".join(intro), 700), "small")
+        yield Paragraph(truncate_line(" ".join(intro), 700), "small")
     rows = []
     for line in (line for line in source.offer.lines if line.quoted):
         cells: tuple[str | None, ...] = (
             line.position,
-            cut(source.sentence(line.text), 160),
-            source.day(line.price_date or source.offer.date),
-            f"{source.day(line.price_valid_until or source.offer.valid_until)} {source.marks(line)}".rstrip(),
+            truncate_line(source.format_sentence(line.text), 160),
+            source.format_date(line.price_date or source.offer.date),
+            (
+                f"{source.format_date(line.price_valid_until or source.offer.valid_until)} {source.price_marks(line)}"
+            ).rstrip(),
         )
-        cells = (*cells, cut(line.price_source, 200), line.price_confidence) if source.internal else cells
+        cells = (*cells, truncate_line(line.price_source, 200), line.price_confidence) if source.is_internal else cells
         rows.append(Row(cells, anchor=price_anchor(line.position)))
     columns = (
-        Column(say(Text("Item"))),
-        Column(say(Text("Part")), weight=2.4),
-        Column(say(Text("Price date"))),
-        Column(say(Text("Valid until"))),
-        *((Column(say(Text("Source")), weight=2), Column(say(Text("Confidence")))) if source.internal else ()),
+        Column(render(Text("Item"))),
+        Column(render(Text("Part")), weight=2.4),
+        Column(render(Text("Price date"))),
+        Column(render(Text("Valid until"))),
+        *((Column(render(Text("Source")), weight=2), Column(render(Text("Confidence")))) if source.is_internal else ()),
     )
     yield Table(columns, tuple(rows))
 
 
-def search(source: Source) -> Iterable[Block]:
+def search_chapter(source: DocumentSource) -> Iterable[Block]:
     """Yield the search statistics, in the internal view only."""
-    if not source.internal:
+    if not source.is_internal:
         return
-    voice, say = source.voice, source.voice.say
-    yield Heading(1, say(Text("Internal: design search")), "search")
+    formatter, render = source.formatter, source.formatter.render
+    yield Heading(1, render(Text("Internal: design search")), "search")
     rows = tuple(
-        Row((voice.name(TOPOLOGIES, judged.id), judged.rank, judged.candidates, judged.missing_net))
+        Row((formatter.label_for(TOPOLOGY_LABELS, judged.id), judged.rank, judged.candidates, judged.missing_net))
         for judged in source.offer.assessment.topologies
     )
     columns = (
-        Column(say(Text("Topology")), weight=2),
-        Column(say(Text("Rank")), "number"),
-        Column(say(Text("Candidates evaluated")), "number"),
-        Column(say(Text("Budget shortfall ({currency})", currency=voice.currency)), "money"),
+        Column(render(Text("Topology")), weight=2),
+        Column(render(Text("Rank")), "number"),
+        Column(render(Text("Candidates evaluated")), "number"),
+        Column(render(Text("Budget shortfall ({currency})", currency=formatter.currency)), "money"),
     )
     yield Table(columns, rows)

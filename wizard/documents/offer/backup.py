@@ -5,83 +5,87 @@ from __future__ import annotations
 from collections.abc import Iterable
 from dataclasses import replace
 
-from wizard.documents.blocks import Block, Cell, Column, Fact, Facts, Heading, Paragraph, Row, Table, cut
-from wizard.documents.offer.source import Source
+from wizard.documents.blocks import Block, Cell, Column, Fact, FactList, Heading, Paragraph, Row, Table, truncate_line
+from wizard.documents.offer.source import DocumentSource
 from wizard.model.backup import BackupDesign, CopyRule, OffsiteCopy
-from wizard.model.names import MEDIA, OFFSITE
+from wizard.model.names import BACKUP_MEDIA_LABELS, OFFSITE_LABELS
 from wizard.model.text import Text
 from wizard.model.units import MINUTES_PER_HOUR
 
-_LONG = 200
-RULES = "rules"
+_MAX_TEXT_LENGTH = 200
+RULES_ANCHOR = "rules"
 """Anchor of the chapter on rules and their sources."""
 
 
-def backup_chapter(source: Source) -> Iterable[Block]:
+def backup_chapter(source: DocumentSource) -> Iterable[Block]:
     """Yield the backup chapter."""
-    backup, say = source.offer.sized.backup, source.voice.say
-    yield Heading(1, say(Text("Backup")), "backup")
+    backup, render = source.offer.sized.backup, source.formatter.render
+    yield Heading(1, render(Text("Backup")), "backup")
     if backup is None:
-        yield Paragraph(say(Text("This offer does not include backup.")))
+        yield Paragraph(render(Text("This offer does not include backup.")))
         return
-    yield Facts(tuple(kept_facts(backup, source)))
+    yield FactList(tuple(backup_server_facts(backup, source)))
     if backup.stored.high_bytes > backup.usable_bytes * backup.side_by_side:
-        words = Text(
+        note = Text(
             "Capacity is sized for the typical case. If the change rate is high, keep fewer backups or add capacity."
         )
-        yield Paragraph(say(words), "small")
-    yield Heading(2, say(Text("Durations")), "backup-times")
-    yield Facts(tuple(time_facts(backup, source)))
+        yield Paragraph(render(note), "small")
+    yield Heading(2, render(Text("Durations")), "backup-times")
+    yield FactList(tuple(backup_duration_facts(backup, source)))
     if backup.copy_rule is not None:
-        yield Heading(2, say(Text("Three copies, two media types, one off site")), "copies")
-        yield _copies(backup.copy_rule, source)
+        yield Heading(2, render(Text("Three copies, two media types, one off site")), "copies")
+        yield _copy_rule_table(backup.copy_rule, source)
         if backup.central:
-            words = Text(
+            note = Text(
                 "Figures are for the backup server’s site. For the other sites, it serves as the off-site location."
             )
-            yield Paragraph(say(words))
+            yield Paragraph(render(note))
         if backup.copy_rule.missing:
-            words = Text("The warnings and advice explain what is missing and how to fix it.")
-            at_findings = Text("The warnings and advice in the offer explain what is missing and how to fix it.")
-            yield Paragraph(say(at_findings if source.edition == "annex" else words), "small")
+            note = Text("The warnings and advice explain what is missing and how to fix it.")
+            annex_note = Text("The warnings and advice in the offer explain what is missing and how to fix it.")
+            yield Paragraph(render(annex_note if source.edition == "annex" else note), "small")
     if backup.offsite_copy is not None:
-        yield Heading(2, say(Text("The off-site copy")), "offsite")
-        yield Facts(tuple(offsite_facts(backup.offsite_copy, source)))
+        yield Heading(2, render(Text("The off-site copy")), "offsite")
+        yield FactList(tuple(offsite_facts(backup.offsite_copy, source)))
     media = tuple(media_facts(backup, source))
     if media:
-        yield Heading(2, say(Text("Tape, removable disks, object store")), "media")
-        yield Facts(media)
+        yield Heading(2, render(Text("Tape, removable disks, object store")), "media")
+        yield FactList(media)
 
 
-def kept_facts(backup: BackupDesign, source: Source) -> Iterable[Fact]:
+def backup_server_facts(backup: BackupDesign, source: DocumentSource) -> Iterable[Fact]:
     """Yield facts about the backup servers, their retention and their capacity."""
-    stored, voice, say = backup.stored, source.voice, source.voice.say
-    beside = source.link(backup.side_by_side)
-    yield replace(source.fact(Text("Backup servers"), voice.number(backup.servers), backup.servers), link=beside)
-    yield source.fact(Text("Backups kept per VM"), voice.number(backup.snapshots_kept), backup.snapshots_kept)
+    stored, formatter, render = backup.stored, source.formatter, source.formatter.render
+    servers_link = source.link_to(backup.side_by_side)
+    yield replace(
+        source.linked_fact(Text("Backup servers"), formatter.number(backup.servers), backup.servers), link=servers_link
+    )
+    yield source.linked_fact(
+        Text("Backups kept per VM"), formatter.number(backup.snapshots_kept), backup.snapshots_kept
+    )
     if backup.oldest_days is not None:
-        days = voice.counted(backup.oldest_days, "days")
-        yield source.fact(Text("Age of the oldest backup"), days, backup.oldest_days)
+        days = formatter.quantity(backup.oldest_days, "days")
+        yield source.linked_fact(Text("Age of the oldest backup"), days, backup.oldest_days)
     for title, size in (
         (Text("Space used, low change rate"), stored.low_bytes),
         (Text("Space used, typical"), stored.typical_bytes),
         (Text("Space used, high change rate"), stored.high_bytes),
         (Text("Usable backup capacity"), backup.usable_bytes),
     ):
-        yield source.fact(title, voice.size(size), size)
-    yield Fact(say(Text("Layout")), cut(voice.layout(backup.layout), _LONG))
-    yield from _machine(backup, source)
-    yield Fact(say(Text("Off-site copy")), voice.name(OFFSITE, backup.offsite))
+        yield source.linked_fact(title, formatter.size(size), size)
+    yield Fact(render(Text("Layout")), truncate_line(formatter.drive_layout(backup.layout), _MAX_TEXT_LENGTH))
+    yield from _server_requirement_facts(backup, source)
+    yield Fact(render(Text("Off-site copy")), formatter.label_for(OFFSITE_LABELS, backup.offsite))
     if backup.encrypted:
-        yield Fact(say(Text("Encrypted by the nodes")), voice.yes(backup.encrypted))
+        yield Fact(render(Text("Encrypted by the nodes")), formatter.yes_no(backup.encrypted))
     if backup.domains > 1:
         cost = backup.domains_cost_bytes
-        more = Text("{n}, using an extra {cost:size}", n=backup.domains, cost=cost)
-        words = say(more) if cost else voice.number(backup.domains)
-        yield source.fact(Text("Separate keys or datastores"), words, cost)
+        with_overhead = Text("{n}, using an extra {cost:size}", n=backup.domains, cost=cost)
+        value = render(with_overhead) if cost else formatter.number(backup.domains)
+        yield source.linked_fact(Text("Separate keys or datastores"), value, cost)
 
 
-def time_facts(backup: BackupDesign, source: Source) -> Iterable[Fact]:
+def backup_duration_facts(backup: BackupDesign, source: DocumentSource) -> Iterable[Fact]:
     """Yield the durations of backup, restore and verification."""
     for title, minutes in (
         (Text("Nightly backup duration"), backup.backup_window_minutes),
@@ -90,13 +94,15 @@ def time_facts(backup: BackupDesign, source: Source) -> Iterable[Fact]:
         (Text("Verification of all backups"), backup.verify_minutes),
     ):
         if minutes is not None:
-            yield source.fact(title, source.voice.minutes(minutes), minutes)
+            yield source.linked_fact(title, source.formatter.minutes(minutes), minutes)
 
 
-def _machine(backup: BackupDesign, source: Source) -> Iterable[Fact]:
-    voice = source.voice
+def _server_requirement_facts(backup: BackupDesign, source: DocumentSource) -> Iterable[Fact]:
+    formatter = source.formatter
     if backup.cores_needed is not None:
-        yield source.fact(Text("Cores required per server"), voice.number(backup.cores_needed), backup.cores_needed)
+        yield source.linked_fact(
+            Text("Cores required per server"), formatter.number(backup.cores_needed), backup.cores_needed
+        )
     for title, size in (
         (Text("Memory required per server"), backup.memory_needed_bytes),
         (
@@ -105,99 +111,106 @@ def _machine(backup: BackupDesign, source: Source) -> Iterable[Fact]:
         ),
     ):
         if size is not None:
-            yield source.fact(title, voice.size(size), size)
+            yield source.linked_fact(title, formatter.size(size), size)
 
 
-def copy_rows(rule: CopyRule, source: Source) -> Iterable[tuple[Cell, ...]]:
+def copy_rule_rows(rule: CopyRule, source: DocumentSource) -> Iterable[tuple[Cell, ...]]:
     """Yield a row for each part of the 3-2-1 rule: required count, actual count and whether it is met."""
-    voice, say = source.voice, source.voice.say
-    kinds = ", ".join(voice.name(MEDIA, kind) for kind in rule.media)
-    for name, wanted, there, note in (
+    formatter, render = source.formatter, source.formatter.render
+    kinds = ", ".join(formatter.label_for(BACKUP_MEDIA_LABELS, kind) for kind in rule.media)
+    for name, required, actual, note in (
         (Text("Copies of the data, including the original"), rule.copies_wanted, rule.copies, ""),
         (Text("Media types"), rule.media_wanted, len(rule.media), kinds),
         (Text("Off-site copies"), rule.offsite_wanted, rule.offsite, ""),
         (Text("Copies an attacker cannot delete"), rule.offline_wanted, rule.offline, ""),
     ):
-        yield say(name), wanted, there, voice.yes(there >= wanted), note or "–"
+        yield render(name), required, actual, formatter.yes_no(actual >= required), note or "–"
 
 
-def copy_titles() -> tuple[Text, ...]:
+def copy_rule_headings() -> tuple[Text, ...]:
     """Return the column headings of the 3-2-1 table."""
     return Text("3-2-1 rule"), Text("Recommended"), Text("Available"), Text("Met"), Text("Detail")
 
 
-def _copies(rule: CopyRule, source: Source) -> Table:
-    first, wanted, there, met, which = (source.voice.say(title) for title in copy_titles())
+def _copy_rule_table(rule: CopyRule, source: DocumentSource) -> Table:
+    criterion, required, actual, met, detail = (source.formatter.render(title) for title in copy_rule_headings())
     columns = (
-        Column(first, weight=2.4),
-        Column(wanted, "number"),
-        Column(there, "number"),
+        Column(criterion, weight=2.4),
+        Column(required, "number"),
+        Column(actual, "number"),
         Column(met),
-        Column(which, weight=1.6),
+        Column(detail, weight=1.6),
     )
-    kinds = source.calculation("backup.copy_rule.media_kinds")  # Media kinds are counted from their names.
-    found = (Row(cells, links=(None, RULES, source.link(cells[2]) or kinds)) for cells in copy_rows(rule, source))
-    return Table(columns, tuple(found))
+    kinds_link = source.calculation_link("backup.copy_rule.media_kinds")  # Media kinds are counted from their names.
+    rows = (
+        Row(cells, links=(None, RULES_ANCHOR, source.link_to(cells[2]) or kinds_link))
+        for cells in copy_rule_rows(rule, source)
+    )
+    return Table(columns, tuple(rows))
 
 
-def offsite_facts(copy: OffsiteCopy, source: Source) -> Iterable[Fact]:
+def offsite_facts(copy: OffsiteCopy, source: DocumentSource) -> Iterable[Fact]:
     """Yield the data volumes, bandwidth and durations of the off-site copy."""
-    voice, say = source.voice, source.voice.say
+    formatter, render = source.formatter, source.formatter.render
 
     if copy.mode != "object":
         pull = copy.sync == "pull"
-        way = say(Text("the target server (pull)") if pull else Text("the source server (push)"))
-        yield Fact(say(Text("Initiated by")), way)
+        initiator = render(Text("the target server (pull)") if pull else Text("the source server (push)"))
+        yield Fact(render(Text("Initiated by")), initiator)
     if copy.namespaces > 1:
-        yield Fact(say(Text("Namespaces, one per site")), voice.number(copy.namespaces))
-    daily = voice.size(copy.daily_bytes)
-    yield source.fact(Text("Daily data over the busiest link"), daily, copy.daily_bytes)
-    yield from _lines(copy, source)
-    yield source.fact(Text("Daily copy duration"), voice.minutes(copy.daily_minutes), copy.daily_minutes)
-    yield source.fact(Text("Initial copy"), voice.size(copy.seed_bytes), copy.seed_bytes)
-    seed = None if copy.seed_hours is None else copy.seed_hours * MINUTES_PER_HOUR
-    yield source.fact(Text("Initial copy over the specified link"), voice.minutes(seed), copy.seed_hours)
+        yield Fact(render(Text("Namespaces, one per site")), formatter.number(copy.namespaces))
+    daily = formatter.size(copy.daily_bytes)
+    yield source.linked_fact(Text("Daily data over the busiest link"), daily, copy.daily_bytes)
+    yield from _bandwidth_facts(copy, source)
+    yield source.linked_fact(Text("Daily copy duration"), formatter.minutes(copy.daily_minutes), copy.daily_minutes)
+    yield source.linked_fact(Text("Initial copy"), formatter.size(copy.seed_bytes), copy.seed_bytes)
+    seed_minutes = None if copy.seed_hours is None else copy.seed_hours * MINUTES_PER_HOUR
+    yield source.linked_fact(
+        Text("Initial copy over the specified link"), formatter.minutes(seed_minutes), copy.seed_hours
+    )
     largest = copy.restore_largest_minutes
-    yield source.fact(Text("Transfer time for the largest VM over that link"), voice.minutes(largest), largest)
+    yield source.linked_fact(
+        Text("Transfer time for the largest VM over that link"), formatter.minutes(largest), largest
+    )
 
 
-def _lines(copy: OffsiteCopy, source: Source) -> Iterable[Fact]:
+def _bandwidth_facts(copy: OffsiteCopy, source: DocumentSource) -> Iterable[Fact]:
     """Yield the required and the specified WAN bandwidth."""
-    voice, say = source.voice, source.voice.say
-    needed, everything = copy.mbps_needed, copy.mbps_everything
-    window = say(Text("{mbps} Mbit/s for {hours:hour|hours} a day", mbps=needed, hours=copy.window_hours))
-    yield source.fact(Text("Required bandwidth"), window, needed)
-    if everything != needed:
-        whole = f"{voice.number(everything)}\u00a0Mbit/s"
-        yield source.fact(Text("Bandwidth where all links converge"), whole, everything)
-    stated = "–" if copy.mbps_stated is None else f"{voice.number(copy.mbps_stated)}\u00a0Mbit/s"
-    yield Fact(say(Text("Specified bandwidth")), stated, "request")
+    formatter, render = source.formatter, source.formatter.render
+    needed, total_mbps = copy.mbps_needed, copy.mbps_everything
+    window = render(Text("{mbps} Mbit/s for {hours:hour|hours} a day", mbps=needed, hours=copy.window_hours))
+    yield source.linked_fact(Text("Required bandwidth"), window, needed)
+    if total_mbps != needed:
+        total_text = f"{formatter.number(total_mbps)}\u00a0Mbit/s"
+        yield source.linked_fact(Text("Bandwidth where all links converge"), total_text, total_mbps)
+    stated = "–" if copy.mbps_stated is None else f"{formatter.number(copy.mbps_stated)}\u00a0Mbit/s"
+    yield Fact(render(Text("Specified bandwidth")), stated, "request")
 
 
-def media_facts(backup: BackupDesign, source: Source) -> Iterable[Fact]:
+def media_facts(backup: BackupDesign, source: DocumentSource) -> Iterable[Fact]:
     """Yield facts about tape, removable disks and the object store."""
-    voice, say = source.voice, source.voice.say
+    formatter, render = source.formatter, source.formatter.render
     tape, removable, store = backup.tape, backup.removable, backup.object_store
     if tape is not None:
-        yield Fact(say(Text("Tape device")), cut(voice.part(tape.device_text), _LONG))
+        yield Fact(render(Text("Tape device")), truncate_line(formatter.part_name(tape.device_text), _MAX_TEXT_LENGTH))
         sets = Text(
             "{sets:set|sets} of {n} × {media}",
             sets=tape.sets,
             n=tape.per_set,
-            media=cut(voice.part(tape.media_text), _LONG),
+            media=truncate_line(formatter.part_name(tape.media_text), _MAX_TEXT_LENGTH),
         )
-        yield source.fact(Text("Tape sets"), say(sets), tape.per_set)
-        hours = voice.minutes(tape.job_hours * MINUTES_PER_HOUR)
-        yield source.fact(Text("Time to write a tape set"), hours, tape.job_hours)
-        yield Fact(say(Text("Manual cartridge changes during a job")), voice.yes(tape.by_hand))
+        yield source.linked_fact(Text("Tape sets"), render(sets), tape.per_set)
+        hours = formatter.minutes(tape.job_hours * MINUTES_PER_HOUR)
+        yield source.linked_fact(Text("Time to write a tape set"), hours, tape.job_hours)
+        yield Fact(render(Text("Manual cartridge changes during a job")), formatter.yes_no(tape.by_hand))
     if removable is not None:
-        name = cut(voice.part(removable.part_text), _LONG)
+        name = truncate_line(formatter.part_name(removable.part_text), _MAX_TEXT_LENGTH)
         sets = Text("{sets:set|sets} of {n} × {media}", sets=removable.sets, n=removable.per_set, media=name)
-        yield source.fact(Text("Removable disk sets"), say(sets), removable.per_set)
-        held = removable.usable_bytes
-        yield source.fact(Text("Backup capacity per removable disk set"), voice.size(held), held)
+        yield source.linked_fact(Text("Removable disk sets"), render(sets), removable.per_set)
+        capacity = removable.usable_bytes
+        yield source.linked_fact(Text("Backup capacity per removable disk set"), formatter.size(capacity), capacity)
     if store is not None:
-        size = voice.size(store.stored_bytes)
-        yield source.fact(Text("In the object store, at the provider’s rates"), size, store.stored_bytes)
-        cache, beside = voice.size(store.cache_bytes), source.link(backup.side_by_side)
-        yield Fact(say(Text("Local object store cache")), cache, beside)
+        size = formatter.size(store.stored_bytes)
+        yield source.linked_fact(Text("In the object store, at the provider’s rates"), size, store.stored_bytes)
+        cache, servers_link = formatter.size(store.cache_bytes), source.link_to(backup.side_by_side)
+        yield Fact(render(Text("Local object store cache")), cache, servers_link)

@@ -9,20 +9,31 @@ from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import replace
 from decimal import Decimal
 
-from wizard.documents.blocks import Block, Cell, Column, Heading, Paragraph, Row, Table, cut, group_anchor, price_anchor
-from wizard.documents.offer.source import Source
-from wizard.documents.package import TITLE
-from wizard.documents.words import NAME, NARROW
+from wizard.documents.blocks import (
+    Block,
+    Cell,
+    Column,
+    Heading,
+    Paragraph,
+    Row,
+    Table,
+    group_anchor,
+    price_anchor,
+    truncate_line,
+)
+from wizard.documents.offer.source import DocumentSource
+from wizard.documents.package import PACKAGE_TITLE
+from wizard.documents.words import MAX_NAME_LENGTH, NBSP
 from wizard.model.article import ACCESSORIES
-from wizard.model.commercial import KEPT
+from wizard.model.commercial import KEPT_HEADING
 from wizard.model.money import ZERO
-from wizard.model.names import POSITION_KINDS, SHORT_KINDS, UNITS_OF_SALE
-from wizard.model.offer import PACKAGE, BillGroup, Discount, OfferLine
+from wizard.model.names import POSITION_KIND_LABELS, SALES_UNIT_LABELS, SHORT_POSITION_KIND_LABELS
+from wizard.model.offer import PACKAGE_HEADING, BillGroup, Discount, OfferLine
 from wizard.model.text import Text
 
-_TEXT = 600
+_MAX_NOTE_LENGTH = 600
 _Columns = dict[str, tuple[Text, Column]]
-_BILL: _Columns = {
+_BILL_COLUMNS: _Columns = {
     "position": (Text("Item"), Column("")),
     "description": (Text("Description"), Column("", weight=3)),
     "quantity": (Text("Quantity"), Column("", "number")),
@@ -30,185 +41,205 @@ _BILL: _Columns = {
     "each": (Text("Unit price"), Column("", "money")),
     "net": (Text("Net"), Column("", "money")),
 }
-_PACKAGE: _Columns = {name: column for name, column in _BILL.items() if column[1].kind != "money"}
-_OPTIONS: _Columns = {**_BILL, "changes": (Text("Change in total"), Column("", "money"))}
+_PACKAGE_COLUMNS: _Columns = {name: column for name, column in _BILL_COLUMNS.items() if column[1].kind != "money"}
+_OPTION_COLUMNS: _Columns = {**_BILL_COLUMNS, "changes": (Text("Change in total"), Column("", "money"))}
 
 
-def _titled(columns: _Columns, source: Source) -> tuple[Column, ...]:
-    return tuple(replace(column, title=source.voice.say(title)) for title, column in columns.values())
+def _translate_columns(columns: _Columns, source: DocumentSource) -> tuple[Column, ...]:
+    return tuple(replace(column, title=source.formatter.render(title)) for title, column in columns.values())
 
 
-def _cells(columns: _Columns, known: Mapping[str, Cell]) -> tuple[Cell, ...]:
+def _arrange_cells(columns: _Columns, cells: Mapping[str, Cell]) -> tuple[Cell, ...]:
     """Return the cells in column order, leaving missing ones empty."""
-    return tuple(known.get(name, "") for name in columns)
+    return tuple(cells.get(name, "") for name in columns)
 
 
-def _links(columns: _Columns, **known: str) -> tuple[str | None, ...]:
-    return tuple(known.get(name) for name in columns)
+def _arrange_links(columns: _Columns, **links: str) -> tuple[str | None, ...]:
+    return tuple(links.get(name) for name in columns)
 
 
-def bill_table(source: Source) -> Table:
+def bill_table(source: DocumentSource) -> Table:
     """Return the table of all bill lines by group, with each group's discounts and subtotals."""
-    say = source.voice.say
+    render = source.formatter.render
     rows: list[Row] = []
-    for group in (group for group in source.offer.groups if group.key != PACKAGE):
+    for group in (group for group in source.offer.groups if group.key != PACKAGE_HEADING):
         title = " · ".join(filter(None, (group_title(source, group), source.shared_support.get(group.key))))
-        rows.append(Row(_cells(_BILL, {"position": title}), "group", group_anchor(group.key)))
+        rows.append(Row(_arrange_cells(_BILL_COLUMNS, {"position": title}), "group", group_anchor(group.key)))
         rows += _line_rows(source, group)
         rows += discount_rows(source, group.discounts)
-        sums = (
+        subtotals = (
             (group.once_net, Text("Subtotal {number}, one-off", number=group.number)),
             (group.per_year_net, Text("Subtotal {number}, per year", number=group.number)),
         )
         rows += [
-            Row(_cells(_BILL, {"description": say(text), "net": amount}), "subtotal") for amount, text in sums if amount
+            Row(_arrange_cells(_BILL_COLUMNS, {"description": render(text), "net": amount}), "subtotal")
+            for amount, text in subtotals
+            if amount
         ]
     if source.offer.packaged:
-        bare = (replace(row, cells=row.cells[: len(_PACKAGE)], links=(), adds=()) for row in rows)
-        return Table(_titled(_PACKAGE, source), tuple(bare))
-    carried = say(Text("Carried forward, one-off")), say(Text("Carried forward, per year"))
-    return Table(_titled(_BILL, source), tuple(rows), carry_labels=carried, carry_column=list(_BILL).index("net"))
+        unpriced_rows = (
+            replace(row, cells=row.cells[: len(_PACKAGE_COLUMNS)], links=(), carry_amounts=()) for row in rows
+        )
+        return Table(_translate_columns(_PACKAGE_COLUMNS, source), tuple(unpriced_rows))
+    carry_labels = render(Text("Carried forward, one-off")), render(Text("Carried forward, per year"))
+    return Table(
+        _translate_columns(_BILL_COLUMNS, source),
+        tuple(rows),
+        carry_labels=carry_labels,
+        carry_column=list(_BILL_COLUMNS).index("net"),
+    )
 
 
-def _line_rows(source: Source, group: BillGroup) -> Iterator[Row]:
+def _line_rows(source: DocumentSource, group: BillGroup) -> Iterator[Row]:
     """Yield a row with a note for each line of a group, omitting a reason that repeats the previous one."""
-    above = ""
+    previous_reason = ""
     for line in group.lines:
         if line.priced and not line.counted:
-            kind = source.voice.say(Text("{kind}: not included in the total, see below", kind=kind_words(source, line)))
+            kind = source.formatter.render(
+                Text("{kind}: not included in the total, see below", kind=line_kind_label(source, line))
+            )
             yield replace(_line_row(source, line), note=kind)
             continue
         # A machine's reason identifies it, so even the short edition shows it.
-        wanted = line.priced and (source.edition != "short" or line.article.machine)
-        because = source.sentence(line.because) if wanted else ""
-        said = (*_details(source, line), "" if because == above else because)
-        yield replace(_line_row(source, line), note=_in_a_row(said))
-        above = because or above
+        show_reason = line.priced and (source.edition != "short" or line.article.machine)
+        reason = source.format_sentence(line.because) if show_reason else ""
+        notes = (*_line_details(source, line), "" if reason == previous_reason else reason)
+        yield replace(_line_row(source, line), note=_join_with_dots(notes))
+        previous_reason = reason or previous_reason
 
 
-def _line_row(source: Source, line: OfferLine) -> Row:
-    known: dict[str, Cell] = {"position": line.position, "description": _name(source, line)}
+def _line_row(source: DocumentSource, line: OfferLine) -> Row:
+    cells: dict[str, Cell] = {"position": line.position, "description": _line_title(source, line)}
     if line.kind == "subtotal" and not line.dropped:
-        return Row(_cells(_BILL, {**known, "net": line.net}), "subtotal")
+        return Row(_arrange_cells(_BILL_COLUMNS, {**cells, "net": line.net}), "subtotal")
     if not line.priced:
-        return Row(_cells(_BILL, known))
-    known |= {
+        return Row(_arrange_cells(_BILL_COLUMNS, cells))
+    cells |= {
         "quantity": line.quantity,
-        "unit": unit_words(source, line),
+        "unit": unit_label(source, line),
         "each": line.unit_net,
-        "net": line.net if line.counted else source.voice.name(SHORT_KINDS, line.kind),
+        "net": line.net if line.counted else source.formatter.label_for(SHORT_POSITION_KIND_LABELS, line.kind),
     }
     if not line.quoted:
-        return Row(_cells(_BILL, known | _on_request(source, line)))
-    adds = _adds(line.net if line.counted else ZERO, line.per)
-    return Row(_cells(_BILL, known), links=_links(_BILL, each=price_anchor(line.position)), adds=adds)
+        return Row(_arrange_cells(_BILL_COLUMNS, cells | _hidden_price_cells(source, line)))
+    carry_amounts = _carry_amounts(line.net if line.counted else ZERO, line.per)
+    return Row(
+        _arrange_cells(_BILL_COLUMNS, cells),
+        links=_arrange_links(_BILL_COLUMNS, each=price_anchor(line.position)),
+        carry_amounts=carry_amounts,
+    )
 
 
-def _on_request(source: Source, line: OfferLine) -> dict[str, Cell]:
+def _hidden_price_cells(source: DocumentSource, line: OfferLine) -> dict[str, Cell]:
     """Return the cells that replace the amounts of on-request, packaged and retained items."""
-    if line.in_package or line.group == KEPT:
+    if line.in_package or line.group == KEPT_HEADING:
         return {"each": "", "net": ""}
-    return {"each": source.voice.say(Text("on request")), "net": None, "changes": None} if line.on_request else {}
+    return (
+        {"each": source.formatter.render(Text("on request")), "net": None, "changes": None} if line.on_request else {}
+    )
 
 
-def _adds(amount: Decimal, per: str) -> tuple[Decimal, Decimal]:
+def _carry_amounts(amount: Decimal, per: str) -> tuple[Decimal, Decimal]:
     """Return a row's contribution to the one-off and yearly carry-over sums."""
     return (amount, ZERO) if per == "once" else (ZERO, amount)
 
 
-def discount_rows(source: Source, discounts: Iterable[Discount]) -> Iterator[Row]:
+def discount_rows(source: DocumentSource, discounts: Iterable[Discount]) -> Iterator[Row]:
     """Yield rows for discounts on a sum, separately for one-off and yearly amounts."""
-    for one in discounts:
-        for amount, per in ((one.once_net, "once"), (one.per_year_net, "year")):
+    for discount in discounts:
+        for amount, per in ((discount.once_net, "once"), (discount.per_year_net, "year")):
             if amount:
-                words = discount_words(source, one, per)
-                yield Row(_cells(_BILL, {"description": words, "net": -amount}), adds=_adds(-amount, per))
+                label = discount_label(source, discount, per)
+                yield Row(
+                    _arrange_cells(_BILL_COLUMNS, {"description": label, "net": -amount}),
+                    carry_amounts=_carry_amounts(-amount, per),
+                )
 
 
-def discount_words(source: Source, one: Discount, per: str) -> str:
+def discount_label(source: DocumentSource, discount: Discount, per: str) -> str:
     """Return the label of a discount on a sum, with its VAT rate if the offer has several rates."""
-    say = source.voice.say
-    text = Text("Discount of {percent:number} %", percent=one.percent)
+    render = source.formatter.render
+    text = Text("Discount of {percent:number} %", percent=discount.percent)
     if per == "once":
-        text = Text("Discount of {percent:number} %, one-off", percent=one.percent)
+        text = Text("Discount of {percent:number} %, one-off", percent=discount.percent)
     if per == "year":
-        text = Text("Discount of {percent:number} %, per year", percent=one.percent)
-    if not source.several_rates:
-        return say(text)
-    return say(Text("{text} (VAT {vat:number} %)", text=text, vat=one.vat_percent))
+        text = Text("Discount of {percent:number} %, per year", percent=discount.percent)
+    if not source.has_mixed_vat_rates:
+        return render(text)
+    return render(Text("{text} (VAT {vat:number} %)", text=text, vat=discount.vat_percent))
 
 
-def options(source: Source) -> Iterable[Block]:
+def options_section(source: DocumentSource) -> Iterable[Block]:
     """Yield the lines excluded from the totals, each with its effect on the total."""
-    say = source.voice.say
-    members = [line for line in source.offer.lines if line.priced and not line.counted]
-    if not members:
+    render = source.formatter.render
+    excluded = [line for line in source.offer.lines if line.priced and not line.counted]
+    if not excluded:
         return
-    yield Heading(2, say(Text("Options and alternatives")), "options")
+    yield Heading(2, render(Text("Options and alternatives")), "options")
     rows = tuple(
         Row(
-            _cells(
-                _OPTIONS,
+            _arrange_cells(
+                _OPTION_COLUMNS,
                 {
                     "position": line.position,
-                    "description": _name(source, line),
+                    "description": _line_title(source, line),
                     "quantity": line.quantity,
-                    "unit": unit_words(source, line),
+                    "unit": unit_label(source, line),
                     "each": line.unit_net,
                     "net": line.net,
                     "changes": "" if line.difference_net is None else line.difference_net,
-                    **_on_request(source, line),
+                    **_hidden_price_cells(source, line),
                 },
             ),
-            links=() if line.in_package else _links(_OPTIONS, each=price_anchor(line.position)),
-            note=_in_a_row((kind_words(source, line), *_details(source, line))),
+            links=() if line.in_package else _arrange_links(_OPTION_COLUMNS, each=price_anchor(line.position)),
+            note=_join_with_dots((line_kind_label(source, line), *_line_details(source, line))),
         )
-        for line in members
+        for line in excluded
     )
-    yield Table(_titled(_OPTIONS, source), rows)
-    if any(line.difference_net not in (None, line.net) for line in members):
-        yield Paragraph(say(Text("The change in total covers the full term, after all discounts.")), "small")
+    yield Table(_translate_columns(_OPTION_COLUMNS, source), rows)
+    if any(line.difference_net not in (None, line.net) for line in excluded):
+        yield Paragraph(render(Text("The change in total covers the full term, after all discounts.")), "small")
 
 
-def line_words(source: Source, line: OfferLine, *, columns: bool = False) -> str:
+def describe_line(source: DocumentSource, line: OfferLine, *, columns: bool = False) -> str:
     """Describe a bill line: its text with price marks, note, discount and support.
 
     With ``columns``, part numbers, discount and VAT are omitted because they have their own columns.
     """
-    instead = kind_words(source, line) if line.kind == "alternative" and line.base else ""
-    return _in_a_row((_name(source, line), instead, *_details(source, line, columns=columns)))
+    alternative_note = line_kind_label(source, line) if line.kind == "alternative" and line.base else ""
+    return _join_with_dots((_line_title(source, line), alternative_note, *_line_details(source, line, columns=columns)))
 
 
-def _in_a_row(parts: Iterable[str]) -> str:
+def _join_with_dots(parts: Iterable[str]) -> str:
     return " · ".join(filter(None, parts))
 
 
-def _name(source: Source, line: OfferLine) -> str:
-    name = f"{cut(source.sentence(line.text), 160)}{NARROW}{source.marks(line)}".rstrip(NARROW)
-    return _in_a_row((name, source.voice.say(Text("(no longer offered)")) if line.dropped else ""))
+def _line_title(source: DocumentSource, line: OfferLine) -> str:
+    name = f"{truncate_line(source.format_sentence(line.text), 160)}{NBSP}{source.price_marks(line)}".rstrip(NBSP)
+    return _join_with_dots((name, source.formatter.render(Text("(no longer offered)")) if line.dropped else ""))
 
 
-def _details(source: Source, line: OfferLine, *, columns: bool = False) -> Iterator[str]:
-    say = source.voice.say
+def _line_details(source: DocumentSource, line: OfferLine, *, columns: bool = False) -> Iterator[str]:
+    render = source.formatter.render
     if not columns:
-        yield from number_words(source, line)
+        yield from part_number_texts(source, line)
     if line.discount_percent is not None and line.list_net is not None and not columns:
         text = Text("List price {price:money}, discount {percent:number} %")
-        yield say(text.filled(price=line.list_net, percent=line.discount_percent))
-    if line.priced and line.vat_percent != source.usual_rate and not (columns and line.counted):
-        yield say(Text("VAT {percent:number} %", percent=line.vat_percent))
-    yield from article_words(source, line)
+        yield render(text.filled(price=line.list_net, percent=line.discount_percent))
+    if line.priced and line.vat_percent != source.default_vat_rate and not (columns and line.counted):
+        yield render(Text("VAT {percent:number} %", percent=line.vat_percent))
+    yield from article_texts(source, line)
     if not source.shared_support.get(line.group):
-        yield from source.support_words(line)
-    yield cut(line.note, _TEXT)
+        yield from source.support_terms(line)
+    yield truncate_line(line.note, _MAX_NOTE_LENGTH)
 
 
-def open_words(source: Source) -> Iterator[str]:
+def open_items_notice(source: DocumentSource) -> Iterator[str]:
     """Yield a notice if a budget indication leaves accessories or warranty unspecified."""
     machines = (line for line in source.offer.lines if line.counted and line.article.machine)
-    unsaid = any(line.article.lacks or not (line.article.warranty or line.support) for line in machines)
-    if unsaid and source.offer.mode == "indication":
-        yield source.voice.say(
+    unspecified = any(line.article.lacks or not (line.article.warranty or line.support) for line in machines)
+    if unspecified and source.offer.mode == "indication":
+        yield source.formatter.render(
             Text(
                 "Unless listed in an item, power supplies, cords, rails, heat sinks, management licences and warranty "
                 "will be specified in the binding offer and may cost extra."
@@ -216,44 +247,50 @@ def open_words(source: Source) -> Iterator[str]:
         )
 
 
-def number_words(source: Source, line: OfferLine) -> Iterator[str]:
+def part_number_texts(source: DocumentSource, line: OfferLine) -> Iterator[str]:
     """Yield the manufacturer part number and EAN of a bill line."""
     if line.article.number:
-        yield source.voice.say(Text("Mfr. no. {number}", number=cut(line.article.number, NAME)))
+        yield source.formatter.render(
+            Text("Mfr. no. {number}", number=truncate_line(line.article.number, MAX_NAME_LENGTH))
+        )
     if line.article.ean:
         yield f"EAN\u00a0{line.article.ean}"
 
 
-def article_words(source: Source, line: OfferLine) -> Iterator[str]:
+def article_texts(source: DocumentSource, line: OfferLine) -> Iterator[str]:
     """Yield a bill line's included accessories and its warranty or response time."""
-    say, article = source.voice.say, line.article
+    render, article = source.formatter.render, line.article
     if article.includes:
-        yield say(Text("Included: {things}", things=", ".join(say(ACCESSORIES[one]) for one in article.includes)))
+        yield render(
+            Text(
+                "Included: {things}", things=", ".join(render(ACCESSORIES[accessory]) for accessory in article.includes)
+            )
+        )
     if article.promise is not None:
-        yield source.sentence(article.promise)
+        yield source.format_sentence(article.promise)
 
 
-def unit_words(source: Source, line: OfferLine) -> str:
+def unit_label(source: DocumentSource, line: OfferLine) -> str:
     """Return the unit of sale, marked as yearly for a recurring line."""
-    unit = source.voice.name(UNITS_OF_SALE, line.unit)
+    unit = source.formatter.label_for(SALES_UNIT_LABELS, line.unit)
     if line.per == "once" or line.unit == "year":
         return unit
-    return source.voice.say(Text("{unit}/year", unit=unit))
+    return source.formatter.render(Text("{unit}/year", unit=unit))
 
 
-def kind_words(source: Source, line: OfferLine) -> str:
+def line_kind_label(source: DocumentSource, line: OfferLine) -> str:
     """Return the kind of a bill line and, for an alternative, the line it replaces."""
-    kind = source.voice.name(POSITION_KINDS, line.kind)
+    kind = source.formatter.label_for(POSITION_KIND_LABELS, line.kind)
     if line.kind == "alternative" and line.base:
-        return source.voice.say(Text("{kind} to {base}", kind=kind, base=line.base))
+        return source.formatter.render(Text("{kind} to {base}", kind=kind, base=line.base))
     return kind
 
 
-def group_title(source: Source, group: BillGroup) -> str:
+def group_title(source: DocumentSource, group: BillGroup) -> str:
     """Return a bill group's number and title."""
-    return f"{group.number}  {cut(group.title, NAME) or usual_heading(source, group)}"
+    return f"{group.number}  {truncate_line(group.title, MAX_NAME_LENGTH) or default_group_title(source, group)}"
 
 
-def usual_heading(source: Source, group: BillGroup) -> str:
+def default_group_title(source: DocumentSource, group: BillGroup) -> str:
     """Return the title of a bill group that has no custom title."""
-    return source.voice.say(TITLE) if group.key == PACKAGE else source.group_title(group.key)
+    return source.formatter.render(PACKAGE_TITLE) if group.key == PACKAGE_HEADING else source.group_title(group.key)

@@ -15,23 +15,23 @@ from reportlab.pdfbase import pdfmetrics
 from reportlab.pdfbase.ttfonts import TTFError, TTFont
 
 from wizard.documents import fonts
-from wizard.documents.blocks import Block, Heading, Paragraph, cut
-from wizard.documents.drawings.scene import PALETTE, Role
-from wizard.documents.look import PLAIN, Font, Look
+from wizard.documents.blocks import Block, Heading, Paragraph, truncate_line
+from wizard.documents.drawings.scene import PALETTE, ColourRole
+from wizard.documents.look import DEFAULT_THEME, FontRole, PageTheme
 from wizard.documents.offer.brand_error import BrandError as BrandError
-from wizard.documents.offer.source import Source
-from wizard.model.brand import WORDS, Brand, BrandFile, Words
-from wizard.model.faults import naming
+from wizard.documents.offer.source import DocumentSource
+from wizard.model.brand import BRAND_TEXT_KINDS, Brand, BrandFile, BrandTextKind
+from wizard.model.faults import with_fault_source
 from wizard.model.text import Text
 
-_LARGEST_LOGO = 4_000
+_MAX_LOGO_PIXELS = 4_000
 """Limit for the longer side."""
-LEAST_CONTRAST = 4.5
+MIN_CONTRAST = 4.5
 """Minimum contrast ratio of text on white (WCAG 2.1, 1.4.3)."""
 BrandColour = Literal["accent", "ink", "quiet"]
-COLOURS: tuple[BrandColour, ...] = get_args(BrandColour)
-_LONGEST, _MOST_PARAGRAPHS = 4_000, 400
-_LETTERS = "AZaz09äöüÄÖÜßéÉ€.,:;()–"
+BRAND_COLOURS: tuple[BrandColour, ...] = get_args(BrandColour)
+_MAX_PARAGRAPH_LENGTH, _MAX_PARAGRAPHS = 4_000, 400
+_REQUIRED_GLYPHS = "AZaz09äöüÄÖÜßéÉ€.,:;()–"
 FREE_SOFTWARE = Text(
     "Proxmox is free software (GNU AGPL v3). There are no licence fees, either per core or per virtual machine, and "
     "all features are included. A subscription covers tested updates and, depending on the level, manufacturer "
@@ -42,33 +42,33 @@ FREE_SOFTWARE = Text(
 
 
 @dataclass(frozen=True)
-class Dress:
+class BrandStyle:
     """The visual parts of a branding: colours, fonts, logo and letterhead."""
 
-    look: Look = PLAIN
+    look: PageTheme = DEFAULT_THEME
     logo: ImageReader | None = None
     letterhead: tuple[str, ...] = ()
 
 
 @lru_cache(maxsize=4)
-def _font(name: str, content: bytes) -> str:
+def _register_font(name: str, content: bytes) -> str:
     """Register a font with reportlab under a unique name and return that name."""
-    known = f"Brand-{hashlib.sha256(content).hexdigest()[:10]}"
+    font_name = f"Brand-{hashlib.sha256(content).hexdigest()[:10]}"
     try:
-        font = TTFont(known, io.BytesIO(content))
+        font = TTFont(font_name, io.BytesIO(content))
     except (TTFError, ValueError, KeyError, IndexError) as error:
         raise BrandError(
             Text("{file}: is not an embeddable TrueType font: {reason}", file=name, reason=str(error)[:200])
         ) from error
     face: Any = font.face
-    missing = [letter for letter in _LETTERS if ord(letter) not in face.charToGlyph]
+    missing = [letter for letter in _REQUIRED_GLYPHS if ord(letter) not in face.charToGlyph]
     if missing:
         raise BrandError(Text("{file}: the font is missing {letters}", file=name, letters=" ".join(missing)))
     pdfmetrics.registerFont(font)
-    return known
+    return font_name
 
 
-def dress(brand: Brand | None) -> Dress:
+def load_brand_style(brand: Brand | None) -> BrandStyle:
     """Return the validated style of a branding.
 
     Raises
@@ -77,80 +77,82 @@ def dress(brand: Brand | None) -> Dress:
         If a colour is illegible on white, or the logo or a font is invalid.
     """
     if brand is None:
-        return Dress()
-    with naming(brand.path):
-        return _dress(brand)
+        return BrandStyle()
+    with with_fault_source(brand.path):
+        return _build_style(brand)
 
 
-def _dress(brand: Brand) -> Dress:
-    fonts.register()
-    faces: dict[Font, str] = dict(PLAIN.faces)
+def _build_style(brand: Brand) -> BrandStyle:
+    fonts.register_fonts()
+    faces: dict[FontRole, str] = dict(DEFAULT_THEME.faces)
     if brand.regular is not None and brand.semibold is not None:
-        regular = _font(brand.regular.name, brand.regular.content)
-        semibold = _font(brand.semibold.name, brand.semibold.content)
+        regular = _register_font(brand.regular.name, brand.regular.content)
+        semibold = _register_font(brand.semibold.name, brand.semibold.content)
         # Numbers stay in Inter, whose tabular digits align exactly in columns.
         faces |= {"regular": regular, "semibold": semibold}
     palette = dict(PALETTE)
-    for role in COLOURS:
-        palette |= _shades(role, getattr(brand, role))
-    return Dress(Look(palette, faces), None if brand.logo is None else _logo(brand.logo), brand.letterhead)
+    for role in BRAND_COLOURS:
+        palette |= _palette_entries(role, getattr(brand, role))
+    return BrandStyle(
+        PageTheme(palette, faces), None if brand.logo is None else _load_logo(brand.logo), brand.letterhead
+    )
 
 
-def _shades(role: BrandColour, colour: str | None) -> dict[Role, str]:
+def _palette_entries(role: BrandColour, colour: str | None) -> dict[ColourRole, str]:
     if colour is None:
         return {}
-    if (found := contrast(colour)) < LEAST_CONTRAST:
+    if (ratio := contrast_on_white(colour)) < MIN_CONTRAST:
         raise BrandError(
             Text(
                 "{role}: {colour} is too light to read on white: its contrast is {contrast}, but at least {least} is "
                 "required",
                 role=role,
                 colour=colour,
-                contrast=f"{found:.1f}",
-                least=f"{LEAST_CONTRAST}",
+                contrast=f"{ratio:.1f}",
+                least=f"{MIN_CONTRAST}",
             )
         )
     if role != "accent":
         return {role: colour}
-    return {"accent": colour, "accent-mid": _mixed(colour, 0.55), "accent-soft": _mixed(colour, 0.89)}
+    return {"accent": colour, "accent-mid": _mix_with_white(colour, 0.55), "accent-soft": _mix_with_white(colour, 0.89)}
 
 
-def _channels(colour: str) -> list[int]:
-    return [int(colour[at : at + 2], 16) for at in (1, 3, 5)]
+def _rgb_channels(colour: str) -> list[int]:
+    return [int(colour[start : start + 2], 16) for start in (1, 3, 5)]
 
 
-def _mixed(colour: str, white: float) -> str:
-    return "#" + "".join(f"{round(each + (255 - each) * white):02X}" for each in _channels(colour))
+def _mix_with_white(colour: str, white: float) -> str:
+    return "#" + "".join(f"{round(channel + (255 - channel) * white):02X}" for channel in _rgb_channels(colour))
 
 
-def contrast(colour: str) -> float:
+def contrast_on_white(colour: str) -> float:
     """Return the contrast ratio of a colour such as ``#0B6B63`` against white (WCAG 2.1)."""
     linear = []
-    for each in _channels(colour):
-        share = each / 255
+    for channel in _rgb_channels(colour):
+        share = channel / 255
         linear.append(share / 12.92 if share <= 0.04045 else ((share + 0.055) / 1.055) ** 2.4)
     return 1.05 / (0.2126 * linear[0] + 0.7152 * linear[1] + 0.0722 * linear[2] + 0.05)
 
 
-def _logo(file: BrandFile) -> ImageReader:
+def _load_logo(file: BrandFile) -> ImageReader:
     """Return the logo as RGB on a white background, regardless of its colour mode."""
     try:
         with Image.open(io.BytesIO(file.content), formats=("PNG", "JPEG")) as image:
-            if max(image.size) > _LARGEST_LOGO:
+            if max(image.size) > _MAX_LOGO_PIXELS:
                 raise BrandError(
-                    Text("{file}: the logo is larger than {n:pixel|pixels}", file=file.name, n=_LARGEST_LOGO)
+                    Text("{file}: the logo is larger than {n:pixel|pixels}", file=file.name, n=_MAX_LOGO_PIXELS)
                 )
-            drawn = image.convert("RGBA")
+            rgba = image.convert("RGBA")
     except BrandError:
         raise
     except (UnidentifiedImageError, OSError, Image.DecompressionBombError, SyntaxError, ValueError) as error:
         raise BrandError(Text("{file}: is not a PNG or JPEG image", file=file.name)) from error
-    ground = Image.new("RGB", drawn.size, (255, 255, 255))
-    ground.paste(drawn, mask=drawn.getchannel("A"))
-    return ImageReader(ground)
+    background = Image.new("RGB", rgba.size, (255, 255, 255))
+    background.paste(rgba, mask=rgba.getchannel("A"))
+    return ImageReader(background)
 
 
-def filled(brand: Brand | None, place: Words, source: Source) -> str:
+def render_brand_text(brand: Brand | None, slot: BrandTextKind, source: DocumentSource) -> str:
     """Render one of the branding's text templates with the offer's values; empty if there is none.
 
     Raises
@@ -158,14 +160,16 @@ def filled(brand: Brand | None, place: Words, source: Source) -> str:
     BrandError
         If the template is invalid, uses an unknown placeholder or performs a forbidden operation.
     """
-    code = source.voice.language.code
-    file = None if brand is None else brand.texts.get((code, place))
+    code = source.formatter.language.code
+    file = None if brand is None else brand.texts.get((code, slot))
     if brand is None or file is None:
         return ""
-    with naming(brand.path):
-        from wizard.documents.offer.templating import written  # Imported lazily to speed up offers without templates.
+    with with_fault_source(brand.path):
+        from wizard.documents.offer.templating import (
+            render_template,
+        )  # Imported lazily to speed up offers without templates.
 
-        return written(file, _values(brand, source))
+        return render_template(file, _placeholder_values(brand, source))
 
 
 @dataclass(frozen=True)
@@ -177,50 +181,50 @@ class BrandProblem:
     line: int | None = None
 
 
-def problems(brand: Brand, sources: Iterable[Source]) -> Iterator[BrandProblem]:
+def check_brand(brand: Brand, sources: Iterable[DocumentSource]) -> Iterator[BrandProblem]:
     """Yield every problem with a branding, rendering its texts with the given offers."""
     parts: dict[str, Brand] = {
-        **{str(role): replace(Brand(), **{role: getattr(brand, role)}) for role in COLOURS},
+        **{str(role): replace(Brand(), **{role: getattr(brand, role)}) for role in BRAND_COLOURS},
         "logo": Brand(logo=brand.logo),
         "fonts": Brand(regular=brand.regular, semibold=brand.semibold),
     }
     for place, part in parts.items():
         try:
-            dress(part)
+            load_brand_style(part)
         except BrandError as error:
             yield BrandProblem(place, error.fault)
     if (brand.regular is None) != (brand.semibold is None):
         yield BrandProblem("fonts", Text("choose both fonts, regular and semibold, or neither"))
     for source in sources:
-        for place in WORDS:
+        for place in BRAND_TEXT_KINDS:
             try:
-                filled(brand, place, source)
+                render_brand_text(brand, place, source)
             except BrandError as error:
-                yield BrandProblem(f"{source.voice.language.code}.{place}", error.fault, error.line)
+                yield BrandProblem(f"{source.formatter.language.code}.{place}", error.fault, error.line)
 
 
-def _values(brand: Brand, source: Source) -> Mapping[str, str]:
+def _placeholder_values(brand: Brand, source: DocumentSource) -> Mapping[str, str]:
     """Return the placeholder values for a template: only strings, never objects."""
-    offer, voice = source.offer, source.voice
+    offer, formatter = source.offer, source.formatter
     return {
-        "vendor": cut(offer.vendor, 120) or brand.name,
-        "customer": cut(offer.project.customer.name, 120),
-        "vendor_contact": cut(offer.contact.name, 120),
-        "vendor_phone": cut(offer.contact.phone, 120),
-        "vendor_email": cut(offer.contact.email, 120),
-        "contact": cut(offer.project.customer.contact, 120),
-        "title": cut(offer.project.title, 120),
-        "number": cut(offer.number, 60),
+        "vendor": truncate_line(offer.vendor, 120) or brand.name,
+        "customer": truncate_line(offer.project.customer.name, 120),
+        "vendor_contact": truncate_line(offer.contact.name, 120),
+        "vendor_phone": truncate_line(offer.contact.phone, 120),
+        "vendor_email": truncate_line(offer.contact.email, 120),
+        "contact": truncate_line(offer.project.customer.contact, 120),
+        "title": truncate_line(offer.project.title, 120),
+        "number": truncate_line(offer.number, 60),
         "revision": offer.revision,
-        "date": source.day(offer.date),
-        "valid_until": source.day(offer.valid_until),
+        "date": source.format_date(offer.date),
+        "valid_until": source.format_date(offer.valid_until),
         "topology": source.topology_title(),
-        "once_net": voice.money(offer.once_net),
-        "per_year_net": voice.money(offer.per_year_net),
-        "total_net": voice.money(offer.total_net),
-        "total_gross": voice.money(offer.vat.gross),
-        "years": voice.number(offer.years),
-        "currency": voice.currency,
+        "once_net": formatter.money(offer.once_net),
+        "per_year_net": formatter.money(offer.per_year_net),
+        "total_net": formatter.money(offer.total_net),
+        "total_gross": formatter.money(offer.vat.gross),
+        "years": formatter.number(offer.years),
+        "currency": formatter.currency,
     }
 
 
@@ -250,14 +254,14 @@ PLACEHOLDERS = (
 def text_blocks(text: str, anchor: str) -> list[Block]:
     """Parse text into blocks: blank lines separate paragraphs, ``## `` starts a heading, ``- `` a bullet."""
     blocks: list[Block] = []
-    for number, part in enumerate(text.replace("\r\n", "\n").split("\n\n")[:_MOST_PARAGRAPHS]):
-        words = part.strip()
-        if words.startswith("## "):
-            title, _, words = words.partition("\n")
-            blocks.append(Heading(2, cut(title[3:], 160), f"{anchor}-{number}"))
-        points = [line.strip() for line in words.splitlines()]
-        if points and all(line.startswith("- ") for line in points):
-            blocks += [Paragraph(f"•\u2002{cut(line[2:], _LONGEST)}") for line in points]
-        elif words.strip():
-            blocks.append(Paragraph(cut(" ".join(points), _LONGEST)))
+    for number, part in enumerate(text.replace("\r\n", "\n").split("\n\n")[:_MAX_PARAGRAPHS]):
+        body = part.strip()
+        if body.startswith("## "):
+            title, _, body = body.partition("\n")
+            blocks.append(Heading(2, truncate_line(title[3:], 160), f"{anchor}-{number}"))
+        lines = [line.strip() for line in body.splitlines()]
+        if lines and all(line.startswith("- ") for line in lines):
+            blocks += [Paragraph(f"•\u2002{truncate_line(line[2:], _MAX_PARAGRAPH_LENGTH)}") for line in lines]
+        elif body.strip():
+            blocks.append(Paragraph(truncate_line(" ".join(lines), _MAX_PARAGRAPH_LENGTH)))
     return blocks

@@ -5,73 +5,75 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
 
-from wizard.documents.blocks import Block, Column, Fact, Facts, Figure, Heading, Paragraph, Row, Table, cut
-from wizard.documents.drawings.cables import cable_scene, cable_words
-from wizard.documents.drawings.plan import switches
-from wizard.documents.offer.source import Source
+from wizard.documents.blocks import Block, Column, Fact, FactList, Figure, Heading, Paragraph, Row, Table, truncate_line
+from wizard.documents.drawings.cables import cable_alt_text, cable_scene
+from wizard.documents.drawings.plan import switch_devices
+from wizard.documents.offer.source import DocumentSource
 from wizard.model.assessment import Design, Traffic
 from wizard.model.cabling import CableRun, PortEnd
-from wizard.model.names import NETWORKS, PLACES, ROLES, listed
+from wizard.model.names import ENDPOINT_LABELS, NETWORK_LABELS, ROLE_LABELS, abbreviate_names
 from wizard.model.text import Text
 
-_NAME = 60
-_MOST_DRAWN = 6
+_MAX_NAME_LENGTH = 60
+_MAX_DRAWN_SITES = 6
 """Number of fleet sites that get a cabling drawing; the table covers all sites."""
-MOST_CABLES = 600
+MAX_CABLE_ROWS = 600
 """Row limit in a document; the workbook lists every cable."""
 
 
-def traffic(source: Source) -> Iterable[Block]:
+def traffic_section(source: DocumentSource) -> Iterable[Block]:
     """Yield the network load caused by maintenance and failures."""
-    figures, voice, say = source.offer.design.traffic, source.voice, source.voice.say
-    ports = say(Text("Ethernet ports in use per node"))
-    used = Fact(
-        ports, voice.number(source.offer.design.ports_per_node), source.link(source.offer.design.ports_per_node)
+    figures, formatter, render = source.offer.design.traffic, source.formatter, source.formatter.render
+    ports = render(Text("Ethernet ports in use per node"))
+    ports_fact = Fact(
+        ports, formatter.number(source.offer.design.ports_per_node), source.link_to(source.offer.design.ports_per_node)
     )
-    yield Facts((used,))
+    yield FactList((ports_fact,))
     if figures is not None:
-        title = say(Text("Node evacuation and failure"))
+        title = render(Text("Node evacuation and failure"))
         yield Heading(2, title, "traffic") if source.site is None else Paragraph(title, "strong")
-        yield Paragraph(source.sentence(figures.text))
-        yield Facts((*_maintenance(figures, source), *_loads(figures, source)))
+        yield Paragraph(source.format_sentence(figures.text))
+        yield FactList((*_maintenance_facts(figures, source), *_port_load_facts(figures, source)))
 
 
-def _maintenance(figures: Traffic, source: Source) -> Iterable[Fact]:
+def _maintenance_facts(figures: Traffic, source: DocumentSource) -> Iterable[Fact]:
     """Yield the time to evacuate a node and to rebuild its data."""
-    voice, say, link = source.voice, source.voice.say, source.link
+    formatter, render, link = source.formatter, source.formatter.render, source.link_to
     port = Text(
-        "{network}, {gbps} Gbit/s", network=NETWORKS.get(figures.evacuation_network, ""), gbps=figures.evacuation_gbps
+        "{network}, {gbps} Gbit/s",
+        network=NETWORK_LABELS.get(figures.evacuation_network, ""),
+        gbps=figures.evacuation_gbps,
     )
     minutes, size = figures.evacuation_minutes, figures.evacuation_bytes
     if size:
-        words = f"{voice.minutes(minutes)} ({say(port)})"
-        yield Fact(say(Text("Minimum time to evacuate a node")), words, link(minutes))
-    yield Fact(say(Text("Memory to migrate")), voice.size(size), link(size))
+        value = f"{formatter.minutes(minutes)} ({render(port)})"
+        yield Fact(render(Text("Minimum time to evacuate a node")), value, link(minutes))
+    yield Fact(render(Text("Memory to migrate")), formatter.size(size), link(size))
     if figures.rebuild_minutes is not None and figures.rebuild_bytes is not None:
         size, minutes = figures.rebuild_bytes, figures.rebuild_minutes
-        yield Fact(say(Text("Data on a failed node")), voice.size(size), link(size))
-        again = link(minutes)
-        yield Fact(say(Text("Full redundancy restored after")), voice.minutes(minutes), again)
+        yield Fact(render(Text("Data on a failed node")), formatter.size(size), link(size))
+        minutes_link = link(minutes)
+        yield Fact(render(Text("Full redundancy restored after")), formatter.minutes(minutes), minutes_link)
 
 
-def _loads(figures: Traffic, source: Source) -> Iterable[Fact]:
+def _port_load_facts(figures: Traffic, source: DocumentSource) -> Iterable[Fact]:
     """Yield the port load caused by a rebuild, by guest writes and by a second site."""
-    say, link = source.voice.say, source.link
+    render, link = source.formatter.render, source.link_to
     if figures.rebuild_gbps is not None and figures.rebuild_link_share is not None:
         load = Text(
             "{gbps:number} Gbit/s, {share:percent} of the port",
             gbps=figures.rebuild_gbps,
             share=figures.rebuild_link_share,
         )
-        at = link(figures.rebuild_gbps)
-        yield Fact(say(Text("Load per port during this time")), say(load), at)
+        anchor = link(figures.rebuild_gbps)
+        yield Fact(render(Text("Load per port during this time")), render(load), anchor)
     if figures.write_limit_bytes_per_second is not None:
         limit = figures.write_limit_bytes_per_second
-        at = link(limit)
+        anchor = link(limit)
         yield Fact(
-            say(Text("Maximum combined VM write rate, limited by the ports")),
-            say(Text("{size:size}/s", size=limit)),
-            at,
+            render(Text("Maximum combined VM write rate, limited by the ports")),
+            render(Text("{size:size}/s", size=limit)),
+            anchor,
         )
     if figures.site_gbps_needed is not None:
         needed = Text(
@@ -79,137 +81,143 @@ def _loads(figures: Traffic, source: Source) -> Iterable[Fact]:
             needed=figures.site_gbps_needed,
             stated=figures.site_gbps,
         )
-        yield Fact(say(Text("Required between sites")), say(needed), link(figures.site_gbps_needed))
+        yield Fact(render(Text("Required between sites")), render(needed), link(figures.site_gbps_needed))
 
 
-def tables(source: Source) -> list[tuple[str, tuple[CableRun, ...]]]:
+def cable_runs_by_site(source: DocumentSource) -> list[tuple[str, tuple[CableRun, ...]]]:
     """Return the cable runs by site; a fleet has one entry per site and one for shared equipment."""
     design = source.offer.design
-    found = [*((one.site, one.design) for one in design.per_site), ("", design)]
-    return [(name, _named(built, source)) for name, built in found if built.cabling]
+    designs = [*((site.site, site.design) for site in design.per_site), ("", design)]
+    return [
+        (name, _runs_with_switch_names(site_design, source)) for name, site_design in designs if site_design.cabling
+    ]
 
 
-def _named(design: Design, source: Source) -> tuple[CableRun, ...]:
+def _runs_with_switch_names(design: Design, source: DocumentSource) -> tuple[CableRun, ...]:
     """Return the cable runs with their switches named as in the topology drawing."""
-    names = {one.keys[0]: one.title for one in switches(design, source.voice)}
+    names = {switch.keys[0]: switch.title for switch in switch_devices(design, source.formatter)}
 
-    def named(end: PortEnd) -> PortEnd:
+    def rename_end(end: PortEnd) -> PortEnd:
         return replace(end, device=names[end.device]) if end.device in names else end
 
-    return tuple(replace(run, start=named(run.start), end=named(run.end)) for run in design.cabling)
+    return tuple(replace(run, start=rename_end(run.start), end=rename_end(run.end)) for run in design.cabling)
 
 
-def cable_cells(run: CableRun, source: Source) -> tuple[int, str, int, str, str, str]:
+def cable_cells(run: CableRun, source: DocumentSource) -> tuple[int, str, int, str, str, str]:
     """Return the number, network, speed, both ends and description of a cable run."""
-    voice = source.voice
+    formatter = source.formatter
     return (
         run.number,
-        voice.name(NETWORKS, run.network),
+        formatter.label_for(NETWORK_LABELS, run.network),
         run.gbps,
-        end_words(run.start, source),
-        end_words(run.end, source),
-        cut(voice.say(run.text), _NAME),
+        describe_port_end(run.start, source),
+        describe_port_end(run.end, source),
+        truncate_line(formatter.render(run.text), _MAX_NAME_LENGTH),
     )
 
 
-def end_words(end: PortEnd, source: Source) -> str:
+def describe_port_end(end: PortEnd, source: DocumentSource) -> str:
     """Describe a cable end by its device and port."""
-    say, device = source.voice.say, _device(end.device, source)
+    render, device = source.formatter.render, _device_label(end.device, source)
     if end.path is not None and end.device == "array":
-        return say(Text("{device}, path {path}", device=device, path=end.path))
+        return render(Text("{device}, path {path}", device=device, path=end.path))
     if end.path is not None:
-        return say(Text("{device}, switch {path}", device=device, path=end.path))
+        return render(Text("{device}, switch {path}", device=device, path=end.path))
     if end.port is None:
-        return say(Text("{device}, BMC", device=device))
+        return render(Text("{device}, BMC", device=device))
     if end.card is None:
-        return say(Text("{device}, port {port}", device=device, port=end.port))
-    return say(Text("{device}, card {card}, port {port}", device=device, card=end.card, port=end.port))
+        return render(Text("{device}, port {port}", device=device, port=end.port))
+    return render(Text("{device}, card {card}, port {port}", device=device, card=end.card, port=end.port))
 
 
-_DEVICES = (("node", "compute"), ("tie-breaker", "tie-breaker"), ("backup", "backup"), ("qdevice", "qdevice"))
+_ROLE_PREFIXES = (("node", "compute"), ("tie-breaker", "tie-breaker"), ("backup", "backup"), ("qdevice", "qdevice"))
 """Machine name prefixes and their roles."""
 
 
-def _device(key: str, source: Source) -> str:
-    if key in PLACES:
-        return source.voice.name(PLACES, key)
-    for prefix, role in _DEVICES:
+def _device_label(key: str, source: DocumentSource) -> str:
+    if key in ENDPOINT_LABELS:
+        return source.formatter.label_for(ENDPOINT_LABELS, key)
+    for prefix, role in _ROLE_PREFIXES:
         if key == prefix or key.startswith(f"{prefix}-"):
-            return f"{source.voice.name(ROLES, role)} {key.removeprefix(prefix).removeprefix('-')}".rstrip()
+            return (
+                f"{source.formatter.label_for(ROLE_LABELS, role)} {key.removeprefix(prefix).removeprefix('-')}".rstrip()
+            )
     return key
 
 
-def cabling(source: Source) -> Iterable[Block]:
+def cabling_chapter(source: DocumentSource) -> Iterable[Block]:
     """Yield the cabling chapter, with one row per cable."""
-    say, every = source.voice.say, tables(source)
-    if not every:
+    render, by_site = source.formatter.render, cable_runs_by_site(source)
+    if not by_site:
         return
-    yield Heading(1, say(Text("Cabling")), "cabling")
+    yield Heading(1, render(Text("Cabling")), "cabling")
     yield Paragraph(
-        say(Text("One row per cable in the bill of materials. Nodes and switches are named as in the design diagram."))
+        render(
+            Text("One row per cable in the bill of materials. Nodes and switches are named as in the design diagram.")
+        )
     )
-    left = MOST_CABLES
-    for number, (names, runs) in enumerate(_places(every, source), start=1):
-        name = say(listed([cut(each, _NAME) for each in names]))
+    rows_left = MAX_CABLE_ROWS
+    for number, (names, runs) in enumerate(_group_identical_sites(by_site, source), start=1):
+        name = render(abbreviate_names([truncate_line(site, _MAX_NAME_LENGTH) for site in names]))
         if source.offer.design.per_site:
-            yield Heading(2, name or say(Text("For all sites")), f"cabling-{number}")
+            yield Heading(2, name or render(Text("For all sites")), f"cabling-{number}")
         if len(names) > 1:
-            yield Paragraph(source.alike_words([cut(each, _NAME) for each in names]))
-        if number <= _MOST_DRAWN:
-            yield from _picture(name, runs, source)
-        if left > 0:
-            yield _table(runs[:left], source)
-        if len(runs) > left:
-            more = Text("and {n:more cable|more cables} in the workbook", n=len(runs) - max(left, 0))
-            yield Paragraph(say(more), "small")
-        left -= len(runs)
+            yield Paragraph(source.identical_sites_note([truncate_line(site, _MAX_NAME_LENGTH) for site in names]))
+        if number <= _MAX_DRAWN_SITES:
+            yield from _cabling_figures(name, runs, source)
+        if rows_left > 0:
+            yield _cabling_table(runs[:rows_left], source)
+        if len(runs) > rows_left:
+            more = Text("and {n:more cable|more cables} in the workbook", n=len(runs) - max(rows_left, 0))
+            yield Paragraph(render(more), "small")
+        rows_left -= len(runs)
 
 
-def _places(
-    every: Sequence[tuple[str, tuple[CableRun, ...]]], source: Source
+def _group_identical_sites(
+    by_site: Sequence[tuple[str, tuple[CableRun, ...]]], source: DocumentSource
 ) -> Iterable[tuple[list[str], tuple[CableRun, ...]]]:
     """Yield the names of identically cabled sites with the cable runs of one of them."""
     numbers = {site.site: number for number, site in enumerate(source.offer.design.per_site, start=1)}
-    for name, runs in every:
+    for name, runs in by_site:
         number = numbers.get(name)
         if number is None:
             yield [name] if name else [], runs
-        elif source.alike[number] == number:
-            yield source.alike_names(number), runs
+        elif source.representative_sites[number] == number:
+            yield source.identical_site_names(number), runs
 
 
-def _picture(place: str, runs: Sequence[CableRun], source: Source) -> Iterable[Block]:
+def _cabling_figures(site_name: str, runs: Sequence[CableRun], source: DocumentSource) -> Iterable[Block]:
     """Yield a cabling drawing for each site that the runs belong to."""
-    say, voice = source.voice.say, source.voice
+    render, formatter = source.formatter.render, source.formatter
     for site in dict.fromkeys(run.site for run in runs):
-        mine = [run for run in runs if run.site == site]
-        scene = cable_scene(mine, lambda key: _device(key, source), voice, source.measure)
+        site_runs = [run for run in runs if run.site == site]
+        scene = cable_scene(site_runs, lambda key: _device_label(key, source), formatter, source.measure)
         if scene is None:
             continue
-        name = cut(place or site or "", _NAME)
+        name = truncate_line(site_name or site or "", _MAX_NAME_LENGTH)
         caption = (
             Text("Cabling at {site}: one line per cable", site=name) if name else Text("Cabling: one line per cable")
         )
-        words = cable_words(mine, lambda key: _device(key, source), voice)
-        alternative = say(Text("{place}: {words}", place=name, words=words)) if name else words
-        yield Figure(scene, say(caption), alternative)
+        description = cable_alt_text(site_runs, lambda key: _device_label(key, source), formatter)
+        alt_text = render(Text("{place}: {words}", place=name, words=description)) if name else description
+        yield Figure(scene, render(caption), alt_text)
 
 
-def _table(runs: Sequence[CableRun], source: Source) -> Table:
-    say = source.voice.say
+def _cabling_table(runs: Sequence[CableRun], source: DocumentSource) -> Table:
+    render = source.formatter.render
     sites = {run.site for run in runs if run.site}
     columns = (
-        Column(say(Text("No.")), "number"),
-        Column(say(Text("Network")), weight=1.2),
+        Column(render(Text("No.")), "number"),
+        Column(render(Text("Network")), weight=1.2),
         Column("Gbit/s", "number"),
-        *((Column(say(Text("Site"))),) if len(sites) > 1 else ()),
-        Column(say(Text("From")), weight=2),
-        Column(say(Text("To")), weight=2),
-        Column(say(Text("Cable")), weight=1.6, quiet=True),
+        *((Column(render(Text("Site"))),) if len(sites) > 1 else ()),
+        Column(render(Text("From")), weight=2),
+        Column(render(Text("To")), weight=2),
+        Column(render(Text("Cable")), weight=1.6, muted=True),
     )
     rows = []
     for run in runs:
         number, network, gbps, *rest = cable_cells(run, source)
-        site = (cut(run.site or "–", _NAME),) if len(sites) > 1 else ()
+        site = (truncate_line(run.site or "–", _MAX_NAME_LENGTH),) if len(sites) > 1 else ()
         rows.append(Row((number, network, gbps, *site, *rest)))
     return Table(columns, tuple(rows), heading_column=0)

@@ -7,119 +7,133 @@ from dataclasses import dataclass
 from decimal import Decimal
 from string import ascii_uppercase
 
-from wizard.documents.blocks import BOX, UNKNOWN, Block, Column, Heading, Paragraph, Row, Table, cut
-from wizard.documents.offer.source import Source
-from wizard.documents.words import NAME, coarse
+from wizard.documents.blocks import CHECKBOX, UNKNOWN_MARK, Block, Column, Heading, Paragraph, Row, Table, truncate_line
+from wizard.documents.offer.source import DocumentSource
+from wizard.documents.words import MAX_NAME_LENGTH, round_to_two_digits
 from wizard.model.money import ZERO, to_cents
 from wizard.model.offer import OfferLine
 from wizard.model.remedy import Remedy
 from wizard.model.text import Text
 
-CHOICES = "choices"
-_MOST = 8
+CHOICES_ANCHOR = "choices"
+_MAX_CHOICES = 8
 """Number of choices that fit on the page; enough for all remedies."""
 
 
 @dataclass(frozen=True, slots=True)
-class Choice:
+class OfferChoice:
     """An optional addition, formatted for the reader. An amount that does not apply is an empty string."""
 
     title: str
     note: str
     once: str
     per_year: str
-    offered: bool = True
+    orderable: bool = True
     """Whether it can be ordered with this offer."""
     remedy: Remedy | None = None
 
 
-def choices(source: Source) -> list[Choice]:
+def list_choices(source: DocumentSource) -> list[OfferChoice]:
     """Return all possible additions, remedies first."""
     offer = source.offer
-    taken = {position for one in offer.remedies for position in one.positions}
+    remedy_positions = {position for remedy in offer.remedies for position in remedy.positions}
     lines = [line for line in offer.lines if line.priced and line.kind in ("optional", "alternative")]
     return [
-        *(_remedy(source, one) for one in offer.remedies),
-        *(_option(source, line) for line in lines if line.position not in taken),
+        *(_remedy_choice(source, remedy) for remedy in offer.remedies),
+        *(_option_choice(source, line) for line in lines if line.position not in remedy_positions),
     ]
 
 
-def lettered(every: Sequence[Choice]) -> Iterator[tuple[str, Choice]]:
+def assign_letters(choices: Sequence[OfferChoice]) -> Iterator[tuple[str, OfferChoice]]:
     """Pair the choices shown on the second page with their letters."""
-    return zip(ascii_uppercase[:_MOST], every, strict=False)
+    return zip(ascii_uppercase[:_MAX_CHOICES], choices, strict=False)
 
 
-def _remedy(source: Source, remedy: Remedy) -> Choice:
-    voice = source.voice
+def _remedy_choice(source: DocumentSource, remedy: Remedy) -> OfferChoice:
+    formatter = source.formatter
 
-    def written(amount: Decimal) -> str:
+    def format_amount(amount: Decimal) -> str:
         if remedy.estimated and not remedy.positions:
-            return voice.say(Text("about {amount}", amount=voice.with_currency(voice.number(coarse(amount)))))
-        return voice.money(amount)
+            return formatter.render(
+                Text("about {amount}", amount=formatter.with_currency(formatter.number(round_to_two_digits(amount))))
+            )
+        return formatter.money(amount)
 
-    once, yearly = (written(amount) if amount else "" for amount in (remedy.once_net, remedy.per_year_net))
-    return Choice(voice.say(remedy.title), voice.say(remedy.effect), once, yearly, bool(remedy.positions), remedy)
+    once, yearly = (format_amount(amount) if amount else "" for amount in (remedy.once_net, remedy.per_year_net))
+    return OfferChoice(
+        formatter.render(remedy.title), formatter.render(remedy.effect), once, yearly, bool(remedy.positions), remedy
+    )
 
 
-def _option(source: Source, line: OfferLine) -> Choice:
+def _option_choice(source: DocumentSource, line: OfferLine) -> OfferChoice:
     """Return the choice for an optional or alternative line, priced as its effect after all discounts."""
-    offer, voice, say = source.offer, source.voice, source.voice.say
-    title, change = cut(source.sentence(line.text), NAME), line.difference_net or ZERO
-    base = next((one for one in offer.lines if one.position == line.base), None)
-    notes = [say(Text("Item {number}", number=line.position)), cut(line.note, NAME)]
+    offer, formatter, render = source.offer, source.formatter, source.formatter.render
+    title, change = truncate_line(source.format_sentence(line.text), MAX_NAME_LENGTH), line.difference_net or ZERO
+    base = next((other for other in offer.lines if other.position == line.base), None)
+    notes = [render(Text("Item {number}", number=line.position)), truncate_line(line.note, MAX_NAME_LENGTH)]
     if base is not None:
-        notes[1] = say(Text("instead of: {item}", item=cut(source.sentence(base.text), NAME)))
+        notes[1] = render(
+            Text("instead of: {item}", item=truncate_line(source.format_sentence(base.text), MAX_NAME_LENGTH))
+        )
     if line.on_request:
-        amount = say(Text("on request"))
+        amount = render(Text("on request"))
     elif base is not None and base.per != line.per:
         amount = ""
-        notes.append(f"{say(Text('Change in total'))} {voice.money(change, signed=True)}")
+        notes.append(f"{render(Text('Change in total'))} {formatter.money(change, signed=True)}")
     else:
-        amount = voice.money(change if line.per == "once" else to_cents(change / offer.years), signed=base is not None)
+        amount = formatter.money(
+            change if line.per == "once" else to_cents(change / offer.years), signed=base is not None
+        )
     amounts = (amount, "") if line.per == "once" else ("", amount)
-    return Choice(title, " · ".join(filter(None, notes)), *amounts, offered=not line.on_request)
+    return OfferChoice(title, " · ".join(filter(None, notes)), *amounts, orderable=not line.on_request)
 
 
-def remedy_words(source: Source, letter: str, choice: Choice) -> str:
+def remedy_label(source: DocumentSource, letter: str, choice: OfferChoice) -> str:
     """Return a remedy's letter and price as a label."""
-    say = source.voice.say
-    yearly = choice.per_year and say(Text("{amount} a year", amount=choice.per_year))
-    price = " + ".join(filter(None, (choice.once, yearly))) or source.voice.money(ZERO)
-    return say(Text("Option {letter}: {price}", letter=letter, price=price))
+    render = source.formatter.render
+    yearly = choice.per_year and render(Text("{amount} a year", amount=choice.per_year))
+    price = " + ".join(filter(None, (choice.once, yearly))) or source.formatter.money(ZERO)
+    return render(Text("Option {letter}: {price}", letter=letter, price=price))
 
 
-def choice_blocks(source: Source, every: Sequence[Choice]) -> Iterator[Block]:
+def choice_blocks(source: DocumentSource, choices: Sequence[OfferChoice]) -> Iterator[Block]:
     """Yield the table of choices with tick boxes."""
-    if not every:
+    if not choices:
         return
-    say = source.voice.say
-    yield Heading(2, say(Text("Optional extras")), CHOICES, front=True)
-    first = 0 if any(one.offered for one in every[:_MOST]) else 1
+    render = source.formatter.render
+    yield Heading(2, render(Text("Optional extras")), CHOICES_ANCHOR, front_matter=True)
+    first_column = 0 if any(choice.orderable for choice in choices[:_MAX_CHOICES]) else 1
     columns = (
         Column("", weight=20),
-        Column("", weight=18, quiet=True),
+        Column("", weight=18, muted=True),
         Column("", weight=272, strong=True),
-        Column(say(Text("one-off")), "money", 94),
-        Column(say(Text("per year")), "money", 86),
+        Column(render(Text("one-off")), "money", 94),
+        Column(render(Text("per year")), "money", 86),
     )
     rows = tuple(
         Row(
-            (BOX if one.offered else "", letter, one.title, one.once or UNKNOWN, one.per_year or UNKNOWN)[first:],
-            note=one.note,
-            links=(None, None, None, *["bill" if one.offered else "findings"] * 2)[first:],
+            (
+                CHECKBOX if choice.orderable else "",
+                letter,
+                choice.title,
+                choice.once or UNKNOWN_MARK,
+                choice.per_year or UNKNOWN_MARK,
+            )[first_column:],
+            note=choice.note,
+            links=(None, None, None, *["bill" if choice.orderable else "findings"] * 2)[first_column:],
         )
-        for letter, one in lettered(every)
+        for letter, choice in assign_letters(choices)
     )
-    yield Table(columns[first:], rows, heading_column=2 - first, plain=True)
-    yield Paragraph(" ".join(map(say, _small_print(every))), "small")
+    yield Table(columns[first_column:], rows, heading_column=2 - first_column, plain=True)
+    yield Paragraph(" ".join(map(render, _small_print(choices))), "small")
 
 
-def _small_print(every: Sequence[Choice]) -> Iterator[Text]:
+def _small_print(choices: Sequence[OfferChoice]) -> Iterator[Text]:
     yield Text("Prices exclude VAT, include all discounts and are each calculated separately.")
-    if not all(one.offered for one in every):
-        if any(one.offered for one in every):
+    if not all(choice.orderable for choice in choices):
+        if any(choice.orderable for choice in choices):
             yield Text("Items without a tick box can be added to the offer on request.")
         else:
             yield Text("We can add these to the offer on request.")
-    if len(every) > _MOST:
-        yield Text("The bill of materials has {n:more option|more options}.", n=len(every) - _MOST)
+    if len(choices) > _MAX_CHOICES:
+        yield Text("The bill of materials has {n:more option|more options}.", n=len(choices) - _MAX_CHOICES)

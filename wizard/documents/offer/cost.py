@@ -6,56 +6,59 @@ from collections.abc import Iterable
 from decimal import Decimal
 
 from wizard.documents.blocks import Block, Figure, Heading, KeyFigure, KeyFigures, Paragraph
-from wizard.documents.drawings.charts import cost_scene, cost_words
-from wizard.documents.offer.everyday import band_percent, price_band
-from wizard.documents.offer.source import Source
+from wizard.documents.drawings.charts import cost_breakdown_alt_text, cost_breakdown_scene
+from wizard.documents.offer.everyday import price_range, price_range_percent
+from wizard.documents.offer.source import DocumentSource
 from wizard.model.text import Text
 
 
-def cost_chapter(source: Source) -> Iterable[Block]:
+def cost_chapter(source: DocumentSource) -> Iterable[Block]:
     """Yield the chart of the total cost by bill group."""
-    offer, say = source.offer, source.voice.say
+    offer, render = source.offer, source.formatter.render
     once, yearly = offer.shared("once"), offer.shared("year")
     sums = [(source.group_title(key), once[key] + offer.years * yearly[key]) for key in once]
     parts = [(title, amount) for title, amount in sums if amount > 0]
     if not parts or offer.packaged:
         return
     yield Figure(
-        cost_scene(parts, source.voice, source.measure),
-        say(Text("Net total over {years:year|years} by offer section", years=offer.years)),
-        cost_words(parts, source.voice),
+        cost_breakdown_scene(parts, source.formatter, source.measure),
+        render(Text("Net total over {years:year|years} by offer section", years=offer.years)),
+        cost_breakdown_alt_text(parts, source.formatter),
     )
 
 
-def band_chapter(source: Source) -> Iterable[Block]:
+def price_range_chapter(source: DocumentSource) -> Iterable[Block]:
     """Yield a self-assessment's price range and its caveats."""
-    say = source.voice.say
-    yield Heading(1, say(Text("Estimated price")), "sums")
+    render = source.formatter.render
+    yield Heading(1, render(Text("Estimated price")), "sums")
     yield Paragraph(
-        say(
+        render(
             Text(
                 "This is only a rough price: list prices change, and the answers have not yet been checked. The range "
                 "is the calculated total plus or minus {percent} %.",
-                percent=band_percent(),
+                percent=price_range_percent(),
             )
         )
     )
-    yield KeyFigures(band_figures(source))
+    yield KeyFigures(price_range_figures(source))
     if source.offer.caveat is not None:
-        yield Paragraph(say(source.offer.caveat), "strong")
+        yield Paragraph(render(source.offer.caveat), "strong")
     yield from cost_chapter(source)
 
 
-def band_figures(source: Source) -> tuple[KeyFigure, ...]:
+def price_range_figures(source: DocumentSource) -> tuple[KeyFigure, ...]:
     """Return the totals as ranges."""
-    offer, say = source.offer, source.voice.say
+    offer, render = source.offer, source.formatter.render
     return (
-        KeyFigure(say(Text("One-off, net")), _band(offer.once_net, source)),
-        KeyFigure(say(Text("Per year, net")), _band(offer.per_year_net, source)),
-        KeyFigure(say(Text("Total over {years:year|years}, net", years=offer.years)), _band(offer.total_net, source)),
+        KeyFigure(render(Text("One-off, net")), _format_price_range(offer.once_net, source)),
+        KeyFigure(render(Text("Per year, net")), _format_price_range(offer.per_year_net, source)),
+        KeyFigure(
+            render(Text("Total over {years:year|years}, net", years=offer.years)),
+            _format_price_range(offer.total_net, source),
+        ),
     )
 
 
-def _band(amount: Decimal, source: Source) -> str:
-    band, number = price_band(amount), source.voice.number
-    return source.voice.with_currency(f"{number(band.low)}\u2013{number(band.high)}")
+def _format_price_range(amount: Decimal, source: DocumentSource) -> str:
+    band, number = price_range(amount), source.formatter.number
+    return source.formatter.with_currency(f"{number(band.low)}\u2013{number(band.high)}")

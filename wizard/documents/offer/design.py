@@ -5,257 +5,323 @@ from __future__ import annotations
 from collections.abc import Iterable
 from dataclasses import replace
 
-from wizard.documents.blocks import Block, Cell, Column, Fact, Facts, Figure, Heading, Paragraph, Row, Table, cut
-from wizard.documents.drawings.capacity import capacity_scene, capacity_words
-from wizard.documents.drawings.plan import plan
-from wizard.documents.drawings.rack import MOST_RACKS, grouped, rack_scene, rack_words, racks
+from wizard.documents.blocks import (
+    Block,
+    Cell,
+    Column,
+    Fact,
+    FactList,
+    Figure,
+    Heading,
+    Paragraph,
+    Row,
+    Table,
+    truncate_line,
+)
+from wizard.documents.drawings.capacity import capacity_alt_text, capacity_scene
+from wizard.documents.drawings.plan import build_topology_graph
+from wizard.documents.drawings.rack import (
+    MAX_DRAWN_RACKS,
+    build_rack_elevations,
+    merge_identical_racks,
+    rack_alt_text,
+    rack_scene,
+)
 from wizard.documents.drawings.scenes import topology_scene
-from wizard.documents.drawings.words import topology_words
+from wizard.documents.drawings.words import topology_alt_text
 from wizard.documents.offer.backup import backup_chapter
 from wizard.documents.offer.network import network_chapter, recovery_chapter
-from wizard.documents.offer.source import Source
+from wizard.documents.offer.source import DocumentSource
 from wizard.model.assessment import DriveSet, NodeSet, StorageSystem
 from wizard.model.money import ZERO
-from wizard.model.names import PLACES, POOLS, ROLES, STORAGES, TOPOLOGIES, USES, listed
+from wizard.model.names import (
+    DRIVE_USE_LABELS,
+    ENDPOINT_LABELS,
+    POOL_LABELS,
+    ROLE_LABELS,
+    STORAGE_LABELS,
+    TOPOLOGY_LABELS,
+    abbreviate_names,
+)
 from wizard.model.text import Text
 
-_NAME = 80
-MOST_ROWS = 60
-_PLACED = {
+_MAX_NAME_LENGTH = 80
+MAX_DESIGN_ROWS = 60
+_PLACEMENT_TEXTS = {
     "every guest placed": Text("There is capacity for every VM"),
     "every guest with HA placed": Text("There is capacity for every HA VM; the others may have to wait for the repair"),
 }
 """Reader-facing wording; the assessment's own strings are fixed because programs parse them."""
 
 
-def design_chapters(source: Source) -> Iterable[Block]:
+def design_chapters(source: DocumentSource) -> Iterable[Block]:
     """Yield all chapters that describe a new design."""
-    yield from _picture(source)
-    yield from _storage(source)
-    yield from _compute(source)
+    yield from _overview_chapter(source)
+    yield from _storage_chapter(source)
+    yield from _compute_chapter(source)
     yield from network_chapter(source)
     yield from recovery_chapter(source)
     yield from rack_chapter(source)
     yield from backup_chapter(source)
 
 
-def _picture(source: Source) -> Iterable[Block]:
-    design, voice, say = source.offer.design, source.voice, source.voice.say
-    yield Heading(1, say(Text("The design")), "design")
+def _overview_chapter(source: DocumentSource) -> Iterable[Block]:
+    design, formatter, render = source.offer.design, source.formatter, source.formatter.render
+    yield Heading(1, render(Text("The design")), "design")
     yield Figure(
-        topology_scene(design, voice, source.measure),
-        say(Text("{topology}: machines and connections", topology=source.topology_title())),
-        topology_words(plan(design, voice), voice),
+        topology_scene(design, formatter, source.measure),
+        render(Text("{topology}: machines and connections", topology=source.topology_title())),
+        topology_alt_text(build_topology_graph(design, formatter), formatter),
     )
-    yield Heading(2, say(Text("Machines")), "machines")
-    yield from machines(source)
+    yield Heading(2, render(Text("Machines")), "machines")
+    yield from machine_blocks(source)
     if design.per_site:
-        yield Heading(2, say(Text("Individual sites")), "fleet")
-        yield _fleet(source)
+        yield Heading(2, render(Text("Individual sites")), "fleet")
+        yield _fleet_table(source)
 
 
-def machines(source: Source) -> Iterable[Block]:
+def machine_blocks(source: DocumentSource) -> Iterable[Block]:
     """Yield the table of machines to be bought."""
-    alike, say = _alike(source.offer.sized.nodes), source.voice.say
-    rows = [_machine(nodes, source) for nodes in alike[:MOST_ROWS]]
+    groups, render = _group_identical_nodes(source.offer.sized.nodes), source.formatter.render
+    rows = [_machine_row(nodes, source) for nodes in groups[:MAX_DESIGN_ROWS]]
     columns = (
-        Column(say(Text("Count")), "number"),
-        Column(say(Text("Machine")), weight=2),
-        *((Column(say(Text("Site"))),) if has_sites(source) else ()),
-        Column(say(Text("Processor")), weight=1.6),
-        Column(say(Text("Memory")), "size"),
-        Column(say(Text("Drives")), weight=2),
+        Column(render(Text("Count")), "number"),
+        Column(render(Text("Machine")), weight=2),
+        *((Column(render(Text("Site"))),) if has_sites(source) else ()),
+        Column(render(Text("Processor")), weight=1.6),
+        Column(render(Text("Memory")), "size"),
+        Column(render(Text("Drives")), weight=2),
     )
-    yield Table(columns, (*rows, *_storage_systems(source)))
-    if len(alike) > MOST_ROWS:
-        yield Paragraph(say(Text("and {n:more row|more rows}", n=len(alike) - MOST_ROWS)), "small")
+    yield Table(columns, (*rows, *_storage_system_rows(source)))
+    if len(groups) > MAX_DESIGN_ROWS:
+        yield Paragraph(render(Text("and {n:more row|more rows}", n=len(groups) - MAX_DESIGN_ROWS)), "small")
 
 
-def _storage_systems(source: Source) -> Iterable[Row]:
+def _storage_system_rows(source: DocumentSource) -> Iterable[Row]:
     if source.offer.extension is not None:
         return
-    design, voice = source.offer.design, source.voice
-    places: dict[StorageSystem, list[str]] = {}
-    for built in [one.design for one in design.per_site] or [design]:
-        if built.storage_system is not None:
-            places.setdefault(built.storage_system, []).append(cut(built.nodes[0].site or "–", _NAME))
-    for system, sites in places.items():
-        name = f"{voice.name(PLACES, 'array')}: {cut(voice.part(system.text), _NAME)}"
-        site = (voice.say(listed(sites)),) if has_sites(source) else ()
-        yield Row((len(sites), name, *site, None, None, _drives(system.drives, source)), links=("storage",))
+    design, formatter = source.offer.design, source.formatter
+    sites_by_system: dict[StorageSystem, list[str]] = {}
+    for site_design in [entry.design for entry in design.per_site] or [design]:
+        if site_design.storage_system is not None:
+            sites_by_system.setdefault(site_design.storage_system, []).append(
+                truncate_line(site_design.nodes[0].site or "–", _MAX_NAME_LENGTH)
+            )
+    for system, sites in sites_by_system.items():
+        name = (
+            f"{formatter.label_for(ENDPOINT_LABELS, 'array')}: "
+            f"{truncate_line(formatter.part_name(system.text), _MAX_NAME_LENGTH)}"
+        )
+        site = (formatter.render(abbreviate_names(sites)),) if has_sites(source) else ()
+        yield Row((len(sites), name, *site, None, None, _format_drives(system.drives, source)), links=("storage",))
 
 
-def _drives(drives: tuple[DriveSet, ...], source: Source) -> str:
-    voice = source.voice
-    return "; ".join(f"{voice.name(USES, d.use)}: {d.count} × {cut(voice.part(d.text), _NAME)}" for d in drives[:8])
+def _format_drives(drives: tuple[DriveSet, ...], source: DocumentSource) -> str:
+    formatter = source.formatter
+    return "; ".join(
+        f"{formatter.label_for(DRIVE_USE_LABELS, d.use)}: {d.count} × "
+        f"{truncate_line(formatter.part_name(d.text), _MAX_NAME_LENGTH)}"
+        for d in drives[:8]
+    )
 
 
-def _alike(nodes: tuple[NodeSet, ...]) -> list[list[NodeSet]]:
+def _group_identical_nodes(nodes: tuple[NodeSet, ...]) -> list[list[NodeSet]]:
     """Group identical machines; a fleet has the same machine at many sites."""
     kinds: dict[NodeSet, list[NodeSet]] = {}
-    for each in nodes:
-        kinds.setdefault(replace(each, site=None, count=0), []).append(each)
+    for node_set in nodes:
+        kinds.setdefault(replace(node_set, site=None, count=0), []).append(node_set)
     return list(kinds.values())
 
 
-def _machine(alike: list[NodeSet], source: Source) -> Row:
-    voice, nodes = source.voice, alike[0]
-    drives = _drives(nodes.drives, source)
-    cores = voice.counted(nodes.cores, "cores") if nodes.cores else "–"
-    cpu = f"{nodes.sockets} × {cut(nodes.cpu_text, _NAME)}, {cores}" if nodes.sockets and nodes.cpu_text else cores
-    name = f"{voice.name(ROLES, nodes.role)}: {cut(voice.part(nodes.platform_text), _NAME)}"
+def _machine_row(group: list[NodeSet], source: DocumentSource) -> Row:
+    formatter, nodes = source.formatter, group[0]
+    drives = _format_drives(nodes.drives, source)
+    cores = formatter.quantity(nodes.cores, "cores") if nodes.cores else "–"
+    cpu = (
+        f"{nodes.sockets} × {truncate_line(nodes.cpu_text, _MAX_NAME_LENGTH)}, {cores}"
+        if nodes.sockets and nodes.cpu_text
+        else cores
+    )
+    name = (
+        f"{formatter.label_for(ROLE_LABELS, nodes.role)}: "
+        f"{truncate_line(formatter.part_name(nodes.platform_text), _MAX_NAME_LENGTH)}"
+    )
     memory = nodes.memory_bytes or None  # An unspecified size is unknown, not zero.
-    sites = voice.say(listed([cut(each.site or "–", _NAME) for each in alike]))
+    sites = formatter.render(
+        abbreviate_names([truncate_line(node_set.site or "–", _MAX_NAME_LENGTH) for node_set in group])
+    )
     site = (sites,) if has_sites(source) else ()
-    why, each = _reasons(nodes, source)
-    links = (why, None, *([None] * len(site)), None, each)
-    return Row((sum(one.count for one in alike), name, *site, cpu, memory, drives or "–"), links=links)
+    count_link, memory_link = _machine_links(nodes, source)
+    links = (count_link, None, *([None] * len(site)), None, memory_link)
+    return Row((sum(node_set.count for node_set in group), name, *site, cpu, memory, drives or "–"), links=links)
 
 
-def _reasons(nodes: NodeSet, source: Source) -> tuple[str | None, str | None]:
+def _machine_links(nodes: NodeSet, source: DocumentSource) -> tuple[str | None, str | None]:
     """Return links to the calculations that use the machine count and the memory size."""
     if source.offer.extension is not None:
         return "bill", "bill"
     design = source.offer.design
     match nodes.role:
         case "compute":
-            site = next((n for n, one in enumerate(design.per_site, 1) if one.site == nodes.site), None)
-            here = source if site is None else source.at(site)
-            cores = here.link(here.offer.design.compute.cores_after_failure)
-            return cores, here.calculation("compute.guest_memory_per_node")
+            site = next((n for n, entry in enumerate(design.per_site, 1) if entry.site == nodes.site), None)
+            site_source = source if site is None else source.for_site(site)
+            cores = site_source.link_to(site_source.offer.design.compute.cores_after_failure)
+            return cores, site_source.calculation_link("compute.guest_memory_per_node")
         case "backup" if design.backup is not None:
-            return source.link(design.backup.side_by_side), source.link(design.backup.memory_needed_bytes)
-    return source.link(design.quorum.votes), source.link(design.quorum.votes)
+            return source.link_to(design.backup.side_by_side), source.link_to(design.backup.memory_needed_bytes)
+    return source.link_to(design.quorum.votes), source.link_to(design.quorum.votes)
 
 
-def has_sites(source: Source) -> bool:
+def has_sites(source: DocumentSource) -> bool:
     """Return whether any machine is assigned to a site."""
     return any(nodes.site for nodes in source.offer.sized.nodes)
 
 
-def _fleet(source: Source) -> Table:
-    voice, say = source.voice, source.voice.say
+def _fleet_table(source: DocumentSource) -> Table:
+    formatter, render = source.formatter, source.formatter.render
     rows = []
-    for number, site in enumerate(source.offer.design.per_site[:MOST_ROWS], start=1):
+    for number, site in enumerate(source.offer.design.per_site[:MAX_DESIGN_ROWS], start=1):
         count = sum(nodes.count for nodes in site.design.nodes if nodes.role == "compute")
         cells: tuple[Cell, ...] = (
-            cut(site.site, _NAME),
-            voice.name(TOPOLOGIES, site.topology),
+            truncate_line(site.site, _MAX_NAME_LENGTH),
+            formatter.label_for(TOPOLOGY_LABELS, site.topology),
             count,
             site.design.storage.usable_bytes,
-            source.amount(site.design.price.total_net),
+            source.money_cell(site.design.price.total_net),
         )
-        here, design = source.at(number), site.design
-        figures = (here.link(design.compute.cores_after_failure), here.link(design.storage.usable_bytes))
-        rows.append(Row(cells, links=(None, None, *figures, here.link(design.price.total_net))))
-    rows += _fleet_sums(source)
+        site_source, design = source.for_site(number), site.design
+        figure_links = (
+            site_source.link_to(design.compute.cores_after_failure),
+            site_source.link_to(design.storage.usable_bytes),
+        )
+        rows.append(Row(cells, links=(None, None, *figure_links, site_source.link_to(design.price.total_net))))
+    rows += _fleet_total_rows(source)
     columns = (
-        Column(say(Text("Site")), weight=2),
-        Column(say(Text("Topology")), weight=2),
-        Column(say(Text("Nodes")), "number"),
-        Column(say(Text("Usable")), "size"),
-        Column(say(Text("Total, net ({currency})", currency=voice.currency)), "money"),
+        Column(render(Text("Site")), weight=2),
+        Column(render(Text("Topology")), weight=2),
+        Column(render(Text("Nodes")), "number"),
+        Column(render(Text("Usable")), "size"),
+        Column(render(Text("Total, net ({currency})", currency=formatter.currency)), "money"),
     )
     return Table(columns, tuple(rows))
 
 
-def _fleet_sums(source: Source) -> Iterable[Row]:
+def _fleet_total_rows(source: DocumentSource) -> Iterable[Row]:
     """Yield rows for shared equipment, such as the backup server, and the total that the sizing compares."""
-    design, say = source.offer.design, source.voice.say
-    total, whole = design.price.total_net, source.link(design.price.total_net)
+    design, render = source.offer.design, source.formatter.render
+    total, total_link = design.price.total_net, source.link_to(design.price.total_net)
     shared = total - sum((site.design.price.total_net for site in design.per_site), ZERO)
-    if len(design.per_site) > MOST_ROWS:
-        yield Row((say(Text("and {n:more row|more rows}", n=len(design.per_site) - MOST_ROWS)), "", None, None, ""))
+    if len(design.per_site) > MAX_DESIGN_ROWS:
+        yield Row(
+            (render(Text("and {n:more row|more rows}", n=len(design.per_site) - MAX_DESIGN_ROWS)), "", None, None, "")
+        )
     elif shared:
-        yield Row((say(Text("Shared by all sites")), "", None, None, source.amount(shared)), links=(*[None] * 4, whole))
-    nodes = sum(one.count for one in design.nodes if one.role == "compute")
+        yield Row(
+            (render(Text("Shared by all sites")), "", None, None, source.money_cell(shared)),
+            links=(*[None] * 4, total_link),
+        )
+    nodes = sum(node_set.count for node_set in design.nodes if node_set.role == "compute")
     usable = design.storage.usable_bytes
-    cells = (say(Text("Machines and subscriptions")), "", nodes, usable, source.amount(total))
+    cells = (render(Text("Machines and subscriptions")), "", nodes, usable, source.money_cell(total))
     yield Row(cells, "total")
 
 
-def _storage(source: Source) -> Iterable[Block]:
-    storage, voice, say = source.offer.design.storage, source.voice, source.voice.say
-    yield Heading(1, say(Text("Storage: raw and usable capacity")), "storage")
+def _storage_chapter(source: DocumentSource) -> Iterable[Block]:
+    storage, formatter, render = source.offer.design.storage, source.formatter, source.formatter.render
+    yield Heading(1, render(Text("Storage: raw and usable capacity")), "storage")
     yield Figure(
-        capacity_scene(storage, voice, source.measure),
-        say(_storage_caption(source)),
-        capacity_words(storage, voice),
+        capacity_scene(storage, formatter, source.measure),
+        render(_storage_caption(source)),
+        capacity_alt_text(storage, formatter),
     )
     yield Table(
-        (Column(say(Text("Storage")), weight=2), Column(say(Text("Size")), "size")), tuple(_capacity_rows(source))
+        (Column(render(Text("Storage")), weight=2), Column(render(Text("Size")), "size")), tuple(_capacity_rows(source))
     )
     if len(storage.pools) > 1:
-        yield _pools(source)
+        yield _pools_table(source)
     if source.offer.design.per_site:
         return  # Each site has its own storage kind, layout and copy count.
     facts = [
-        Fact(say(Text("Kind")), voice.name(STORAGES, storage.kind)),
-        Fact(say(Text("Layout")), cut(voice.layout(voice.name(STORAGES, storage.layout)), 200) or "–"),
+        Fact(render(Text("Kind")), formatter.label_for(STORAGE_LABELS, storage.kind)),
+        Fact(
+            render(Text("Layout")),
+            truncate_line(formatter.drive_layout(formatter.label_for(STORAGE_LABELS, storage.layout)), 200) or "–",
+        ),
     ]
     if storage.array is not None:
-        facts.append(Fact(say(Text("Storage system")), cut(voice.part(storage.array), 200)))
-        facts.append(Fact(say(Text("RAID")), " + ".join(voice.layout(one.layout) for one in storage.pools)))
+        facts.append(Fact(render(Text("Storage system")), truncate_line(formatter.part_name(storage.array), 200)))
+        facts.append(
+            Fact(render(Text("RAID")), " + ".join(formatter.drive_layout(pool.layout) for pool in storage.pools))
+        )
     if storage.kind != "external":  # An external array manages its own redundancy.
-        copies = source.link(storage.nominal_bytes)
-        facts.append(Fact(say(Text("Replicas")), voice.number(storage.copies), copies))
+        copies_link = source.link_to(storage.nominal_bytes)
+        facts.append(Fact(render(Text("Replicas")), formatter.number(storage.copies), copies_link))
     if storage.min_size is not None:
-        facts.append(Fact(say(Text("Minimum replicas for writes (min_size)")), voice.number(storage.min_size)))
-    yield Facts(tuple(facts))
+        facts.append(Fact(render(Text("Minimum replicas for writes (min_size)")), formatter.number(storage.min_size)))
+    yield FactList(tuple(facts))
 
 
-def _pools(source: Source) -> Table:
+def _pools_table(source: DocumentSource) -> Table:
     """Return the table of storage pools, which do not share capacity."""
-    voice, say = source.voice, source.voice.say
+    formatter, render = source.formatter, source.formatter.render
     rows = [
         Row(
-            (voice.name(POOLS, one.medium), voice.layout(one.layout), one.usable_bytes, one.needed_bytes),
-            links=(None, None, source.link(one.usable_bytes), source.link(one.needed_bytes)),
+            (
+                formatter.label_for(POOL_LABELS, pool.medium),
+                formatter.drive_layout(pool.layout),
+                pool.usable_bytes,
+                pool.needed_bytes,
+            ),
+            links=(None, None, source.link_to(pool.usable_bytes), source.link_to(pool.needed_bytes)),
         )
-        for one in source.offer.design.storage.pools
+        for pool in source.offer.design.storage.pools
     ]
     columns = (
-        Column(say(Text("Pool for")), weight=2),
-        Column(say(Text("Layout")), weight=2),
-        Column(say(Text("Usable")), "size"),
-        Column(say(Text("Required")), "size"),
+        Column(render(Text("Pool for")), weight=2),
+        Column(render(Text("Layout")), weight=2),
+        Column(render(Text("Usable")), "size"),
+        Column(render(Text("Required")), "size"),
     )
     return Table(columns, tuple(rows))
 
 
-def _storage_caption(source: Source) -> Text:
+def _storage_caption(source: DocumentSource) -> Text:
     """Return the chart caption: the limiting factor, after the planned failure if there is one."""
-    limit = source.sentence(source.offer.design.storage.limited_by)
+    limit = source.format_sentence(source.offer.design.storage.limited_by)
     if source.plans_failure:
         return Text("Usable capacity: available after the planned failure. Limit: {limit}", limit=limit)
     return Text("Limiting factor for storage: {limit}", limit=limit)
 
 
-def _capacity_rows(source: Source) -> Iterable[Row]:
-    storage, say = source.offer.design.storage, source.voice.say
+def _capacity_rows(source: DocumentSource) -> Iterable[Row]:
+    storage, render = source.offer.design.storage, source.formatter.render
     drives = (
         (Text("Raw: total of all drives"), storage.raw_bytes),
         (Text("Nominal: raw divided by the redundancy factor"), storage.nominal_bytes),
     )
     stated = ((Text("Usable capacity as specified"), storage.nominal_bytes),)
     for name, size in stated if storage.existing else drives:
-        yield Row((say(name), size or None), links=(None, source.link(size)))
-    yield Row((say(_usable(source)), storage.usable_bytes), "total", links=(None, source.link(storage.usable_bytes)))
-    needed = say(Text("Required at the end of the planning period"))
-    yield Row((needed, storage.needed_bytes), links=(None, source.link(storage.needed_bytes)))
+        yield Row((render(name), size or None), links=(None, source.link_to(size)))
+    yield Row(
+        (render(_usable_capacity_label(source)), storage.usable_bytes),
+        "total",
+        links=(None, source.link_to(storage.usable_bytes)),
+    )
+    needed_label = render(Text("Required at the end of the planning period"))
+    yield Row((needed_label, storage.needed_bytes), links=(None, source.link_to(storage.needed_bytes)))
 
 
-def _usable(source: Source) -> Text:
+def _usable_capacity_label(source: DocumentSource) -> Text:
     """Return the label for usable capacity; a self-assessment must not word it as a commitment."""
-    if source.self_assessed:
+    if source.is_self_assessment:
         return Text("Usable: up to the fill limit")
     return Text("Usable: the capacity offered")
 
 
-def _compute(source: Source) -> Iterable[Block]:
-    compute, voice, say = source.offer.design.compute, source.voice, source.voice.say
+def _compute_chapter(source: DocumentSource) -> Iterable[Block]:
+    compute, formatter, render = source.offer.design.compute, source.formatter, source.formatter.render
     title = Text("Compute: before and after a failure") if source.plans_failure else Text("Compute")
-    yield Heading(1, say(title), "compute")
+    yield Heading(1, render(title), "compute")
     cores = (
         compute.cores_needed,
         compute.cores_available,
@@ -268,65 +334,71 @@ def _compute(source: Source) -> Iterable[Block]:
         compute.memory_needed_after_failure_bytes,
         compute.memory_after_failure_bytes,
     )
-    heads = (
+    headings = (
         Text("Required"),
         Text("Available"),
         Text("Required after the failure"),
         Text("Available after the failure"),
     )
-    shown = len(heads) if source.plans_failure else 2
+    column_count = len(headings) if source.plans_failure else 2
     rows = tuple(
-        Row((say(name), *map(write, figures[:shown])), links=(None, *map(source.link, figures[:shown])))
-        for name, write, figures in ((Text("Cores"), voice.number, cores), (Text("Memory"), voice.size, memory))
+        Row(
+            (render(name), *map(format_value, figures[:column_count])),
+            links=(None, *map(source.link_to, figures[:column_count])),
+        )
+        for name, format_value, figures in (
+            (Text("Cores"), formatter.number, cores),
+            (Text("Memory"), formatter.size, memory),
+        )
     )
-    columns = (Column("", weight=2), *(Column(say(head), "number") for head in heads[:shown]))
+    columns = (Column("", weight=2), *(Column(render(heading), "number") for heading in headings[:column_count]))
     yield Table(columns, rows)
-    yield Paragraph(_failure_words(source))
+    yield Paragraph(_describe_failure_reserve(source))
 
 
-def _failure_words(source: Source) -> str:
+def _describe_failure_reserve(source: DocumentSource) -> str:
     """Describe the planned failure and whether every guest can be placed after it."""
-    compute, say = source.offer.design.compute, source.voice.say
+    compute, render = source.offer.design.compute, source.formatter.render
     placed = compute.placement_after_failure
-    placement = source.sentence(_PLACED.get(placed.template, placed)).rstrip(".")
+    placement = source.format_sentence(_PLACEMENT_TEXTS.get(placed.template, placed)).rstrip(".")
     placement = placement[:1].upper() + placement[1:]
-    sites = [one.design.compute.plans_failure for one in source.offer.design.per_site]
-    if any(sites) and not all(sites):
-        counted = Text(
+    site_reserves = [site.design.compute.plans_failure for site in source.offer.design.per_site]
+    if any(site_reserves) and not all(site_reserves):
+        text = Text(
             "Totals for all sites. The post-failure figures include only sites with a failover reserve: {n} of {all}. "
             "{placed}.",
-            n=sum(sites),
-            all=len(sites),
+            n=sum(site_reserves),
+            all=len(site_reserves),
             placed=placement,
         )
-        return say(counted)
-    if sites:
-        return say(Text("Totals for all sites; each site has its own failover reserve. {placed}.", placed=placement))
+        return render(text)
+    if site_reserves:
+        return render(Text("Totals for all sites; each site has its own failover reserve. {placed}.", placed=placement))
     if not source.plans_failure:
-        return say(
+        return render(
             Text(
                 "The design does not allow for a node failure: if a node fails, its VMs stay down until it is repaired."
             )
         )
-    nodes = source.voice.counted(compute.failures_tolerated, "nodes")
+    nodes = source.formatter.quantity(compute.failures_tolerated, "nodes")
     if source.offer.design.recovery.site_loss_survived:
-        return say(Text("Sized for the loss of an entire site ({nodes}). {placed}.", nodes=nodes, placed=placement))
-    return say(Text("Sized for the failure of {nodes}. {placed}.", nodes=nodes, placed=placement))
+        return render(Text("Sized for the loss of an entire site ({nodes}). {placed}.", nodes=nodes, placed=placement))
+    return render(Text("Sized for the failure of {nodes}. {placed}.", nodes=nodes, placed=placement))
 
 
-def rack_chapter(source: Source) -> Iterable[Block]:
+def rack_chapter(source: DocumentSource) -> Iterable[Block]:
     """Yield the rack drawing, if the design has rack-mounted equipment."""
-    voice, say = source.voice, source.voice.say
-    every = racks(source.offer.design, voice)
+    formatter, render = source.formatter, source.formatter.render
+    all_racks = build_rack_elevations(source.offer.design, formatter)
     if source.offer.design.per_site:
-        every = grouped(every, voice)
-    if not every:
+        all_racks = merge_identical_racks(all_racks, formatter)
+    if not all_racks:
         return
-    yield Heading(2, say(Text("Rack layout")), "rack")
+    yield Heading(2, render(Text("Rack layout")), "rack")
     yield Figure(
-        rack_scene(every, voice, source.measure),
-        say(Text("Machines in the rack, heights to scale; mounting positions can be changed")),
-        rack_words(every, voice),
+        rack_scene(all_racks, formatter, source.measure),
+        render(Text("Machines in the rack, heights to scale; mounting positions can be changed")),
+        rack_alt_text(all_racks, formatter),
     )
-    if len(every) > MOST_RACKS:
-        yield Paragraph(say(Text("and {n:more rack|more racks}", n=len(every) - MOST_RACKS)), "small")
+    if len(all_racks) > MAX_DRAWN_RACKS:
+        yield Paragraph(render(Text("and {n:more rack|more racks}", n=len(all_racks) - MAX_DRAWN_RACKS)), "small")

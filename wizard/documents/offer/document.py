@@ -11,176 +11,178 @@ from dataclasses import replace
 from functools import partial
 
 from wizard.documents import fonts
-from wizard.documents.blocks import Block, Contents, Document, Figure, Heading, Note, PageBreak, cut
-from wizard.documents.drawings.scene import Measure
+from wizard.documents.blocks import Block, ContentsBlock, Document, Figure, Heading, NoteBlock, PageBreak, truncate_line
+from wizard.documents.drawings.scene import TextMeasurer
 from wizard.documents.offer.annex import (
-    assumptions,
+    assumptions_chapter,
     calculation_chapter,
-    findings,
-    prices,
-    rules,
-    search,
-    topologies,
+    findings_chapter,
+    price_validity_chapter,
+    rules_chapter,
+    search_chapter,
+    topologies_chapter,
 )
-from wizard.documents.offer.branding import FREE_SOFTWARE, filled, text_blocks
-from wizard.documents.offer.cabling import cabling
-from wizard.documents.offer.comparing import comparing_chapter
-from wizard.documents.offer.cost import band_chapter, cost_chapter
+from wizard.documents.offer.branding import FREE_SOFTWARE, render_brand_text, text_blocks
+from wizard.documents.offer.cabling import cabling_chapter
+from wizard.documents.offer.comparing import comparison_chapter
+from wizard.documents.offer.cost import cost_chapter, price_range_chapter
 from wizard.documents.offer.costing import costing_chapters
-from wizard.documents.offer.deciding import deciding_pages
+from wizard.documents.offer.deciding import decision_pages
 from wizard.documents.offer.design import design_chapters
 from wizard.documents.offer.drill import drill_chapter
-from wizard.documents.offer.editions import OFFERS, Edition
+from wizard.documents.offer.editions import OFFER_EDITIONS, Edition
 from wizard.documents.offer.exploration import exploration_chapter
-from wizard.documents.offer.extension import extension_chapters, ways_chapter
-from wizard.documents.offer.front import cover, glance
+from wizard.documents.offer.extension import extension_chapters, extension_options_chapter
+from wizard.documents.offer.front import build_cover, glance_chapter
 from wizard.documents.offer.growth import growth_chapter
-from wizard.documents.offer.in_short import everyday_chapter
-from wizard.documents.offer.naming import document_words, stamp, usual_title
-from wizard.documents.offer.parties import opening
+from wizard.documents.offer.in_short import plain_summary_chapter
+from wizard.documents.offer.naming import default_title, format_document_name, page_stamp
+from wizard.documents.offer.parties import build_opening
 from wizard.documents.offer.price import changes_chapter, price_chapters
-from wizard.documents.offer.request import request_chapter
-from wizard.documents.offer.running import running_chapters
+from wizard.documents.offer.request import requirements_chapter
+from wizard.documents.offer.running import running_cost_chapters
 from wizard.documents.offer.scope import scope_chapter
-from wizard.documents.offer.source import Source
-from wizard.documents.offer.technical_data import proof_chapter
-from wizard.documents.package import packaged
-from wizard.documents.words import NAME, Voice
+from wizard.documents.offer.source import DocumentSource
+from wizard.documents.offer.technical_data import technical_data_chapter
+from wizard.documents.package import apply_package_price
+from wizard.documents.words import MAX_NAME_LENGTH, Formatter
 from wizard.model.brand import Brand
 from wizard.model.offer import Offer
 from wizard.model.text import Language, Text
 
-_Make = Callable[[Source], Iterable[Block]]
+_ChapterBuilder = Callable[[DocumentSource], Iterable[Block]]
 
 
-def _chapters(source: Source, brand: Brand | None) -> tuple[tuple[_Make, object], ...]:
+def _select_chapters(source: DocumentSource, brand: Brand | None) -> tuple[tuple[_ChapterBuilder, object], ...]:
     """Return each chapter's builder and whether to include it, commercial chapters before technical ones."""
-    offer, has, report = source.offer, source.has, source.edition == "self-assessment"
-    new, offers, annex = offer.extension is None, source.edition in OFFERS, source.edition == "annex"
-    sells = offers and not offer.check_only
+    offer, has, is_report = source.offer, source.has_chapter, source.edition == "self-assessment"
+    is_new, is_offer, is_annex = offer.extension is None, source.edition in OFFER_EDITIONS, source.edition == "annex"
+    is_sale = is_offer and not offer.check_only
     return (
-        (everyday_chapter, report and new),
-        (glance, has("glance") or (offer.check_only and not annex)),
-        (scope_chapter, sells),
-        (price_chapters, sells),
-        (cost_chapter, offers and has("running")),
-        (changes_chapter, offers),
-        (running_chapters, offers and has("running")),
-        (costing_chapters, sells),
-        (comparing_chapter, source.decides and has("comparing")),
-        (partial(_software, brand), source.decides and has("software")),
+        (plain_summary_chapter, is_report and is_new),
+        (glance_chapter, has("glance") or (offer.check_only and not is_annex)),
+        (scope_chapter, is_sale),
+        (price_chapters, is_sale),
+        (cost_chapter, is_offer and has("running")),
+        (changes_chapter, is_offer),
+        (running_cost_chapters, is_offer and has("running")),
+        (costing_chapters, is_sale),
+        (comparison_chapter, source.has_decision_pages and has("comparing")),
+        (partial(_free_software_chapter, brand), source.has_decision_pages and has("software")),
         # Sizing by measured use and changed rules are always disclosed.
-        (request_chapter, has("request") or offer.assessment.demand.reserve_percent is not None),
-        (design_chapters, new and has("design")),
+        (requirements_chapter, has("request") or offer.assessment.demand.reserve_percent is not None),
+        (design_chapters, is_new and has("design")),
         (extension_chapters, has("design") or has("glance") or offer.check_only),
         (drill_chapter, has("drill")),
-        (growth_chapter, new and has("growth")),
-        (proof_chapter, offers),
-        (ways_chapter, has("topologies") and not annex and not offer.check_only),
-        (band_chapter, report and not offer.check_only),
-        (exploration_chapter, not annex and not source.bid),
-        (findings, not annex),
-        (topologies, new and has("topologies")),
-        (assumptions, has("assumptions") or offer.check_only or offer.assessment.rules_changed),
+        (growth_chapter, is_new and has("growth")),
+        (technical_data_chapter, is_offer),
+        (extension_options_chapter, has("topologies") and not is_annex and not offer.check_only),
+        (price_range_chapter, is_report and not offer.check_only),
+        (exploration_chapter, not is_annex and not source.is_bid),
+        (findings_chapter, not is_annex),
+        (topologies_chapter, is_new and has("topologies")),
+        (assumptions_chapter, has("assumptions") or offer.check_only or offer.assessment.rules_changed),
         (calculation_chapter, has("calculations")),
-        (rules, has("calculations")),
-        (cabling, new and has("cabling")),
-        (prices, offers and has("prices") and any(line.quoted for line in offer.lines)),
-        (search, new and has("calculations")),
+        (rules_chapter, has("calculations")),
+        (cabling_chapter, is_new and has("cabling")),
+        (price_validity_chapter, is_offer and has("prices") and any(line.quoted for line in offer.lines)),
+        (search_chapter, is_new and has("calculations")),
     )
 
 
-def _blocks(source: Source, brand: Brand | None, title: str) -> Iterable[Block]:
-    yield opening(source) if source.decides else cover(source, title)
-    yield from _letter(brand, source)
-    if source.decides:
-        yield from deciding_pages(source, title, terms=bool(filled(brand, "terms", source)))
-    if source.has("contents"):
-        yield Contents(source.voice.say(Text("Contents")))
-    yield from _reminder(source)
-    yield from text_blocks(filled(brand, "introduction", source), "introduction")
-    for make, wanted in _chapters(source, brand):
-        if wanted:
-            yield from make(source)
-    yield from _terms(brand, source)
+def _document_blocks(source: DocumentSource, brand: Brand | None, title: str) -> Iterable[Block]:
+    yield build_opening(source) if source.has_decision_pages else build_cover(source, title)
+    yield from _cover_letter(brand, source)
+    if source.has_decision_pages:
+        yield from decision_pages(source, title, has_terms=bool(render_brand_text(brand, "terms", source)))
+    if source.has_chapter("contents"):
+        yield ContentsBlock(source.formatter.render(Text("Contents")))
+    yield from _self_assessment_notice(source)
+    yield from text_blocks(render_brand_text(brand, "introduction", source), "introduction")
+    for build_chapter, included in _select_chapters(source, brand):
+        if included:
+            yield from build_chapter(source)
+    yield from _terms_chapter(brand, source)
 
 
 def offer_document(
     offer: Offer,
     language: Language,
-    measure: Measure = fonts.measure,
+    measure: TextMeasurer = fonts.measure_label,
     edition: Edition = "complete",
     brand: Brand | None = None,
     chapters: frozenset[str] | None = None,
 ) -> Document:
     """Return an offer document in ``language`` with the branding's texts; ``measure`` fits the drawings."""
-    source = replace(offer_source(offer, language, measure, edition), says_once=True, chapters=chapters)
-    say = source.voice.say
-    title = cut(offer.project.title, NAME) or say(usual_title(source))
-    blocks = _blocks(source, brand, title)
-    named, customer = document_words(source), cut(offer.project.customer.name, 60)
-    footer = Text("{title} · fingerprint {print}", title=named, print=offer.assessment.fingerprint[:16])
+    source = replace(offer_source(offer, language, measure, edition), merge_identical_sites=True, chapters=chapters)
+    render = source.formatter.render
+    title = truncate_line(offer.project.title, MAX_NAME_LENGTH) or render(default_title(source))
+    blocks = _document_blocks(source, brand, title)
+    document_name, customer = format_document_name(source), truncate_line(offer.project.customer.name, 60)
+    footer = Text("{title} · fingerprint {print}", title=document_name, print=offer.assessment.fingerprint[:16])
     return Document(
-        title=f"{named}: {title}",
-        author=cut(offer.vendor, NAME) or "Rackwright",
-        subject=say(Text("{document} for {customer}", document=named, customer=customer or "–")),
+        title=f"{document_name}: {title}",
+        author=truncate_line(offer.vendor, MAX_NAME_LENGTH) or "Rackwright",
+        subject=render(Text("{document} for {customer}", document=document_name, customer=customer or "–")),
         running_title=" · ".join(part for part in (title, customer) if part),
-        footer=say(footer) if source.has("calculations") or not source.decides else named,
-        page_template=say(Text("Page {page} of {pages}", page="{page}", pages="{pages}")),
+        footer=render(footer) if source.has_chapter("calculations") or not source.has_decision_pages else document_name,
+        page_template=render(Text("Page {page} of {pages}", page="{page}", pages="{pages}")),
         date=offer.date,
         language=language,
-        blocks=tuple(_captioned(_numbered(blocks), source)),
-        stamp=stamp(source),
+        blocks=tuple(_number_figures(_number_headings(blocks), source)),
+        stamp=page_stamp(source),
     )
 
 
-def _reminder(source: Source) -> Iterable[Block]:
-    if source.self_assessed:
-        say = source.voice.say
-        words = Text(
+def _self_assessment_notice(source: DocumentSource) -> Iterable[Block]:
+    if source.is_self_assessment:
+        render = source.formatter.render
+        notice = Text(
             "This report was generated automatically from the answers to a questionnaire. It shows the approximate "
             "size and price of an infrastructure. It is not an offer; a partner reviews it before anything is ordered."
         )
-        yield Note("warning", say(Text("Self-assessment, non-binding")), say(words))
+        yield NoteBlock("warning", render(Text("Self-assessment, non-binding")), render(notice))
 
 
 def offer_source(
-    offer: Offer, language: Language, measure: Measure = fonts.measure, edition: Edition = "complete"
-) -> Source:
+    offer: Offer, language: Language, measure: TextMeasurer = fonts.measure_label, edition: Edition = "complete"
+) -> DocumentSource:
     """Return the data source for a document's chapters."""
     coarse = edition == "self-assessment" or offer.self_assessment
-    return Source(packaged(offer), Voice(language, offer.assessment.currency, coarse), measure, edition)
+    return DocumentSource(
+        apply_package_price(offer), Formatter(language, offer.assessment.currency, coarse), measure, edition
+    )
 
 
-def _letter(brand: Brand | None, source: Source) -> Iterable[Block]:
-    blocks = text_blocks(filled(brand, "letter", source), "letter")
-    if blocks and source.has("letter"):
+def _cover_letter(brand: Brand | None, source: DocumentSource) -> Iterable[Block]:
+    blocks = text_blocks(render_brand_text(brand, "letter", source), "letter")
+    if blocks and source.has_chapter("letter"):
         yield from blocks
         yield PageBreak()
 
 
-def _software(brand: Brand | None, source: Source) -> Iterable[Block]:
+def _free_software_chapter(brand: Brand | None, source: DocumentSource) -> Iterable[Block]:
     """Yield the chapter on free software, using the partner's text if there is one."""
-    say = source.voice.say
-    yield Heading(1, say(Text("Benefits of free software")), "software")
-    yield from text_blocks(filled(brand, "software", source) or say(FREE_SOFTWARE), "software")
+    render = source.formatter.render
+    yield Heading(1, render(Text("Benefits of free software")), "software")
+    yield from text_blocks(render_brand_text(brand, "software", source) or render(FREE_SOFTWARE), "software")
 
 
-def _terms(brand: Brand | None, source: Source) -> Iterable[Block]:
+def _terms_chapter(brand: Brand | None, source: DocumentSource) -> Iterable[Block]:
     """Yield the partner's terms. A bid is under the tender's terms, and others would disqualify it."""
-    if source.edition not in OFFERS or source.bid:
+    if source.edition not in OFFER_EDITIONS or source.is_bid:
         return
-    if terms := text_blocks(filled(brand, "terms", source), "terms"):
-        yield Heading(1, source.voice.say(Text("Terms")), "terms")
+    if terms := text_blocks(render_brand_text(brand, "terms", source), "terms"):
+        yield Heading(1, source.formatter.render(Text("Terms")), "terms")
         yield from terms
-    yield from text_blocks(filled(brand, "closing", source), "closing")
+    yield from text_blocks(render_brand_text(brand, "closing", source), "closing")
 
 
-def _numbered(blocks: Iterable[Block]) -> Iterable[Block]:
+def _number_headings(blocks: Iterable[Block]) -> Iterable[Block]:
     """Number the headings: 1, 1.1, 1.2, 2 …"""
     chapter = section = 0
     for block in blocks:
-        if isinstance(block, Heading) and not block.front:
+        if isinstance(block, Heading) and not block.front_matter:
             if block.level == 1:
                 chapter, section = chapter + 1, 0
                 block = replace(block, text=f"{chapter}\u2002{block.text}")
@@ -190,12 +192,12 @@ def _numbered(blocks: Iterable[Block]) -> Iterable[Block]:
         yield block
 
 
-def _captioned(blocks: Iterable[Block], source: Source) -> Iterable[Block]:
+def _number_figures(blocks: Iterable[Block], source: DocumentSource) -> Iterable[Block]:
     """Prefix each figure caption with its number."""
     number = 0
     for block in blocks:
         if isinstance(block, Figure) and block.caption:
             number += 1
             caption = Text("Figure {n}: {caption}", n=number, caption=block.caption)
-            block = replace(block, caption=source.voice.say(caption))
+            block = replace(block, caption=source.formatter.render(caption))
         yield block

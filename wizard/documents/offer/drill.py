@@ -5,70 +5,82 @@ from __future__ import annotations
 from collections.abc import Iterator
 from itertools import groupby
 
-from wizard.documents.blocks import Block, Column, Heading, PageBreak, Paragraph, Row, Table, cut
+from wizard.documents.blocks import Block, Column, Heading, PageBreak, Paragraph, Row, Table, truncate_line
 from wizard.documents.drill_words import (
-    CAUSE,
-    LEFT_OUT,
-    MINUTES,
-    QUESTIONS,
-    REMEDY,
-    TITLE,
-    WHAT,
-    answers,
-    cause_minutes,
+    CAUSE_HEADING,
+    DOWNTIME_HEADING,
+    DRILL_QUESTIONS,
+    DRILL_TITLE,
+    EXCLUDED_HEADING,
+    FAILURE_HEADING,
+    REMEDY_HEADING,
+    drill_answers,
+    format_cause_minutes,
 )
-from wizard.documents.offer.source import Source
-from wizard.model.failures import NO_DRILL, STATES, Downtime, Failure
-from wizard.model.names import joined
+from wizard.documents.offer.source import DocumentSource
+from wizard.model.failures import NO_DRILL_NOTICE, SERVICE_STATE_LABELS, Downtime, Failure
+from wizard.model.names import join_texts
 from wizard.model.text import Text
 
-DRILL = "drill"
-_WEIGHTS = (1.72, 1.12, 1.1, 1.5, 1.26)
+DRILL_ANCHOR = "drill"
+_COLUMN_WEIGHTS = (1.72, 1.12, 1.1, 1.5, 1.26)
 
 
-def drill_chapter(source: Source) -> Iterator[Block]:
+def drill_chapter(source: DocumentSource) -> Iterator[Block]:
     """Yield the failure drill chapter, if failures were simulated."""
-    say = source.voice.say
+    render = source.formatter.render
     if source.offer.extension is not None:
-        yield Paragraph(say(NO_DRILL), "small")
+        yield Paragraph(render(NO_DRILL_NOTICE), "small")
         return
     failures = source.offer.design.failures
     if not failures:
         return
     yield PageBreak()
-    yield Heading(1, say(TITLE), DRILL)
+    yield Heading(1, render(DRILL_TITLE), DRILL_ANCHOR)
     rows = []
-    for state, group in groupby(failures, lambda one: one.state):
-        rows.append(Row((say(STATES[state]), *[""] * (len(_WEIGHTS) - 1)), "group"))
-        rows += [_row(one, source) for one in group]
-    heads = zip((WHAT, Text("Interruption"), *QUESTIONS[2:], REMEDY), _WEIGHTS, strict=True)
-    columns = tuple(Column(say(title), weight=weight) for title, weight in heads)
+    for state, group in groupby(failures, lambda failure: failure.state):
+        rows.append(Row((render(SERVICE_STATE_LABELS[state]), *[""] * (len(_COLUMN_WEIGHTS) - 1)), "group"))
+        rows += [_failure_row(failure, source) for failure in group]
+    headings = zip(
+        (FAILURE_HEADING, Text("Interruption"), *DRILL_QUESTIONS[2:], REMEDY_HEADING), _COLUMN_WEIGHTS, strict=True
+    )
+    columns = tuple(Column(render(title), weight=weight) for title, weight in headings)
     yield Table(columns, tuple(rows), heading_column=0)
-    words = Text(
+    note = Text(
         "Each row shows the worst case of its type, with the current VMs. “One power feed” assumes two separate feeds "
         "and does not mean a power cut. Existing switches are assumed to be a pair."
     )
-    yield Paragraph(say(words), "small")
+    yield Paragraph(render(note), "small")
     if source.downtime is not None:
-        yield from _downtime(source.downtime, source)
+        yield from _downtime_section(source.downtime, source)
 
 
-def _row(failure: Failure, source: Source) -> Row:
-    _, pause, *others = (one.short for one in answers(failure))
+def _failure_row(failure: Failure, source: DocumentSource) -> Row:
+    _, interruption, *others = (answer.short for answer in drill_answers(failure))
     guests = failure.guests
     if failure.state == "runs":
-        pause = Text("none")
+        interruption = Text("none")
     elif guests.down and (guests.run or guests.restart):
-        pause = Text("{answer}; {n:VM stops|VMs stop}", answer=pause, n=guests.down)
-    return Row((cut(source.sentence(failure.title), 120), *map(source.sentence, (pause, *others, failure.remedy))))
-
-
-def _downtime(found: Downtime, source: Source) -> Iterator[Block]:
-    say = source.voice.say
-    yield Heading(2, say(MINUTES), "downtime")
-    yield Paragraph(source.sentence(found.text))
-    rows = tuple(
-        Row((say(one.title), say(cause_minutes(one))), links=(None, source.link(one.minutes))) for one in found.causes
+        interruption = Text("{answer}; {n:VM stops|VMs stop}", answer=interruption, n=guests.down)
+    return Row(
+        (
+            truncate_line(source.format_sentence(failure.title), 120),
+            *map(source.format_sentence, (interruption, *others, failure.remedy)),
+        )
     )
-    yield Table((Column(say(CAUSE), weight=3), Column(say(Text("Minutes per year")), "number")), rows, keep=True)
-    yield Paragraph(f"{say(LEFT_OUT)}: {say(joined(found.left_out, ' · '))}", "small")
+
+
+def _downtime_section(downtime: Downtime, source: DocumentSource) -> Iterator[Block]:
+    render = source.formatter.render
+    yield Heading(2, render(DOWNTIME_HEADING), "downtime")
+    yield Paragraph(source.format_sentence(downtime.text))
+    rows = tuple(
+        Row((render(cause.title), render(format_cause_minutes(cause))), links=(None, source.link_to(cause.minutes)))
+        for cause in downtime.causes
+    )
+    yield Table(
+        (Column(render(CAUSE_HEADING), weight=3), Column(render(Text("Minutes per year")), "number")),
+        rows,
+        keep_together=True,
+    )
+    yield Paragraph(f"{render(EXCLUDED_HEADING)}: {render(join_texts(downtime.left_out, ' · '))}", "small")

@@ -16,10 +16,10 @@ EDITIONS: Mapping[Edition, Text] = {
     "annex": Text("Technical annex"),
     "self-assessment": Text("Self-assessment"),
 }
-READERS: tuple[Edition, ...] = ("short", "purchasing", "offer")
+CUSTOMISABLE_EDITIONS: tuple[Edition, ...] = ("short", "purchasing", "offer")
 """Editions whose chapters a partner can choose."""
-OFFERS: tuple[Edition, ...] = (*READERS, "complete")
-FILE_WORDS: Mapping[Edition, Text] = {
+OFFER_EDITIONS: tuple[Edition, ...] = (*CUSTOMISABLE_EDITIONS, "complete")
+FILE_NAME_SUFFIXES: Mapping[Edition, Text] = {
     "offer": Text("technical"),
     "complete": Text("complete"),
     "purchasing": Text("purchasing"),
@@ -28,7 +28,7 @@ FILE_WORDS: Mapping[Edition, Text] = {
 }
 """The word that distinguishes each edition's file name from that of the short offer."""
 
-CHAPTERS: Mapping[str, Text] = {
+OPTIONAL_CHAPTERS: Mapping[str, Text] = {
     "letter": Text("Cover letter"),
     "contents": Text("Contents"),
     "glance": Text("At a glance"),
@@ -47,12 +47,12 @@ CHAPTERS: Mapping[str, Text] = {
     "prices": Text("Price dates and validity"),
 }
 """Every offer also has the two opening pages, the bill, customer obligations, warnings and terms."""
-_TECHNICAL = frozenset(("contents", "request", "design", "drill", "growth", "topologies", "assumptions"))
-USUAL_CHAPTERS: Mapping[Edition, frozenset[str]] = {
+_TECHNICAL_CHAPTERS = frozenset(("contents", "request", "design", "drill", "growth", "topologies", "assumptions"))
+DEFAULT_CHAPTERS: Mapping[Edition, frozenset[str]] = {
     "short": frozenset(("letter", "glance", "comparing", "software")),
     "purchasing": frozenset(("letter", "running", "comparing", "prices")),
-    "offer": frozenset(CHAPTERS) - {"calculations", "cabling"},
-    "complete": frozenset(CHAPTERS),
-    "annex": _TECHNICAL | {"calculations", "cabling"},
-    "self-assessment": _TECHNICAL | {"glance", "advice"},
+    "offer": frozenset(OPTIONAL_CHAPTERS) - {"calculations", "cabling"},
+    "complete": frozenset(OPTIONAL_CHAPTERS),
+    "annex": _TECHNICAL_CHAPTERS | {"calculations", "cabling"},
+    "self-assessment": _TECHNICAL_CHAPTERS | {"glance", "advice"},
 }

@@ -13,13 +13,13 @@ from fractions import Fraction
 from functools import cache
 from typing import Final
 
-from wizard.assets import Assets, folder
+from wizard.assets import AssetKind, asset_folder
 from wizard.model.assessment import Design
 from wizard.model.backup import BackupDesign
 from wizard.model.project import Topology
 from wizard.model.text import Text
 
-_SENTENCES: Final[Mapping[str, Text]] = {
+_TOPOLOGY_DESCRIPTIONS: Final[Mapping[str, Text]] = {
     Topology.SINGLE_DISK: Text(
         "One server with a single disk. If it fails, you have to wait for the repair and restore."
     ),
@@ -47,83 +47,89 @@ _SENTENCES: Final[Mapping[str, Text]] = {
     ),
     Topology.FLEET: Text("A separate server at each site, all managed centrally."),
 }
-_HOUR, _DAY = 60, 1440
-_SOME_DAYS = 3
+_MINUTES_PER_HOUR, _MINUTES_PER_DAY = 60, 1440
+_MIN_DAYS_TO_ROUND = 3
 """Threshold for rounding to whole days, so that “about a day” never means forty hours."""
 
 
 @dataclass(frozen=True, slots=True)
-class Band:
+class PriceRange:
     """The expected range of a price, rounded to two significant digits."""
 
     low: int
     high: int
 
 
-def sentence(topology: Topology) -> Text:
+def describe_topology_plainly(topology: Topology) -> Text:
     """Return a short, jargon-free description of a topology."""
-    return _SENTENCES[topology]
+    return _TOPOLOGY_DESCRIPTIONS[topology]
 
 
 @cache
-def band_percent() -> int:
+def price_range_percent() -> int:
     """Return the tolerance on either side of the computed price, in per cent."""
-    path = folder(Assets.TEMPLATES) / "offer" / "pages.toml"
+    path = asset_folder(AssetKind.TEMPLATES) / "offer" / "pages.toml"
     return int(tomllib.loads(path.read_text(encoding="utf-8"))["self_assessment_band_percent"])
 
 
-def price_band(amount: Decimal) -> Band:
+def price_range(amount: Decimal) -> PriceRange:
     """Return the range that a self-assessment quotes instead of an exact amount."""
-    share, exact = Fraction(band_percent(), 100), Fraction(amount)
-    return Band(_rounded(exact * (1 - share), ROUND_FLOOR), _rounded(exact * (1 + share), ROUND_CEILING))
+    share, exact = Fraction(price_range_percent(), 100), Fraction(amount)
+    return PriceRange(
+        _round_to_two_digits(exact * (1 - share), ROUND_FLOOR), _round_to_two_digits(exact * (1 + share), ROUND_CEILING)
+    )
 
 
-def _rounded(amount: Fraction, way: str) -> int:
+def _round_to_two_digits(amount: Fraction, rounding: str) -> int:
     exact = Decimal(amount.numerator) / Decimal(amount.denominator)
     step = Decimal(10) ** max(exact.adjusted() - 1, 0)
-    return int((exact / step).to_integral_value(rounding=way) * step)
+    return int((exact / step).to_integral_value(rounding=rounding) * step)
 
 
-def duration(minutes: Fraction | int) -> Text:
+def approximate_duration(minutes: Fraction | int) -> Text:
     """Return a duration rounded to minutes, hours or days, such as “about 3 hours”."""
-    if minutes >= _SOME_DAYS * _DAY:
-        return Text("about {n:day|days}", n=round(Fraction(minutes) / _DAY))
-    if round(Fraction(minutes) / _HOUR) == _DAY // _HOUR:
+    if minutes >= _MIN_DAYS_TO_ROUND * _MINUTES_PER_DAY:
+        return Text("about {n:day|days}", n=round(Fraction(minutes) / _MINUTES_PER_DAY))
+    if round(Fraction(minutes) / _MINUTES_PER_HOUR) == _MINUTES_PER_DAY // _MINUTES_PER_HOUR:
         return Text("about a day")
-    if minutes >= 2 * _HOUR:
-        return Text("about {n:hour|hours}", n=round(Fraction(minutes) / _HOUR))
+    if minutes >= 2 * _MINUTES_PER_HOUR:
+        return Text("about {n:hour|hours}", n=round(Fraction(minutes) / _MINUTES_PER_HOUR))
     return Text("about {n:minute|minutes}", n=max(round(Fraction(minutes)), 1))
 
 
-def consequences(design: Design) -> list[Text]:
+def describe_consequences(design: Design) -> list[Text]:
     """Return plain-language statements on how a design affects its users."""
     nodes = sum(node.count for node in design.nodes if node.role == "compute")
-    found = [
+    statements = [
         Text("Your applications run on one server.")
         if nodes == 1
         else Text("Your applications run on {n:server|servers}.", n=nodes)
     ]
     recovery = design.recovery
     if recovery.rto_minutes is not None:
-        found.append(Text("If a server fails, work resumes after {time}.", time=duration(recovery.rto_minutes)))
-    lost = recovery.rpo_minutes
-    if lost is None:
-        found.append(Text("Anything entered since the last backup is then lost."))
-    elif lost == 0:
-        found.append(Text("Saved data is not lost."))
+        statements.append(
+            Text("If a server fails, work resumes after {time}.", time=approximate_duration(recovery.rto_minutes))
+        )
+    rpo_minutes = recovery.rpo_minutes
+    if rpo_minutes is None:
+        statements.append(Text("Anything entered since the last backup is then lost."))
+    elif rpo_minutes == 0:
+        statements.append(Text("Saved data is not lost."))
     else:
-        found.append(Text("The most recent changes are lost: at most {time} of work.", time=duration(lost)))
+        statements.append(
+            Text("The most recent changes are lost: at most {time} of work.", time=approximate_duration(rpo_minutes))
+        )
     if recovery.site_loss_survived:
-        found.append(Text("Even if a whole site is lost, work is only briefly interrupted."))
+        statements.append(Text("Even if a whole site is lost, work is only briefly interrupted."))
     else:
-        found.append(_after_fire(design.backup))
-    found.append(
+        statements.append(_describe_fire_outcome(design.backup))
+    statements.append(
         Text(
             "There is room for {size:sold} of data, enough for the whole planning period including growth.",
             size=design.storage.usable_bytes,
         )
     )
-    found.append(
+    statements.append(
         Text(
             "In total, the equipment uses about {watts:watt|watts} and takes up {units:rack unit|rack units} (4.45 cm "
             "each) in a server rack.",
@@ -131,10 +137,10 @@ def consequences(design: Design) -> list[Text]:
             units=design.power.rack_units,
         )
     )
-    return found
+    return statements
 
 
-def _after_fire(backup: BackupDesign | None) -> Text:
+def _describe_fire_outcome(backup: BackupDesign | None) -> Text:
     """State whether any backup survives the loss of the servers."""
     if backup is None:
         return Text("There are no backups: deleted data cannot be recovered.")
@@ -142,12 +148,12 @@ def _after_fire(backup: BackupDesign | None) -> Text:
         return Text("A copy of the backups is kept off site, safe from fire.")
     if backup.removable is not None or backup.tape is not None:
         return Text("Backups that are taken off site are safe from fire.")
-    line = backup.offsite_copy
-    if line is not None and line.mbps_stated is not None and line.mbps_stated < line.mbps_needed:
+    offsite = backup.offsite_copy
+    if offsite is not None and offsite.mbps_stated is not None and offsite.mbps_stated < offsite.mbps_needed:
         return Text(
             "A fire would also destroy the backups: an off-site copy needs an upload speed of {needed:number} Mbit/s, "
             "and your Internet connection provides {stated:number}.",
-            needed=line.mbps_needed,
-            stated=line.mbps_stated,
+            needed=offsite.mbps_needed,
+            stated=offsite.mbps_stated,
         )
     return Text("A fire would also destroy the backups.")

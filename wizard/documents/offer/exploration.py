@@ -5,147 +5,179 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 from decimal import Decimal
 
-from wizard.documents.blocks import Block, Column, Fact, Facts, Figure, Heading, Note, Paragraph, Row, Table
-from wizard.documents.drawings.charts import Swing, change_words, swing_scene
-from wizard.documents.offer.source import Source
+from wizard.documents.blocks import Block, Column, Fact, FactList, Figure, Heading, NoteBlock, Paragraph, Row, Table
+from wizard.documents.drawings.charts import PriceSwing, format_price_change, swing_scene
+from wizard.documents.offer.source import DocumentSource
 from wizard.model.exploration import Exploration, Relaxation, Sensitivity, Variant
-from wizard.model.names import TOPOLOGIES
+from wizard.model.names import TOPOLOGY_LABELS
 from wizard.model.text import Text
 
-MOST_ROWS = 20
+MAX_EXPLORATION_ROWS = 20
 
 
-def exploration_chapter(source: Source) -> Iterable[Block]:
+def exploration_chapter(source: DocumentSource) -> Iterable[Block]:
     """Yield the what-if chapter, if an exploration was run."""
-    found, say = source.offer.assessment.exploration, source.voice.say
-    if found is None:
+    exploration, render = source.offer.assessment.exploration, source.formatter.render
+    if exploration is None:
         return
-    yield Heading(1, say(Text("Impact of different answers")), "exploration")
-    words = Text(
+    yield Heading(1, render(Text("Impact of different answers")), "exploration")
+    intro = Text(
         "Each amount is the difference between two complete sizings, at the prices in this offer and over the same "
         "term."
     )
-    yield Paragraph(say(words))
-    if found.variants:
-        yield Heading(2, say(Text("Variants")), "variants")
-        for variant in found.variants:
-            yield from _variant(variant, source)
-    yield from _relaxations(found, source)
-    yield from _sensitivities(found, source)
+    yield Paragraph(render(intro))
+    if exploration.variants:
+        yield Heading(2, render(Text("Variants")), "variants")
+        for variant in exploration.variants:
+            yield from _variant_blocks(variant, source)
+    yield from _relaxations_section(exploration, source)
+    yield from _sensitivities_section(exploration, source)
 
 
-def _variant(variant: Variant, source: Source) -> Iterable[Block]:
-    voice, say = source.voice, source.voice.say
+def _variant_blocks(variant: Variant, source: DocumentSource) -> Iterable[Block]:
+    formatter, render = source.formatter, source.formatter.render
     figures = variant.figures
-    here = None if variant.difference is None else source.link(variant.difference.total_net)
-    sizes = f"{voice.number(figures.cores)}, {voice.size(figures.memory_bytes)}, {voice.size(figures.usable_bytes)}"
+    price_link = None if variant.difference is None else source.link_to(variant.difference.total_net)
+    sizes = (
+        f"{formatter.number(figures.cores)}, {formatter.size(figures.memory_bytes)}, "
+        f"{formatter.size(figures.usable_bytes)}"
+    )
     facts = [
-        Fact(say(Text("Topology")), voice.name(TOPOLOGIES, figures.topology)),
-        Fact(say(Text("Nodes")), voice.number(figures.nodes)),
-        Fact(say(Text("Cores, memory, usable storage")), sizes),
-        Fact(say(Text("Full-term price, net")), _with_change(figures.total_net, variant, source), here),
+        Fact(render(Text("Topology")), formatter.label_for(TOPOLOGY_LABELS, figures.topology)),
+        Fact(render(Text("Nodes")), formatter.number(figures.nodes)),
+        Fact(render(Text("Cores, memory, usable storage")), sizes),
+        Fact(
+            render(Text("Full-term price, net")),
+            _format_total_with_change(figures.total_net, variant, source),
+            price_link,
+        ),
     ]
     if variant.lasts_until is not None:
-        facts.append(Fact(say(Text("Sufficient until")), source.day(variant.lasts_until)))
+        facts.append(Fact(render(Text("Sufficient until")), source.format_date(variant.lasts_until)))
     if variant.given_up:
-        facts.append(Fact(say(Text("Trade-off")), "; ".join(source.sentence(text) for text in variant.given_up)))
+        facts.append(
+            Fact(render(Text("Trade-off")), "; ".join(source.format_sentence(text) for text in variant.given_up))
+        )
     if variant.gained:
-        facts.append(Fact(say(Text("Benefit")), "; ".join(source.sentence(text) for text in variant.gained)))
-    yield Paragraph(source.sentence(variant.title), "strong")
-    yield Facts(tuple(facts))
+        facts.append(Fact(render(Text("Benefit")), "; ".join(source.format_sentence(text) for text in variant.gained)))
+    yield Paragraph(source.format_sentence(variant.title), "strong")
+    yield FactList(tuple(facts))
 
 
-def _with_change(total: Decimal, variant: Variant, source: Source) -> str:
-    words = source.voice.money(total)
+def _format_total_with_change(total: Decimal, variant: Variant, source: DocumentSource) -> str:
+    amount = source.formatter.money(total)
     if variant.difference is None:
-        return words
-    return f"{words} ({change_words(variant.difference.total_net, source.voice)})"
+        return amount
+    return f"{amount} ({format_price_change(variant.difference.total_net, source.formatter)})"
 
 
-def _relaxations(found: Exploration, source: Source) -> Iterable[Block]:
-    say = source.voice.say
-    if not found.relaxations:
+def _relaxations_section(exploration: Exploration, source: DocumentSource) -> Iterable[Block]:
+    render = source.formatter.render
+    if not exploration.relaxations:
         return
-    yield Heading(2, say(Text("Relaxing one requirement")), "relaxations")
-    if found.relaxation is not None and found.relaxation.figures is not None:
-        price = source.voice.money(found.relaxation.figures.total_net)
-        words = Text("{text}: this makes a design possible, at {price}.", text=found.relaxation.text, price=price)
-        yield Note("advice", say(Text("Smallest change that makes a design possible")), source.sentence(words))
+    yield Heading(2, render(Text("Relaxing one requirement")), "relaxations")
+    if exploration.relaxation is not None and exploration.relaxation.figures is not None:
+        price = source.formatter.money(exploration.relaxation.figures.total_net)
+        advice = Text(
+            "{text}: this makes a design possible, at {price}.", text=exploration.relaxation.text, price=price
+        )
+        yield NoteBlock(
+            "advice", render(Text("Smallest change that makes a design possible")), source.format_sentence(advice)
+        )
     columns = (
-        Column(say(Text("Relaxed requirement")), weight=3),
-        Column(say(Text("New design")), weight=1.4),
-        Column(say(Text("Change, net ({currency})", currency=source.offer.assessment.currency)), "money"),
+        Column(render(Text("Relaxed requirement")), weight=3),
+        Column(render(Text("New design")), weight=1.4),
+        Column(render(Text("Change, net ({currency})", currency=source.offer.assessment.currency)), "money"),
     )
-    rows = tuple(_relaxation(one, source) for one in found.relaxations[:MOST_ROWS])
-    yield Table(columns, rows, caption=say(Text("Each requirement is relaxed separately, smallest concession first.")))
+    rows = tuple(_relaxation_row(relaxation, source) for relaxation in exploration.relaxations[:MAX_EXPLORATION_ROWS])
+    yield Table(
+        columns, rows, caption=render(Text("Each requirement is relaxed separately, smallest concession first."))
+    )
 
 
-def _relaxation(one: Relaxation, source: Source) -> Row:
-    worse = "; ".join(source.sentence(text) for text in one.consequences)
-    words = source.sentence(one.text)
-    name = "–" if one.figures is None else source.voice.name(TOPOLOGIES, one.figures.topology)
-    cells = (f"{words} ({worse})" if worse else words, name, source.amount(one.difference_net))
-    return Row(cells, links=(None, None, source.link(one.difference_net)))
+def _relaxation_row(relaxation: Relaxation, source: DocumentSource) -> Row:
+    drawbacks = "; ".join(source.format_sentence(text) for text in relaxation.consequences)
+    description = source.format_sentence(relaxation.text)
+    name = (
+        "–" if relaxation.figures is None else source.formatter.label_for(TOPOLOGY_LABELS, relaxation.figures.topology)
+    )
+    cells = (
+        f"{description} ({drawbacks})" if drawbacks else description,
+        name,
+        source.money_cell(relaxation.difference_net),
+    )
+    return Row(cells, links=(None, None, source.link_to(relaxation.difference_net)))
 
 
-def _sensitivities(found: Exploration, source: Source) -> Iterable[Block]:
-    say, voice = source.voice.say, source.voice
-    moving = found.moving[:MOST_ROWS]
-    swings = [Swing(source.sentence(one.title), one.less_net, one.more_net) for one in moving]
+def _sensitivities_section(exploration: Exploration, source: DocumentSource) -> Iterable[Block]:
+    render, formatter = source.formatter.render, source.formatter
+    sensitivities = exploration.moving[:MAX_EXPLORATION_ROWS]
+    swings = [
+        PriceSwing(source.format_sentence(sensitivity.title), sensitivity.less_net, sensitivity.more_net)
+        for sensitivity in sensitivities
+    ]
     if not swings:
         return
-    yield Heading(2, say(Text("Price drivers")), "sensitivities")
-    said = "; ".join(
-        say(
+    yield Heading(2, render(Text("Price drivers")), "sensitivities")
+    description = "; ".join(
+        render(
             Text(
                 "{name}: {less} if lower, {more} if higher",
-                name=one.name,
-                less=_change(one.less, source),
-                more=_change(one.more, source),
+                name=swing.name,
+                less=_format_change(swing.less, source),
+                more=_format_change(swing.more, source),
             )
         )
-        for one in swings
+        for swing in swings
     )
     yield Figure(
-        swing_scene(swings, voice, source.measure),
-        say(Text("Change in the full-term price if one input is {share:percent} lower or higher", share=found.share)),
-        say(
+        swing_scene(swings, formatter, source.measure),
+        render(
+            Text(
+                "Change in the full-term price if one input is {share:percent} lower or higher", share=exploration.share
+            )
+        ),
+        render(
             Text(
                 "Bars on either side of the recommended price, cheaper to the left, longest first. {swings}.",
-                swings=said,
+                swings=description,
             )
         ),
     )
-    others = " ".join(_other_topologies(moving, found, source))
+    others = " ".join(_describe_topology_changes(sensitivities, exploration, source))
     if others:
         yield Paragraph(others, "small")
 
 
-def _other_topologies(moving: Sequence[Sensitivity], found: Exploration, source: Source) -> Iterable[str]:
+def _describe_topology_changes(
+    sensitivities: Sequence[Sensitivity], exploration: Exploration, source: DocumentSource
+) -> Iterable[str]:
     """Yield a sentence for each input change that would lead to a different recommended topology."""
-    own = None if found.recommended is None else found.recommended.topology
-    for one in moving:
-        for topology, words in (
+    recommended = None if exploration.recommended is None else exploration.recommended.topology
+    for sensitivity in sensitivities:
+        for topology, text in (
             (
-                one.less_topology,
+                sensitivity.less_topology,
                 Text(
                     "A lower value for “{name}” would lead to a different topology: {topology}.",
-                    name=one.title,
-                    topology=TOPOLOGIES.get(one.less_topology or "", ""),
+                    name=sensitivity.title,
+                    topology=TOPOLOGY_LABELS.get(sensitivity.less_topology or "", ""),
                 ),
             ),
             (
-                one.more_topology,
+                sensitivity.more_topology,
                 Text(
                     "A higher value for “{name}” would lead to a different topology: {topology}.",
-                    name=one.title,
-                    topology=TOPOLOGIES.get(one.more_topology or "", ""),
+                    name=sensitivity.title,
+                    topology=TOPOLOGY_LABELS.get(sensitivity.more_topology or "", ""),
                 ),
             ),
         ):
-            if topology is not None and topology is not own:
-                yield source.sentence(words)
+            if topology is not None and topology is not recommended:
+                yield source.format_sentence(text)
 
 
-def _change(amount: Decimal | None, source: Source) -> str:
-    return source.voice.say(Text("no design")) if amount is None else change_words(amount, source.voice)
+def _format_change(amount: Decimal | None, source: DocumentSource) -> str:
+    return (
+        source.formatter.render(Text("no design")) if amount is None else format_price_change(amount, source.formatter)
+    )

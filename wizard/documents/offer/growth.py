@@ -6,102 +6,110 @@ from collections.abc import Iterable
 from fractions import Fraction
 
 from wizard.documents.blocks import Block, Column, Figure, Heading, Paragraph, Row, Table
-from wizard.documents.drawings.charts import Growth, growth_scene, growth_title, growth_words
-from wizard.documents.offer.source import Source
-from wizard.model.loads import growth_of, loads
+from wizard.documents.drawings.charts import GrowthSeries, growth_alt_text, growth_scene, growth_title
+from wizard.documents.offer.source import DocumentSource
+from wizard.model.loads import growth_parameters, resource_loads
 from wizard.model.running import Expansion, Runway
 from wizard.model.text import Text
 
-_AFTER = 2
+_EXTRA_YEARS = 2
 """Years shown beyond the horizon."""
-_LONGEST = 12
+_MAX_YEARS = 12
 
 
-def growth_chapter(source: Source) -> Iterable[Block]:
+def growth_chapter(source: DocumentSource) -> Iterable[Block]:
     """Yield the growth chapter, if demand grows."""
-    say = source.voice.say
-    rate, horizon = growth_of(source.offer.assessment)
-    lines = growth_lines(source, rate, horizon)
+    render = source.formatter.render
+    rate, horizon = growth_parameters(source.offer.assessment)
+    lines = growth_series(source, rate, horizon)
     if not rate or not lines:
         return
-    yield Heading(1, say(Text("Growth and capacity outlook")), "growth")
-    words = Text("Demand grows by {rate:percent} a year; the design is sized for {n:year|years}.", rate=rate, n=horizon)
-    sites = (
+    yield Heading(1, render(Text("Growth and capacity outlook")), "growth")
+    intro = Text("Demand grows by {rate:percent} a year; the design is sized for {n:year|years}.", rate=rate, n=horizon)
+    fleet_notes = (
         Text("Sites do not share resources, so the site with the highest utilisation is shown for each resource."),
     )
-    beside = (say(each) for each in (sites if source.offer.design.per_site else ()))
-    yield Paragraph(" ".join((say(words), *_lasting(source), *beside)))
+    notes = (render(note) for note in (fleet_notes if source.offer.design.per_site else ()))
+    yield Paragraph(" ".join((render(intro), *_describe_runway(source), *notes)))
     yield Figure(
-        growth_scene(lines, horizon, source.voice, source.measure),
-        say(growth_title(source.plans_failure)),
-        growth_words(lines, horizon, source.plans_failure, source.voice),
+        growth_scene(lines, horizon, source.formatter, source.measure),
+        render(growth_title(source.plans_failure)),
+        growth_alt_text(lines, horizon, source.plans_failure, source.formatter),
     )
     if source.offer.expansion is not None:
-        yield _runways(source, source.offer.expansion)
-    if room := [say(one.text) for one in source.offer.design.findings if one.rule == "expansion.room_share"]:
-        yield Paragraph(" ".join(room))
+        yield _runway_table(source, source.offer.expansion)
+    if room_notes := [
+        render(finding.text) for finding in source.offer.design.findings if finding.rule == "expansion.room_share"
+    ]:
+        yield Paragraph(" ".join(room_notes))
 
 
-def _lasting(source: Source) -> Iterable[str]:
+def _describe_runway(source: DocumentSource) -> Iterable[str]:
     """State which resource runs out first and when, or why there is no forecast."""
-    found, say = source.offer.expansion, source.voice.say
-    if found is None:
+    expansion, render = source.offer.expansion, source.formatter.render
+    if expansion is None:
         return
-    if found.first is not None and found.until is not None:
-        words = Text(
-            "First to run out: {what}, in {month}.", what=found.first.text, month=source.voice.month(found.until)
+    if expansion.first is not None and expansion.until is not None:
+        text = Text(
+            "First to run out: {what}, in {month}.",
+            what=expansion.first.text,
+            month=source.formatter.month(expansion.until),
         )
-        yield say(words)
-    if not found.parts:
-        yield say(found.text)
+        yield render(text)
+    if not expansion.parts:
+        yield render(expansion.text)
 
 
-def _runways(source: Source, found: Expansion) -> Table:
-    say = source.voice.say
+def _runway_table(source: DocumentSource, expansion: Expansion) -> Table:
+    render = source.formatter.render
     columns = (
-        Column(say(Text("Resource")), weight=2),
-        Column(say(Text("Required at the end of the planning period")), "number"),
-        Column(say(Text("Available")), "number"),
-        Column(say(Text("Sufficient for")), weight=1.4),
+        Column(render(Text("Resource")), weight=2),
+        Column(render(Text("Required at the end of the planning period")), "number"),
+        Column(render(Text("Available")), "number"),
+        Column(render(Text("Sufficient for")), weight=1.4),
     )
-    return Table(columns, tuple(_runway(source, one) for one in found.runways))
+    return Table(columns, tuple(_runway_row(source, runway) for runway in expansion.runways))
 
 
-def _runway(source: Source, one: Runway) -> Row:
-    voice, say = source.voice, source.voice.say
-    lasts = say(Text("more than 20 years")) if one.months is None else _duration(source, one.months)
+def _runway_row(source: DocumentSource, runway: Runway) -> Row:
+    formatter, render = source.formatter, source.formatter.render
+    duration = render(Text("more than 20 years")) if runway.months is None else _format_months(source, runway.months)
 
-    def size(value: int) -> str:
-        return voice.number(value) if one.key == "cores" else voice.size(value)
+    def format_value(value: int) -> str:
+        return formatter.number(value) if runway.key == "cores" else formatter.size(value)
 
-    load = loads(source.offer.design)[one.key]
-    months = None if one.calculation is None else one.calculation.figure
-    links = (None, source.link(load.needed), source.link(load.there), source.link(months))
-    return Row((say(one.text), size(one.needed), size(one.available), lasts), links=links)
+    load = resource_loads(source.offer.design)[runway.key]
+    months = None if runway.calculation is None else runway.calculation.figure
+    links = (None, source.link_to(load.needed), source.link_to(load.there), source.link_to(months))
+    return Row(
+        (render(runway.text), format_value(runway.needed), format_value(runway.available), duration), links=links
+    )
 
 
-def _duration(source: Source, months: int) -> str:
+def _format_months(source: DocumentSource, months: int) -> str:
     """Format a month count as years and months, omitting a part that is zero."""
-    voice = source.voice
+    formatter = source.formatter
     years, rest = divmod(months, 12)
-    parts = [voice.counted(years, "years")] if years else []
+    parts = [formatter.quantity(years, "years")] if years else []
     if rest or not years:
-        parts.append(voice.counted(rest, "months"))
-    return parts[0] if len(parts) == 1 else voice.say(Text("{years} and {months}", years=parts[0], months=parts[1]))
+        parts.append(formatter.quantity(rest, "months"))
+    return (
+        parts[0] if len(parts) == 1 else formatter.render(Text("{years} and {months}", years=parts[0], months=parts[1]))
+    )
 
 
-def growth_lines(source: Source, rate: Fraction, horizon: int) -> list[Growth]:
+def growth_series(source: DocumentSource, rate: Fraction, horizon: int) -> list[GrowthSeries]:
     """Return the yearly utilisation of cores, memory and storage, starting today."""
-    found, say = loads(source.offer.design), source.voice.say
-    last = min(horizon + _AFTER, _LONGEST)
+    usage, render = resource_loads(source.offer.design), source.formatter.render
+    last_year = min(horizon + _EXTRA_YEARS, _MAX_YEARS)
     lines = []
     for name, load in (
-        (Text("Cores"), found["cores"]),
-        (Text("Memory"), found["memory"]),
-        (Text("Storage"), found["storage"]),
+        (Text("Cores"), usage["cores"]),
+        (Text("Memory"), usage["memory"]),
+        (Text("Storage"), usage["storage"]),
     ):
         if load.there:
-            today = Fraction(load.needed, load.there)
-            shares = (today * (1 + rate) ** (year - horizon) for year in range(last + 1))
-            lines.append(Growth(say(name), tuple(shares)))
+            share_at_horizon = Fraction(load.needed, load.there)
+            shares = (share_at_horizon * (1 + rate) ** (year - horizon) for year in range(last_year + 1))
+            lines.append(GrowthSeries(render(name), tuple(shares)))
     return lines

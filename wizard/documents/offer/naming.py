@@ -2,74 +2,78 @@
 
 from __future__ import annotations
 
-from wizard.documents.blocks import cut
+from wizard.documents.blocks import truncate_line
 from wizard.documents.offer.editions import EDITIONS
-from wizard.documents.offer.source import Source
-from wizard.documents.words import NAME
-from wizard.model.names import OFFER_MODES, SOLUTIONS
+from wizard.documents.offer.source import DocumentSource
+from wizard.documents.words import MAX_NAME_LENGTH
+from wizard.model.names import OFFER_MODE_LABELS, SOLUTION_LABELS
 from wizard.model.text import Text
 
-_CHECK = Text("Server check")
+_SERVER_CHECK_TITLE = Text("Server check")
 
 
-def number_words(source: Source) -> str:
+def format_offer_number(source: DocumentSource) -> str:
     """Return the offer number with its revision."""
-    return f"{cut(source.offer.number, 60)} Rev. {source.offer.revision}"
+    return f"{truncate_line(source.offer.number, 60)} Rev. {source.offer.revision}"
 
 
-def contact_words(source: Source) -> str:
+def format_contact(source: DocumentSource) -> str:
     """Return the name and contact details of the vendor's contact person."""
-    return " · ".join(cut(part, NAME) for part in source.offer.contact.said)
+    return " · ".join(truncate_line(part, MAX_NAME_LENGTH) for part in source.offer.contact.said)
 
 
-def document_words(source: Source) -> str:
+def format_document_name(source: DocumentSource) -> str:
     """Return the document's name by type; a budget indication is never called an offer."""
-    say, number = source.voice.say, number_words(source)
+    render, number = source.formatter.render, format_offer_number(source)
     if source.edition == "self-assessment":
         # A self-assessment is not an offer, so it has no offer number.
-        return say(EDITIONS[source.edition])
+        return render(EDITIONS[source.edition])
     if source.edition == "annex":
-        return f"{say(EDITIONS[source.edition])} {number}"
+        return f"{render(EDITIONS[source.edition])} {number}"
     if source.offer.check_only:
-        return f"{say(_CHECK)} {number}"
+        return f"{render(_SERVER_CHECK_TITLE)} {number}"
     match source.offer.mode:
         case "indication":
-            return say(Text("Budgetary quote {number}", number=number))
+            return render(Text("Budgetary quote {number}", number=number))
         case "tender":
-            return say(Text("Bid {number}", number=number))
-    return say(Text("Offer {number}", number=number))
+            return render(Text("Bid {number}", number=number))
+    return render(Text("Offer {number}", number=number))
 
 
-def usual_title(source: Source) -> Text:
+def default_title(source: DocumentSource) -> Text:
     """Return the title for a project that has none."""
     if source.offer.extension is not None:
-        return Text("Your existing servers") if source.offer.check_only else SOLUTIONS[source.offer.topology]
+        return Text("Your existing servers") if source.offer.check_only else SOLUTION_LABELS[source.offer.topology]
     if source.edition == "self-assessment":
         return Text("Initial estimate of your server requirements")
     return Text("Infrastructure offer")
 
 
-def eyebrow(source: Source) -> str:
+def eyebrow_text(source: DocumentSource) -> str:
     """Return the document type shown above the title."""
-    say = source.voice.say
-    if source.internal:
-        return say(Text("Internal copy: do not distribute"))
-    if source.self_assessed:
-        return say(Text("Self-assessment, non-binding"))
+    render = source.formatter.render
+    if source.is_internal:
+        return render(Text("Internal copy: do not distribute"))
+    if source.is_self_assessment:
+        return render(Text("Self-assessment, non-binding"))
     if source.edition == "annex":
-        return say(EDITIONS["annex"])
-    return say(_CHECK) if source.offer.check_only else source.voice.name(OFFER_MODES, source.offer.mode)
+        return render(EDITIONS["annex"])
+    return (
+        render(_SERVER_CHECK_TITLE)
+        if source.offer.check_only
+        else source.formatter.label_for(OFFER_MODE_LABELS, source.offer.mode)
+    )
 
 
-def stamp(source: Source) -> str:
+def page_stamp(source: DocumentSource) -> str:
     """Return the stamp for every page that marks a document as non-binding, internal or a draft."""
-    offer, say = source.offer, source.voice.say
-    if source.internal:
-        return say(Text("Internal copy: do not distribute"))
-    if source.self_assessed:
-        return say(Text("Self-assessment, non-binding"))
+    offer, render = source.offer, source.formatter.render
+    if source.is_internal:
+        return render(Text("Internal copy: do not distribute"))
+    if source.is_self_assessment:
+        return render(Text("Self-assessment, non-binding"))
     if source.edition == "annex" or offer.check_only:
         return ""
     if offer.mode == "indication":
-        return say(Text("Budgetary quote, non-binding"))
-    return "" if offer.sendable else say(Text("Draft, do not send"))
+        return render(Text("Budgetary quote, non-binding"))
+    return "" if offer.sendable else render(Text("Draft, do not send"))

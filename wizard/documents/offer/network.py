@@ -4,159 +4,180 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable
 
-from wizard.documents.blocks import Block, Column, Fact, Facts, Heading, Paragraph, Row, Table, cut
-from wizard.documents.offer.cabling import traffic
-from wizard.documents.offer.source import Source
-from wizard.documents.words import NARROW
+from wizard.documents.blocks import Block, Column, Fact, FactList, Heading, Paragraph, Row, Table, truncate_line
+from wizard.documents.offer.cabling import traffic_section
+from wizard.documents.offer.source import DocumentSource
+from wizard.documents.words import NBSP
 from wizard.model.assessment import Power, Quorum, Recovery
 from wizard.model.cabling import Contention
-from wizard.model.names import NETWORKS, TRAFFIC, listed, named
+from wizard.model.names import NETWORK_LABELS, TRAFFIC_LABELS, abbreviate_names, join_labels
 from wizard.model.text import Text
 
-MOST_KINDS = 12
+MAX_SITE_TYPES = 12
 """Number of site types that a chapter describes; the calculations cover all of them."""
-_NAME = 80
+_MAX_NAME_LENGTH = 80
 
 
-def network_chapter(source: Source) -> Iterable[Block]:
+def network_chapter(source: DocumentSource) -> Iterable[Block]:
     """Yield the chapter on each node's networks, per site type for a fleet."""
-    yield Heading(1, source.voice.say(Text("Network")), "network")
-    yield from _each_site(source, "network", _networks) if source.offer.design.per_site else _networks(source)
+    yield Heading(1, source.formatter.render(Text("Network")), "network")
+    yield from (
+        _site_sections(source, "network", _network_blocks) if source.offer.design.per_site else _network_blocks(source)
+    )
 
 
-def _networks(source: Source) -> Iterable[Block]:
-    design, voice, say = source.offer.design, source.voice, source.voice.say
+def _network_blocks(source: DocumentSource) -> Iterable[Block]:
+    design, formatter, render = source.offer.design, source.formatter, source.formatter.render
     rows = tuple(
         Row(
             (
-                voice.name(NETWORKS, network.name),
+                formatter.label_for(NETWORK_LABELS, network.name),
                 network.links,
                 network.gbps,
                 network.connector,
-                voice.yes(network.dedicated),
-                source.sentence(network.redundancy),
-                source.sentence(network.because),
+                formatter.yes_no(network.dedicated),
+                source.format_sentence(network.redundancy),
+                source.format_sentence(network.because),
             )
         )
         for network in design.networks
     )
     columns = (
-        Column(say(Text("Network"))),
-        Column(say(Text("Ports")), "number"),
+        Column(render(Text("Network"))),
+        Column(render(Text("Ports")), "number"),
         Column("Gbit/s", "number"),
-        Column(say(Text("Connector"))),
-        Column(say(Text("Dedicated"))),
-        Column(say(Text("Redundancy")), weight=1.6),
-        Column(say(Text("Reason")), weight=1.8, quiet=True),
+        Column(render(Text("Connector"))),
+        Column(render(Text("Dedicated"))),
+        Column(render(Text("Redundancy")), weight=1.6),
+        Column(render(Text("Reason")), weight=1.8, muted=True),
     )
     yield Table(columns, rows, heading_column=0)
-    yield from traffic(source)
+    yield from traffic_section(source)
     if design.contention:
-        title = say(Text("Traffic on shared ports"))
+        title = render(Text("Traffic on shared ports"))
         yield Heading(2, title, "contention") if source.site is None else Paragraph(title, "strong")
-        yield Facts(tuple(_contention(one, source) for one in design.contention))
+        yield FactList(tuple(_contention_fact(contention, source) for contention in design.contention))
 
 
-def _contention(one: Contention, source: Source) -> Fact:
-    say = source.voice.say
-    asks = Text("{network}: up to {load:number} of {gbps} Gbit/s")
-    if one.load_gbps > one.gbps:
-        asks = Text("{network}: combined demand is {load:number} Gbit/s, but the port provides {gbps}")
-    asks = asks.filled(network=NETWORKS[one.network], load=one.load_gbps, gbps=one.gbps)
-    if one.minutes is not None:
-        asks = Text("{load}, for {time:minutes}", load=asks, time=one.minutes)
+def _contention_fact(contention: Contention, source: DocumentSource) -> Fact:
+    render = source.formatter.render
+    demand = Text("{network}: up to {load:number} of {gbps} Gbit/s")
+    if contention.load_gbps > contention.gbps:
+        demand = Text("{network}: combined demand is {load:number} Gbit/s, but the port provides {gbps}")
+    demand = demand.filled(network=NETWORK_LABELS[contention.network], load=contention.load_gbps, gbps=contention.gbps)
+    if contention.minutes is not None:
+        demand = Text("{load}, for {time:minutes}", load=demand, time=contention.minutes)
     text = Text("{load}. This leaves {left:number} Gbit/s for: {others}.")
-    words = say(text.filled(load=asks, left=one.left_gbps, others=named(TRAFFIC, *one.others)))
-    return Fact(" + ".join(say(TRAFFIC[cause]) for cause in one.causes), words, source.link(one.left_gbps))
+    value = render(
+        text.filled(load=demand, left=contention.left_gbps, others=join_labels(TRAFFIC_LABELS, *contention.others))
+    )
+    return Fact(
+        " + ".join(render(TRAFFIC_LABELS[cause]) for cause in contention.causes),
+        value,
+        source.link_to(contention.left_gbps),
+    )
 
 
-def recovery_chapter(source: Source) -> Iterable[Block]:
+def recovery_chapter(source: DocumentSource) -> Iterable[Block]:
     """Yield the quorum, recovery and power chapter; for a fleet, worst case and totals, then each site type."""
-    design, say = source.offer.design, source.voice.say
-    alone = all(one.quorum.votes < 2 for one in (design, *(site.design for site in design.per_site)))
-    title = Text("Recovery and power") if alone else Text("Quorum, recovery and power")
-    yield Heading(1, say(title), "recovery")
+    design, render = source.offer.design, source.formatter.render
+    standalone = all(part.quorum.votes < 2 for part in (design, *(site.design for site in design.per_site)))
+    title = Text("Recovery and power") if standalone else Text("Quorum, recovery and power")
+    yield Heading(1, render(title), "recovery")
     if not design.per_site:
-        yield from _recovery(source)
+        yield from _recovery_blocks(source)
         return
-    yield Paragraph(source.sentence(design.recovery.text))
-    yield Facts((*_recoveries(design.recovery, source), *_power(design.power, source)))
-    yield from _each_site(source, "recovery", _recovery)
+    yield Paragraph(source.format_sentence(design.recovery.text))
+    yield FactList((*_recovery_facts(design.recovery, source), *_power_facts(design.power, source)))
+    yield from _site_sections(source, "recovery", _recovery_blocks)
 
 
-def _recovery(source: Source) -> Iterable[Block]:
+def _recovery_blocks(source: DocumentSource) -> Iterable[Block]:
     design = source.offer.design
-    yield Paragraph(source.sentence(design.recovery.text))
-    yield Facts((*_votes(design.quorum, source), *_recoveries(design.recovery, source), *_power(design.power, source)))
+    yield Paragraph(source.format_sentence(design.recovery.text))
+    yield FactList(
+        (
+            *_quorum_facts(design.quorum, source),
+            *_recovery_facts(design.recovery, source),
+            *_power_facts(design.power, source),
+        )
+    )
 
 
-def _each_site(source: Source, anchor: str, content: Callable[[Source], Iterable[Block]]) -> Iterable[Block]:
+def _site_sections(
+    source: DocumentSource, anchor: str, build_blocks: Callable[[DocumentSource], Iterable[Block]]
+) -> Iterable[Block]:
     """Yield a section for each site of a fleet; identical sites share one."""
-    say = source.voice.say
+    render = source.formatter.render
     numbers = [
         number
         for number in range(1, len(source.offer.design.per_site) + 1)
-        if source.alike.get(number, number) == number
+        if source.representative_sites.get(number, number) == number
     ]
-    for number in numbers[:MOST_KINDS]:
-        names = [cut(name, _NAME) for name in source.alike_names(number)]
-        yield Heading(2, say(listed(names)), f"{anchor}-{number}")
+    for number in numbers[:MAX_SITE_TYPES]:
+        names = [truncate_line(name, _MAX_NAME_LENGTH) for name in source.identical_site_names(number)]
+        yield Heading(2, render(abbreviate_names(names)), f"{anchor}-{number}")
         if len(names) > 1:
-            yield Paragraph(source.alike_words(names))
-        yield from content(source.at(number))
-    if len(numbers) > MOST_KINDS:
-        yield Paragraph(say(Text("and {n:more site type|more site types}", n=len(numbers) - MOST_KINDS)), "small")
+            yield Paragraph(source.identical_sites_note(names))
+        yield from build_blocks(source.for_site(number))
+    if len(numbers) > MAX_SITE_TYPES:
+        yield Paragraph(
+            render(Text("and {n:more site type|more site types}", n=len(numbers) - MAX_SITE_TYPES)), "small"
+        )
 
 
-def _votes(quorum: Quorum, source: Source) -> Iterable[Fact]:
+def _quorum_facts(quorum: Quorum, source: DocumentSource) -> Iterable[Fact]:
     """Yield the votes and the failures that quorum tolerates; nothing for a standalone node."""
-    say, voice, link = source.voice.say, source.voice, source.link
+    render, formatter, link = source.formatter.render, source.formatter, source.link_to
     if quorum.votes < 2:
         return
-    votes = say(Text("{votes}, of which {needed:is|are} required", votes=quorum.votes, needed=quorum.needed))
-    yield Fact(say(Text("Cluster votes")), votes, link(quorum.votes))
+    votes = render(Text("{votes}, of which {needed:is|are} required", votes=quorum.votes, needed=quorum.needed))
+    yield Fact(render(Text("Cluster votes")), votes, link(quorum.votes))
     failures = quorum.node_failures_tolerated
-    at = link(failures)
-    yield Fact(say(Text("Node failures without losing quorum")), voice.number(failures), at)
-    without = quorum.node_failures_without_witness
-    if without is not None and (quorum.qdevice or quorum.tie_breaker):
-        at = link(without)
+    anchor = link(failures)
+    yield Fact(render(Text("Node failures without losing quorum")), formatter.number(failures), anchor)
+    without_witness = quorum.node_failures_without_witness
+    if without_witness is not None and (quorum.qdevice or quorum.tie_breaker):
+        anchor = link(without_witness)
         yield Fact(
-            say(Text("Node failures without losing quorum if the external vote is unavailable")),
-            voice.number(without),
-            at,
+            render(Text("Node failures without losing quorum if the external vote is unavailable")),
+            formatter.number(without_witness),
+            anchor,
         )
     if quorum.reform_seconds is not None:
-        words = f"{voice.number(quorum.reform_seconds)}{NARROW}s"
-        at = link(quorum.reform_seconds)
-        yield Fact(say(Text("New cluster membership formed after")), words, at)
+        value = f"{formatter.number(quorum.reform_seconds)}{NBSP}s"
+        anchor = link(quorum.reform_seconds)
+        yield Fact(render(Text("New cluster membership formed after")), value, anchor)
     if quorum.monitors is not None:
-        yield Fact(say(Text("Ceph monitors")), voice.number(quorum.monitors), link(quorum.monitors))
-    yield Fact(say(Text("QDevice outside the cluster")), voice.yes(quorum.qdevice))
-    yield Fact(say(Text("Tie-breaker")), voice.yes(quorum.tie_breaker))
+        yield Fact(render(Text("Ceph monitors")), formatter.number(quorum.monitors), link(quorum.monitors))
+    yield Fact(render(Text("QDevice outside the cluster")), formatter.yes_no(quorum.qdevice))
+    yield Fact(render(Text("Tie-breaker")), formatter.yes_no(quorum.tie_breaker))
 
 
-def _recoveries(recovery: Recovery, source: Source) -> Iterable[Fact]:
+def _recovery_facts(recovery: Recovery, source: DocumentSource) -> Iterable[Fact]:
     """Yield the data loss (RPO) and downtime (RTO), each with its breakdown."""
-    say, voice = source.voice.say, source.voice
-    lost = source.link(recovery.rpo_minutes)
-    back = source.link(recovery.rto_minutes)
-    yield Fact(say(Text("Data loss on node failure")), voice.minutes(recovery.rpo_minutes), lost)
-    yield Fact(say(Text("Back in service after")), voice.minutes(recovery.rto_minutes), back)
-    for of, title, at in (("rpo", Text("Data loss in detail"), lost), ("rto", Text("Downtime in detail"), back)):
-        mine = [part for part in recovery.parts if part.of == of]
-        if mine:
-            words = (f"{say(one.text)}: {voice.seconds(one.seconds)}" for one in mine)
-            yield Fact(say(title), "; ".join(words), at)
+    render, formatter = source.formatter.render, source.formatter
+    rpo_link = source.link_to(recovery.rpo_minutes)
+    rto_link = source.link_to(recovery.rto_minutes)
+    yield Fact(render(Text("Data loss on node failure")), formatter.minutes(recovery.rpo_minutes), rpo_link)
+    yield Fact(render(Text("Back in service after")), formatter.minutes(recovery.rto_minutes), rto_link)
+    for objective, title, anchor in (
+        ("rpo", Text("Data loss in detail"), rpo_link),
+        ("rto", Text("Downtime in detail"), rto_link),
+    ):
+        parts = [part for part in recovery.parts if part.of == objective]
+        if parts:
+            details = (f"{render(part.text)}: {formatter.seconds(part.seconds)}" for part in parts)
+            yield Fact(render(title), "; ".join(details), anchor)
     if len(source.offer.project.sites) > 1 and source.site is None:
-        yield Fact(say(Text("Survives the loss of a site")), voice.yes(recovery.site_loss_survived))
+        yield Fact(render(Text("Survives the loss of a site")), formatter.yes_no(recovery.site_loss_survived))
 
 
-def _power(power: Power, source: Source) -> Iterable[Fact]:
-    say, number = source.voice.say, source.voice.number
+def _power_facts(power: Power, source: DocumentSource) -> Iterable[Fact]:
+    render, number = source.formatter.render, source.formatter.number
     watts = f"{number(power.typical_watts)}\u00a0W, {number(power.maximum_watts)}\u00a0W"
-    yield Fact(say(Text("Power, typical and maximum")), watts, source.link(power.typical_watts))
-    heat = source.voice.heat(power.maximum_watts, power.heat_btu_per_hour)
-    yield Fact(say(Text("Heat output")), heat, source.link(power.heat_btu_per_hour))
-    height = source.voice.counted(power.rack_units, "U")
-    yield Fact(say(Text("Rack space")), height, source.link(power.rack_units))
+    yield Fact(render(Text("Power, typical and maximum")), watts, source.link_to(power.typical_watts))
+    heat = source.formatter.heat(power.maximum_watts, power.heat_btu_per_hour)
+    yield Fact(render(Text("Heat output")), heat, source.link_to(power.heat_btu_per_hour))
+    height = source.formatter.quantity(power.rack_units, "U")
+    yield Fact(render(Text("Rack space")), height, source.link_to(power.rack_units))

@@ -4,36 +4,43 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 
-from wizard.documents.blocks import Fact, Opening, cut
-from wizard.documents.offer.naming import contact_words, number_words
-from wizard.documents.offer.source import Source
-from wizard.documents.words import NAME
+from wizard.documents.blocks import Fact, LetterOpening, truncate_line
+from wizard.documents.offer.naming import format_contact, format_offer_number
+from wizard.documents.offer.source import DocumentSource
+from wizard.documents.words import MAX_NAME_LENGTH
 from wizard.model.text import Text
 
-_LINES = 5
+_MAX_ADDRESS_LINES = 5
 
 
-def opening(source: Source) -> Opening:
+def build_opening(source: DocumentSource) -> LetterOpening:
     """Return the header of the first page."""
-    offer, customer, say = source.offer, source.offer.project.customer, source.voice.say
+    offer, customer, render = source.offer, source.offer.project.customer, source.formatter.render
     facts = (
-        Fact(say(Text("Offer number")), number_words(source)),
-        Fact(say(Text("Date")), source.day(offer.date)),
-        Fact(say(Text("Valid until")), source.day(offer.valid_until)),
-        *references(source),
+        Fact(render(Text("Offer number")), format_offer_number(source)),
+        Fact(render(Text("Date")), source.format_date(offer.date)),
+        Fact(render(Text("Valid until")), source.format_date(offer.valid_until)),
+        *reference_facts(source),
     )
-    recipient = (*_said((customer.name, customer.contact)), *address_lines(customer.address))
-    return Opening(sender_lines(source), _said(offer.contact.said), recipient, facts)
+    recipient = (*_non_empty_lines((customer.name, customer.contact)), *address_lines(customer.address))
+    return LetterOpening(sender_lines(source), _non_empty_lines(offer.contact.said), recipient, facts)
 
 
-def sender_lines(source: Source) -> tuple[str, ...]:
+def sender_lines(source: DocumentSource) -> tuple[str, ...]:
     """Return the vendor's name, address and tax number, where known."""
-    said = source.offer.particulars
-    tax = said.tax_number and source.voice.say(Text("Tax number {number}", number=cut(said.tax_number, NAME)))
-    return tuple(filter(None, (cut(source.offer.vendor, NAME), ", ".join(address_lines(said.address)), tax)))
+    particulars = source.offer.particulars
+    tax = particulars.tax_number and source.formatter.render(
+        Text("Tax number {number}", number=truncate_line(particulars.tax_number, MAX_NAME_LENGTH))
+    )
+    return tuple(
+        filter(
+            None,
+            (truncate_line(source.offer.vendor, MAX_NAME_LENGTH), ", ".join(address_lines(particulars.address)), tax),
+        )
+    )
 
 
-def references(source: Source) -> Iterator[Fact]:
+def reference_facts(source: DocumentSource) -> Iterator[Fact]:
     """Yield the customer number, customer reference and customer tax number, where given."""
     customer = source.offer.project.customer
     for label, value in (
@@ -42,21 +49,23 @@ def references(source: Source) -> Iterator[Fact]:
         (Text("Your tax number"), customer.tax_number),
     ):
         if value.strip():
-            yield Fact(source.voice.say(label), cut(value, NAME))
+            yield Fact(source.formatter.render(label), truncate_line(value, MAX_NAME_LENGTH))
 
 
 def address_lines(address: str) -> tuple[str, ...]:
     """Split an address into lines, merging those beyond the limit into one."""
-    lines = _said(address.splitlines())
-    return _said((*lines[:_LINES], ", ".join(lines[_LINES:])))
+    lines = _non_empty_lines(address.splitlines())
+    return _non_empty_lines((*lines[:_MAX_ADDRESS_LINES], ", ".join(lines[_MAX_ADDRESS_LINES:])))
 
 
-def _said(lines: Iterable[str]) -> tuple[str, ...]:
-    return tuple(filter(None, (cut(line, NAME) for line in lines)))
+def _non_empty_lines(lines: Iterable[str]) -> tuple[str, ...]:
+    return tuple(filter(None, (truncate_line(line, MAX_NAME_LENGTH) for line in lines)))
 
 
-def asking_words(source: Source) -> Iterator[str]:
+def contact_notice(source: DocumentSource) -> Iterator[str]:
     """Yield the sentence on whom to contact, if a vendor or contact person is known."""
-    vendor, contact = cut(source.offer.vendor, NAME), contact_words(source)
-    if asked := f"{vendor} ({contact})" if vendor and contact else vendor or contact:
-        yield source.voice.say(Text("If you have any questions, please contact {vendor}.", vendor=asked.rstrip(".")))
+    vendor, contact = truncate_line(source.offer.vendor, MAX_NAME_LENGTH), format_contact(source)
+    if addressee := f"{vendor} ({contact})" if vendor and contact else vendor or contact:
+        yield source.formatter.render(
+            Text("If you have any questions, please contact {vendor}.", vendor=addressee.rstrip("."))
+        )

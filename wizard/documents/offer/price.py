@@ -13,203 +13,215 @@ from wizard.documents.blocks import (
     Paragraph,
     Row,
     Table,
-    cut,
     group_anchor,
+    truncate_line,
 )
-from wizard.documents.offer.bill import bill_table, discount_words, group_title, open_words, options
-from wizard.documents.offer.source import ESTIMATED, STALE, Source
+from wizard.documents.offer.bill import bill_table, discount_label, group_title, open_items_notice, options_section
+from wizard.documents.offer.source import ESTIMATED_MARK, STALE_MARK, DocumentSource
 from wizard.model.text import Text
 
-SUMS = "sums"
+SUMS_ANCHOR = "sums"
 """Anchor of the price summary."""
-_TEXT = 400
+_MAX_LABEL_LENGTH = 400
 
 
-def price_chapters(source: Source) -> Iterable[Block]:
+def price_chapters(source: DocumentSource) -> Iterable[Block]:
     """Yield the bill of materials, the options and the price summary."""
-    say = source.voice.say
-    yield Heading(1, say(Text("Bill of materials")), "bill")
-    words = (
-        say(Text("All prices in {currency}, net of VAT.", currency=source.offer.currency)),
-        *counting_words(source),
-        *mark_words(source),
-        *open_words(source),
+    render = source.formatter.render
+    yield Heading(1, render(Text("Bill of materials")), "bill")
+    notes = (
+        render(Text("All prices in {currency}, net of VAT.", currency=source.offer.currency)),
+        *totals_scope_notes(source),
+        *price_mark_legend(source),
+        *open_items_notice(source),
     )
-    yield Paragraph(" ".join(words), "small")
+    yield Paragraph(" ".join(notes), "small")
     yield bill_table(source)
-    yield from options(source)
-    yield Heading(1, say(Text("Price summary")), SUMS)
-    yield sums_table(source, short=False)
-    words = (*validity_words(source), *indicative_words(source), *tax_words(source))
-    yield Paragraph(" ".join(words), "small")
+    yield from options_section(source)
+    yield Heading(1, render(Text("Price summary")), SUMS_ANCHOR)
+    yield totals_table(source, short=False)
+    notes = (*validity_notes(source), *indicative_price_notes(source), *tax_notes(source))
+    yield Paragraph(" ".join(notes), "small")
 
 
-def counting_words(source: Source, *, columns: bool = False) -> Iterable[str]:
+def totals_scope_notes(source: DocumentSource, *, columns: bool = False) -> Iterable[str]:
     """Yield notes on package pricing, lines excluded from the totals and the default VAT rate.
 
     With ``columns``, the VAT rate is omitted because it has its own column.
     """
     if source.offer.packaged:
-        yield source.voice.say(Text("The items are sold together at a package price."))
+        yield source.formatter.render(Text("The items are sold together at a package price."))
     if any(line.priced and not line.counted for line in source.offer.lines):
-        yield source.voice.say(
+        yield source.formatter.render(
             Text(
                 "Totals include standard items and lump sums. Options, alternatives and on-demand items are excluded; "
                 "they are listed separately with their prices."
             )
         )
-    usual = source.usual_rate
-    if source.several_rates and usual is not None and not columns:
-        yield source.voice.say(Text("Unless an item states otherwise, VAT is {percent:number} %.", percent=usual))
+    default_rate = source.default_vat_rate
+    if source.has_mixed_vat_rates and default_rate is not None and not columns:
+        yield source.formatter.render(
+            Text("Unless an item states otherwise, VAT is {percent:number} %.", percent=default_rate)
+        )
 
 
-def sums_table(source: Source, *, short: bool) -> Table:
+def totals_table(source: DocumentSource, *, short: bool) -> Table:
     """Return the one-off, yearly, term, VAT and gross totals; ``short`` omits details for the cover."""
-    offer, say = source.offer, source.voice.say
-    rows = [] if short or offer.packaged else list(_heading_sums(source))
+    offer, render = source.offer, source.formatter.render
+    rows = [] if short or offer.packaged else list(_group_total_rows(source))
     rows += [
-        Row((say(Text("One-off, net")), offer.once_net), "body" if short else "subtotal"),
-        Row((say(Text("Per year, net")), offer.per_year_net), "body" if short else "subtotal"),
-        Row((say(Text("Total over {years:year|years}, net", years=offer.years)), offer.total_net), "total"),
-        *(Row((words, amount)) for words, amount in vat_rows(source)),
-        Row((say(Text("Total over {years:year|years}, gross", years=offer.years)), offer.vat.gross), "total"),
+        Row((render(Text("One-off, net")), offer.once_net), "body" if short else "subtotal"),
+        Row((render(Text("Per year, net")), offer.per_year_net), "body" if short else "subtotal"),
+        Row((render(Text("Total over {years:year|years}, net", years=offer.years)), offer.total_net), "total"),
+        *(Row((label, amount)) for label, amount in vat_rows(source)),
+        Row((render(Text("Total over {years:year|years}, gross", years=offer.years)), offer.vat.gross), "total"),
     ]
     if short:
-        rows = [replace(row, links=(None, SUMS)) for row in rows]
+        rows = [replace(row, links=(None, SUMS_ANCHOR)) for row in rows]
     if not short and (offer.optional_once_net or offer.optional_per_year_net):
-        rows += [Row((words, amount)) for words, amount in option_rows(source)]
+        rows += [Row((label, amount)) for label, amount in option_total_rows(source)]
     columns = (
-        Column(say(Text("Total")), weight=3),
-        Column(say(Text("Amount ({currency})", currency=offer.currency)), "money"),
+        Column(render(Text("Total")), weight=3),
+        Column(render(Text("Amount ({currency})", currency=offer.currency)), "money"),
     )
-    return Table(columns, tuple(rows), keep=True)
+    return Table(columns, tuple(rows), keep_together=True)
 
 
-def _heading_sums(source: Source) -> Iterator[Row]:
-    say = source.voice.say
+def _group_total_rows(source: DocumentSource) -> Iterator[Row]:
+    render = source.formatter.render
     # The short edition shows group subtotals just above; repeat them only to explain a discount.
     for group in source.offer.groups if source.edition != "short" or source.offer.discounts else ():
-        title, here = group_title(source, group), (None, group_anchor(group.key))
+        title, links = group_title(source, group), (None, group_anchor(group.key))
         if group.once_net:
-            yield Row((say(Text("{group}, one-off", group=title)), group.once_net), links=here)
+            yield Row((render(Text("{group}, one-off", group=title)), group.once_net), links=links)
         if group.per_year_net:
-            yield Row((say(Text("{group}, per year", group=title)), group.per_year_net), links=here)
-    for one in source.offer.discounts:
-        for amount, per in ((one.once_net, "once"), (one.per_year_net, "year")):
+            yield Row((render(Text("{group}, per year", group=title)), group.per_year_net), links=links)
+    for discount in source.offer.discounts:
+        for amount, per in ((discount.once_net, "once"), (discount.per_year_net, "year")):
             if amount:
-                yield Row((discount_words(source, one, per), -amount))
+                yield Row((discount_label(source, discount, per), -amount))
 
 
-def option_rows(source: Source) -> Iterator[tuple[str, Decimal]]:
+def option_total_rows(source: DocumentSource) -> Iterator[tuple[str, Decimal]]:
     """Yield the cost of the options and the total including all of them."""
-    offer, say = source.offer, source.voice.say
+    offer, render = source.offer, source.formatter.render
     if offer.optional_once_net:
-        yield say(Text("Options, one-off, net")), offer.optional_once_net
+        yield render(Text("Options, one-off, net")), offer.optional_once_net
     if offer.optional_per_year_net:
-        yield say(Text("Options, per year, net")), offer.optional_per_year_net
-    yield say(Text("Total over {years:year|years} with all options, net", years=offer.years)), offer.with_options_net
+        yield render(Text("Options, per year, net")), offer.optional_per_year_net
+    yield render(Text("Total over {years:year|years} with all options, net", years=offer.years)), offer.with_options_net
 
 
-def vat_rows(source: Source) -> Iterator[tuple[str, Decimal]]:
+def vat_rows(source: DocumentSource) -> Iterator[tuple[str, Decimal]]:
     """Yield the label and VAT amount for each rate."""
-    offer, say = source.offer, source.voice.say
+    offer, render = source.offer, source.formatter.render
     for vat in offer.vat_lines:
-        words = Text("VAT {percent} % ({country})", percent=vat.percent, country=vat.country)
+        label = Text("VAT {percent} % ({country})", percent=vat.percent, country=vat.country)
         if len(offer.vat_lines) > 1:
-            words = Text(
+            label = Text(
                 "VAT {percent} % on {net:money} ({country})", percent=vat.percent, net=vat.net, country=vat.country
             )
-        yield say(words), vat.vat
+        yield render(label), vat.vat
 
 
-def tax_words(source: Source) -> Iterable[str]:
+def tax_notes(source: DocumentSource) -> Iterable[str]:
     """Yield notes on reverse charge and on the exchange rate used."""
-    offer, say = source.offer, source.voice.say
+    offer, render = source.offer, source.formatter.render
     if offer.reverse_charge:
-        yield say(Text("The recipient of the supply is liable for VAT (reverse charge)."))
+        yield render(Text("The recipient of the supply is liable for VAT (reverse charge)."))
     if offer.exchange is not None:
-        rate = source.voice.language.number(offer.exchange.rate, 8)
-        day = source.day(offer.exchange.date)
+        rate = source.formatter.language.number(offer.exchange.rate, 8)
+        day = source.format_date(offer.exchange.date)
         text = Text("Prices were converted at {rate} {currency} on {day}.", rate=rate, currency=offer.currency, day=day)
-        yield say(text)
+        yield render(text)
 
 
-def changes_chapter(source: Source) -> Iterable[Block]:
+def changes_chapter(source: DocumentSource) -> Iterable[Block]:
     """Yield the changes since the previous revision, by cause."""
-    offer, say = source.offer, source.voice.say
+    offer, render = source.offer, source.formatter.render
     if not offer.changes_since:
         return
-    yield Heading(1, say(Text("Changes since revision {label}", label=offer.changes_since)), "changes")
+    yield Heading(1, render(Text("Changes since revision {label}", label=offer.changes_since)), "changes")
     if not offer.changes:
-        yield Paragraph(say(Text("Scope and price are unchanged.")))
+        yield Paragraph(render(Text("Scope and price are unchanged.")))
         return
-    money = source.voice.language.money
+    money = source.formatter.language.money
     rows = [
-        Row((_begun(source.sentence(one.cause)), source.sentence(one.effect), money(one.net, signed=True)))
-        for one in offer.changes
+        Row(
+            (
+                _capitalise_first(source.format_sentence(entry.cause)),
+                source.format_sentence(entry.effect),
+                money(entry.net, signed=True),
+            )
+        )
+        for entry in offer.changes
     ]
-    change = sum((one.net for one in offer.changes), Decimal(0))
+    change = sum((entry.net for entry in offer.changes), Decimal(0))
     before = Text("Total for revision {label}", label=offer.changes_since)
-    rows.insert(0, Row((say(before), "", source.voice.language.money(offer.total_net - change)), "subtotal"))
+    rows.insert(0, Row((render(before), "", source.formatter.language.money(offer.total_net - change)), "subtotal"))
     total = Text("Total for revision {label}", label=offer.revision)
-    rows.append(Row((say(total), "", source.voice.language.money(offer.total_net)), "total"))
+    rows.append(Row((render(total), "", source.formatter.language.money(offer.total_net)), "total"))
     columns = (
-        Column(say(Text("Cause")), weight=1.5),
-        Column(say(Text("Effect")), weight=1.5),
-        Column(say(Text("Total over {years:year|years}, net", years=offer.years)), "money"),
+        Column(render(Text("Cause")), weight=1.5),
+        Column(render(Text("Effect")), weight=1.5),
+        Column(render(Text("Total over {years:year|years}, net", years=offer.years)), "money"),
     )
     yield Table(columns, tuple(rows))
 
 
-def _begun(sentence: str) -> str:
+def _capitalise_first(sentence: str) -> str:
     return sentence[:1].upper() + sentence[1:]
 
 
-def validity_words(source: Source) -> Iterable[str]:
+def validity_notes(source: DocumentSource) -> Iterable[str]:
     """Yield notes on the validity period, the price that limits it and whether the document is binding."""
-    offer, say = source.offer, source.voice.say
+    offer, render = source.offer, source.formatter.render
     if offer.check_only:
-        yield say(Text("Nothing needs to be ordered."))
+        yield render(Text("Nothing needs to be ordered."))
         return
     if offer.caveat is not None:
-        yield say(offer.caveat)
-    yield say(Text("Valid until {day}.", day=source.day(offer.valid_until)))
+        yield render(offer.caveat)
+    yield render(Text("Valid until {day}.", day=source.format_date(offer.valid_until)))
     limit = offer.validity_limited_by
     if limit is not None:
         line = next((line for line in offer.lines if limit in (line.part, line.key)), None)
-        name = cut(limit if line is None else source.sentence(line.text), 120)
+        name = truncate_line(limit if line is None else source.format_sentence(line.text), 120)
         if offer.stale:
-            yield say(Text("Prices that have already expired are marked {mark} in the bill of materials.", mark=STALE))
-            yield say(Text("The next price to expire is for: {part}.", part=name))
+            yield render(
+                Text("Prices that have already expired are marked {mark} in the bill of materials.", mark=STALE_MARK)
+            )
+            yield render(Text("The next price to expire is for: {part}.", part=name))
         else:
-            yield say(Text("On that date, the price expires for: {part}.", part=name))
+            yield render(Text("On that date, the price expires for: {part}.", part=name))
     if offer.self_assessment:
-        yield say(Text("This is a self-assessment: it has not been reviewed by a vendor and is not binding."))
+        yield render(Text("This is a self-assessment: it has not been reviewed by a vendor and is not binding."))
     elif offer.mode == "indication":
-        yield say(Text("This is a budgetary quote: it gives an approximate price and is not an offer."))
+        yield render(Text("This is a budgetary quote: it gives an approximate price and is not an offer."))
 
 
-def indicative_words(source: Source) -> Iterable[str]:
+def indicative_price_notes(source: DocumentSource) -> Iterable[str]:
     """Yield the origin of indicative prices; the catalogue's usage label is for the internal view only."""
-    offer, say = source.offer, source.voice.say
+    offer, render = source.offer, source.formatter.render
     if not offer.indicative:
         return
-    whole = offer.assessment.catalogue_indicative
-    if source.internal:
-        label = cut(source.voice.language.translate(offer.assessment.catalogue_label), _TEXT)
+    all_indicative = offer.assessment.catalogue_indicative
+    if source.is_internal:
+        label = truncate_line(source.formatter.language.translate(offer.assessment.catalogue_label), _MAX_LABEL_LENGTH)
         text = Text("Indicative prices. {label}", label=label)
-        yield say(text if whole else Text("Some prices are indicative. {label}", label=label))
+        yield render(text if all_indicative else Text("Some prices are indicative. {label}", label=label))
         return
     text = Text(
         "Indicative prices from a sample catalogue: most are estimates, and none is based on a supplier’s quote."
     )
-    yield say(text if whole else Text("Some of these prices are indicative: they are approximate and not binding."))
+    yield render(
+        text if all_indicative else Text("Some of these prices are indicative: they are approximate and not binding.")
+    )
 
 
-def mark_words(source: Source) -> Iterable[str]:
+def price_mark_legend(source: DocumentSource) -> Iterable[str]:
     """Yield the legend for the price marks used in the bill."""
-    offer, say = source.offer, source.voice.say
+    offer, render = source.offer, source.formatter.render
     if offer.estimated:
-        yield say(Text("{mark} estimated: no supplier has confirmed this price yet.", mark=ESTIMATED))
+        yield render(Text("{mark} estimated: no supplier has confirmed this price yet.", mark=ESTIMATED_MARK))
     if offer.stale:
-        yield say(Text("{mark} expired: this price was no longer valid on the offer date.", mark=STALE))
+        yield render(Text("{mark} expired: this price was no longer valid on the offer date.", mark=STALE_MARK))

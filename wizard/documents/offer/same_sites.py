@@ -10,31 +10,31 @@ from wizard.model.cabling import CableRun
 from wizard.model.calculation import Calculation
 
 
-def site_key(key: str) -> tuple[int | None, str]:
+def split_site_key(key: str) -> tuple[int | None, str]:
     """Split a calculation key into its site number (``None`` if it has none) and the rest."""
     number, _, rest = key.partition(".")
     return (int(number), rest) if number.isdecimal() else (None, key)
 
 
-def first_alike(design: Design) -> dict[int, int]:
+def find_representative_sites(design: Design) -> dict[int, int]:
     """Map each site number to the first site with the same calculations and cables."""
-    figures: dict[int, list[Calculation]] = {}
-    for each in design.calculations:
-        number, rest = site_key(each.key)
+    by_site: dict[int, list[Calculation]] = {}
+    for calculation in design.calculations:
+        number, rest = split_site_key(calculation.key)
         if number is not None:
-            figures.setdefault(number, []).append(replace(each, key=rest))
-    found: dict[int, int] = {}
+            by_site.setdefault(number, []).append(replace(calculation, key=rest))
+    representatives: dict[int, int] = {}
     kinds: list[tuple[int, list[Calculation], list[CableRun]]] = []
     for number, site in enumerate(design.per_site, start=1):
         cables = [replace(run, site=None) for run in site.design.cabling]
-        mine = (figures.get(number, []), cables)
-        first = next((n for n, *theirs in kinds if tuple(theirs) == mine), number)
+        signature = (by_site.get(number, []), cables)
+        first = next((n for n, *other in kinds if tuple(other) == signature), number)
         if first == number:
-            kinds.append((number, *mine))
-        found[number] = first
-    return found
+            kinds.append((number, *signature))
+        representatives[number] = first
+    return representatives
 
 
-def members(alike: dict[int, int], first: int, names: Sequence[str]) -> list[str]:
+def represented_site_names(representatives: dict[int, int], representative: int, names: Sequence[str]) -> list[str]:
     """Return the names of the sites that ``representative`` stands for, including its own."""
-    return [names[number - 1] for number, stands_for in alike.items() if stands_for == first]
+    return [names[number - 1] for number, stands_for in representatives.items() if stands_for == representative]

@@ -5,129 +5,150 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Iterable, Iterator
 
-from wizard.documents.blocks import Block, Fact, Facts, Heading, Lists, Paragraph, cut
-from wizard.documents.offer.source import Source
-from wizard.documents.words import NAME
+from wizard.documents.blocks import Block, Fact, FactList, Heading, Paragraph, SideBySideLists, truncate_line
+from wizard.documents.offer.source import DocumentSource
+from wizard.documents.words import MAX_NAME_LENGTH
 from wizard.model.cabling import CableRun
-from wizard.model.commercial import KEPT
-from wizard.model.names import STORAGES
-from wizard.model.offer import PACKAGE, OfferLine
-from wizard.model.survey_answers import has_core_licences, lacks_linux
+from wizard.model.commercial import KEPT_HEADING
+from wizard.model.names import STORAGE_LABELS
+from wizard.model.offer import PACKAGE_HEADING, OfferLine
+from wizard.model.survey_answers import has_core_licences, lacks_linux_skills
 from wizard.model.text import Text
 
-_WORK = ("services", "training", "support", "other")
-_MOST_POINTS = 4
+_SERVICE_GROUPS = ("services", "training", "support", "other")
+_MAX_BULLETS = 4
 _LAN, _ARRAY = "lan", "array"
 """Device keys of the customer's network and storage in the cabling."""
-_MOST_STORES = 6
+_MAX_STORAGE_ROWS = 6
 
 
-def scope_chapter(source: Source) -> Iterable[Block]:
+def scope_chapter(source: DocumentSource) -> Iterable[Block]:
     """Yield the customer's obligations, preceded by the scope lists unless the second page shows them."""
-    offer, say = source.offer, source.voice.say
-    if source.decides:
-        yield Heading(1, say(Text("Customer prerequisites")), "scope")
+    offer, render = source.offer, source.formatter.render
+    if source.has_decision_pages:
+        yield Heading(1, render(Text("Customer prerequisites")), "scope")
     else:
-        yield Heading(1, say(Text("Scope of supply and customer prerequisites")), "scope")
+        yield Heading(1, render(Text("Scope of supply and customer prerequisites")), "scope")
         yield scope_lists(source)
-        yield Heading(2, say(Text("Customer prerequisites")), "provided")
-    yield Facts(tuple(_provided(source)))
+        yield Heading(2, render(Text("Customer prerequisites")), "provided")
+    yield FactList(tuple(_customer_obligations(source)))
     if has_core_licences(offer.project) and offer.licensable_cores:
         cores = Text("Per-core licences must cover {n:core|cores} in the nodes.", n=offer.licensable_cores)
-        yield Paragraph(say(cores))
-    if lacks_linux(offer.project) and not any(line.counted and line.group == "training" for line in offer.lines):
-        yield Paragraph(say(Text("The staff who run the servers need Linux skills or training.")))
+        yield Paragraph(render(cores))
+    if lacks_linux_skills(offer.project) and not any(line.counted and line.group == "training" for line in offer.lines):
+        yield Paragraph(render(Text("The staff who run the servers need Linux skills or training.")))
 
 
-def scope_lists(source: Source) -> Lists:
+def scope_lists(source: DocumentSource) -> SideBySideLists:
     """Return the side-by-side lists of included and excluded items."""
-    say = source.voice.say
-    both = (
-        (say(Text("Included in the price")), tuple(_included(source))),
-        (say(Text("Not included")), tuple(map(say, _left_out(source)))),
+    render = source.formatter.render
+    lists = (
+        (render(Text("Included in the price")), tuple(_included_items(source))),
+        (render(Text("Not included")), tuple(map(render, _excluded_items(source)))),
     )
-    return Lists(tuple(one for one in both if one[1]))
+    return SideBySideLists(tuple(column for column in lists if column[1]))
 
 
-def _included(source: Source) -> Iterator[str]:
-    say = source.voice.say
+def _included_items(source: DocumentSource) -> Iterator[str]:
+    render = source.formatter.render
     lines = source.offer.lines
-    counted = [line for line in lines if line.counted and not line.on_request and line.group not in (KEPT, PACKAGE)]
-    if any(line.per == "once" and line.group not in _WORK for line in counted):
-        yield say(Text("The machines and parts in the bill of materials"))
-    yield from _promise(source, [line for line in counted if line.article.machine])
+    counted = [
+        line
+        for line in lines
+        if line.counted and not line.on_request and line.group not in (KEPT_HEADING, PACKAGE_HEADING)
+    ]
+    if any(line.per == "once" and line.group not in _SERVICE_GROUPS for line in counted):
+        yield render(Text("The machines and parts in the bill of materials"))
+    yield from _shared_service_level(source, [line for line in counted if line.article.machine])
     if subscriptions := [line for line in counted if line.group == "subscriptions"]:
-        yield say(Text("Per year: tested updates from Proxmox"))
-        if not _forum_only(source):
-            yield from _promise(source, subscriptions)
-    said = [cut(source.sentence(line.text), NAME) for line in counted if line.group in _WORK]
-    said += (f"{source.group_title(key)} · {words}" for key, words in source.shared_support.items() if words)
-    yield from said[:_MOST_POINTS]
-    if len(said) > _MOST_POINTS:
-        yield say(Text("and {n:more|more}", n=len(said) - _MOST_POINTS))
+        yield render(Text("Per year: tested updates from Proxmox"))
+        if not _has_forum_support_only(source):
+            yield from _shared_service_level(source, subscriptions)
+    items = [
+        truncate_line(source.format_sentence(line.text), MAX_NAME_LENGTH)
+        for line in counted
+        if line.group in _SERVICE_GROUPS
+    ]
+    items += (f"{source.group_title(key)} · {support}" for key, support in source.shared_support.items() if support)
+    yield from items[:_MAX_BULLETS]
+    if len(items) > _MAX_BULLETS:
+        yield render(Text("and {n:more|more}", n=len(items) - _MAX_BULLETS))
 
 
-def _forum_only(source: Source) -> bool:
+def _has_forum_support_only(source: DocumentSource) -> bool:
     return {line.article.response for line in source.offer.lines if line.counted} - {""} == {"forum only"}
 
 
-def _promise(source: Source, lines: Iterable[OfferLine]) -> Iterator[str]:
+def _shared_service_level(source: DocumentSource, lines: Iterable[OfferLine]) -> Iterator[str]:
     """Yield the warranty or response time if all lines share it; the bill shows it per line."""
-    said = {source.sentence(line.article.promise) if line.article.promise else "" for line in lines}
-    if len(said) == 1 and all(said):
-        yield said.pop()
+    levels = {source.format_sentence(line.article.promise) if line.article.promise else "" for line in lines}
+    if len(levels) == 1 and all(levels):
+        yield levels.pop()
 
 
-def _provided(source: Source) -> Iterator[Fact]:
-    power, voice, say = source.offer.sized.power, source.voice, source.voice.say
+def _customer_obligations(source: DocumentSource) -> Iterator[Fact]:
+    power, formatter, render = source.offer.sized.power, source.formatter, source.formatter.render
     if source.offer.extension is not None:
-        words = Text("in working order and as described; their space, power and cooling are not included here")
-        yield Fact(say(Text("Servers retained")), say(words))
+        condition = Text("in working order and as described; their space, power and cooling are not included here")
+        yield Fact(render(Text("Servers retained")), render(condition))
     if power.rack_units or source.offer.extension is None:
-        yield Fact(say(Text("Space in the rack")), voice.counted(power.rack_units, "U"), source.link(power.rack_units))
+        yield Fact(
+            render(Text("Space in the rack")),
+            formatter.quantity(power.rack_units, "U"),
+            source.link_to(power.rack_units),
+        )
     if power.maximum_watts:
-        watts = say(Text("up to {n:number} W", n=power.maximum_watts))
-        yield Fact(say(Text("Power")), watts, source.link(power.maximum_watts))
-        heat = voice.heat(power.maximum_watts, power.heat_btu_per_hour)
-        yield Fact(say(Text("Cooling")), heat, source.link(power.heat_btu_per_hour))
+        watts = render(Text("up to {n:number} W", n=power.maximum_watts))
+        yield Fact(render(Text("Power")), watts, source.link_to(power.maximum_watts))
+        heat = formatter.heat(power.maximum_watts, power.heat_btu_per_hour)
+        yield Fact(render(Text("Cooling")), heat, source.link_to(power.heat_btu_per_hour))
     if source.offer.extension is None:
-        yield from _connections(source)
+        yield from _connection_facts(source)
     elif source.offer.extension.nodes:
-        yield Fact(say(Text("Free ports in the existing network")), say(Text("for each new machine")))
+        yield Fact(render(Text("Free ports in the existing network")), render(Text("for each new machine")))
 
 
-def _connections(source: Source) -> Iterator[Fact]:
-    design, project, voice, say = source.offer.design, source.offer.project, source.voice, source.voice.say
+def _connection_facts(source: DocumentSource) -> Iterator[Fact]:
+    design, project, formatter, render = (
+        source.offer.design,
+        source.offer.project,
+        source.formatter,
+        source.formatter.render,
+    )
     runs = [*design.cabling, *(run for site in design.per_site for run in site.design.cabling)]
-    bought = any(one.storage.array for one in (design, *(site.design for site in design.per_site)))
+    buys_array = any(part.storage.array for part in (design, *(site.design for site in design.per_site)))
     for title, device in (
         (Text("Free ports in the existing network"), _LAN),
         (Text("Free ports on the existing storage"), _ARRAY),
     ):
-        if (ports := _free_ports(runs, device)) and not (bought and device == _ARRAY):
-            words = ", ".join(f"{voice.number(count)} × {voice.number(gbps)}\u00a0Gbit/s" for gbps, count in ports)
-            yield Fact(say(title), words, "cabling")
-    for store in project.existing.storage[:_MOST_STORES] if design.storage.existing else ():
+        if (ports := _count_required_ports(runs, device)) and not (buys_array and device == _ARRAY):
+            value = ", ".join(
+                f"{formatter.number(count)} × {formatter.number(gbps)}\u00a0Gbit/s" for gbps, count in ports
+            )
+            yield Fact(render(title), value, "cabling")
+    for store in project.existing.storage[:_MAX_STORAGE_ROWS] if design.storage.existing else ():
         yield Fact(
-            say(Text("Existing storage")), f"{voice.name(STORAGES, store.kind)}, {voice.size(store.usable)}", "request"
+            render(Text("Existing storage")),
+            f"{formatter.label_for(STORAGE_LABELS, store.kind)}, {formatter.size(store.usable)}",
+            "request",
         )
     if project.existing.quorum_host and design.quorum.qdevice:
-        yield Fact(say(Text("Witness (QDevice)")), say(Text("a machine outside the cluster for the third vote")))
+        yield Fact(render(Text("Witness (QDevice)")), render(Text("a machine outside the cluster for the third vote")))
     if project.site_links:
-        yield Fact(say(Text("Inter-site links")), say(Text("as specified, including latency")))
+        yield Fact(render(Text("Inter-site links")), render(Text("as specified, including latency")))
 
 
-def _free_ports(runs: Iterable[CableRun], device: str) -> list[tuple[int, int]]:
+def _count_required_ports(runs: Iterable[CableRun], device: str) -> list[tuple[int, int]]:
     """Return (speed, count) of the cables that end at an existing device, fastest first."""
-    wanted = Counter(run.gbps for run in runs for end in (run.start, run.end) if end.device == device)
-    return sorted(wanted.items(), reverse=True)
+    counts = Counter(run.gbps for run in runs for end in (run.start, run.end) if end.device == device)
+    return sorted(counts.items(), reverse=True)
 
 
-def _left_out(source: Source) -> Iterator[Text]:
+def _excluded_items(source: DocumentSource) -> Iterator[Text]:
     lines = [line for line in source.offer.lines if line.priced]
     yield Text("Licences for operating systems and applications")
     yield Text("Changes to your network")
-    for group, words in (
+    for group, label in (
         (
             "services",
             Text("Installation") if source.offer.extension else Text("Installation and migration of your applications"),
@@ -135,10 +156,10 @@ def _left_out(source: Source) -> Iterator[Text]:
         ("training", Text("Training")),
         ("other", Text("Server rack, power distribution, UPS")),
     ):
-        members = [line for line in lines if line.group == group]
-        if not any(line.counted for line in members):
-            yield Text("{what} (see options)", what=words) if members and group != "other" else words
-    if _forum_only(source):
+        group_lines = [line for line in lines if line.group == group]
+        if not any(line.counted for line in group_lines):
+            yield Text("{what} (see options)", what=label) if group_lines and group != "other" else label
+    if _has_forum_support_only(source):
         yield Text("Proxmox support, other than the forum")
     if source.offer.sized.backup is None:
         yield Text("Backup")

@@ -6,11 +6,11 @@ from collections.abc import Iterable, Mapping
 from itertools import groupby
 
 from wizard.documents.blocks import Block, Column, Heading, Row, Table
-from wizard.documents.offer.source import Source
-from wizard.documents.tender_proofs import proofs
+from wizard.documents.offer.source import DocumentSource
+from wizard.documents.tender_proofs import collect_proofs
 from wizard.model.text import Text
 
-_TITLES: Mapping[str, Text] = {
+_SECTION_TITLES: Mapping[str, Text] = {
     "compute": Text("Servers, cores and memory"),
     "storage": Text("Storage"),
     "network": Text("Ports"),
@@ -20,19 +20,19 @@ _TITLES: Mapping[str, Text] = {
 }
 
 
-def proof_anchor(chapter: str) -> str:
+def technical_data_anchor(chapter: str) -> str:
     """Return the anchor of a section of the technical data."""
     return f"data-{chapter}"
 
 
-def proof_chapter(source: Source) -> Iterable[Block]:
+def technical_data_chapter(source: DocumentSource) -> Iterable[Block]:
     """Yield the technical data chapter, which only a bid has."""
-    if not (source.bid and source.offer.matches_design):
+    if not (source.is_bid and source.offer.matches_design):
         return
-    say = source.voice.say
-    yield Heading(1, say(Text("Technical specifications")), "data")
-    for chapter, group in groupby(proofs(source.offer), lambda proof: proof.chapter):
-        yield Heading(2, say(_TITLES[chapter]), proof_anchor(chapter))
-        columns = (Column(say(Text("Offered solution")), weight=3), Column(say(Text("Value"))))
-        rows = tuple(Row((say(proof.label), say(proof.value))) for proof in group)
-        yield Table(columns, rows, keep=True)
+    render = source.formatter.render
+    yield Heading(1, render(Text("Technical specifications")), "data")
+    for chapter, group in groupby(collect_proofs(source.offer), lambda proof: proof.chapter):
+        yield Heading(2, render(_SECTION_TITLES[chapter]), technical_data_anchor(chapter))
+        columns = (Column(render(Text("Offered solution")), weight=3), Column(render(Text("Value"))))
+        rows = tuple(Row((render(proof.label), render(proof.value))) for proof in group)
+        yield Table(columns, rows, keep_together=True)

@@ -14,10 +14,10 @@ from wizard.documents.offer.brand_error import BrandError
 from wizard.model.brand import BrandFile
 from wizard.model.text import Text
 
-_TEXT = 100_000
+_MAX_OUTPUT_LENGTH = 100_000
 
 
-def written(file: BrandFile, values: Mapping[str, str]) -> str:
+def render_template(file: BrandFile, values: Mapping[str, str]) -> str:
     """Render a template file with ``values``.
 
     Raises
@@ -25,32 +25,32 @@ def written(file: BrandFile, values: Mapping[str, str]) -> str:
     BrandError
         If the template is invalid, uses an unknown placeholder or performs a forbidden operation.
     """
-    environment = _Sandbox(undefined=StrictUndefined, autoescape=False, keep_trailing_newline=False)
+    environment = _TemplateSandbox(undefined=StrictUndefined, autoescape=False, keep_trailing_newline=False)
     environment.globals.clear()  # No built-in globals such as ``range`` for a template to loop over.
     try:
         template = environment.from_string(file.content.decode("utf-8"))
-        written = "".join(_bounded(template.generate(**values)))
+        rendered = "".join(_limit_output(template.generate(**values)))
     except UnicodeDecodeError:
         raise BrandError(Text("{file}: is not UTF-8 text", file=file.name)) from None
     except BrandError:
         raise
-    except (TemplateError, *_OF_A_TEMPLATE) as error:
-        line = _line_of(error)
-        where = file.name if line is None else f"{file.name}:{line}"
+    except (TemplateError, *_EXPRESSION_ERRORS) as error:
+        line = _error_line(error)
+        location = file.name if line is None else f"{file.name}:{line}"
         reason = str(error.message if isinstance(error, TemplateError) else error)
-        said: str | Text = reason[:300]
-        if unknown := _UNDEFINED.fullmatch(reason):
-            said = Text("'{name}' is undefined", name=unknown[1][:100])
-        raise BrandError(Text("{file}: {reason}", file=where, reason=said), line) from error
-    return written.strip()
+        message: str | Text = reason[:300]
+        if unknown := _UNDEFINED_PATTERN.fullmatch(reason):
+            message = Text("'{name}' is undefined", name=unknown[1][:100])
+        raise BrandError(Text("{file}: {reason}", file=location, reason=message), line) from error
+    return rendered.strip()
 
 
-_UNDEFINED = re.compile(r"'(.+)' is undefined", re.DOTALL)
-_OF_A_TEMPLATE = (TypeError, ValueError, ArithmeticError, LookupError, AttributeError, RecursionError, MemoryError)
+_UNDEFINED_PATTERN = re.compile(r"'(.+)' is undefined", re.DOTALL)
+_EXPRESSION_ERRORS = (TypeError, ValueError, ArithmeticError, LookupError, AttributeError, RecursionError, MemoryError)
 """Exceptions that a template's expressions can raise."""
 
 
-class _Sandbox(SandboxedEnvironment):
+class _TemplateSandbox(SandboxedEnvironment):
     """Rejects the power operator, with which one short line can compute almost forever."""
 
     intercepted_binops = frozenset({"**"})
@@ -59,7 +59,7 @@ class _Sandbox(SandboxedEnvironment):
         raise SecurityError("** is not allowed in a text")
 
 
-def _line_of(error: BaseException) -> int | None:
+def _error_line(error: BaseException) -> int | None:
     """Return the template line of an error, from the compiler or from the traceback that Jinja rewrites."""
     line: int | None = getattr(error, "lineno", None)
     frame = error.__traceback__
@@ -70,10 +70,10 @@ def _line_of(error: BaseException) -> int | None:
     return line
 
 
-def _bounded(parts: Any) -> Any:
+def _limit_output(parts: Any) -> Any:
     length = 0
     for part in parts:
         length += len(part)
-        if length > _TEXT:
-            raise BrandError(Text("the text is longer than {n:character|characters}", n=_TEXT))
+        if length > _MAX_OUTPUT_LENGTH:
+            raise BrandError(Text("the text is longer than {n:character|characters}", n=_MAX_OUTPUT_LENGTH))
         yield part

@@ -12,19 +12,19 @@ from xml.sax.saxutils import escape
 import pikepdf
 from PIL import ImageCms
 
-from wizard.documents.blocks import Document, cut
-from wizard.documents.pdf.attachment import Attachment, attach
-from wizard.documents.pdf.structure import write_structure
-from wizard.documents.pdf.tags import Element
-from wizard.documents.progress import Progress, quiet
+from wizard.documents.blocks import Document, truncate_line
+from wizard.documents.pdf.attachment import Attachment, embed_attachment
+from wizard.documents.pdf.structure import write_structure_tree
+from wizard.documents.pdf.tags import StructElement
+from wizard.documents.progress import StagedProgress, silent_progress
 
-_MAPPING = re.compile(rb"<([0-9A-Fa-f]{2})> <([0-9A-Fa-f]{4,6})>")
-_ARCHIVING, _PACKING = 0.12, 0.13
+_CMAP_ENTRY = re.compile(rb"<([0-9A-Fa-f]{2})> <([0-9A-Fa-f]{4,6})>")
+_TAGGING_SHARE, _SAVING_SHARE = 0.12, 0.13
 """Shares of the total time spent on building the structure tree and on saving the file."""
-_PRINTED = 4
+_PRINT_FLAG = 4
 """Annotation flag for a link that is visible and printed."""
 _SRGB = "sRGB IEC61966-2.1"
-_XMP = """<?xpacket begin="\ufeff" id="W5M0MpCehiHzreSzNTczkc9d"?>
+_XMP_TEMPLATE = """<?xpacket begin="\ufeff" id="W5M0MpCehiHzreSzNTczkc9d"?>
 <x:xmpmeta xmlns:x="adobe:ns:meta/">
 <rdf:RDF xmlns:rdf="http://www.w3.org/1999/02/22-rdf-syntax-ns#">
 <rdf:Description rdf:about="" xmlns:dc="http://purl.org/dc/elements/1.1/" xmlns:xmp="http://ns.adobe.com/xap/1.0/"
@@ -62,12 +62,12 @@ _XMP = """<?xpacket begin="\ufeff" id="W5M0MpCehiHzreSzNTczkc9d"?>
 """The XMP metadata that PDF/A requires. The second part declares the PDF/UA schema, unknown to PDF/A."""
 
 
-def archive(
+def convert_to_pdfa(
     content: bytes,
     document: Document,
-    root: Element,
+    root: StructElement,
     attachment: Attachment | None = None,
-    progress: Progress | None = None,
+    progress: StagedProgress | None = None,
 ) -> bytes:
     """Add the colour profile, metadata and structure tree that PDF/A and PDF/UA require.
 
@@ -76,53 +76,59 @@ def archive(
     """
     target = io.BytesIO()
     with pikepdf.open(io.BytesIO(content)) as file:
-        progress = progress or quiet()
-        progress.stage(_ARCHIVING, len(file.objects) + root.size())
-        for each in file.objects:
-            progress.step()
-            if not isinstance(each, pikepdf.Dictionary):
+        progress = progress or silent_progress()
+        progress.begin_stage(_TAGGING_SHARE, len(file.objects) + root.count_elements())
+        for pdf_object in file.objects:
+            progress.advance()
+            if not isinstance(pdf_object, pikepdf.Dictionary):
                 continue
-            if "/ToUnicode" in each:
-                each["/ToUnicode"].write(_searchable(each["/ToUnicode"].read_bytes()))
-            if each.get("/Subtype") == pikepdf.Name.Link:
-                each["/F"] = _PRINTED
+            if "/ToUnicode" in pdf_object:
+                pdf_object["/ToUnicode"].write(_fix_unicode_map(pdf_object["/ToUnicode"].read_bytes()))
+            if pdf_object.get("/Subtype") == pikepdf.Name.Link:
+                pdf_object["/F"] = _PRINT_FLAG
         _add_output_intent(file)
         _add_metadata(file, document, part="2" if attachment is None else "3")
-        write_structure(file, root, progress)
+        write_structure_tree(file, root, progress)
         if attachment is not None:
-            attach(file, attachment, document.date)
-        packed = pikepdf.ObjectStreamMode.generate
-        progress.stage(_PACKING, 100)
-        file.save(target, min_version="1.7", deterministic_id=True, object_stream_mode=packed, progress=progress.at)
+            embed_attachment(file, attachment, document.date)
+        stream_mode = pikepdf.ObjectStreamMode.generate
+        progress.begin_stage(_SAVING_SHARE, 100)
+        file.save(
+            target,
+            min_version="1.7",
+            deterministic_id=True,
+            object_stream_mode=stream_mode,
+            progress=progress.advance_to,
+        )
     return target.getvalue()
 
 
-def _searchable(mapping: bytes) -> bytes:
+def _fix_unicode_map(mapping: bytes) -> bytes:
     """Encode characters beyond U+FFFF as UTF-16, and map Arabic presentation forms to their base letters."""
 
-    def correct(match: re.Match[bytes]) -> bytes:
+    def fix_entry(match: re.Match[bytes]) -> bytes:
         character = chr(int(match[2], 16))
         if "\ufb1d" <= character <= "\ufdff" or "\ufe70" <= character <= "\ufefc":
             # A ligature is drawn right to left and extracted in drawing order.
             character = unicodedata.normalize("NFKC", character)
         return b"<%s> <%s>" % (match[1], character.encode("utf-16-be").hex().upper().encode())
 
-    return _MAPPING.sub(correct, mapping)
+    return _CMAP_ENTRY.sub(fix_entry, mapping)
 
 
-def _printable(text: str) -> str:
+def _strip_invalid_xml(text: str) -> str:
     """Remove characters that XML does not allow."""
     return "".join(c for c in text if c >= " " and not "\ud800" <= c <= "\udfff" and c not in "\ufffe\uffff")
 
 
 @cache
-def _profile() -> bytes:
+def _srgb_profile() -> bytes:
     return bytes(ImageCms.ImageCmsProfile(ImageCms.createProfile("sRGB")).tobytes())
 
 
 def _add_output_intent(file: pikepdf.Pdf) -> None:
     """Declare sRGB as the output colour space."""
-    content = bytearray(_profile())
+    content = bytearray(_srgb_profile())
     content[24:36] = (2026).to_bytes(2, "big") + (1).to_bytes(2, "big") + (1).to_bytes(2, "big") + bytes(6)
     profile = file.make_stream(bytes(content), N=3)
     intent = pikepdf.Dictionary(
@@ -138,30 +144,30 @@ def _add_output_intent(file: pikepdf.Pdf) -> None:
 
 def _add_metadata(file: pikepdf.Pdf, document: Document, part: str) -> None:
     """Write the properties both as document information and as XMP, as PDF/A requires."""
-    made = datetime.combine(document.date, time(), UTC)
-    stamp = made.strftime("D:%Y%m%d%H%M%S+00'00'")
+    created = datetime.combine(document.date, time(), UTC)
+    stamp = created.strftime("D:%Y%m%d%H%M%S+00'00'")
     producer = "Rackwright"
     file.docinfo = file.make_indirect(
         pikepdf.Dictionary(
-            Title=cut(document.title, 200),
-            Author=cut(document.author, 200),
-            Subject=cut(document.subject, 200),
+            Title=truncate_line(document.title, 200),
+            Author=truncate_line(document.author, 200),
+            Subject=truncate_line(document.subject, 200),
             Creator=producer,
             Producer=producer,
             CreationDate=stamp,
             ModDate=stamp,
         )
     )
-    words = {
-        "title": cut(document.title, 200),
-        "author": cut(document.author, 200),
-        "subject": cut(document.subject, 200),
+    properties = {
+        "title": truncate_line(document.title, 200),
+        "author": truncate_line(document.author, 200),
+        "subject": truncate_line(document.subject, 200),
         "language": document.language.tag,
-        "made": made.isoformat(),
+        "made": created.isoformat(),
         "producer": producer,
         "part": part,
     }
-    packet = _XMP.format(**{name: escape(_printable(word)) for name, word in words.items()})
+    packet = _XMP_TEMPLATE.format(**{name: escape(_strip_invalid_xml(value)) for name, value in properties.items()})
     file.Root.Metadata = file.make_stream(packet.encode("utf-8"), Type=pikepdf.Name.Metadata, Subtype=pikepdf.Name.XML)
     file.Root.Lang = document.language.tag
     file.Root.ViewerPreferences = pikepdf.Dictionary(DisplayDocTitle=True)

@@ -9,13 +9,13 @@ from datetime import date
 
 import pikepdf
 
-from wizard.model.faults import FileFault, cleaned
+from wizard.model.faults import FileFault, sanitise_line
 from wizard.model.text import Text
 
-PROJECT = "project.rackwright.json"
+PROJECT_FILE_NAME = "project.rackwright.json"
 """Name of the embedded project file."""
-_LARGEST = 50_000_000
-_ROWS = 50
+_MAX_PROJECT_BYTES = 50_000_000
+_MAX_ATTACHMENTS = 50
 
 
 @dataclass(frozen=True, slots=True)
@@ -28,7 +28,7 @@ class Attachment:
     mime: str = "application/json"
 
 
-def attach(file: pikepdf.Pdf, attachment: Attachment, day: date) -> None:
+def embed_attachment(file: pikepdf.Pdf, attachment: Attachment, day: date) -> None:
     """Embed a file as PDF/A-3 requires: with a name, dates and its relationship to the document."""
     stamp = day.strftime("D:%Y%m%d000000+00'00'")
     stream = file.make_stream(
@@ -63,31 +63,31 @@ def embedded_project(content: bytes) -> bytes:
     """
     try:
         with pikepdf.open(io.BytesIO(content)) as file:
-            return _project_of(file)
+            return _find_project(file)
     except (pikepdf.PdfError, zlib.error, ValueError, RuntimeError) as error:
-        raise _without_project(str(error)) from error
+        raise _no_project_fault(str(error)) from error
 
 
-def _without_project(reason: str) -> FileFault:
-    return FileFault.inside(Text("is a PDF without a readable project: {reason}", reason=cleaned(reason)))
+def _no_project_fault(reason: str) -> FileFault:
+    return FileFault.inside(Text("is a PDF without a readable project: {reason}", reason=sanitise_line(reason)))
 
 
-def _project_of(file: pikepdf.Pdf) -> bytes:
-    for spec in list(file.Root.get("/AF", ()))[:_ROWS]:
-        if isinstance(spec, pikepdf.Dictionary) and str(spec.get("/UF", "")) == PROJECT:
-            return _bytes_of(spec.EF.F)
-    raise _without_project("no project")
+def _find_project(file: pikepdf.Pdf) -> bytes:
+    for spec in list(file.Root.get("/AF", ()))[:_MAX_ATTACHMENTS]:
+        if isinstance(spec, pikepdf.Dictionary) and str(spec.get("/UF", "")) == PROJECT_FILE_NAME:
+            return _read_stream(spec.EF.F)
+    raise _no_project_fault("no project")
 
 
-def _bytes_of(stream: pikepdf.Object) -> bytes:
+def _read_stream(stream: pikepdf.Object) -> bytes:
     """Return a stream's content, with a size limit against decompression bombs."""
     raw = stream.read_raw_bytes()
     if stream.get("/Filter") is None:
         return raw
     if stream.Filter != pikepdf.Name.FlateDecode or "/DecodeParms" in stream:
-        raise _without_project("packed in a way that is not ours")
-    unpacker = zlib.decompressobj()
-    content = unpacker.decompress(raw, _LARGEST)
-    if unpacker.unconsumed_tail:
-        raise _without_project("too large")
+        raise _no_project_fault("packed in a way that is not ours")
+    decompressor = zlib.decompressobj()
+    content = decompressor.decompress(raw, _MAX_PROJECT_BYTES)
+    if decompressor.unconsumed_tail:
+        raise _no_project_fault("too large")
     return content

@@ -13,286 +13,331 @@ from reportlab.platypus import PageBreak as NewPage
 from wizard.documents import fonts
 from wizard.documents.blocks import (
     Block,
-    Code,
-    Contents,
-    Cover,
+    CodeBlock,
+    ContentsBlock,
+    CoverBlock,
     Derivation,
-    Facts,
+    FactList,
     Figure,
     Heading,
     KeyFigures,
-    Lists,
-    Note,
-    Opening,
+    LetterOpening,
+    NoteBlock,
     PageBreak,
     Paragraph,
-    Signature,
+    SideBySideLists,
+    SignatureBlock,
     Table,
-    cut,
     rule_anchor,
+    truncate_line,
 )
-from wizard.documents.drawings.scene import Role
-from wizard.documents.look import PAD, TEXT_HEIGHT, TEXT_WIDTH, Look
-from wizard.documents.pdf.contents import ContentsLine, spread
-from wizard.documents.pdf.facts import facts
-from wizard.documents.pdf.fitting import fit_front
-from wizard.documents.pdf.front import Front
-from wizard.documents.pdf.keeping import closes, heads, room_below
-from wizard.documents.pdf.rows import Cell, RowOfCells, Rows, Rule
+from wizard.documents.drawings.scene import ColourRole
+from wizard.documents.look import CELL_PADDING, TEXT_HEIGHT, TEXT_WIDTH, PageTheme
+from wizard.documents.pdf.contents import ContentsLine, tighten_to_fit
+from wizard.documents.pdf.facts import build_facts_table
+from wizard.documents.pdf.fitting import fit_front_pages
+from wizard.documents.pdf.front import FrontPageLayout
+from wizard.documents.pdf.keeping import heading_level, is_closing_note, required_height
+from wizard.documents.pdf.rows import LayoutCell, LayoutRow, RowsFlowable, RuleLine
 from wizard.documents.pdf.scene import SceneFigure
-from wizard.documents.pdf.tables import Links, table
-from wizard.documents.pdf.tags import Element
-from wizard.documents.pdf.words import Words, words
-from wizard.documents.progress import Progress, quiet
+from wizard.documents.pdf.tables import LinkResolver, build_table
+from wizard.documents.pdf.tags import StructElement
+from wizard.documents.pdf.words import TaggedParagraph, build_paragraph
+from wizard.documents.progress import StagedProgress, silent_progress
 from wizard.model.text import Language
 
-_TONES: dict[str, tuple[Role, Role]] = {
+_NOTE_COLOURS: dict[str, tuple[ColourRole, ColourRole]] = {
     "plain": ("surface", "slate"),
     "advice": ("accent-soft", "accent"),
     "warning": ("amber-soft", "amber"),
     "blocker": ("amber-soft", "red"),
 }
-_COMPOSING = 0.1
+_COMPOSING_SHARE = 0.1
 """Share of the total time spent on building the flowables."""
-_HARDLY_BEGUN = TEXT_HEIGHT * 0.6
+_SOFT_BREAK_HEIGHT = TEXT_HEIGHT * 0.6
 """A soft page break is skipped if at least this much of the page is free."""
-_LONG_TITLE = 60
-_LONGEST = 4_000
-_RESULT = 170.0
+_LONG_TITLE_LENGTH = 60
+_MAX_TEXT_LENGTH = 4_000
+_RESULT_WIDTH = 170.0
 """Width of a calculation's result column."""
 
 
-class HeadingText(Flowable):
+class HeadingFlowable(Flowable):
     """A heading that is entered in the table of contents and the PDF outline."""
 
-    def __init__(self, heading: Heading, text: Words) -> None:
+    def __init__(self, heading: Heading, text: TaggedParagraph) -> None:
         super().__init__()
-        self.heading, self.words = heading, text
+        self.heading, self.paragraph = heading, text
         self.spaceBefore, self.spaceAfter = text.style.spaceBefore, text.style.spaceAfter
 
     def wrap(self, width: float, height: float) -> tuple[float, float]:
         """Return the size of the heading's paragraph."""
-        self.width, self.height = self.words.wrap(width, height)
+        self.width, self.height = self.paragraph.wrap(width, height)
         return self.width, self.height
 
     def draw(self) -> None:
         """Draw the heading's paragraph."""
-        self.words.drawOn(self.canv, 0, 0)
+        self.paragraph.drawOn(self.canv, 0, 0)
 
 
-class Composer:
+class StoryBuilder:
     """Builds a document's flowables and, under ``root``, its structure tree in reading order."""
 
-    def __init__(self, language: Language, look: Look, progress: Progress | None = None) -> None:
+    def __init__(self, language: Language, look: PageTheme, progress: StagedProgress | None = None) -> None:
         self.language, self.look = language, look
-        self.progress = progress or quiet()
-        self.root = Element("Document")
+        self.progress = progress or silent_progress()
+        self.root = StructElement("Document")
         self.letterhead = self.root.add("Sect")
         """The sender's element: drawn with the first page's header and read out first."""
-        self._chapter = self._place = self.root
-        self._links = Links()
-        self.lines: list[ContentsLine] = []
+        self._chapter = self._section = self.root
+        self._links = LinkResolver()
+        self.contents_lines: list[ContentsLine] = []
         """The table of contents' lines, whose page numbers are known only after layout."""
 
-    def story(self, blocks: Sequence[Block], first_page: float = TEXT_HEIGHT) -> list[Flowable]:
+    def build_story(self, blocks: Sequence[Block], first_page_height: float = TEXT_HEIGHT) -> list[Flowable]:
         """Return the flowables for the blocks, given the height available on the first page."""
-        headings = [block for block in blocks if isinstance(block, Heading) and not block.front]
-        self._links = Links(blocks)
-        self.progress.stage(_COMPOSING, sum(_steps(block) for block in blocks))
-        made: list[list[Flowable]] = []
+        headings = [block for block in blocks if isinstance(block, Heading) and not block.front_matter]
+        self._links = LinkResolver(blocks)
+        self.progress.begin_stage(_COMPOSING_SHARE, sum(_progress_steps(block) for block in blocks))
+        flowables: list[list[Flowable]] = []
         for index, block in enumerate(blocks):
-            made.append(self._flowables(block, headings))
-            if closes(blocks, made, index):
-                made[-2][0].close(made[-1].pop())  # type: ignore[attr-defined]  # Rows, then a paragraph
-            self.progress.step(_steps(block))
-        for figure in fit_front(blocks, made, first_page):
+            flowables.append(self._build_flowables(block, headings))
+            if is_closing_note(blocks, flowables, index):
+                flowables[-2][0].append_closing_note(flowables[-1].pop())  # type: ignore[attr-defined]
+            self.progress.advance(_progress_steps(block))
+        for figure in fit_front_pages(blocks, flowables, first_page_height):
             self.root.remove(figure.element)
-        flow: list[Flowable] = []
+        story: list[Flowable] = []
         for index, block in enumerate(blocks):
-            if heads(block) is not None:
-                flow.append(CondPageBreak(room_below(blocks[index:], made[index:])))
-            flow += made[index]
-        return flow
+            if heading_level(block) is not None:
+                story.append(CondPageBreak(required_height(blocks[index:], flowables[index:])))
+            story += flowables[index]
+        return story
 
-    def _words(self, content: str, style: str, width: float, element: Element, role: Role | None = None) -> Words:
+    def _paragraph(
+        self, content: str, style: str, width: float, element: StructElement, role: ColourRole | None = None
+    ) -> TaggedParagraph:
         colour = None if role is None else self.look.colour(role)
-        return words(content, self.look.style(style), width, element=element, colour=colour)
+        return build_paragraph(content, self.look.style(style), width, element=element, colour=colour)
 
-    def _flowables(self, block: Block, headings: Sequence[Heading]) -> list[Flowable]:
-        place = self._place
+    def _build_flowables(self, block: Block, headings: Sequence[Heading]) -> list[Flowable]:
+        parent = self._section
         match block:
             case Heading():
-                return [self._heading(block)]
+                return [self._build_heading(block)]
             case Paragraph(content, style):
-                return [self._words(cut(content, _LONGEST), style, TEXT_WIDTH, place.add("P"))]
-            case Opening() | Lists() | Signature() | Table() | Code():
-                return self._rows(block)
+                return [self._paragraph(truncate_line(content, _MAX_TEXT_LENGTH), style, TEXT_WIDTH, parent.add("P"))]
+            case LetterOpening() | SideBySideLists() | SignatureBlock() | Table() | CodeBlock():
+                return self._build_row_block(block)
             case Figure():
-                return [self._figure(block)]
+                return [self._build_figure(block)]
             case KeyFigures():
-                return [self._key_figures(block)]
-            case Facts():
-                return [facts(block, self.look, place, self._links)] if block.facts else []
-            case Note():
-                return [self._note(block)]
+                return [self._build_key_figures(block)]
+            case FactList():
+                return [build_facts_table(block, self.look, parent, self._links)] if block.facts else []
+            case NoteBlock():
+                return [self._build_note(block)]
             case Derivation():
-                return [self._derivation(block)]
-            case Contents():
-                return [*self._contents(block, headings), NewPage()]
+                return [self._build_derivation(block)]
+            case ContentsBlock():
+                return [*self._build_contents(block, headings), NewPage()]
             case PageBreak(soft):
-                return [CondPageBreak(_HARDLY_BEGUN) if soft else NewPage()]
-            case Cover():
-                return self._cover(block)
+                return [CondPageBreak(_SOFT_BREAK_HEIGHT) if soft else NewPage()]
+            case CoverBlock():
+                return self._build_cover(block)
 
-    def _rows(self, block: Opening | Lists | Signature | Table | Code) -> list[Flowable]:
-        front = Front(self.look, self.language, self._links, self._place)
+    def _build_row_block(
+        self, block: LetterOpening | SideBySideLists | SignatureBlock | Table | CodeBlock
+    ) -> list[Flowable]:
+        front = FrontPageLayout(self.look, self.language, self._links, self._section)
         match block:
-            case Opening():
-                return [front.opening(block)]
-            case Lists():
-                return [front.lists(block)]
-            case Signature():
-                return [front.signature(block)]
+            case LetterOpening():
+                return [front.build_opening(block)]
+            case SideBySideLists():
+                return [front.build_lists(block)]
+            case SignatureBlock():
+                return [front.build_signature(block)]
             case Table():
-                return [front.table(block)] if block.plain else self._table(block)
-            case Code():
-                return [self._code(block)]
+                return [front.build_table(block)] if block.plain else self._build_table(block)
+            case CodeBlock():
+                return [self._build_code(block)]
 
-    def _code(self, block: Code) -> Flowable:
+    def _build_code(self, block: CodeBlock) -> Flowable:
         """Build a command block, kept on one page with its host label if it fits."""
-        inner, place, fill = TEXT_WIDTH - 2 * PAD, self._place.add("Div"), self.look.colour("surface")
-        label = self._words(cut(block.label, _LONGEST), "note-label", inner, place.add("P"), "slate")
-        rows = [RowOfCells([Cell(PAD, inner, (label,))], 4, 2, fill)]
+        inner_width, parent, fill = TEXT_WIDTH - 2 * CELL_PADDING, self._section.add("Div"), self.look.colour("surface")
+        label = self._paragraph(
+            truncate_line(block.label, _MAX_TEXT_LENGTH), "note-label", inner_width, parent.add("P"), "slate"
+        )
+        rows = [LayoutRow([LayoutCell(CELL_PADDING, inner_width, (label,))], 4, 2, fill)]
         for number, line in enumerate(block.lines, 1):
             indent = 12 * line.startswith(" ")
-            text = self._words(line.strip(), "cell", inner - indent, place.add("P"))
-            below = 5 if number == len(block.lines) else 1
+            text = self._paragraph(line.strip(), "cell", inner_width - indent, parent.add("P"))
+            space_below = 5 if number == len(block.lines) else 1
             rows.append(
-                RowOfCells(
-                    [Cell(PAD + indent, inner - indent, (text,))], 0, below, fill, glued=number == 1 or indent > 0
+                LayoutRow(
+                    [LayoutCell(CELL_PADDING + indent, inner_width - indent, (text,))],
+                    0,
+                    space_below,
+                    fill,
+                    keep_with_previous=number == 1 or indent > 0,
                 )
             )
-        return Rows(rows, TEXT_WIDTH, whole=True, page_height=TEXT_HEIGHT, before=0, after=5)
+        return RowsFlowable(
+            rows, TEXT_WIDTH, keep_together=True, page_height=TEXT_HEIGHT, space_before=0, space_after=5
+        )
 
-    def _heading(self, block: Heading) -> Flowable:
+    def _build_heading(self, block: Heading) -> Flowable:
         """Build a heading and open a structure section: top-level for a chapter, nested otherwise."""
         if block.level == 1:
-            self._chapter = self._place = self.root.add("Sect")
+            self._chapter = self._section = self.root.add("Sect")
         else:
-            self._place = self._chapter.add("Sect")
-        element = self._place.add(f"H{block.level}")
-        style = f"front-{block.level}" if block.front else f"h{block.level}"
-        if block.front and len(block.text) > _LONG_TITLE:
+            self._section = self._chapter.add("Sect")
+        element = self._section.add(f"H{block.level}")
+        style = f"front-{block.level}" if block.front_matter else f"h{block.level}"
+        if block.front_matter and len(block.text) > _LONG_TITLE_LENGTH:
             style = "front-long"
-        return HeadingText(block, self._words(cut(block.text, 240), style, TEXT_WIDTH, element))
+        return HeadingFlowable(block, self._paragraph(truncate_line(block.text, 240), style, TEXT_WIDTH, element))
 
-    def _table(self, block: Table) -> list[Flowable]:
+    def _build_table(self, block: Table) -> list[Flowable]:
         if not block.rows:
             return []
-        element = self._place.add("Table")
-        flow: list[Flowable] = [table(block, self.language, self.look, element, self._links)]
+        element = self._section.add("Table")
+        flowables: list[Flowable] = [build_table(block, self.language, self.look, element, self._links)]
         if block.caption:
-            flow.append(self._words(block.caption, "caption", TEXT_WIDTH, element.add("Caption")))
-        return flow
+            flowables.append(self._paragraph(block.caption, "caption", TEXT_WIDTH, element.add("Caption")))
+        return flowables
 
-    def _figure(self, block: Figure) -> Flowable:
-        place = self._place.add("Div") if block.caption else self._place
-        figure = place.add("Figure", alternative=block.alternative)
-        caption = self._words(block.caption, "caption", TEXT_WIDTH, place.add("Caption")) if block.caption else None
+    def _build_figure(self, block: Figure) -> Flowable:
+        parent = self._section.add("Div") if block.caption else self._section
+        figure = parent.add("Figure", alternative=block.alternative)
+        caption = (
+            self._paragraph(block.caption, "caption", TEXT_WIDTH, parent.add("Caption")) if block.caption else None
+        )
         return SceneFigure(block.scene, self.look, figure, caption)
 
-    def _key_figures(self, block: KeyFigures) -> Flowable:
-        each = TEXT_WIDTH / max(len(block.figures), 1)
-        width = each - 18
-        place = self._place.add("L")
+    def _build_key_figures(self, block: KeyFigures) -> Flowable:
+        column_width = TEXT_WIDTH / max(len(block.figures), 1)
+        width = column_width - 18
+        parent = self._section.add("L")
         cells = []
         for number, figure in enumerate(block.figures):
-            item = place.add("LI")
+            item = parent.add("LI")
             label, body = item.add("Lbl"), item.add("LBody")
             value = body.add("P")
-            style = self.look.style(self._key_style(figure.value, width))
+            style = self.look.style(self._key_figure_style(figure.value, width))
             parts = [
-                self._words(figure.label, "key-label", width, label),
-                words(figure.value, style, width, element=value, link=self._links.known(figure.link)),
+                self._paragraph(figure.label, "key-label", width, label),
+                build_paragraph(figure.value, style, width, element=value, link=self._links.resolve(figure.link)),
             ]
             if figure.note:
-                parts.append(self._words(figure.note, "key-note", width, body.add("P")))
-            cells.append(Cell(number * each + 10, width, parts))
-        labels = [cell.words[0].wrap(width, TEXT_HEIGHT)[1] for cell in cells]
-        for cell, height in zip(cells, labels, strict=True):
-            cell.down = max(labels) - height  # Align the values on one line.
-        edges = [Rule("left", self.look.colour("accent-mid"), 1.6, n * each + 0.8) for n in range(len(block.figures))]
-        return Rows([RowOfCells(cells, 2, 2, rules=edges)], TEXT_WIDTH, before=4, after=10)
+                parts.append(self._paragraph(figure.note, "key-note", width, body.add("P")))
+            cells.append(LayoutCell(number * column_width + 10, width, parts))
+        label_heights = [cell.paragraphs[0].wrap(width, TEXT_HEIGHT)[1] for cell in cells]
+        for cell, height in zip(cells, label_heights, strict=True):
+            cell.y_offset = max(label_heights) - height  # Align the values on one line.
+        edges = [
+            RuleLine("left", self.look.colour("accent-mid"), 1.6, n * column_width + 0.8)
+            for n in range(len(block.figures))
+        ]
+        return RowsFlowable([LayoutRow(cells, 2, 2, rules=edges)], TEXT_WIDTH, space_before=4, space_after=10)
 
-    def _key_style(self, value: str, width: float) -> str:
+    def _key_figure_style(self, value: str, width: float) -> str:
         """Return the larger style if the figure fits on one line in it."""
         style = self.look.style("key-value")
-        return "key-value" if fonts.width(value, style.fontName, style.fontSize) <= width else "key-value-small"
+        return "key-value" if fonts.text_width(value, style.fontName, style.fontSize) <= width else "key-value-small"
 
-    def _note(self, block: Note) -> Flowable:
-        fill, edge = _TONES[block.tone]
-        inner = TEXT_WIDTH - 24
-        place = self._place.add("Div")
-        parts = [self._words(block.label, "note-label", inner, place.add("P"), edge)]
+    def _build_note(self, block: NoteBlock) -> Flowable:
+        fill, edge = _NOTE_COLOURS[block.tone]
+        inner_width = TEXT_WIDTH - 24
+        parent = self._section.add("Div")
+        parts = [self._paragraph(block.label, "note-label", inner_width, parent.add("P"), edge)]
         if block.text:
-            parts.append(self._words(cut(block.text, _LONGEST // 2), "cell", inner, place.add("P")))
+            parts.append(
+                self._paragraph(truncate_line(block.text, _MAX_TEXT_LENGTH // 2), "cell", inner_width, parent.add("P"))
+            )
         if block.source:
-            parts.append(self._words(cut(block.source, 300), "key-note", inner, place.add("P")))
-        ground = self.look.colour(fill)
-        rules = (Rule("left", self.look.colour(edge), 2.2, 1.1),)
-        return Rows([RowOfCells([Cell(12, inner, parts)], 5, 6, fill=ground, rules=rules)], TEXT_WIDTH, after=6)
+            parts.append(self._paragraph(truncate_line(block.source, 300), "key-note", inner_width, parent.add("P")))
+        background = self.look.colour(fill)
+        rules = (RuleLine("left", self.look.colour(edge), 2.2, 1.1),)
+        return RowsFlowable(
+            [LayoutRow([LayoutCell(12, inner_width, parts)], 5, 6, fill=background, rules=rules)],
+            TEXT_WIDTH,
+            space_after=6,
+        )
 
-    def _derivation(self, block: Derivation) -> Flowable:
+    def _build_derivation(self, block: Derivation) -> Flowable:
         """Build a calculation: title and result, then formula, inputs and the linked rules."""
-        left, right = TEXT_WIDTH - _RESULT - 2 * PAD, _RESULT - 2 * PAD
-        place = self._place.add("Div")
-        title = self._words(cut(block.title, 200), "cell-strong", left, place.add("P"))
-        result = self._words(cut(block.result, 160), "figure-strong", right, place.add("P"))
-        how = [self._words(cut(block.formula, 500), "formula", left, place.add("P"))]
+        left_width, right_width = TEXT_WIDTH - _RESULT_WIDTH - 2 * CELL_PADDING, _RESULT_WIDTH - 2 * CELL_PADDING
+        parent = self._section.add("Div")
+        title = self._paragraph(truncate_line(block.title, 200), "cell-strong", left_width, parent.add("P"))
+        result = self._paragraph(truncate_line(block.result, 160), "figure-strong", right_width, parent.add("P"))
+        details = [self._paragraph(truncate_line(block.formula, 500), "formula", left_width, parent.add("P"))]
         inputs = ";  ".join(f"{name} = {value}" for name, value in block.inputs)
         if inputs:
-            how.append(self._words(cut(inputs, 1_200), "key-note", left, place.add("P")))
+            details.append(self._paragraph(truncate_line(inputs, 1_200), "key-note", left_width, parent.add("P")))
         style = self.look.style("note-right")
         rules = [
-            words(cut(rule, 120), style, right, element=place.add("P"), link=self._links.known(rule_anchor(rule)))
+            build_paragraph(
+                truncate_line(rule, 120),
+                style,
+                right_width,
+                element=parent.add("P"),
+                link=self._links.resolve(rule_anchor(rule)),
+            )
             for rule in block.rules[:12]
         ]
-        line = Rule("below", self.look.colour("line"), 0.35)
-        at = TEXT_WIDTH - right - PAD
+        line = RuleLine("below", self.look.colour("line"), 0.35)
+        right_x = TEXT_WIDTH - right_width - CELL_PADDING
         rows = [
-            RowOfCells([Cell(PAD, left, (title,), block.anchor), Cell(at, right, (result,))], 1.5, 0.5),
-            RowOfCells([Cell(PAD, left, how), Cell(at, right, rules)], 1.5, 5, rules=(line,)),
+            LayoutRow(
+                [
+                    LayoutCell(CELL_PADDING, left_width, (title,), block.anchor),
+                    LayoutCell(right_x, right_width, (result,)),
+                ],
+                1.5,
+                0.5,
+            ),
+            LayoutRow(
+                [LayoutCell(CELL_PADDING, left_width, details), LayoutCell(right_x, right_width, rules)],
+                1.5,
+                5,
+                rules=(line,),
+            ),
         ]
-        return Rows(rows, TEXT_WIDTH, whole=True, page_height=TEXT_HEIGHT, before=0, after=3)
+        return RowsFlowable(
+            rows, TEXT_WIDTH, keep_together=True, page_height=TEXT_HEIGHT, space_before=0, space_after=3
+        )
 
-    def _contents(self, block: Contents, headings: Sequence[Heading]) -> list[Flowable]:
-        place = self.root.add("Sect")
-        title = self._words(block.title, "contents-title", TEXT_WIDTH, place.add("H1"))
-        contents = place.add("TOC")
-        self.lines = [ContentsLine(heading, self.look, contents.add("TOCI")) for heading in headings]
-        spread(self.lines, TEXT_HEIGHT - title.wrap(TEXT_WIDTH, TEXT_HEIGHT)[1] - title.getSpaceAfter() - 1)
-        return [title, *self.lines]
+    def _build_contents(self, block: ContentsBlock, headings: Sequence[Heading]) -> list[Flowable]:
+        section = self.root.add("Sect")
+        title = self._paragraph(block.title, "contents-title", TEXT_WIDTH, section.add("H1"))
+        contents = section.add("TOC")
+        self.contents_lines = [ContentsLine(heading, self.look, contents.add("TOCI")) for heading in headings]
+        tighten_to_fit(
+            self.contents_lines, TEXT_HEIGHT - title.wrap(TEXT_WIDTH, TEXT_HEIGHT)[1] - title.getSpaceAfter() - 1
+        )
+        return [title, *self.contents_lines]
 
-    def _cover(self, cover: Cover) -> list[Flowable]:
-        self._chapter = self._place = self.root.add("Sect")
-        place = self._place
-        flow: list[Flowable] = [
+    def _build_cover(self, cover: CoverBlock) -> list[Flowable]:
+        self._chapter = self._section = self.root.add("Sect")
+        parent = self._section
+        flowables: list[Flowable] = [
             Spacer(1, 30),
-            self._words(cut(cover.eyebrow, 120), "eyebrow", TEXT_WIDTH, place.add("P")),
-            self._words(cut(cover.title, 110), "cover-title", TEXT_WIDTH, place.add("H1")),
-            self._words(cut(cover.customer, 160), "cover-customer", TEXT_WIDTH, place.add("P")),
+            self._paragraph(truncate_line(cover.eyebrow, 120), "eyebrow", TEXT_WIDTH, parent.add("P")),
+            self._paragraph(truncate_line(cover.title, 110), "cover-title", TEXT_WIDTH, parent.add("H1")),
+            self._paragraph(truncate_line(cover.customer, 160), "cover-customer", TEXT_WIDTH, parent.add("P")),
             Spacer(1, 24),
         ]
         if cover.label:
-            flow += [self._note(Note("warning", cover.label, "")), Spacer(1, 8)]
+            flowables += [self._build_note(NoteBlock("warning", cover.label, "")), Spacer(1, 8)]
         if cover.figures:
-            flow += [self._key_figures(KeyFigures(cover.figures)), Spacer(1, 14)]
-        flow.append(facts(Facts(cover.facts), self.look, place, self._links))
-        flow += [Spacer(1, 12), *self._table(cover.sums), Spacer(1, 4)]
-        flow += [self._words(line, "small", TEXT_WIDTH, place.add("P")) for line in cover.small_print]
-        return [*flow, NewPage()]
+            flowables += [self._build_key_figures(KeyFigures(cover.figures)), Spacer(1, 14)]
+        flowables.append(build_facts_table(FactList(cover.facts), self.look, parent, self._links))
+        flowables += [Spacer(1, 12), *self._build_table(cover.sums), Spacer(1, 4)]
+        flowables += [self._paragraph(line, "small", TEXT_WIDTH, parent.add("P")) for line in cover.small_print]
+        return [*flowables, NewPage()]
 
 
-def _steps(block: Block) -> int:
+def _progress_steps(block: Block) -> int:
     """Return a block's number of progress steps: one, plus one per table row."""
     return len(block.rows) + 1 if isinstance(block, Table) else 1

@@ -8,88 +8,90 @@ from typing import Any
 from reportlab.platypus import Flowable
 
 from wizard.documents.blocks import Heading
-from wizard.documents.drawings.scene import Role, Weight, fit
-from wizard.documents.look import TEXT_WIDTH, Look
+from wizard.documents.drawings.scene import ColourRole, Weight, elide_text
+from wizard.documents.look import TEXT_WIDTH, PageTheme
 from wizard.documents.pdf.scene import draw_text
-from wizard.documents.pdf.tags import Element, TaggedCanvas
+from wizard.documents.pdf.tags import StructElement, TaggedCanvas
 
-_NUMBER = 40.0
-_INDENT = 30.0
+_PAGE_NUMBER_WIDTH = 40.0
+_TITLE_INDENT = 30.0
 """Offset of the titles, after the chapter numbers."""
-_BASE = 4.0
+_BASELINE = 4.0
 """Height of the text baseline above the rule."""
-_CLOSEST = 0.8
+_MIN_SPACING_FACTOR = 0.8
 """Minimum share of the normal line height; below it, a second page is better than crowding."""
 
 
-def spread(lines: Sequence[ContentsLine], room: float) -> None:
+def tighten_to_fit(lines: Sequence[ContentsLine], height: float) -> None:
     """Reduce the line spacing if that is enough to fit the lines on one page."""
-    share = room / sum(line.getSpaceBefore() + line.style.leading for line in lines) if lines else 1.0
-    if _CLOSEST <= share < 1:
+    factor = height / sum(line.getSpaceBefore() + line.style.leading for line in lines) if lines else 1.0
+    if _MIN_SPACING_FACTOR <= factor < 1:
         for line in lines:
-            line.spread = share
+            line.spacing_factor = factor
 
 
 class ContentsLine(Flowable):
     """A heading's title and page number, as a single link to the heading."""
 
-    def __init__(self, heading: Heading, look: Look, element: Element) -> None:
+    def __init__(self, heading: Heading, look: PageTheme, element: StructElement) -> None:
         super().__init__()
         self.heading, self.look = heading, look
         self.element = element.add("Reference").add("Link")
         self.style = look.style(f"contents-{heading.level}")
-        self.spread = 1.0
+        self.spacing_factor = 1.0
         """Factor applied to the line height and the space above."""
         self._slot: int | None = None
 
     @property
-    def _base(self) -> float:
-        return _BASE * self.spread
+    def _baseline(self) -> float:
+        return _BASELINE * self.spacing_factor
 
     def getSpaceBefore(self) -> float:  # noqa: N802 - reportlab asks by this name
         """Return the style's space above, scaled by the spacing factor."""
-        return float(self.style.spaceBefore) * self.spread
+        return float(self.style.spaceBefore) * self.spacing_factor
 
     def wrap(self, width: float, height: float) -> tuple[float, float]:
         """Return the size of one line."""
-        self.width, self.height = width, float(self.style.leading) * self.spread
+        self.width, self.height = width, float(self.style.leading) * self.spacing_factor
         return self.width, self.height
 
     def draw(self) -> None:
         """Draw the title and a thin rule, and reserve a slot for the page number."""
         canvas: Any = self.canv
         if not isinstance(canvas, TaggedCanvas):
-            self._title(canvas)
+            self._draw_title(canvas)
             return
-        with canvas.marked(self.element):
-            self._title(canvas)
+        with canvas.marked_content(self.element):
+            self._draw_title(canvas)
         with canvas.artifact():
             canvas.setStrokeColor(self.look.colour("line"))
             canvas.setLineWidth(0.35)
             canvas.line(0, 0, TEXT_WIDTH, 0)
-        with canvas.marked(self.element):
-            self._slot = canvas.reserve()
-        canvas.jump(self.element, self.heading.anchor, self.heading.text, (0, 0, TEXT_WIDTH, self.height))
+        with canvas.marked_content(self.element):
+            self._slot = canvas.reserve_slot()
+        canvas.add_link(self.element, self.heading.anchor, self.heading.text, (0, 0, TEXT_WIDTH, self.height))
 
-    def fill(self, canvas: TaggedCanvas, page: int) -> None:
+    def draw_page_number(self, canvas: TaggedCanvas, page: int) -> None:
         """Draw the page number into the reserved slot."""
         if self._slot is not None:
             style = self.look.style(f"page-{self.heading.level}")
-            role: Role = "ink" if self.heading.level == 1 else "quiet"
-            with canvas.fill(self._slot):
+            role: ColourRole = "ink" if self.heading.level == 1 else "quiet"
+            with canvas.fill_slot(self._slot):
                 number = str(page)
                 draw_text(
-                    canvas, number, TEXT_WIDTH, self._base, style.fontName, style.fontSize, self.look, role, "end"
+                    canvas, number, TEXT_WIDTH, self._baseline, style.fontName, style.fontSize, self.look, role, "end"
                 )
 
-    def _title(self, canvas: Any) -> None:
+    def _draw_title(self, canvas: Any) -> None:
         level = self.heading.level
         weight: Weight = "semibold" if level == 1 else "regular"
-        role: Role = "ink" if level == 1 else "quiet"
+        role: ColourRole = "ink" if level == 1 else "quiet"
         number, _, title = self.heading.text.partition("\u2002")
         indent = 0.0
         if title:
-            draw_text(canvas, number, 0, self._base, self.style.fontName, self.style.fontSize, self.look, role)
-            indent = _INDENT
-        title = fit(title or number, TEXT_WIDTH - indent - _NUMBER, self.style.fontSize, weight, self.look.measure)
-        draw_text(canvas, title, indent, self._base, self.style.fontName, self.style.fontSize, self.look, role)
+            draw_text(canvas, number, 0, self._baseline, self.style.fontName, self.style.fontSize, self.look, role)
+            indent = _TITLE_INDENT
+        title = elide_text(
+            title or number, TEXT_WIDTH - indent - _PAGE_NUMBER_WIDTH, self.style.fontSize, weight, self.look.measure
+        )
+        draw_text(canvas, title, indent, self._baseline, self.style.fontName, self.style.fontSize, self.look, role)

@@ -7,82 +7,97 @@ from dataclasses import dataclass
 from itertools import groupby
 
 from wizard.documents import fonts
-from wizard.documents.blocks import Fact, Facts, cut
-from wizard.documents.look import PAD, TEXT_HEIGHT, TEXT_WIDTH, Look
-from wizard.documents.pdf.rows import Cell, RowOfCells, Rows, Rule
-from wizard.documents.pdf.tables import Links
-from wizard.documents.pdf.tags import Element
-from wizard.documents.pdf.words import words
+from wizard.documents.blocks import Fact, FactList, truncate_line
+from wizard.documents.look import CELL_PADDING, TEXT_HEIGHT, TEXT_WIDTH, PageTheme
+from wizard.documents.pdf.rows import LayoutCell, LayoutRow, RowsFlowable, RuleLine
+from wizard.documents.pdf.tables import LinkResolver
+from wizard.documents.pdf.tags import StructElement
+from wizard.documents.pdf.words import build_paragraph
 
-_LABEL = 190.0
+_LABEL_WIDTH = 190.0
 """Label width in a single-column layout."""
 _GUTTER = 18.0
-_HALF = (TEXT_WIDTH - _GUTTER) / 2
-_HALF_LABEL = 146.0
-_FEWEST = 4
+_HALF_WIDTH = (TEXT_WIDTH - _GUTTER) / 2
+_HALF_LABEL_WIDTH = 146.0
+_MIN_SHORT_RUN = 4
 """Number of consecutive short facts that justifies two columns."""
-_LONGEST = 500
-_KEPT = 6
+_MAX_VALUE_LENGTH = 500
+_MAX_UNSPLIT_ROWS = 6
 """Blocks with up to this many rows stay on one page."""
 
 
-def facts(block: Facts, look: Look, parent: Element, links: Links) -> Rows:
+def build_facts_table(block: FactList, look: PageTheme, parent: StructElement, links: LinkResolver) -> RowsFlowable:
     """Lay out label-value pairs and add them to the structure tree in block order."""
-    return _Setter(block, look, links).rows(parent.add("Table").add("TBody"))
+    return _FactsLayout(block, look, links).build_rows(parent.add("Table").add("TBody"))
 
 
 @dataclass(frozen=True)
-class _Setter:
+class _FactsLayout:
     """Lays out the facts of one block."""
 
-    block: Facts
-    look: Look
-    links: Links
+    block: FactList
+    look: PageTheme
+    links: LinkResolver
 
-    def rows(self, body: Element) -> Rows:
-        runs = [(short, list(run)) for short, run in groupby(self.block.facts, self._is_short)]
-        if not any(short and len(members) >= _FEWEST for short, members in runs):
-            return _kept(list(self._lines(self.block.facts, body, _LABEL)))
-        made: list[RowOfCells] = []
-        for short, members in runs:
-            made += self._columns(members, body) if short else self._lines(members, body, _HALF_LABEL)
-        return _kept(made)
+    def build_rows(self, body: StructElement) -> RowsFlowable:
+        runs = [(is_short, list(run)) for is_short, run in groupby(self.block.facts, self._is_short)]
+        if not any(is_short and len(facts) >= _MIN_SHORT_RUN for is_short, facts in runs):
+            return _rows_flowable(list(self._full_width_rows(self.block.facts, body, _LABEL_WIDTH)))
+        rows: list[LayoutRow] = []
+        for is_short, facts in runs:
+            rows += (
+                self._two_column_rows(facts, body)
+                if is_short
+                else self._full_width_rows(facts, body, _HALF_LABEL_WIDTH)
+            )
+        return _rows_flowable(rows)
 
     def _is_short(self, fact: Fact) -> bool:
         label, value = fact.label, fact.value
-        style, named = self.look.style("value"), self.look.style("label")
-        fits = fonts.width(value, style.fontName, style.fontSize) <= _HALF - _HALF_LABEL - PAD
-        return fits and fonts.width(label, named.fontName, named.fontSize) <= 1.8 * (_HALF_LABEL - PAD)
+        style, label_style = self.look.style("value"), self.look.style("label")
+        fits = fonts.text_width(value, style.fontName, style.fontSize) <= _HALF_WIDTH - _HALF_LABEL_WIDTH - CELL_PADDING
+        return fits and fonts.text_width(label, label_style.fontName, label_style.fontSize) <= 1.8 * (
+            _HALF_LABEL_WIDTH - CELL_PADDING
+        )
 
-    def _lines(self, members: Sequence[Fact], body: Element, label: float) -> Iterator[RowOfCells]:
-        for fact in members:
-            yield self._row(self._fact(fact, body, 0, label, TEXT_WIDTH), (0.0, TEXT_WIDTH))
+    def _full_width_rows(self, facts: Sequence[Fact], body: StructElement, label_width: float) -> Iterator[LayoutRow]:
+        for fact in facts:
+            yield self._ruled_row(self._fact_cells(fact, body, 0, label_width, TEXT_WIDTH), (0.0, TEXT_WIDTH))
 
-    def _columns(self, members: Sequence[Fact], body: Element) -> Iterator[RowOfCells]:
+    def _two_column_rows(self, facts: Sequence[Fact], body: StructElement) -> Iterator[LayoutRow]:
         """Yield two facts per row, in the order in which they are read out."""
-        right = _HALF + _GUTTER
-        for number in range(0, len(members), 2):
-            cells = self._fact(members[number], body, 0, _HALF_LABEL, _HALF)
-            if number + 1 < len(members):
-                beside = self._fact(members[number + 1], body, right, _HALF_LABEL, _HALF)
-                yield self._row([*cells, *beside], (0.0, _HALF), (right, _HALF))
+        right = _HALF_WIDTH + _GUTTER
+        for number in range(0, len(facts), 2):
+            cells = self._fact_cells(facts[number], body, 0, _HALF_LABEL_WIDTH, _HALF_WIDTH)
+            if number + 1 < len(facts):
+                right_cells = self._fact_cells(facts[number + 1], body, right, _HALF_LABEL_WIDTH, _HALF_WIDTH)
+                yield self._ruled_row([*cells, *right_cells], (0.0, _HALF_WIDTH), (right, _HALF_WIDTH))
             else:
-                yield self._row(cells, (0.0, TEXT_WIDTH))
+                yield self._ruled_row(cells, (0.0, TEXT_WIDTH))
 
-    def _fact(self, fact: Fact, body: Element, x: float, label: float, width: float) -> list[Cell]:
+    def _fact_cells(
+        self, fact: Fact, body: StructElement, x: float, label_width: float, width: float
+    ) -> list[LayoutCell]:
         row = body.add("TR")
-        room = label - PAD - 8
-        named = words(fact.label, self.look.style("label"), room, element=row.add("TH", scope="Row"))
-        link = self.links.known(fact.link)
+        text_width = label_width - CELL_PADDING - 8
+        label = build_paragraph(fact.label, self.look.style("label"), text_width, element=row.add("TH", scope="Row"))
+        link = self.links.resolve(fact.link)
         style = self.look.style("value" if link is None else "value-link")
-        rest = width - label - 2 * PAD
-        figure = words(cut(fact.value, _LONGEST), style, rest, element=row.add("TD"), link=link)
-        return [Cell(x + PAD, room, (named,)), Cell(x + label + PAD, rest, (figure,))]
+        value_width = width - label_width - 2 * CELL_PADDING
+        value = build_paragraph(
+            truncate_line(fact.value, _MAX_VALUE_LENGTH), style, value_width, element=row.add("TD"), link=link
+        )
+        return [
+            LayoutCell(x + CELL_PADDING, text_width, (label,)),
+            LayoutCell(x + label_width + CELL_PADDING, value_width, (value,)),
+        ]
 
-    def _row(self, cells: Sequence[Cell], *under: tuple[float, float]) -> RowOfCells:
+    def _ruled_row(self, cells: Sequence[LayoutCell], *rule_spans: tuple[float, float]) -> LayoutRow:
         line = self.look.colour("line")
-        return RowOfCells(cells, 3, 3.6, rules=[Rule("below", line, 0.35, x, length) for x, length in under])
+        return LayoutRow(cells, 3, 3.6, rules=[RuleLine("below", line, 0.35, x, length) for x, length in rule_spans])
 
 
-def _kept(rows: Sequence[RowOfCells]) -> Rows:
-    return Rows(rows, TEXT_WIDTH, after=8, whole=len(rows) <= _KEPT, page_height=TEXT_HEIGHT)
+def _rows_flowable(rows: Sequence[LayoutRow]) -> RowsFlowable:
+    return RowsFlowable(
+        rows, TEXT_WIDTH, space_after=8, keep_together=len(rows) <= _MAX_UNSPLIT_ROWS, page_height=TEXT_HEIGHT
+    )

@@ -5,46 +5,54 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Any
 
-from wizard.documents.blocks import Block, Heading, Opening, PageBreak
+from wizard.documents.blocks import Block, Heading, LetterOpening, PageBreak
 from wizard.documents.look import TEXT_HEIGHT, TEXT_WIDTH
-from wizard.documents.pdf.rows import Rows
+from wizard.documents.pdf.rows import RowsFlowable
 from wizard.documents.pdf.scene import SceneFigure
 
-_CLOSEST, _WIDEST = -1.4, 2.8
+_MIN_PADDING, _MAX_PADDING = -1.4, 2.8
 """Limits of the extra space above and below each row, in points."""
-_SECTION = 5
+_SECTION_FACTOR = 5
 """Multiplier for the extra space between sections."""
 
 
-def fit_front(blocks: Sequence[Block], made: Sequence[list[Any]], first_page: float) -> list[SceneFigure]:
+def fit_front_pages(
+    blocks: Sequence[Block], flowables: Sequence[list[Any]], first_page_height: float
+) -> list[SceneFigure]:
     """Adjust the spacing of the front pages in place; return the figures dropped to make room for text."""
     start, dropped = 0, []
     for end, block in enumerate(blocks):
         if isinstance(block, PageBreak):
-            if any(isinstance(one, Heading) and one.front for one in blocks[start:end]):
-                dropped += _fit(blocks[start:end], made[start:end], (TEXT_HEIGHT if start else first_page))
+            if any(isinstance(candidate, Heading) and candidate.front_matter for candidate in blocks[start:end]):
+                dropped += _fit_page(
+                    blocks[start:end], flowables[start:end], (TEXT_HEIGHT if start else first_page_height)
+                )
             start = end + 1
     return dropped
 
 
-def _fit(blocks: Sequence[Block], made: Sequence[list[Any]], room: float) -> list[SceneFigure]:
-    rows = [row for each in made for one in each if isinstance(one, Rows) for row in one.rows]
-    sections = [
-        each[0]
-        for before, block, each in zip(blocks, blocks[1:], made[1:], strict=False)
-        if isinstance(before, Opening) or (isinstance(block, Heading) and block.level > 1)
+def _fit_page(blocks: Sequence[Block], flowables: Sequence[list[Any]], page_height: float) -> list[SceneFigure]:
+    rows = [
+        row for group in flowables for flowable in group if isinstance(flowable, RowsFlowable) for row in flowable.rows
     ]
-    places, dropped = max(2 * len(rows) + _SECTION * len(sections), 1), []
-    if _height(made) + _CLOSEST * places > room:
-        dropped = [each.pop() for each in made if each and isinstance(each[0], SceneFigure)]
-    air = min(max((room - _height(made)) / places, _CLOSEST), _WIDEST)
+    sections = [
+        group[0]
+        for previous, block, group in zip(blocks, blocks[1:], flowables[1:], strict=False)
+        if isinstance(previous, LetterOpening) or (isinstance(block, Heading) and block.level > 1)
+    ]
+    gap_count, dropped = max(2 * len(rows) + _SECTION_FACTOR * len(sections), 1), []
+    if _total_height(flowables) + _MIN_PADDING * gap_count > page_height:
+        dropped = [group.pop() for group in flowables if group and isinstance(group[0], SceneFigure)]
+    padding = min(max((page_height - _total_height(flowables)) / gap_count, _MIN_PADDING), _MAX_PADDING)
     for row in rows:
-        row.widen(air)
+        row.add_padding(padding)
     for first in sections:
-        first.spaceBefore = first.getSpaceBefore() + _SECTION * air
+        first.spaceBefore = first.getSpaceBefore() + _SECTION_FACTOR * padding
     return dropped
 
 
-def _height(made: Sequence[list[Any]]) -> float:
-    flow = (one for each in made for one in each)
-    return float(sum(one.getSpaceBefore() + one.wrap(TEXT_WIDTH, TEXT_HEIGHT)[1] + one.getSpaceAfter() for one in flow))
+def _total_height(flowables: Sequence[list[Any]]) -> float:
+    flattened = (flowable for group in flowables for flowable in group)
+    return float(
+        sum(item.getSpaceBefore() + item.wrap(TEXT_WIDTH, TEXT_HEIGHT)[1] + item.getSpaceAfter() for item in flattened)
+    )

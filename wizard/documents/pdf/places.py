@@ -8,25 +8,25 @@ from typing import Any
 
 import pikepdf
 
-from wizard.documents.blocks import Document, Heading, cut
+from wizard.documents.blocks import Document, Heading, truncate_line
 
 
 def chapter_pages(document: Document, content: bytes) -> dict[str, tuple[str, int]]:
     """Return each chapter's title and page number, by anchor."""
-    titles = {cut(block.text, 120): block.anchor for block in document.blocks if isinstance(block, Heading)}
-    found: dict[str, tuple[str, int]] = {}
+    titles = {truncate_line(block.text, 120): block.anchor for block in document.blocks if isinstance(block, Heading)}
+    pages: dict[str, tuple[str, int]] = {}
     with pikepdf.open(io.BytesIO(content)) as file, file.open_outline() as outline:
         numbers = {page.objgen: number for number, page in enumerate(file.pages, start=1)}
-        for entry in _entries(outline.root):
+        for entry in _walk_outline(outline.root):
             anchor = titles.get(entry.title)
             destination = entry.destination
             if anchor is None or destination is None or isinstance(destination, str | pikepdf.String):
                 continue
-            found[anchor] = (entry.title, numbers.get(destination[0].objgen, 0))
-    return found
+            pages[anchor] = (entry.title, numbers.get(destination[0].objgen, 0))
+    return pages
 
 
-def _entries(entries: Any) -> Iterator[Any]:
+def _walk_outline(entries: Any) -> Iterator[Any]:
     for entry in entries:
         yield entry
-        yield from _entries(entry.children)
+        yield from _walk_outline(entry.children)

@@ -7,73 +7,77 @@ from typing import Any
 from reportlab.platypus import Flowable
 
 from wizard.documents import fonts
-from wizard.documents.drawings.scene import Label, Line, Rect, Role, Scene
-from wizard.documents.look import Look
-from wizard.documents.pdf.tags import Element, marked
-from wizard.documents.pdf.words import Words
+from wizard.documents.drawings.scene import ColourRole, Label, Line, Rect, Scene
+from wizard.documents.look import PageTheme
+from wizard.documents.pdf.tags import StructElement, tag_content
+from wizard.documents.pdf.words import TaggedParagraph
 
-_HIGHEST = 620.0
-_LARGEST = 1.2
+_MAX_HEIGHT = 620.0
+_MAX_SCALE = 1.2
 
 
 class SceneFigure(Flowable):
     """A flowable that draws a scene scaled to the available width, with its caption below."""
 
-    def __init__(self, scene: Scene, look: Look, element: Element, caption: Words | None = None) -> None:
+    def __init__(
+        self, scene: Scene, look: PageTheme, element: StructElement, caption: TaggedParagraph | None = None
+    ) -> None:
         super().__init__()
         self.scene, self.look, self.element, self.caption = scene, look, element, caption
-        self.factor = 1.0
-        self.below = 0.0
+        self.scale = 1.0
+        self.caption_height = 0.0
 
     def wrap(self, width: float, height: float) -> tuple[float, float]:
         """Scale to the frame's width without exceeding the height of a page."""
-        self.factor = min(width / self.scene.width, _HIGHEST / self.scene.height, _LARGEST)
+        self.scale = min(width / self.scene.width, _MAX_HEIGHT / self.scene.height, _MAX_SCALE)
         if self.caption is not None:
             space = self.caption.getSpaceBefore() + self.caption.getSpaceAfter()
-            self.below = self.caption.wrap(width, height)[1] + space
-        self.width, self.height = width, self.scene.height * self.factor + self.below
+            self.caption_height = self.caption.wrap(width, height)[1] + space
+        self.width, self.height = width, self.scene.height * self.scale + self.caption_height
         return self.width, self.height
 
     def draw(self) -> None:
         """Draw every shape; the page's origin is at the bottom."""
         canvas: Any = self.canv
-        x, y = canvas.absolutePosition(0, self.below)
-        size = self.scene.width * self.factor, self.scene.height * self.factor
+        x, y = canvas.absolutePosition(0, self.caption_height)
+        size = self.scene.width * self.scale, self.scene.height * self.scale
         self.element.box = (x, y, x + size[0], y + size[1])
-        with marked(canvas, self.element):
+        with tag_content(canvas, self.element):
             canvas.saveState()
-            canvas.translate(0, self.below)
-            canvas.scale(self.factor, self.factor)
+            canvas.translate(0, self.caption_height)
+            canvas.scale(self.scale, self.scale)
             draw_scene(canvas, self.scene, self.look)
             canvas.restoreState()
         if self.caption is not None:
             self.caption.drawOn(canvas, 0, self.caption.getSpaceAfter())
 
 
-def draw_scene(canvas: Any, scene: Scene, look: Look) -> None:
+def draw_scene(canvas: Any, scene: Scene, look: PageTheme) -> None:
     """Draw the shapes of a scene, its lower left corner at the origin."""
     for shape in scene.shapes:
         if isinstance(shape, Label):
-            place = shape.x, scene.height - shape.y
-            draw_text(canvas, shape.text, *place, look.face(shape.weight), shape.size, look, shape.role, shape.anchor)
+            position = shape.x, scene.height - shape.y
+            draw_text(
+                canvas, shape.text, *position, look.face(shape.weight), shape.size, look, shape.role, shape.anchor
+            )
         elif isinstance(shape, Line):
-            _line(canvas, shape, scene.height, look)
+            _draw_line(canvas, shape, scene.height, look)
         else:
-            _rect(canvas, shape, scene.height, look)
+            _draw_rect(canvas, shape, scene.height, look)
 
 
-def _rect(canvas: Any, shape: Rect, height: float, look: Look) -> None:
+def _draw_rect(canvas: Any, shape: Rect, height: float, look: PageTheme) -> None:
     canvas.setDash(*([list(shape.dash)] if shape.dash else []))
     canvas.setLineWidth(shape.stroke_width)
     if shape.fill is not None:
         canvas.setFillColor(look.colour(shape.fill))
     if shape.stroke is not None:
         canvas.setStrokeColor(look.colour(shape.stroke))
-    place = (shape.x, height - shape.y - shape.height, shape.width, shape.height)
-    canvas.roundRect(*place, shape.radius, stroke=shape.stroke is not None, fill=shape.fill is not None)
+    bounds = (shape.x, height - shape.y - shape.height, shape.width, shape.height)
+    canvas.roundRect(*bounds, shape.radius, stroke=shape.stroke is not None, fill=shape.fill is not None)
 
 
-def _line(canvas: Any, line: Line, height: float, look: Look) -> None:
+def _draw_line(canvas: Any, line: Line, height: float, look: PageTheme) -> None:
     canvas.setStrokeColor(look.colour(line.role))
     canvas.setLineWidth(line.width)
     canvas.setDash(*([list(line.dash)] if line.dash else []))
@@ -87,17 +91,25 @@ def _line(canvas: Any, line: Line, height: float, look: Look) -> None:
 
 
 def draw_text(
-    canvas: Any, text: str, x: float, y: float, font: str, size: float, look: Look, role: Role, anchor: str = "start"
+    canvas: Any,
+    text: str,
+    x: float,
+    y: float,
+    font: str,
+    size: float,
+    look: PageTheme,
+    role: ColourRole,
+    anchor: str = "start",
 ) -> None:
     """Draw one line of text, each run in a font that has its glyphs.
 
     An invisible trailing space separates it from the next text for screen readers.
     """
-    text = fonts.visual(text)
+    text = fonts.to_visual_order(text)
     if anchor != "start":
-        x -= fonts.width(text, font, size) / (2 if anchor == "middle" else 1)
+        x -= fonts.text_width(text, font, size) / (2 if anchor == "middle" else 1)
     canvas.setFillColor(look.colour(role))
-    for name, part in fonts.runs(f"{text} ", font):
+    for name, part in fonts.split_font_runs(f"{text} ", font):
         canvas.setFont(name, size)
         canvas.drawString(x, y, part)
-        x += fonts.width(part, name, size)
+        x += fonts.text_width(part, name, size)

@@ -6,91 +6,96 @@ from collections import defaultdict
 
 import pikepdf
 
-from wizard.documents.pdf.tags import Element, Jump, Mark
-from wizard.documents.progress import Progress
+from wizard.documents.pdf.tags import LinkRef, MarkedContentRef, StructElement
+from wizard.documents.progress import StagedProgress
 
-_ELEMENT = pikepdf.Name.StructElem
+_STRUCT_ELEM = pikepdf.Name.StructElem
 
 
-def write_structure(file: pikepdf.Pdf, root: Element, progress: Progress) -> None:
+def write_structure_tree(file: pikepdf.Pdf, root: StructElement, progress: StagedProgress) -> None:
     """Add the structure tree and map all marked content and links to their elements."""
-    _Writer(file, progress).write(root)
+    _StructureWriter(file, progress).write(root)
 
 
-class _Writer:
-    def __init__(self, file: pikepdf.Pdf, progress: Progress) -> None:
+class _StructureWriter:
+    def __init__(self, file: pikepdf.Pdf, progress: StagedProgress) -> None:
         self.file, self._progress = file, progress
         self.pages = [page.obj for page in file.pages]
         self.parents: dict[int, dict[int, pikepdf.Object]] = defaultdict(dict)
         """Parent element by page and marked-content id."""
-        self.jumps: list[tuple[pikepdf.Object, pikepdf.Object]] = []
+        self.links: list[tuple[pikepdf.Object, pikepdf.Object]] = []
         """Link annotations with their parent elements."""
 
-    def write(self, root: Element) -> None:
+    def write(self, root: StructElement) -> None:
         tree = self.file.make_indirect(pikepdf.Dictionary(Type=pikepdf.Name.StructTreeRoot))
-        tree.K = pikepdf.Array([self._element(root, tree)])
-        tree.ParentTree = self.file.make_indirect(pikepdf.Dictionary(Nums=self._numbers()))
-        tree.ParentTreeNextKey = len(self.pages) + len(self.jumps)
+        tree.K = pikepdf.Array([self._write_element(root, tree)])
+        tree.ParentTree = self.file.make_indirect(pikepdf.Dictionary(Nums=self._parent_tree_entries()))
+        tree.ParentTreeNextKey = len(self.pages) + len(self.links)
         self.file.Root.StructTreeRoot = tree
         self.file.Root.MarkInfo = pikepdf.Dictionary(Marked=True)
         for page in self.pages:
             page.Tabs = pikepdf.Name.S
 
-    def _element(self, element: Element, parent: pikepdf.Object) -> pikepdf.Object:
-        self._progress.step()
-        made = self.file.make_indirect(
-            pikepdf.Dictionary({"/Type": _ELEMENT, "/S": pikepdf.Name(f"/{element.kind}"), "/P": parent})
+    def _write_element(self, element: StructElement, parent: pikepdf.Object) -> pikepdf.Object:
+        self._progress.advance()
+        node = self.file.make_indirect(
+            pikepdf.Dictionary({"/Type": _STRUCT_ELEM, "/S": pikepdf.Name(f"/{element.kind}"), "/P": parent})
         )
         if element.alternative:
-            made.Alt = element.alternative
-        if (attributes := _attributes(element)) is not None:
-            made.A = attributes
-        if len(element.content) == 1 and not element.children and isinstance(mark := element.content[0], Mark):
+            node.Alt = element.alternative
+        if (attributes := _element_attributes(element)) is not None:
+            node.A = attributes
+        if (
+            len(element.content) == 1
+            and not element.children
+            and isinstance(mark := element.content[0], MarkedContentRef)
+        ):
             # Short form for the common case of one marked-content sequence on one page.
-            self.parents[mark.page][mark.number] = made
-            made.Pg, made.K = self.pages[mark.page], mark.number
-            return made
+            self.parents[mark.page][mark.number] = node
+            node.Pg, node.K = self.pages[mark.page], mark.number
+            return node
         kids = [
-            self._mark(each, made) if isinstance(each, Mark) else self._jump(each, made) for each in element.content
+            self._write_mark(item, node) if isinstance(item, MarkedContentRef) else self._write_link(item, node)
+            for item in element.content
         ]
-        kids += [self._element(child, made) for child in element.children if not _empty(child)]
-        made.K = pikepdf.Array(kids)
-        return made
+        kids += [self._write_element(child, node) for child in element.children if not _is_empty(child)]
+        node.K = pikepdf.Array(kids)
+        return node
 
-    def _mark(self, mark: Mark, element: pikepdf.Object) -> pikepdf.Object:
+    def _write_mark(self, mark: MarkedContentRef, element: pikepdf.Object) -> pikepdf.Object:
         self.parents[mark.page][mark.number] = element
         return pikepdf.Dictionary({"/Type": pikepdf.Name.MCR, "/Pg": self.pages[mark.page], "/MCID": mark.number})
 
-    def _jump(self, jump: Jump, element: pikepdf.Object) -> pikepdf.Object:
-        page = self.pages[jump.page]
-        link = page.Annots[jump.number]
-        link.Contents = jump.words
-        link.StructParent = len(self.pages) + len(self.jumps)
-        self.jumps.append((link, element))
+    def _write_link(self, link_ref: LinkRef, element: pikepdf.Object) -> pikepdf.Object:
+        page = self.pages[link_ref.page]
+        link = page.Annots[link_ref.number]
+        link.Contents = link_ref.description
+        link.StructParent = len(self.pages) + len(self.links)
+        self.links.append((link, element))
         return pikepdf.Dictionary(Type=pikepdf.Name.OBJR, Pg=page, Obj=link)
 
-    def _numbers(self) -> pikepdf.Array:
-        numbers = pikepdf.Array()
+    def _parent_tree_entries(self) -> pikepdf.Array:
+        entries = pikepdf.Array()
         for number, page in enumerate(self.pages):
             page.StructParents = number
             marks = self.parents[number]
-            elements = pikepdf.Array([marks[each] for each in sorted(marks)])
-            numbers.append(number)
-            numbers.append(self.file.make_indirect(elements))
-        for number, (_, element) in enumerate(self.jumps, start=len(self.pages)):
-            numbers.append(number)
-            numbers.append(element)
-        return numbers
+            elements = pikepdf.Array([marks[mark_id] for mark_id in sorted(marks)])
+            entries.append(number)
+            entries.append(self.file.make_indirect(elements))
+        for number, (_, element) in enumerate(self.links, start=len(self.pages)):
+            entries.append(number)
+            entries.append(element)
+        return entries
 
 
-def _empty(element: Element) -> bool:
+def _is_empty(element: StructElement) -> bool:
     """Return whether nothing was drawn for an element. Table cells are kept even if empty."""
     if element.kind in ("TD", "TH"):
         return False
-    return not element.content and all(_empty(child) for child in element.children)
+    return not element.content and all(_is_empty(child) for child in element.children)
 
 
-def _attributes(element: Element) -> pikepdf.Object | None:
+def _element_attributes(element: StructElement) -> pikepdf.Object | None:
     if element.box is not None:
         box = pikepdf.Array([round(edge, 3) for edge in element.box])
         return pikepdf.Dictionary(O=pikepdf.Name.Layout, Placement=pikepdf.Name.Block, BBox=box)

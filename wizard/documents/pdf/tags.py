@@ -17,18 +17,18 @@ from reportlab.pdfgen import canvas as pdf_canvas
 
 from wizard.documents import fonts
 
-Artifact = Literal["layout", "header", "footer", "repeated"]
-_ARTIFACTS: dict[Artifact, str] = {
+ArtifactKind = Literal["layout", "header", "footer", "repeated"]
+_ARTIFACT_OPERATORS: dict[ArtifactKind, str] = {
     "layout": "/Artifact <</Type /Layout>> BDC",
     "header": "/Artifact <</Type /Pagination /Subtype /Header>> BDC",
     "footer": "/Artifact <</Type /Pagination /Subtype /Footer>> BDC",
     "repeated": "/Artifact <</Type /Pagination>> BDC",
 }
-_SLOT = re.compile(r"%later-(\d+)%")
+_SLOT_PATTERN = re.compile(r"%later-(\d+)%")
 
 
 @dataclass(frozen=True, slots=True)
-class Mark:
+class MarkedContentRef:
     """A marked-content sequence of an element; page and id count from 0."""
 
     page: int
@@ -36,45 +36,45 @@ class Mark:
 
 
 @dataclass(frozen=True, slots=True)
-class Jump:
+class LinkRef:
     """A link of an element: its page, its annotation index and a description of its target."""
 
     page: int
     number: int
-    words: str
+    description: str
 
 
 @dataclass(eq=False, slots=True)
-class Element:
+class StructElement:
     """A node of the structure tree, with its standard type, content and alt text."""
 
     kind: str
-    children: list[Element] = field(default_factory=list)
-    content: list[Mark | Jump] = field(default_factory=list)
+    children: list[StructElement] = field(default_factory=list)
+    content: list[MarkedContentRef | LinkRef] = field(default_factory=list)
     alternative: str = ""
     scope: Literal["", "Column", "Row", "Both"] = ""
     columns: int = 1
     box: tuple[float, float, float, float] | None = None
 
-    def add(self, kind: str, **properties: Any) -> Element:
+    def add(self, kind: str, **properties: Any) -> StructElement:
         """Add a child at the end and return it."""
-        child = Element(kind, **properties)
+        child = StructElement(kind, **properties)
         self.children.append(child)
         return child
 
-    def remove(self, element: Element) -> None:
+    def remove(self, element: StructElement) -> None:
         """Remove a descendant at any depth."""
-        next(one for one in self.everything() if element in one.children).children.remove(element)
+        next(parent for parent in self.walk() if element in parent.children).children.remove(element)
 
-    def size(self) -> int:
+    def count_elements(self) -> int:
         """Return the number of elements in this subtree, including this one."""
-        return sum(1 for _ in self.everything())
+        return sum(1 for _ in self.walk())
 
-    def everything(self) -> Iterator[Element]:
+    def walk(self) -> Iterator[StructElement]:
         """Yield this element and all its descendants in reading order."""
         yield self
         for child in self.children:
-            yield from child.everything()
+            yield from child.walk()
 
 
 class TaggedCanvas(pdf_canvas.Canvas):
@@ -89,8 +89,8 @@ class TaggedCanvas(pdf_canvas.Canvas):
         self._code: list[str]
         self._annotationrefs: list[Any]
         self._doc: Any
-        self._marks: dict[int, int] = {}
-        self._later: list[str] = []
+        self._mark_counts: dict[int, int] = {}
+        self._slots: list[str] = []
 
     @property
     def page_index(self) -> int:
@@ -98,58 +98,60 @@ class TaggedCanvas(pdf_canvas.Canvas):
         return int(self.getPageNumber()) - 1
 
     @contextmanager
-    def marked(self, element: Element, instead: str = "") -> Iterator[None]:
+    def marked_content(self, element: StructElement, actual_text: str = "") -> Iterator[None]:
         """Mark the drawing inside the block as content of ``element``; ``actual_text`` is read out instead."""
         page = self.page_index
-        number = self._marks.get(page, 0)
-        self._marks[page] = number + 1
-        element.content.append(Mark(page, number))
-        spoken = codecs.BOM_UTF16_BE + instead.encode("utf-16-be", "replace")
-        actual = f" /ActualText <{spoken.hex()}>" if instead else ""
+        number = self._mark_counts.get(page, 0)
+        self._mark_counts[page] = number + 1
+        element.content.append(MarkedContentRef(page, number))
+        encoded = codecs.BOM_UTF16_BE + actual_text.encode("utf-16-be", "replace")
+        actual = f" /ActualText <{encoded.hex()}>" if actual_text else ""
         self._code.append(f"/{element.kind} <</MCID {number}{actual}>> BDC")
         yield
         self._code.append("EMC")
 
     @contextmanager
-    def artifact(self, kind: Artifact = "layout") -> Iterator[None]:
+    def artifact(self, kind: ArtifactKind = "layout") -> Iterator[None]:
         """Mark the drawing inside the block as an artifact, which is not read out."""
-        self._code.append(_ARTIFACTS[kind])
+        self._code.append(_ARTIFACT_OPERATORS[kind])
         yield
         self._code.append("EMC")
 
-    def jump(self, element: Element, anchor: str, words: str, box: tuple[float, float, float, float]) -> None:
+    def add_link(
+        self, element: StructElement, anchor: str, description: str, box: tuple[float, float, float, float]
+    ) -> None:
         """Make a rectangle of the page a link to an anchor or a URL."""
-        element.content.append(Jump(self.page_index, len(self._annotationrefs), words))
+        element.content.append(LinkRef(self.page_index, len(self._annotationrefs), description))
         if anchor.startswith("https://"):
             self.linkURL(anchor, box, relative=1)
         else:
-            self.linkRect(words, anchor, box, relative=1)
+            self.linkRect(description, anchor, box, relative=1)
 
-    def reserve(self) -> int:
-        """Reserve a slot in the page's content for :meth:`fill` and return its number."""
-        self._later.append("")
-        number = len(self._later) - 1
+    def reserve_slot(self) -> int:
+        """Reserve a slot in the page's content for :meth:`fill_slot` and return its number."""
+        self._slots.append("")
+        number = len(self._slots) - 1
         self._code.append(f"%later-{number}%")
         return number
 
     @contextmanager
-    def fill(self, number: int) -> Iterator[None]:
+    def fill_slot(self, number: int) -> Iterator[None]:
         """Redirect the drawing inside the block into a reserved slot, on that slot's page."""
-        kept, self._code = self._code, []
+        page_code, self._code = self._code, []
         self.saveState()
         yield
         self.restoreState()
-        self._later[number], self._code = "\n".join(self._code), kept
+        self._slots[number], self._code = "\n".join(self._code), page_code
 
     def save(self) -> None:
         """Insert the slots' content into the pages and write the file."""
         for page in self._doc.Pages.pages:
-            page.stream = _SLOT.sub(lambda match: self._later[int(match[1])], page.stream)
+            page.stream = _SLOT_PATTERN.sub(lambda match: self._slots[int(match[1])], page.stream)
         super().save()
 
 
 @contextmanager
-def marked(canvas: Any, element: Element | None, instead: str = "") -> Iterator[None]:
+def tag_content(canvas: Any, element: StructElement | None, actual_text: str = "") -> Iterator[None]:
     """Mark the drawing inside the block as content of ``element``, or as an artifact if that is ``None``."""
     if not isinstance(canvas, TaggedCanvas):  # The flowables also work on a plain canvas.
         yield
@@ -157,5 +159,5 @@ def marked(canvas: Any, element: Element | None, instead: str = "") -> Iterator[
         with canvas.artifact():
             yield
     else:
-        with canvas.marked(element, instead):
+        with canvas.marked_content(element, actual_text):
             yield

@@ -12,74 +12,74 @@ from reportlab.platypus import Flowable, Paragraph
 from reportlab.platypus.paraparser import ParaFrag
 
 from wizard.documents import fonts
-from wizard.documents.pdf.tags import Element, TaggedCanvas, marked
+from wizard.documents.pdf.tags import StructElement, TaggedCanvas, tag_content
 
-_LINK_ABOVE = 2.0
+_LINK_PADDING = 2.0
 """Vertical padding of a link's clickable area."""
 
 
-class Target(NamedTuple):
+class LinkTarget(NamedTuple):
     """A link's destination anchor and title."""
 
     anchor: str
     title: str = ""
 
-    def named(self, words: str) -> str:
+    def accessible_name(self, text: str) -> str:
         """Return the link text with the target's title, since a bare figure is meaningless in a list of links."""
-        return f"{words}: {self.title}" if self.title and self.title != words else words
+        return f"{text}: {self.title}" if self.title and self.title != text else text
 
 
-class _Reading:
+class _WordBoundaryTracker:
     """Tracks how much of a text is drawn, to tell line breaks between words from those inside a word."""
 
     def __init__(self, text: str) -> None:
         self.text = text
-        self._said = 0
-        self._ends: frozenset[int] | None = None
+        self._drawn_count = 0
+        self._word_ends: frozenset[int] | None = None
 
-    def begin(self) -> None:
+    def reset(self) -> None:
         """Restart at the beginning of the text."""
-        self._said = 0
+        self._drawn_count = 0
 
-    def after(self, written: str) -> str:
+    def end_line(self, line: str) -> str:
         """Count a finished line and return its separator: a space, or nothing if it ends inside a word."""
-        self.goes_on(written)
-        if self._ends is None:  # Count only non-space characters, because line breaking changes the spaces.
-            self._ends = frozenset(accumulate(len(word) for word in self.text.split()[:-1]))
-        return " " if self._said in self._ends and not written.endswith(" ") else ""
+        self.advance(line)
+        if self._word_ends is None:  # Count only non-space characters, because line breaking changes the spaces.
+            self._word_ends = frozenset(accumulate(len(word) for word in self.text.split()[:-1]))
+        return " " if self._drawn_count in self._word_ends and not line.endswith(" ") else ""
 
-    def goes_on(self, written: str) -> None:
+    def advance(self, text: str) -> None:
         """Count the non-space characters of drawn text."""
-        self._said += sum(map(len, written.split()))
+        self._drawn_count += sum(map(len, text.split()))
 
 
-class _Lines(PDFTextObject):
+class _SpacedTextObject(PDFTextObject):
     """A text object that ends lines with an invisible space, so that copied or spoken words stay separate."""
 
-    def __init__(self, canvas: Any, x: float, y: float, reading: _Reading) -> None:
+    def __init__(self, canvas: Any, x: float, y: float, tracker: _WordBoundaryTracker) -> None:
         super().__init__(canvas, x, y)
-        self._reading = reading
+        self._tracker = tracker
 
     def _textOut(self, text: str, TStar: int = 0) -> None:  # noqa: N802, N803 - reportlab's names
         if TStar:
-            text += self._reading.after(text)
+            text += self._tracker.end_line(text)
         else:
-            self._reading.goes_on(text)
+            self._tracker.advance(text)
         super()._textOut(text, TStar)  # type: ignore[misc]  # the published types lack it
 
 
-class Words(Paragraph):
+class TaggedParagraph(Paragraph):
     """A paragraph tagged as content of ``element``; with ``link`` the whole paragraph is a link.
 
     Text that is drawn more than once, such as a repeated table header, is tagged only the first time.
     """
 
-    element: Element | None = None
-    link: Target | None = None
+    element: StructElement | None = None
+    link: LinkTarget | None = None
     repeated: bool = False
-    reading: _Reading
+    tracker: _WordBoundaryTracker
     """Shared by the parts of a paragraph that was split."""
-    instead: str = ""
+    actual_text: str = ""
     """Text to read out if the glyphs are not drawn in reading order."""
     _continued: bool = False
     _origin: tuple[float, float] = (0.0, 0.0)
@@ -98,7 +98,7 @@ class Words(Paragraph):
         self.wrap(availWidth, availHeight)
         parts: list[Any] = super().split(availWidth, availHeight)
         for part in parts:
-            part.element, part.link, part.reading = self.element, self.link, self.reading
+            part.element, part.link, part.tracker = self.element, self.link, self.tracker
         for part in parts[1:]:
             part._continued = True
         self._wrapped = None
@@ -117,49 +117,51 @@ class Words(Paragraph):
     def beginText(self, x: float, y: float) -> Any:  # noqa: N802 - reportlab asks by this name
         """Start a text object at the paragraph's position."""
         if not self._continued:
-            self.reading.begin()
-        return _Lines(self.canv, x + self._origin[0], y + self._origin[1], self.reading)
+            self.tracker.reset()
+        return _SpacedTextObject(self.canv, x + self._origin[0], y + self._origin[1], self.tracker)
 
     def draw(self) -> None:
         """Draw the lines, as content of the element."""
         canvas: Any = self.canv
-        again = self.repeated and self.element is not None and self.element.content
-        if again and isinstance(canvas, TaggedCanvas):
+        is_repeat = self.repeated and self.element is not None and self.element.content
+        if is_repeat and isinstance(canvas, TaggedCanvas):
             with canvas.artifact("repeated"):
                 super().draw()
             return
-        with marked(canvas, self.element, self.instead):
+        with tag_content(canvas, self.element, self.actual_text):
             super().draw()
         if self.link is not None and self.element is not None and isinstance(canvas, TaggedCanvas):
             x, y = self._origin
-            box = (x, y - _LINK_ABOVE, x + float(self.width), y + float(self.height) + _LINK_ABOVE)
-            canvas.jump(self.element, self.link.anchor, self.link.named(self.reading.text), box)
+            box = (x, y - _LINK_PADDING, x + float(self.width), y + float(self.height) + _LINK_PADDING)
+            canvas.add_link(self.element, self.link.anchor, self.link.accessible_name(self.tracker.text), box)
 
 
-def words(
+def build_paragraph(
     content: str,
     style: ParagraphStyle,
     width: float,
     *,
-    element: Element | None = None,
+    element: StructElement | None = None,
     colour: Color | None = None,
-    link: Target | None = None,
+    link: LinkTarget | None = None,
     repeated: bool = False,
-) -> Words:
+) -> TaggedParagraph:
     """Return a tagged paragraph of ``content`` for a line width of ``width``."""
     frags = [
-        _frag(text, font, style, colour, broken=broken)
-        for text, font, broken in fonts.stretches(content, style.fontName, style.fontSize, width)
+        _build_fragment(text, font, style, colour, broken=broken)
+        for text, font, broken in fonts.iter_text_runs(content, style.fontName, style.fontSize, width)
     ]
-    made = Words("", style, frags=frags or [_frag("", style.fontName, style, colour, broken=False)])
-    made.reading = _Reading("".join(frag.text for frag in frags))
-    made.instead = content if fonts.right_to_left(content) else ""
-    made.element = element.add("Link") if link is not None and element is not None else element
-    made.link, made.repeated = link, repeated
-    return made
+    paragraph = TaggedParagraph(
+        "", style, frags=frags or [_build_fragment("", style.fontName, style, colour, broken=False)]
+    )
+    paragraph.tracker = _WordBoundaryTracker("".join(frag.text for frag in frags))
+    paragraph.actual_text = content if fonts.has_right_to_left(content) else ""
+    paragraph.element = element.add("Link") if link is not None and element is not None else element
+    paragraph.link, paragraph.repeated = link, repeated
+    return paragraph
 
 
-def _frag(text: str, font: str, style: ParagraphStyle, colour: Color | None, *, broken: bool) -> Any:
+def _build_fragment(text: str, font: str, style: ParagraphStyle, colour: Color | None, *, broken: bool) -> Any:
     frag: Any = ParaFrag(
         rise=0,
         greek=0,

@@ -1,5 +1,5 @@
 """Renders a document's blocks as an editable Word file."""
 
-from wizard.documents.word.document import document_word
+from wizard.documents.word.document import render_docx
 
-__all__ = ["document_word"]
+__all__ = ["render_docx"]

@@ -11,178 +11,184 @@ from docx.shared import Pt
 
 from wizard.documents.blocks import (
     Block,
-    Code,
-    Contents,
-    Cover,
+    CodeBlock,
+    ContentsBlock,
+    CoverBlock,
     Derivation,
     Document,
-    Facts,
+    FactList,
     Figure,
     Heading,
     KeyFigures,
-    Lists,
-    Note,
-    Opening,
+    LetterOpening,
+    NoteBlock,
     PageBreak,
     Paragraph,
-    Signature,
+    SideBySideLists,
+    SignatureBlock,
     Table,
 )
-from wizard.documents.drawings.scene import Role
-from wizard.documents.drawings.scenes import PAGE
-from wizard.documents.look import TEXT_WIDTH, Look
-from wizard.documents.word.pictures import add_picture, drawn
-from wizard.documents.word.styles import OPEN, element, write
-from wizard.documents.word.tables import Lines, add_row, grid, table
+from wizard.documents.drawings.scene import ColourRole
+from wizard.documents.drawings.scenes import MAX_SCENE_HEIGHT
+from wizard.documents.look import TEXT_WIDTH, PageTheme
+from wizard.documents.word.pictures import add_picture, rasterise_scene
+from wizard.documents.word.styles import BORDERLESS_TABLE, add_styled_text, xml_element
+from wizard.documents.word.tables import CellParagraphs, add_empty_table, add_row, add_table_block
 
-_PARAGRAPHS = {
+_PARAGRAPH_STYLES = {
     "strong": "Lead In",
     "lead": "Subtitle",
     "opening": "Subtitle",
     "small": "Small Print",
     "eyebrow": "Eyebrow",
 }
-_TONES: Mapping[str, Role] = {"plain": "surface", "advice": "accent-soft"}
-_PEN = 36
+_NOTE_FILLS: Mapping[str, ColourRole] = {"plain": "surface", "advice": "accent-soft"}
+_SIGNATURE_HEIGHT = 36
 
 
 @dataclass
-class Writer:
+class WordBlockWriter:
     """Adds a document's blocks to a Word file."""
 
     file: Any
     document: Document
-    look: Look
-    _new_page: bool = False
-    _marks: int = 0
+    look: PageTheme
+    _page_break_pending: bool = False
+    _bookmark_count: int = 0
 
-    def write(self) -> None:
+    def write_blocks(self) -> None:
         """Add all blocks; consecutive calculations share one table."""
         for kind, blocks in groupby(self.document.blocks, type):
-            shared = grid(self.file, (2, 1)) if kind is Derivation else None
+            shared_table = add_empty_table(self.file, (2, 1)) if kind is Derivation else None
             for block in blocks:
-                self._add(block, shared)
+                self._add_block(block, shared_table)
 
-    def _add(self, block: Block, shared: Any = None) -> None:  # noqa: C901 - one case for each kind
+    def _add_block(self, block: Block, shared_table: Any = None) -> None:  # noqa: C901 - one case for each kind
         match block:
             case Heading():
-                self._heading(block)
+                self._add_heading(block)
             case Paragraph(text, style):
-                self._say(text, _PARAGRAPHS.get(style, "Body Text"))
+                self._add_paragraph(text, _PARAGRAPH_STYLES.get(style, "Body Text"))
             case Table():
-                table(self.file, block, self.document.language, self.look.palette["surface"])
+                add_table_block(self.file, block, self.document.language, self.look.palette["surface"])
             case Figure():
-                self._figure(block)
+                self._add_figure(block)
             case KeyFigures(figures):
-                self._beside(
+                self._add_side_by_side(
                     *([(f.label, "Cell Quiet"), (f.value, "Key Figure"), (f.note, "Cell Quiet")] for f in figures)
                 )
-            case Facts():
-                self._facts(block)
-            case Note(tone, label, text, source):
+            case FactList():
+                self._add_facts(block)
+            case NoteBlock(tone, label, text, source):
                 lines = ((label, "Cell Strong"), (text, "Cell"), (source, "Cell Quiet"))
-                self._beside(lines, fill=self.look.palette[_TONES.get(tone, "amber-soft")])
+                self._add_side_by_side(lines, fill=self.look.palette[_NOTE_FILLS.get(tone, "amber-soft")])
             case Derivation():
-                add_row(shared, *_derivation(block))
-            case Code():
-                self._beside([(block.label, "Cell Strong"), *((line, "Cell") for line in block.lines)])
-            case Contents(title):
-                self._contents(title)
+                add_row(shared_table, *_derivation_cells(block))
+            case CodeBlock():
+                self._add_side_by_side([(block.label, "Cell Strong"), *((line, "Cell") for line in block.lines)])
+            case ContentsBlock(title):
+                self._add_contents(title)
             case PageBreak():
-                self._new_page = True
-            case Cover():
-                self._cover(block)
-            case Opening():
-                self._opening(block)
-            case Lists(lists):
-                self._beside(*([(title, "Section"), *((one, "List Bullet") for one in said)] for title, said in lists))
-            case Signature():
-                self._signature(block)
+                self._page_break_pending = True
+            case CoverBlock():
+                self._add_cover(block)
+            case LetterOpening():
+                self._add_opening(block)
+            case SideBySideLists(lists):
+                self._add_side_by_side(
+                    *([(title, "Section"), *((item, "List Bullet") for item in items)] for title, items in lists)
+                )
+            case SignatureBlock():
+                self._add_signature(block)
             case _:
                 assert_never(block)
 
-    def _say(self, text: str, style: str) -> Any:
-        paragraph = write(self.file.add_paragraph(), text, style)
-        if self._new_page:
-            paragraph.paragraph_format.page_break_before, self._new_page = True, False
+    def _add_paragraph(self, text: str, style: str) -> Any:
+        paragraph = add_styled_text(self.file.add_paragraph(), text, style)
+        if self._page_break_pending:
+            paragraph.paragraph_format.page_break_before, self._page_break_pending = True, False
         return paragraph
 
-    def _grid(self, *shares: float) -> Any:
-        if self._new_page:
-            self._say("", "Normal")
-        return grid(self.file, shares, OPEN)
+    def _add_borderless_table(self, *shares: float) -> Any:
+        if self._page_break_pending:
+            self._add_paragraph("", "Normal")
+        return add_empty_table(self.file, shares, BORDERLESS_TABLE)
 
-    def _beside(self, *cells: Lines, fill: str = "") -> None:
+    def _add_side_by_side(self, *cells: CellParagraphs, fill: str = "") -> None:
         if any(cells):
-            add_row(self._grid(*[1] * len(cells)), *cells, fill=fill)
+            add_row(self._add_borderless_table(*[1] * len(cells)), *cells, fill=fill)
 
-    def _heading(self, block: Heading) -> None:
-        if block.front:
-            self._say(block.text, "Title" if block.level == 1 else "Section")
+    def _add_heading(self, block: Heading) -> None:
+        if block.front_matter:
+            self._add_paragraph(block.text, "Title" if block.level == 1 else "Section")
             return
-        made = self._say(block.text, f"Heading {block.level}")._p
-        self._marks += 1
-        made.insert(1, element("bookmarkStart", id=self._marks, name=f"_Toc{self._marks}"))
-        made.append(element("bookmarkEnd", id=self._marks))
+        paragraph = self._add_paragraph(block.text, f"Heading {block.level}")._p
+        self._bookmark_count += 1
+        paragraph.insert(1, xml_element("bookmarkStart", id=self._bookmark_count, name=f"_Toc{self._bookmark_count}"))
+        paragraph.append(xml_element("bookmarkEnd", id=self._bookmark_count))
 
-    def _contents(self, title: str) -> None:
+    def _add_contents(self, title: str) -> None:
         """Add the headings as links in a TOC field; Word adds the page numbers when the field is updated."""
-        self._say(title, "Title")
-        headings = (one for one in self.document.blocks if isinstance(one, Heading) and not one.front)
-        lines = [self._say(one.text, f"toc {one.level}")._p for one in headings]
+        self._add_paragraph(title, "Title")
+        headings = (block for block in self.document.blocks if isinstance(block, Heading) and not block.front_matter)
+        lines = [self._add_paragraph(heading.text, f"toc {heading.level}")._p for heading in headings]
         for number, line in enumerate(lines, start=1):
-            line.append(element("hyperlink", *line.r_lst, anchor=f"_Toc{number}"))
+            line.append(xml_element("hyperlink", *line.r_lst, anchor=f"_Toc{number}"))
         if lines:
-            order = element("instrText")
-            order.text = r'TOC \o "1-2" \h'
+            instruction = xml_element("instrText")
+            instruction.text = r'TOC \o "1-2" \h'
             begin, middle, end = (
-                element("r", element("fldChar", fldCharType=at)) for at in ("begin", "separate", "end")
+                xml_element("r", xml_element("fldChar", fldCharType=kind)) for kind in ("begin", "separate", "end")
             )
-            lines[0][1:1] = [begin, element("r", order), middle]
+            lines[0][1:1] = [begin, xml_element("r", instruction), middle]
             lines[-1].append(end)
-        self._new_page = True
+        self._page_break_pending = True
 
-    def _figure(self, block: Figure) -> None:
-        paragraph = self._say("", "Normal")
-        room = min(TEXT_WIDTH, block.scene.width), PAGE
-        add_picture(paragraph, drawn(block.scene, self.look), room, block.alternative)
+    def _add_figure(self, block: Figure) -> None:
+        paragraph = self._add_paragraph("", "Normal")
+        max_size = min(TEXT_WIDTH, block.scene.width), MAX_SCENE_HEIGHT
+        add_picture(paragraph, rasterise_scene(block.scene, self.look), max_size, block.alternative)
         if block.caption:
             paragraph.paragraph_format.keep_with_next = True
-            self._say(block.caption, "Caption")
+            self._add_paragraph(block.caption, "Caption")
 
-    def _facts(self, block: Facts) -> None:
-        made = grid(self.file, (2, 3)) if block.facts else None
+    def _add_facts(self, block: FactList) -> None:
+        table = add_empty_table(self.file, (2, 3)) if block.facts else None
         for fact in block.facts:
-            add_row(made, [(fact.label, "Cell Quiet")], [(fact.value, "Cell")])
+            add_row(table, [(fact.label, "Cell Quiet")], [(fact.value, "Cell")])
 
-    def _cover(self, cover: Cover) -> None:
+    def _add_cover(self, cover: CoverBlock) -> None:
         for text, style in ((cover.eyebrow, "Eyebrow"), (cover.title, "Title"), (cover.customer, "Subtitle")):
-            self._say(text, style)
+            self._add_paragraph(text, style)
         if cover.label:
-            self._add(Note("warning", cover.label, ""))
-        for block in (KeyFigures(cover.figures), Facts(cover.facts), cover.sums):
-            self._add(block)
+            self._add_block(NoteBlock("warning", cover.label, ""))
+        for block in (KeyFigures(cover.figures), FactList(cover.facts), cover.sums):
+            self._add_block(block)
         for line in cover.small_print:
-            self._say(line, "Small Print")
-        self._new_page = True
+            self._add_paragraph(line, "Small Print")
+        self._page_break_pending = True
 
-    def _opening(self, block: Opening) -> None:
-        self._beside(_address(block.sender), [(line, "Amount") for line in block.contact])
-        self._beside(_address(block.recipient), [(f"{one.label}: {one.value}", "Amount") for one in block.facts])
+    def _add_opening(self, block: LetterOpening) -> None:
+        self._add_side_by_side(_address_cell(block.sender), [(line, "Amount") for line in block.contact])
+        self._add_side_by_side(
+            _address_cell(block.recipient), [(f"{fact.label}: {fact.value}", "Amount") for fact in block.facts]
+        )
 
-    def _signature(self, block: Signature) -> None:
-        self._say(block.words, "Body Text").paragraph_format.keep_with_next = True
-        made = grid(self.file, [1] * len(block.labels))
-        add_row(made, *[()] * len(block.labels), fill=self.look.palette["surface"], keep=True).height = Pt(_PEN)
-        add_row(made, *([(label, "Cell Quiet")] for label in block.labels))
-        self._say(block.small_print, "Small Print")
+    def _add_signature(self, block: SignatureBlock) -> None:
+        self._add_paragraph(block.declaration, "Body Text").paragraph_format.keep_with_next = True
+        table = add_empty_table(self.file, [1] * len(block.labels))
+        add_row(table, *[()] * len(block.labels), fill=self.look.palette["surface"], keep_with_next=True).height = Pt(
+            _SIGNATURE_HEIGHT
+        )
+        add_row(table, *([(label, "Cell Quiet")] for label in block.labels))
+        self._add_paragraph(block.small_print, "Small Print")
 
 
-def _address(lines: tuple[str, ...]) -> Lines:
+def _address_cell(lines: tuple[str, ...]) -> CellParagraphs:
     return [(line, "Cell" if number else "Cell Strong") for number, line in enumerate(lines)]
 
 
-def _derivation(block: Derivation) -> tuple[Lines, Lines]:
+def _derivation_cells(block: Derivation) -> tuple[CellParagraphs, CellParagraphs]:
     inputs = "; ".join(f"{name} = {value}" for name, value in block.inputs)
     return (
         ((block.title, "Cell Strong"), (block.formula, "Cell"), (inputs, "Cell Quiet")),

@@ -15,65 +15,71 @@ from docx.oxml.ns import qn
 from docx.shared import Pt
 from PIL import Image
 
-from wizard.documents.blocks import Document, cut
-from wizard.documents.look import BOTTOM, MARGIN, PAGE_HEIGHT, PAGE_WIDTH, TEXT_WIDTH, TOP
-from wizard.documents.offer.branding import Dress
-from wizard.documents.word.blocks import Writer
+from wizard.documents.blocks import Document, truncate_line
+from wizard.documents.look import BOTTOM_MARGIN, MARGIN, PAGE_HEIGHT, PAGE_WIDTH, TEXT_WIDTH, TOP_MARGIN
+from wizard.documents.offer.branding import BrandStyle
+from wizard.documents.word.blocks import WordBlockWriter
 from wizard.documents.word.pictures import add_picture
-from wizard.documents.word.styles import define, element, legible, write
+from wizard.documents.word.styles import add_styled_text, define_styles, sanitise_xml_text, xml_element
 
-_PLAIN = Dress()
-_LOGO = (170.0, 36.0)
-_FIELDS = {"{page}": "PAGE", "{pages}": "NUMPAGES"}
-_LONGEST_PROPERTY = 255
+_DEFAULT_STYLE = BrandStyle()
+_MAX_LOGO_SIZE = (170.0, 36.0)
+_PAGE_FIELDS = {"{page}": "PAGE", "{pages}": "NUMPAGES"}
+_MAX_PROPERTY_LENGTH = 255
 
 
-def document_word(document: Document, dressed: Dress = _PLAIN) -> bytes:
+def render_docx(document: Document, brand_style: BrandStyle = _DEFAULT_STYLE) -> bytes:
     """Render a document as a Word file with a branding's logo, colours and letterhead."""
     file = docx.Document()
-    define(file.styles, dressed.look, document.language.tag)
-    _pages(file, document, dressed)
-    Writer(file, document, dressed.look).write()
-    _properties(file, document)
-    saved, timeless = io.BytesIO(), io.BytesIO()
+    define_styles(file.styles, brand_style.look, document.language.tag)
+    _set_up_pages(file, document, brand_style)
+    WordBlockWriter(file, document, brand_style.look).write_blocks()
+    _set_properties(file, document)
+    saved, reproducible = io.BytesIO(), io.BytesIO()
     file.save(saved)
-    with ZipFile(saved) as source, ZipFile(timeless, "w") as target:
+    with ZipFile(saved) as source, ZipFile(reproducible, "w") as target:
         for name in source.namelist():
             target.writestr(ZipInfo(name), source.read(name), ZIP_DEFLATED)
-    return timeless.getvalue()
+    return reproducible.getvalue()
 
 
-def _pages(file: Any, document: Document, dressed: Dress) -> None:
+def _set_up_pages(file: Any, document: Document, brand_style: BrandStyle) -> None:
     (section,) = file.sections
     section.page_width, section.page_height = Pt(PAGE_WIDTH), Pt(PAGE_HEIGHT)
     section.left_margin = section.right_margin = Pt(MARGIN)
-    section.top_margin, section.bottom_margin = Pt(TOP), Pt(BOTTOM)
+    section.top_margin, section.bottom_margin = Pt(TOP_MARGIN), Pt(BOTTOM_MARGIN)
     section.different_first_page_header_footer = True
     for name in ("Header", "Footer"):
         file.styles[name].paragraph_format.tab_stops.add_tab_stop(Pt(TEXT_WIDTH), WD_TAB_ALIGNMENT.RIGHT)
-    write(section.header.paragraphs[0], f"{document.running_title}\t{document.stamp}", "Header")
-    first = section.first_page_header.paragraphs[0]
-    logo: Any = dressed.logo
+    add_styled_text(section.header.paragraphs[0], f"{document.running_title}\t{document.stamp}", "Header")
+    first_header = section.first_page_header.paragraphs[0]
+    logo: Any = brand_style.logo
     if logo is not None:
-        add_picture(first, Image.frombytes("RGB", logo.getSize(), logo.getRGBData()), _LOGO, document.author)
-    write(first, f"\t{document.stamp}", "Header")
-    for foot, lines in ((section.first_page_footer, dressed.letterhead), (section.footer, ())):
-        paragraph = write(foot.paragraphs[0], "\n".join((*lines, f"{document.footer}\t")), "Footer")
+        add_picture(
+            first_header, Image.frombytes("RGB", logo.getSize(), logo.getRGBData()), _MAX_LOGO_SIZE, document.author
+        )
+    add_styled_text(first_header, f"\t{document.stamp}", "Header")
+    for footer, lines in ((section.first_page_footer, brand_style.letterhead), (section.footer, ())):
+        paragraph = add_styled_text(footer.paragraphs[0], "\n".join((*lines, f"{document.footer}\t")), "Footer")
         for part in re.split(r"(\{pages?\})", document.page_template):
-            run = paragraph.add_run("1" if part in _FIELDS else part)
-            if part in _FIELDS:
-                paragraph._p.append(element("fldSimple", run._r, instr=_FIELDS[part]))
+            run = paragraph.add_run("1" if part in _PAGE_FIELDS else part)
+            if part in _PAGE_FIELDS:
+                paragraph._p.append(xml_element("fldSimple", run._r, instr=_PAGE_FIELDS[part]))
 
 
-def _properties(file: Any, document: Document) -> None:
+def _set_properties(file: Any, document: Document) -> None:
     """Replace the python-docx template's author, dates, thumbnail and Word 2010 compatibility mode."""
-    about = file.core_properties
-    said = (document.title, document.author, document.subject)
-    about.title, about.author, about.subject = (cut(legible(text), _LONGEST_PROPERTY) for text in said)
-    about.comments, about.language = "", document.language.tag
-    about.created = about.modified = datetime.combine(document.date, time())
-    parts = file.part.package.rels
-    for key in [key for key, one in parts.items() if one.reltype == RELATIONSHIP_TYPE.THUMBNAIL]:
-        del parts[key]
+    properties = file.core_properties
+    texts = (document.title, document.author, document.subject)
+    properties.title, properties.author, properties.subject = (
+        truncate_line(sanitise_xml_text(text), _MAX_PROPERTY_LENGTH) for text in texts
+    )
+    properties.comments, properties.language = "", document.language.tag
+    properties.created = properties.modified = datetime.combine(document.date, time())
+    relationships = file.part.package.rels
+    for key in [
+        key for key, relationship in relationships.items() if relationship.reltype == RELATIONSHIP_TYPE.THUMBNAIL
+    ]:
+        del relationships[key]
     for mode in file.settings.element.xpath("//w:compatSetting[@w:name='compatibilityMode']"):
         mode.set(qn("w:val"), "15")

@@ -12,11 +12,11 @@ from docx.oxml import OxmlElement
 from docx.oxml.ns import qn
 from docx.shared import Pt, RGBColor
 
-from wizard.documents.look import PAD, Look
+from wizard.documents.look import CELL_PADDING, PageTheme
 
 _FONT = "Arial"
 """A font that is installed everywhere, because the file embeds none."""
-_LIKE: Mapping[str, str] = {
+_PDF_STYLE_NAMES: Mapping[str, str] = {
     "Normal": "cell",
     "Body Text": "body",
     "Title": "front-1",
@@ -44,53 +44,53 @@ _LIKE: Mapping[str, str] = {
     "toc 2": "contents-2",
 }
 """The PDF style that each Word style imitates."""
-_LEADING = ("Title", "Heading 1", "Heading 2", "Section", "Lead In", "Cell Group", "Cell Head", "Amount Head")
-_NO_XML = re.compile("[\x00-\x08\x0b\x0c\x0e-\x1f\ud800-\udfff\ufffe\uffff]")
-RULED, OPEN = "Ruled", "Open"
+_KEEP_WITH_NEXT = ("Title", "Heading 1", "Heading 2", "Section", "Lead In", "Cell Group", "Cell Head", "Amount Head")
+_INVALID_XML = re.compile("[\x00-\x08\x0b\x0c\x0e-\x1f\ud800-\udfff\ufffe\uffff]")
+RULED_TABLE, BORDERLESS_TABLE = "Ruled", "Open"
 """Table styles with and without lines between the rows."""
 
 
-def element(tag: str, *children: Any, **values: object) -> Any:
+def xml_element(tag: str, *children: Any, **attributes: object) -> Any:
     """Create a WordprocessingML element for which python-docx has no API."""
-    made = OxmlElement(f"w:{tag}", {qn(f"w:{name}"): str(value) for name, value in values.items()})
-    made.extend(children)
-    return made
+    node = OxmlElement(f"w:{tag}", {qn(f"w:{name}"): str(value) for name, value in attributes.items()})
+    node.extend(children)
+    return node
 
 
-def legible(text: str) -> str:
+def sanitise_xml_text(text: str) -> str:
     """Replace characters that XML does not allow with spaces."""
-    return _NO_XML.sub(" ", text)
+    return _INVALID_XML.sub(" ", text)
 
 
-def write(paragraph: Any, text: str, style: str) -> Any:
+def add_styled_text(paragraph: Any, text: str, style: str) -> Any:
     """Set a paragraph's style, append the text and return the paragraph."""
     # Set the style id; a lookup by name would scan all styles for every cell.
     paragraph._p.style = style.replace(" ", "")
     if text:
-        paragraph.add_run(legible(text))
+        paragraph.add_run(sanitise_xml_text(text))
     return paragraph
 
 
-def define(styles: Any, look: Look, language: str) -> None:
+def define_styles(styles: Any, look: PageTheme, language: str) -> None:
     """Define the Word styles from the PDF's fonts and colours, and set the spell-check language."""
     for default in styles.element.xpath("w:docDefaults//w:lang"):
         default.set(qn("w:val"), language)
-    for name, like in _LIKE.items():
-        own = styles[name] if name in styles else styles.add_style(name, WD_STYLE_TYPE.PARAGRAPH, name.islower())
-        for given in own.element.xpath("w:rPr | w:pPr/w:pBdr | w:pPr/w:tabs | w:pPr/w:contextualSpacing"):
-            given.getparent().remove(given)
-        model, font, form = look.style(like), own.font, own.paragraph_format
-        font.name, font.size = _FONT, Pt(model.fontSize)
-        font.bold = model.fontName not in (look.faces["regular"], look.faces["tabular"])
-        colour: Any = model.textColor
+    for name, pdf_name in _PDF_STYLE_NAMES.items():
+        style = styles[name] if name in styles else styles.add_style(name, WD_STYLE_TYPE.PARAGRAPH, name.islower())
+        for inherited in style.element.xpath("w:rPr | w:pPr/w:pBdr | w:pPr/w:tabs | w:pPr/w:contextualSpacing"):
+            inherited.getparent().remove(inherited)
+        pdf_style, font, layout = look.style(pdf_name), style.font, style.paragraph_format
+        font.name, font.size = _FONT, Pt(pdf_style.fontSize)
+        font.bold = pdf_style.fontName not in (look.faces["regular"], look.faces["tabular"])
+        colour: Any = pdf_style.textColor
         font.color.rgb = RGBColor(*colour.bitmap_rgb())
-        form.space_before, form.space_after = Pt(model.spaceBefore), Pt(model.spaceAfter)
-        form.line_spacing, form.keep_with_next = 1.1, name in _LEADING
-        form.alignment = WD_ALIGN_PARAGRAPH.RIGHT if model.alignment else None
+        layout.space_before, layout.space_after = Pt(pdf_style.spaceBefore), Pt(pdf_style.spaceAfter)
+        layout.line_spacing, layout.keep_with_next = 1.1, name in _KEEP_WITH_NEXT
+        layout.alignment = WD_ALIGN_PARAGRAPH.RIGHT if pdf_style.alignment else None
     colour = look.palette["line"].lstrip("#")
-    for name, sides in ((RULED, ("bottom", "insideH")), (OPEN, ())):
-        lines = (element(side, val="single", sz=4, color=colour) for side in sides)
-        room = {"top": PAD / 2, "left": PAD, "bottom": PAD / 2, "right": PAD}
-        margins = (element(side, w=Pt(size).twips, type="dxa") for side, size in room.items())
-        made = element("tblPr", element("tblBorders", *lines), element("tblCellMar", *margins))
-        styles.add_style(name, WD_STYLE_TYPE.TABLE).element.append(made)
+    for name, sides in ((RULED_TABLE, ("bottom", "insideH")), (BORDERLESS_TABLE, ())):
+        lines = (xml_element(side, val="single", sz=4, color=colour) for side in sides)
+        padding = {"top": CELL_PADDING / 2, "left": CELL_PADDING, "bottom": CELL_PADDING / 2, "right": CELL_PADDING}
+        margins = (xml_element(side, w=Pt(size).twips, type="dxa") for side, size in padding.items())
+        properties = xml_element("tblPr", xml_element("tblBorders", *lines), xml_element("tblCellMar", *margins))
+        styles.add_style(name, WD_STYLE_TYPE.TABLE).element.append(properties)

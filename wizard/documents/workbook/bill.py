@@ -12,28 +12,36 @@ from decimal import Decimal
 from functools import partial
 
 from wizard.documents.drawings.scene import PALETTE
-from wizard.documents.offer.bill import group_title, kind_words, line_words, unit_words
-from wizard.documents.offer.price import counting_words, mark_words, tax_words
-from wizard.documents.workbook.bill_columns import Bill
-from wizard.documents.workbook.styles import INPUT, NUMBER, Book, Follow, Format, Worksheet, at
+from wizard.documents.offer.bill import describe_line, group_title, line_kind_label, unit_label
+from wizard.documents.offer.price import price_mark_legend, tax_notes, totals_scope_notes
+from wizard.documents.workbook.bill_columns import BillColumn
+from wizard.documents.workbook.styles import (
+    INPUT_STYLE,
+    NUMBER_FORMAT,
+    Format,
+    LinkedCell,
+    WorkbookWriter,
+    Worksheet,
+    cell_ref,
+)
 from wizard.model.money import ZERO
-from wizard.model.offer import PACKAGE, BillGroup, Discount, OfferLine
+from wizard.model.offer import PACKAGE_HEADING, BillGroup, Discount, OfferLine
 from wizard.model.text import Text
 
-HEAD = 2
-ALLOWED = {"format_columns": True, "format_rows": True, "sort": True, "autofilter": True}
+BILL_HEADER_ROW = 2
+PROTECTION_OPTIONS = {"format_columns": True, "format_rows": True, "sort": True, "autofilter": True}
 """Actions allowed on a protected sheet. Protection only prevents accidental overwriting of formulas."""
 
 
-Area = tuple[int, int, str | None]
+DiscountRange = tuple[int, int, str | None]
 """First row, last row and the formula for the discount percentage on those rows."""
 
 
 @dataclass(frozen=True)
-class Where:
+class BillReferences:
     """References to the bill's cells for formulas on other sheets, without a leading ``=``."""
 
-    sums: tuple[tuple[BillGroup, str, str], ...]
+    group_totals: tuple[tuple[BillGroup, str, str], ...]
     """Each group with the cells of its one-off and yearly subtotals."""
     once: str
     per_year: str
@@ -43,298 +51,343 @@ class Where:
     gross: str
     discounts: tuple[tuple[Discount, int], ...] = ()
     """Each offer-level discount with its row."""
-    lines: Mapping[str, int] = field(default_factory=dict)
+    line_rows: Mapping[str, int] = field(default_factory=dict)
     """The row of each bill line, by position number."""
     sheet: str = ""
     """The quoted sheet name."""
-    areas: Mapping[str, Area] = field(default_factory=dict)
+    discount_ranges: Mapping[str, DiscountRange] = field(default_factory=dict)
     """The rows that each group's discount applies to; the key ``""`` is for the offer-level discount."""
 
-    def cell(self, position: str, column: int) -> str | None:
+    def line_cell(self, position: str, column: int) -> str | None:
         """Return a reference to a bill line's cell, or ``None`` if the line is not on the sheet."""
-        row = self.lines.get(position)
-        return None if row is None else self.at(row, column)
+        row = self.line_rows.get(position)
+        return None if row is None else self.absolute_ref(row, column)
 
-    def counted(self, group: str, column: int, rate: str) -> str:
+    def sum_at_rate(self, group: str, column: int, rate: str) -> str:
         """Return a formula that sums a column at one VAT rate, for one group or for all."""
-        if group not in self.areas:
+        if group not in self.discount_ranges:
             return "0"
-        first, last, _ = self.areas[group]
-        area, rates = (f"{self.at(first, each)}:{at(last, each, True, True)}" for each in (column, Bill.VAT))
-        return f"SUMIFS({area},{rates},{rate})"
+        first, last, _ = self.discount_ranges[group]
+        amounts, rates = (
+            f"{self.absolute_ref(first, index)}:{cell_ref(last, index, True, True)}"
+            for index in (column, BillColumn.VAT)
+        )
+        return f"SUMIFS({amounts},{rates},{rate})"
 
-    def at(self, row: int, column: int) -> str:
+    def absolute_ref(self, row: int, column: int) -> str:
         """Return a sheet-qualified absolute reference to a cell of the bill."""
-        return f"{self.sheet}!{at(row, column, True, True)}"
+        return f"{self.sheet}!{cell_ref(row, column, True, True)}"
 
 
-def rate_name(number: int) -> str:
+def vat_rate_name(number: int) -> str:
     """Return the defined name of a VAT rate's cell; ``number`` counts from 1."""
     return f"VAT_rate_{number}"
 
 
 @dataclass
-class _Rows:
+class _RowTracker:
     """Row numbers collected while the bill is written."""
 
-    next: int
-    sums: list[tuple[BillGroup, int]]
+    next_row: int
+    subtotal_rows: list[tuple[BillGroup, int]]
     """Each group with the row of its subtotal."""
-    first: int
+    first_row: int
     """The first row of the bill's body, for sums over whole columns."""
-    rates: dict[Decimal, str]
+    rate_names: dict[Decimal, str]
     """The defined name of each VAT rate's cell."""
-    lines: dict[str, int] = field(default_factory=dict)
+    line_rows: dict[str, int] = field(default_factory=dict)
     """The row of each bill line, by position number."""
-    areas: dict[str, Area] = field(default_factory=dict)
+    discount_ranges: dict[str, DiscountRange] = field(default_factory=dict)
 
 
-def write_bill(sheet: Worksheet, book: Book) -> Where:
+def write_bill_sheet(sheet: Worksheet, book: WorkbookWriter) -> BillReferences:
     """Write the bill and return references to its cells."""
     source = book.source
-    words = (
-        book.say(Text("All prices in {currency}, net of VAT.", currency=source.offer.currency)),
-        *counting_words(source, columns=True),
+    notes = (
+        book.render(Text("All prices in {currency}, net of VAT.", currency=source.offer.currency)),
+        *totals_scope_notes(source, columns=True),
     )
-    book.text(sheet, 1, 0, " ".join(words), book.format())
-    book.heads(sheet, HEAD, [book.say(one.title) for one in Bill], [one for one in Bill if one.figures])
+    book.write_text(sheet, 1, 0, " ".join(notes), book.cell_format())
+    book.write_header_row(
+        sheet,
+        BILL_HEADER_ROW,
+        [book.render(column.title) for column in BillColumn],
+        [column for column in BillColumn if column.numeric],
+    )
     rates = {
-        vat.percent: rate_name(number)
+        vat.percent: vat_rate_name(number)
         for number, vat in enumerate(source.offer.vat_lines, start=1)
         if vat.percent is not None
     }
-    rows = _Rows(HEAD + 1, [], HEAD + 1, rates)
+    rows = _RowTracker(BILL_HEADER_ROW + 1, [], BILL_HEADER_ROW + 1, rates)
     for group in source.offer.groups:
         _write_group(sheet, book, group, rows)
-    where = _write_totals(sheet, book, rows)
-    last = _write_marks(sheet, book, rows.next + 1)
-    sheet.print_area(0, 0, last, max(Bill))
-    sheet.protect("", ALLOWED)
-    return where
+    bill_refs = _write_totals(sheet, book, rows)
+    last = _write_footnotes(sheet, book, rows.next_row + 1)
+    sheet.print_area(0, 0, last, max(BillColumn))
+    sheet.protect("", PROTECTION_OPTIONS)
+    return bill_refs
 
 
-def _write_group(sheet: Worksheet, book: Book, group: BillGroup, rows: _Rows) -> None:
+def _write_group(sheet: Worksheet, book: WorkbookWriter, group: BillGroup, rows: _RowTracker) -> None:
     """Write a group's title, lines, discounts and subtotal."""
-    band = book.format(bold=True, font_color=PALETTE["accent"], bg_color=PALETTE["accent-soft"], indent=1, align="left")
-    _band(sheet, rows.next, band)
-    book.text(sheet, rows.next, Bill.POSITION, group_title(book.source, group), band)
-    first = rows.next + 1
-    since = {"once": first, "year": first}
+    band = book.cell_format(
+        bold=True, font_color=PALETTE["accent"], bg_color=PALETTE["accent-soft"], indent=1, align="left"
+    )
+    _fill_row(sheet, rows.next_row, band)
+    book.write_text(sheet, rows.next_row, BillColumn.POSITION, group_title(book.source, group), band)
+    first = rows.next_row + 1
+    subtotal_start = {"once": first, "year": first}
     for offset, line in enumerate(group.lines):
         row = first + offset
-        _write_line(sheet, book, line, row, since[line.per], rows.rates)
-        rows.lines[line.position] = row
+        _write_line(sheet, book, line, row, subtotal_start[line.per], rows.rate_names)
+        rows.line_rows[line.position] = row
         if line.kind == "subtotal" and not line.dropped:
-            since[line.per] = row + 1
+            subtotal_start[line.per] = row + 1
     last = first + len(group.lines) - 1
-    rows.areas[group.key] = (first, last, _percent(sheet, book, group.key, last + 1 if group.discounts else None))
-    for offset, one in enumerate(group.discounts, start=1):
-        _write_discount(sheet, book, one, last + offset, (first, last, last + 1), rows.rates)
+    rows.discount_ranges[group.key] = (
+        first,
+        last,
+        _discount_percent_ref(sheet, book, group.key, last + 1 if group.discounts else None),
+    )
+    for offset, discount in enumerate(group.discounts, start=1):
+        _write_discount(sheet, book, discount, last + offset, (first, last, last + 1), rows.rate_names)
     row = last + len(group.discounts) + 1
-    if book.source.offer.packaged and group.key != PACKAGE:
-        rows.next = row
+    if book.source.offer.packaged and group.key != PACKAGE_HEADING:
+        rows.next_row = row
         return
     strong = {"bold": True, "top": 1}
-    _band(sheet, row, book.format(**strong))
-    label = book.format(**strong, indent=1, align="left")
-    book.text(sheet, row, Bill.DESCRIPTION, book.say(Text("Subtotal {number}", number=group.number)), label)
-    for column, value in ((Bill.ONCE, group.once_net), (Bill.YEAR, group.per_year_net)):
-        book.formula(sheet, row, column, f"={_counted_sum(first, row - 1, column)}", value, **strong)
-    rows.sums.append((group, row))
-    rows.next = row + 1
+    _fill_row(sheet, row, book.cell_format(**strong))
+    label = book.cell_format(**strong, indent=1, align="left")
+    book.write_text(
+        sheet, row, BillColumn.DESCRIPTION, book.render(Text("Subtotal {number}", number=group.number)), label
+    )
+    for column, value in ((BillColumn.ONCE, group.once_net), (BillColumn.YEAR, group.per_year_net)):
+        book.write_formula(sheet, row, column, f"={_sum_formula(first, row - 1, column)}", value, **strong)
+    rows.subtotal_rows.append((group, row))
+    rows.next_row = row + 1
 
 
-def _percent(sheet: Worksheet, book: Book, group: str, row: int | None) -> str | None:
+def _discount_percent_ref(sheet: Worksheet, book: WorkbookWriter, group: str, row: int | None) -> str | None:
     """Return the cell of a group's or the offer's discount, or its value if it applies only to options."""
     if row is not None:
-        return f"{book.quoted(sheet)}!{at(row, Bill.DISCOUNT, True, True)}"
+        return f"{book.quoted_sheet_name(sheet)}!{cell_ref(row, BillColumn.DISCOUNT, True, True)}"
     terms = book.source.offer.project.offer
-    said = (
+    percent = (
         terms.discount_percent
         if not group
-        else next((one.discount_percent for one in terms.groups if one.group == group), None)
+        else next((group_terms.discount_percent for group_terms in terms.groups if group_terms.group == group), None)
     )
-    return str(said) if said else None
+    return str(percent) if percent else None
 
 
-def _counted_sum(first: int, last: int, column: int, rate: str = '">=0"') -> str:
+def _sum_formula(first: int, last: int, column: int, rate: str = '">=0"') -> str:
     """Return a formula that sums the rows with a VAT rate: lines and discounts, but not subtotals."""
-    area = f"{at(first, column, True, True)}:{at(last, column, True, True)}"
-    return f"SUMIFS({area},{at(first, Bill.VAT, True, True)}:{at(last, Bill.VAT, True, True)},{rate})"
+    area = f"{cell_ref(first, column, True, True)}:{cell_ref(last, column, True, True)}"
+    return (
+        f"SUMIFS({area},{cell_ref(first, BillColumn.VAT, True, True)}:"
+        f"{cell_ref(last, BillColumn.VAT, True, True)},{rate})"
+    )
 
 
-def _among(top: int, row: int) -> str:
+def _count_same_rate_above(top: int, row: int) -> str:
     """Return a formula that counts the rows above, starting at ``top``, with this row's VAT rate."""
-    return f"COUNTIF({at(top, Bill.VAT, True, True)}:{at(row - 1, Bill.VAT, True, True)},{at(row, Bill.VAT)})"
+    return (
+        f"COUNTIF({cell_ref(top, BillColumn.VAT, True, True)}:"
+        f"{cell_ref(row - 1, BillColumn.VAT, True, True)},{cell_ref(row, BillColumn.VAT)})"
+    )
 
 
-def _band(sheet: Worksheet, row: int, style: object) -> None:
-    for column in Bill:
+def _fill_row(sheet: Worksheet, row: int, style: object) -> None:
+    for column in BillColumn:
         sheet.write_blank(row, column, None, style)
 
 
 def _write_line(
-    sheet: Worksheet, book: Book, line: OfferLine, row: int, since: int, rates: Mapping[Decimal, str]
+    sheet: Worksheet, book: WorkbookWriter, line: OfferLine, row: int, subtotal_start: int, rates: Mapping[Decimal, str]
 ) -> None:
     source = book.source
-    book.text(sheet, row, Bill.POSITION, line.position)
-    book.text(sheet, row, Bill.KIND, "" if line.kind == "normal" else kind_words(source, line))
-    book.text(sheet, row, Bill.DESCRIPTION, line_words(source, line, columns=True))
+    book.write_text(sheet, row, BillColumn.POSITION, line.position)
+    book.write_text(sheet, row, BillColumn.KIND, "" if line.kind == "normal" else line_kind_label(source, line))
+    book.write_text(sheet, row, BillColumn.DESCRIPTION, describe_line(source, line, columns=True))
     if line.kind == "subtotal" and not line.dropped:
-        column = Bill.YEAR if line.per == "year" else Bill.ONCE
-        formula = f"={_counted_sum(since, row - 1, column)}" if row > since else "=0"
-        book.formula(sheet, row, column, formula, line.net, italic=True)
+        column = BillColumn.YEAR if line.per == "year" else BillColumn.ONCE
+        formula = f"={_sum_formula(subtotal_start, row - 1, column)}" if row > subtotal_start else "=0"
+        book.write_formula(sheet, row, column, formula, line.net, italic=True)
     if line.priced:
-        write_prices(sheet, book, line, row)
+        write_line_prices(sheet, book, line, row)
         if line.counted and not line.in_package:
-            column = Bill.YEAR if line.per == "year" else Bill.ONCE
-            product = f"=ROUND({at(row, Bill.QUANTITY)}*{at(row, Bill.UNIT)},2)"
-            book.formula(sheet, row, column, product, line.net)
+            column = BillColumn.YEAR if line.per == "year" else BillColumn.ONCE
+            product = f"=ROUND({cell_ref(row, BillColumn.QUANTITY)}*{cell_ref(row, BillColumn.UNIT_PRICE)},2)"
+            book.write_formula(sheet, row, column, product, line.net)
             _write_rate(sheet, book, row, line.vat_percent, rates)
-    grey = book.format(text_wrap=True, font_color=PALETTE["quiet"], indent=1, align="left")
-    book.text(sheet, row, Bill.BECAUSE, source.voice.say(line.because), grey)
-    book.text(sheet, row, Bill.MARK, source.marks(line))
+    grey = book.cell_format(text_wrap=True, font_color=PALETTE["quiet"], indent=1, align="left")
+    book.write_text(sheet, row, BillColumn.REASON, source.formatter.render(line.because), grey)
+    book.write_text(sheet, row, BillColumn.MARK, source.price_marks(line))
 
 
-def _write_rate(sheet: Worksheet, book: Book, row: int, percent: Decimal, rates: Mapping[Decimal, str]) -> None:
+def _write_rate(
+    sheet: Worksheet, book: WorkbookWriter, row: int, percent: Decimal, rates: Mapping[Decimal, str]
+) -> None:
     """Write a row's VAT rate as a reference to the editable rate below the bill."""
     if percent in rates:
-        book.formula(sheet, row, Bill.VAT, f"={rates[percent]}", percent, num_format=NUMBER)
+        book.write_formula(sheet, row, BillColumn.VAT, f"={rates[percent]}", percent, num_format=NUMBER_FORMAT)
     else:
-        book.figure(sheet, row, Bill.VAT, percent, NUMBER)
+        book.write_number(sheet, row, BillColumn.VAT, percent, NUMBER_FORMAT)
 
 
-def write_prices(sheet: Worksheet, book: Book, line: OfferLine, row: int) -> None:
+def write_line_prices(sheet: Worksheet, book: WorkbookWriter, line: OfferLine, row: int) -> None:
     """Write a line's part, quantity and unit prices in the columns shared by bill and options."""
-    book.text(sheet, row, Bill.PART, line.part)
-    book.text(sheet, row, Bill.NUMBER, line.article.number)
-    book.text(sheet, row, Bill.EAN, line.article.ean)
-    book.figure(sheet, row, Bill.QUANTITY, line.quantity, NUMBER, **({} if line.in_package else INPUT))
-    book.text(sheet, row, Bill.UNIT_WORD, unit_words(book.source, line))
+    book.write_text(sheet, row, BillColumn.PART, line.part)
+    book.write_text(sheet, row, BillColumn.PART_NUMBER, line.article.number)
+    book.write_text(sheet, row, BillColumn.EAN, line.article.ean)
+    book.write_number(
+        sheet, row, BillColumn.QUANTITY, line.quantity, NUMBER_FORMAT, **({} if line.in_package else INPUT_STYLE)
+    )
+    book.write_text(sheet, row, BillColumn.UNIT_LABEL, unit_label(book.source, line))
     if line.in_package:
         return
-    before = line.unit_net if line.list_net is None else line.list_net
-    book.figure(sheet, row, Bill.LIST, before, "#,##0.00")
-    book.figure(sheet, row, Bill.DISCOUNT, line.discount_percent or ZERO, NUMBER, **INPUT)
-    formula = f"=ROUND({at(row, Bill.LIST)}*(100-{at(row, Bill.DISCOUNT)})/100,2)"
-    book.formula(sheet, row, Bill.UNIT, formula, line.unit_net)
+    list_price = line.unit_net if line.list_net is None else line.list_net
+    book.write_number(sheet, row, BillColumn.LIST_PRICE, list_price, "#,##0.00")
+    book.write_number(sheet, row, BillColumn.DISCOUNT, line.discount_percent or ZERO, NUMBER_FORMAT, **INPUT_STYLE)
+    formula = f"=ROUND({cell_ref(row, BillColumn.LIST_PRICE)}*(100-{cell_ref(row, BillColumn.DISCOUNT)})/100,2)"
+    book.write_formula(sheet, row, BillColumn.UNIT_PRICE, formula, line.unit_net)
 
 
-def _discount(percent: int | Decimal) -> Text:
+def _discount_label(percent: int | Decimal) -> Text:
     return Text("Discount of {percent:number} %", percent=percent)
 
 
 def _write_discount(
-    sheet: Worksheet, book: Book, one: Discount, row: int, rows: tuple[int, int, int], rates: Mapping[Decimal, str]
+    sheet: Worksheet,
+    book: WorkbookWriter,
+    discount: Discount,
+    row: int,
+    rows: tuple[int, int, int],
+    rates: Mapping[Decimal, str],
 ) -> None:
     """Write the discount for one VAT rate; ``rows`` is (first line, last line, first discount).
 
     If the user makes two rates equal, the first discount covers the lines of both.
     """
     first, last, top = rows
-    book.figure(sheet, row, Bill.DISCOUNT, one.percent, NUMBER, **INPUT)
-    percent = at(row, Bill.DISCOUNT)
-    book.live_words(sheet, row, Bill.DESCRIPTION, _discount, [(percent, one.percent)])
-    _write_rate(sheet, book, row, one.vat_percent, rates)
-    for column, value in ((Bill.ONCE, one.once_net), (Bill.YEAR, one.per_year_net)):
-        formula = f"-ROUND({_counted_sum(first, last, column, at(row, Bill.VAT))}*{percent}/100,2)"
+    book.write_number(sheet, row, BillColumn.DISCOUNT, discount.percent, NUMBER_FORMAT, **INPUT_STYLE)
+    percent = cell_ref(row, BillColumn.DISCOUNT)
+    book.write_live_text(sheet, row, BillColumn.DESCRIPTION, _discount_label, [(percent, discount.percent)])
+    _write_rate(sheet, book, row, discount.vat_percent, rates)
+    for column, value in ((BillColumn.ONCE, discount.once_net), (BillColumn.YEAR, discount.per_year_net)):
+        formula = f"-ROUND({_sum_formula(first, last, column, cell_ref(row, BillColumn.VAT))}*{percent}/100,2)"
         if row > top:
-            formula = f"IF({_among(top, row)}>0,0,{formula})"
-        book.formula(sheet, row, column, f"={formula}", -value)
+            formula = f"IF({_count_same_rate_above(top, row)}>0,0,{formula})"
+        book.write_formula(sheet, row, column, f"={formula}", -value)
 
 
-def _write_totals(sheet: Worksheet, book: Book, rows: _Rows) -> Where:
+def _write_totals(sheet: Worksheet, book: WorkbookWriter, rows: _RowTracker) -> BillReferences:
     """Write and name the offer discount, one-off and yearly totals, term, net total, VAT and gross total."""
-    offer, say = book.source.offer, book.say
-    last = max(rows.next - 1, rows.first)
-    discount_rows = range(rows.next, rows.next + len(offer.discounts))
-    for one, row in zip(offer.discounts, discount_rows, strict=True):
-        _write_discount(sheet, book, one, row, (rows.first, last, discount_rows.start), rows.rates)
-    rows.areas[""] = (rows.first, last, _percent(sheet, book, "", rows.next if offer.discounts else None))
-    rows.next += len(offer.discounts)
-    end = max(rows.next - 1, rows.first)
-    sums = _Sums(sheet, book, rows.next + 1)
-    once = sums.add(Text("One-off, net"), _counted_sum(rows.first, end, Bill.ONCE), offer.once_net)
-    year = sums.add(Text("Per year, net"), _counted_sum(rows.first, end, Bill.YEAR), offer.per_year_net)
-    years = at(sums.row, Bill.ONCE)
-    book.text(sheet, sums.row, Bill.DESCRIPTION, say(Text("Years")), sums.label)
-    book.figure(sheet, sums.row, Bill.ONCE, offer.years, "#,##0", **INPUT)
-    sums.row += 1
-    follows = (years, offer.years)
-    total = sums.add_live(total_net, follows, f"{once}+{year}*{years}", offer.total_net, strong=True)
-    taxes = list(_write_taxes(sums, rows, end, years))
-    tax = sums.add(Text("VAT"), "+".join(taxes) or "0", offer.vat.vat)
-    gross = sums.add_live(total_gross, follows, f"{total}+{tax}", offer.vat.gross, strong=True)
-    rows.next = sums.row
+    offer, render = book.source.offer, book.render
+    last = max(rows.next_row - 1, rows.first_row)
+    discount_rows = range(rows.next_row, rows.next_row + len(offer.discounts))
+    for discount, row in zip(offer.discounts, discount_rows, strict=True):
+        _write_discount(sheet, book, discount, row, (rows.first_row, last, discount_rows.start), rows.rate_names)
+    rows.discount_ranges[""] = (
+        rows.first_row,
+        last,
+        _discount_percent_ref(sheet, book, "", rows.next_row if offer.discounts else None),
+    )
+    rows.next_row += len(offer.discounts)
+    end = max(rows.next_row - 1, rows.first_row)
+    totals = _TotalsWriter(sheet, book, rows.next_row + 1)
+    once = totals.add_total(Text("One-off, net"), _sum_formula(rows.first_row, end, BillColumn.ONCE), offer.once_net)
+    year = totals.add_total(
+        Text("Per year, net"), _sum_formula(rows.first_row, end, BillColumn.YEAR), offer.per_year_net
+    )
+    years = cell_ref(totals.row, BillColumn.ONCE)
+    book.write_text(sheet, totals.row, BillColumn.DESCRIPTION, render(Text("Years")), totals.label_format)
+    book.write_number(sheet, totals.row, BillColumn.ONCE, offer.years, "#,##0", **INPUT_STYLE)
+    totals.row += 1
+    years_cell = (years, offer.years)
+    total = totals.add_total_with_live_label(
+        net_total_label, years_cell, f"{once}+{year}*{years}", offer.total_net, strong=True
+    )
+    taxes = list(_write_taxes(totals, rows, end, years))
+    tax = totals.add_total(Text("VAT"), "+".join(taxes) or "0", offer.vat.vat)
+    gross = totals.add_total_with_live_label(
+        gross_total_label, years_cell, f"{total}+{tax}", offer.vat.gross, strong=True
+    )
+    rows.next_row = totals.row
     cells = {"once": once, "year": year, "years": years, "total": total, "vat": tax, "gross": gross}
     return _name_cells(sheet, book, cells, rows, discount_rows)
 
 
-def total_net(years: int | Decimal) -> Text:
+def net_total_label(years: int | Decimal) -> Text:
     return Text("Total over {years:year|years}, net", years=years)
 
 
-def total_gross(years: int | Decimal) -> Text:
+def gross_total_label(years: int | Decimal) -> Text:
     return Text("Total over {years:year|years}, gross", years=years)
 
 
-def _tax(country: str, percent: int | Decimal) -> Text:
+def _vat_label(country: str, percent: int | Decimal) -> Text:
     return Text("VAT {percent} % ({country})", percent=percent, country=country)
 
 
-def _write_taxes(sums: _Sums, rows: _Rows, end: int, years: str) -> Iterator[str]:
+def _write_taxes(totals: _TotalsWriter, rows: _RowTracker, end: int, years: str) -> Iterator[str]:
     """Write each editable VAT rate and its amount; rates that are made equal are not counted twice."""
-    sheet, book = sums.sheet, sums.book
-    top = sums.row
+    sheet, book = totals.sheet, totals.book
+    top = totals.row
     for number, vat in enumerate(book.source.offer.vat_lines, start=1):
-        rate = at(sums.row, Bill.VAT)
-        book.figure(sheet, sums.row, Bill.VAT, vat.percent, NUMBER, **INPUT)
-        book.name(sheet, rate_name(number), sums.row, Bill.VAT)
-        once, year = (_counted_sum(rows.first, end, column, rate) for column in (Bill.ONCE, Bill.YEAR))
+        rate = cell_ref(totals.row, BillColumn.VAT)
+        book.write_number(sheet, totals.row, BillColumn.VAT, vat.percent, NUMBER_FORMAT, **INPUT_STYLE)
+        book.define_name(sheet, vat_rate_name(number), totals.row, BillColumn.VAT)
+        once, year = (_sum_formula(rows.first_row, end, column, rate) for column in (BillColumn.ONCE, BillColumn.YEAR))
         net = f"({once}+{year}*{years})"
         formula = f"ROUND({net}*{rate}/100,2)"
-        if sums.row > top:
-            formula = f"IF({_among(top, sums.row)}>0,0,{formula})"
-        words = partial(_tax, vat.country)
-        yield sums.add_live(words, (rate, vat.percent or ZERO), formula, vat.vat)
+        if totals.row > top:
+            formula = f"IF({_count_same_rate_above(top, totals.row)}>0,0,{formula})"
+        build_label = partial(_vat_label, vat.country)
+        yield totals.add_total_with_live_label(build_label, (rate, vat.percent or ZERO), formula, vat.vat)
 
 
-class _Sums:
+class _TotalsWriter:
     """Writes the rows below the bill, each with a label and a formula."""
 
-    def __init__(self, sheet: Worksheet, book: Book, row: int) -> None:
+    def __init__(self, sheet: Worksheet, book: WorkbookWriter, row: int) -> None:
         self.sheet, self.book, self.row = sheet, book, row
-        self.label = book.format(indent=1, align="left")
+        self.label_format = book.cell_format(indent=1, align="left")
 
-    def add(self, words: Text, formula: str, value: Decimal, *, strong: bool = False) -> str:
+    def add_total(self, label: Text, formula: str, value: Decimal, *, strong: bool = False) -> str:
         """Write a total and return its cell."""
-        self.book.text(self.sheet, self.row, Bill.DESCRIPTION, self.book.say(words), self._label(strong=strong))
-        return self._sum(formula, value, strong=strong)
+        self.book.write_text(
+            self.sheet, self.row, BillColumn.DESCRIPTION, self.book.render(label), self._label_format(strong=strong)
+        )
+        return self._write_amount(formula, value, strong=strong)
 
-    def add_live(
+    def add_total_with_live_label(
         self,
-        words: Callable[[int | Decimal], Text],
-        follows: Follow,
+        build_label: Callable[[int | Decimal], Text],
+        linked_cell: LinkedCell,
         formula: str,
         value: Decimal,
         *,
         strong: bool = False,
     ) -> str:
         """Write a total whose label includes another cell's value, and return the total's cell."""
-        self.book.live_words(self.sheet, self.row, Bill.DESCRIPTION, words, [follows], self._label(strong=strong))
-        return self._sum(formula, value, strong=strong)
+        self.book.write_live_text(
+            self.sheet, self.row, BillColumn.DESCRIPTION, build_label, [linked_cell], self._label_format(strong=strong)
+        )
+        return self._write_amount(formula, value, strong=strong)
 
-    def _label(self, *, strong: bool) -> Format:
-        return self.book.format(bold=True, indent=1, align="left") if strong else self.label
+    def _label_format(self, *, strong: bool) -> Format:
+        return self.book.cell_format(bold=True, indent=1, align="left") if strong else self.label_format
 
-    def _sum(self, formula: str, value: Decimal, *, strong: bool) -> str:
+    def _write_amount(self, formula: str, value: Decimal, *, strong: bool) -> str:
         style = {"bold": True, "top": 1, "bg_color": PALETTE["accent-soft"]} if strong else {}
-        self.book.formula(self.sheet, self.row, Bill.ONCE, f"={formula}", value, **style)
+        self.book.write_formula(self.sheet, self.row, BillColumn.ONCE, f"={formula}", value, **style)
         self.row += 1
-        return str(at(self.row - 1, Bill.ONCE))
+        return str(cell_ref(self.row - 1, BillColumn.ONCE))
 
 
-_NAMES = {
+_DEFINED_NAMES = {
     "once": "Once_net",
     "year": "Per_year_net",
     "years": "Years",
@@ -345,36 +398,41 @@ _NAMES = {
 
 
 def _name_cells(
-    sheet: Worksheet, book: Book, cells: dict[str, str], rows: _Rows, discount_rows: Iterable[int]
-) -> Where:
-    name = book.quoted(sheet)
+    sheet: Worksheet, book: WorkbookWriter, cells: dict[str, str], rows: _RowTracker, discount_rows: Iterable[int]
+) -> BillReferences:
+    name = book.quoted_sheet_name(sheet)
 
-    def fixed(row: int, column: int) -> str:
-        return f"{name}!{at(row, column, True, True)}"
+    def absolute_ref(row: int, column: int) -> str:
+        return f"{name}!{cell_ref(row, column, True, True)}"
 
-    for key, defined in _NAMES.items():
+    for key, defined in _DEFINED_NAMES.items():
         address = cells[key]
         column = address.rstrip("0123456789")
         book.file.define_name(defined, f"={name}!${column}${address[len(column) :]}")
-    sums = tuple((group, fixed(row, Bill.ONCE), fixed(row, Bill.YEAR)) for group, row in rows.sums)
-    discounts = tuple((one, row) for one, row in zip(book.source.offer.discounts, discount_rows, strict=True))
-    return Where(
+    sums = tuple(
+        (group, absolute_ref(row, BillColumn.ONCE), absolute_ref(row, BillColumn.YEAR))
+        for group, row in rows.subtotal_rows
+    )
+    discounts = tuple((discount, row) for discount, row in zip(book.source.offer.discounts, discount_rows, strict=True))
+    return BillReferences(
         sums,
-        once=_NAMES["once"],
-        per_year=_NAMES["year"],
-        years=_NAMES["years"],
-        total=_NAMES["total"],
-        vat=_NAMES["vat"],
-        gross=_NAMES["gross"],
+        once=_DEFINED_NAMES["once"],
+        per_year=_DEFINED_NAMES["year"],
+        years=_DEFINED_NAMES["years"],
+        total=_DEFINED_NAMES["total"],
+        vat=_DEFINED_NAMES["vat"],
+        gross=_DEFINED_NAMES["gross"],
         discounts=discounts,
-        lines=rows.lines,
+        line_rows=rows.line_rows,
         sheet=name,
-        areas=rows.areas,
+        discount_ranges=rows.discount_ranges,
     )
 
 
-def _write_marks(sheet: Worksheet, book: Book, row: int) -> int:
-    for words in (*tax_words(book.source), *mark_words(book.source)):
-        book.text(sheet, row, Bill.DESCRIPTION, words, book.format(text_wrap=True, font_color=PALETTE["quiet"]))
+def _write_footnotes(sheet: Worksheet, book: WorkbookWriter, row: int) -> int:
+    for note in (*tax_notes(book.source), *price_mark_legend(book.source)):
+        book.write_text(
+            sheet, row, BillColumn.DESCRIPTION, note, book.cell_format(text_wrap=True, font_color=PALETTE["quiet"])
+        )
         row += 1
     return row

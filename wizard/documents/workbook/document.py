@@ -10,73 +10,85 @@ import io
 from datetime import UTC, datetime, time
 
 from wizard.documents import fonts
-from wizard.documents.blocks import cut
-from wizard.documents.offer.naming import document_words
-from wizard.documents.offer.source import Source
-from wizard.documents.package import packaged
-from wizard.documents.progress import Progress, Tell
-from wizard.documents.words import NAME, Voice
-from wizard.documents.workbook.backup import write_backup
-from wizard.documents.workbook.bill import write_bill
-from wizard.documents.workbook.bill_columns import Bill
-from wizard.documents.workbook.calculations import calculation_sheet, write_calculations, write_rules
-from wizard.documents.workbook.capacity import write_capacity
-from wizard.documents.workbook.costing import write_costing
-from wizard.documents.workbook.drill import write_drill
-from wizard.documents.workbook.extension import write_extension
-from wizard.documents.workbook.network import write_network
-from wizard.documents.workbook.options import OPTION_WIDTHS, write_options
-from wizard.documents.workbook.running import write_running
-from wizard.documents.workbook.sheets import write_assumptions, write_prices, write_search, write_summary
-from wizard.documents.workbook.styles import Book, Workbook
+from wizard.documents.blocks import truncate_line
+from wizard.documents.offer.naming import format_document_name
+from wizard.documents.offer.source import DocumentSource
+from wizard.documents.package import apply_package_price
+from wizard.documents.progress import ProgressCallback, StagedProgress
+from wizard.documents.words import MAX_NAME_LENGTH, Formatter
+from wizard.documents.workbook.backup import write_backup_sheet
+from wizard.documents.workbook.bill import write_bill_sheet
+from wizard.documents.workbook.bill_columns import BillColumn
+from wizard.documents.workbook.calculations import add_calculation_sheet, write_calculations, write_rules_sheet
+from wizard.documents.workbook.capacity import write_capacity_sheet
+from wizard.documents.workbook.costing import write_costing_sheet
+from wizard.documents.workbook.drill import write_drill_sheets
+from wizard.documents.workbook.extension import write_extension_sheets
+from wizard.documents.workbook.network import write_network_sheets
+from wizard.documents.workbook.options import OPTION_WIDTHS, write_options_sheet
+from wizard.documents.workbook.running import write_running_costs_sheet
+from wizard.documents.workbook.sheets import (
+    write_assumptions_sheet,
+    write_prices_sheet,
+    write_search_sheet,
+    write_summary_sheet,
+)
+from wizard.documents.workbook.styles import Workbook, WorkbookWriter
 from wizard.model.offer import Offer
 from wizard.model.text import Language, Text
 
-_SAFE = {"strings_to_formulas": False, "strings_to_urls": False, "strings_to_numbers": False, "in_memory": True}
+_WORKBOOK_OPTIONS = {
+    "strings_to_formulas": False,
+    "strings_to_urls": False,
+    "strings_to_numbers": False,
+    "in_memory": True,
+}
 
 
-_WRITING = 0.5
+_WRITING_SHARE = 0.5
 """Share of the total time spent before the file is compressed."""
 
 
-def workbook(offer: Offer, language: Language, tell: Tell | None = None) -> bytes:
+def workbook(offer: Offer, language: Language, tell: ProgressCallback | None = None) -> bytes:
     """Return the offer as a workbook: summary, bill, capacity, network, assumptions, calculations, prices."""
     target = io.BytesIO()
-    source = Source(packaged(offer), Voice(language, offer.assessment.currency), fonts.measure)
-    file = Workbook(target, dict(_SAFE))
+    source = DocumentSource(
+        apply_package_price(offer), Formatter(language, offer.assessment.currency), fonts.measure_label
+    )
+    file = Workbook(target, dict(_WORKBOOK_OPTIONS))
     file.set_properties(
         {
-            "title": document_words(source),
-            "subject": cut(offer.project.title, NAME),
-            "author": cut(offer.vendor, NAME),
-            "comments": source.voice.say(Text("Fingerprint {print}", print=offer.assessment.fingerprint)),
+            "title": format_document_name(source),
+            "subject": truncate_line(offer.project.title, MAX_NAME_LENGTH),
+            "author": truncate_line(offer.vendor, MAX_NAME_LENGTH),
+            "comments": source.formatter.render(Text("Fingerprint {print}", print=offer.assessment.fingerprint)),
             "created": datetime.combine(offer.date, time(), UTC).replace(tzinfo=None),
         }
     )
-    book = Book(file, source)
-    book.progress = progress = Progress(tell)
-    progress.stage(_WRITING, 10 + len(book.plan.places))
-    summary = book.sheet(Text("Summary"), (46, 24, 60))
-    where = write_bill(book.sheet(Text("Bill"), tuple(one.width for one in Bill)), book)
-    write_options(book.sheet(Text("Options"), OPTION_WIDTHS), book, where)
-    write_summary(summary, book, where)
+    book = WorkbookWriter(file, source)
+    book.progress = progress = StagedProgress(tell)
+    progress.begin_stage(_WRITING_SHARE, 10 + len(book.cell_index.entries))
+    summary = book.add_sheet(Text("Summary"), (46, 24, 60))
+    bill_refs = write_bill_sheet(book.add_sheet(Text("Bill"), tuple(column.width for column in BillColumn)), book)
+    write_options_sheet(book.add_sheet(Text("Options"), OPTION_WIDTHS), book, bill_refs)
+    write_summary_sheet(summary, book, bill_refs)
     if offer.extension is None:
-        write_capacity(book)
-        write_network(book)
-        write_drill(book)
+        write_capacity_sheet(book)
+        write_network_sheets(book)
+        write_drill_sheets(book)
     else:
-        write_extension(book, offer.extension)
-    write_backup(book)
-    write_running(book, where)
-    write_assumptions(book)
-    write_calculations(calculation_sheet(book), book)
-    write_rules(book)
-    write_prices(book)
-    if source.internal:
-        write_costing(book, where)
-        write_search(book)
+        write_extension_sheets(book, offer.extension)
+    write_backup_sheet(book)
+    write_running_costs_sheet(book, bill_refs)
+    write_assumptions_sheet(book)
+    write_calculations(add_calculation_sheet(book), book)
+    write_rules_sheet(book)
+    write_prices_sheet(book)
+    if source.is_internal:
+        write_costing_sheet(book, bill_refs)
+        write_search_sheet(book)
     summary.activate()
-    progress.stage(1 - _WRITING, 1)
+    progress.begin_stage(1 - _WRITING_SHARE, 1)
     file.close()
-    progress.step()
+    progress.advance()
     return target.getvalue()

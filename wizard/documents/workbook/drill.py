@@ -4,14 +4,22 @@ from __future__ import annotations
 
 from fractions import Fraction
 
-from wizard.documents.drill_words import CAUSE, LEFT_OUT, MINUTES, QUESTIONS, REMEDY, WHAT, answers
-from wizard.documents.workbook.plan import HEAD
-from wizard.documents.workbook.styles import WHOLE, Book
+from wizard.documents.drill_words import (
+    CAUSE_HEADING,
+    DOWNTIME_HEADING,
+    DRILL_QUESTIONS,
+    EXCLUDED_HEADING,
+    FAILURE_HEADING,
+    REMEDY_HEADING,
+    drill_answers,
+)
+from wizard.documents.workbook.plan import HEADER_ROW
+from wizard.documents.workbook.styles import INTEGER_FORMAT, WorkbookWriter
 from wizard.model.failures import Downtime, Failure
 from wizard.model.text import Text
 from wizard.model.units import GIB
 
-_FIGURES = (
+_NUMERIC_HEADINGS = (
     Text("VMs that keep running"),
     Text("VMs that restart"),
     Text("VMs that stop"),
@@ -20,7 +28,7 @@ _FIGURES = (
 )
 
 
-def write_drill(book: Book) -> None:
+def write_drill_sheets(book: WorkbookWriter) -> None:
     """Write the failure and downtime sheets, if failures were simulated."""
     if failures := book.source.offer.design.failures:
         _write_failures(book, failures)
@@ -28,39 +36,52 @@ def write_drill(book: Book) -> None:
         _write_downtime(book, book.source.downtime)
 
 
-def _write_failures(book: Book, failures: tuple[Failure, ...]) -> None:
-    words = (WHAT, *QUESTIONS, REMEDY, Text("In detail"))
-    sheet = book.sheet(Text("Failures"), (24, 17, 17, 19, 22, 22, 64, *[13] * len(_FIGURES)))
-    end = len(words) + len(_FIGURES)
-    book.heads(sheet, HEAD, [book.say(title) for title in (*words, *_FIGURES)], range(len(words), end))
-    for row, one in enumerate(failures, start=HEAD + 1):
-        for column, text in enumerate((one.title, *(each.short for each in answers(one)), one.remedy, one.text)):
-            book.text(sheet, row, column, book.say(text), book.format(text_wrap=True, indent=1, align="left", bottom=4))
-        guests, memory = one.guests, Fraction(one.memory_left_bytes, GIB)
-        figures: tuple[int | Fraction, ...] = (guests.run, guests.restart, guests.down, one.cores_left, memory)
-        for column, figure in enumerate(figures, start=len(words)):
-            book.figure(sheet, row, column, figure, WHOLE, bottom=4)
-    sheet.autofilter(HEAD, 0, HEAD + len(failures), end - 1)
-    sheet.print_area(0, 0, HEAD + len(failures), end - 1)
-    book.guard(sheet)
+def _write_failures(book: WorkbookWriter, failures: tuple[Failure, ...]) -> None:
+    text_headings = (FAILURE_HEADING, *DRILL_QUESTIONS, REMEDY_HEADING, Text("In detail"))
+    sheet = book.add_sheet(Text("Failures"), (24, 17, 17, 19, 22, 22, 64, *[13] * len(_NUMERIC_HEADINGS)))
+    end = len(text_headings) + len(_NUMERIC_HEADINGS)
+    book.write_header_row(
+        sheet,
+        HEADER_ROW,
+        [book.render(title) for title in (*text_headings, *_NUMERIC_HEADINGS)],
+        range(len(text_headings), end),
+    )
+    for row, failure in enumerate(failures, start=HEADER_ROW + 1):
+        for column, text in enumerate(
+            (failure.title, *(answer.short for answer in drill_answers(failure)), failure.remedy, failure.text)
+        ):
+            book.write_text(
+                sheet,
+                row,
+                column,
+                book.render(text),
+                book.cell_format(text_wrap=True, indent=1, align="left", bottom=4),
+            )
+        guests, memory = failure.guests, Fraction(failure.memory_left_bytes, GIB)
+        figures: tuple[int | Fraction, ...] = (guests.run, guests.restart, guests.down, failure.cores_left, memory)
+        for column, figure in enumerate(figures, start=len(text_headings)):
+            book.write_number(sheet, row, column, figure, INTEGER_FORMAT, bottom=4)
+    sheet.autofilter(HEADER_ROW, 0, HEADER_ROW + len(failures), end - 1)
+    sheet.print_area(0, 0, HEADER_ROW + len(failures), end - 1)
+    book.protect_sheet(sheet)
 
 
-def _write_downtime(book: Book, found: Downtime) -> None:
-    sheet, minutes = book.sheet(MINUTES, (90, 20)), found.minutes_per_year
-    book.text(sheet, 1, 0, book.say(Text("As offered: {text}", text=found.text)))
-    book.heads(sheet, HEAD, [book.say(CAUSE), book.say(Text("Minutes per year"))], (1,))
-    rows: list[tuple[Text, int | Fraction]] = [(one.title, one.minutes) for one in found.causes]
+def _write_downtime(book: WorkbookWriter, downtime: Downtime) -> None:
+    sheet, minutes = book.add_sheet(DOWNTIME_HEADING, (90, 20)), downtime.minutes_per_year
+    book.write_text(sheet, 1, 0, book.render(Text("As offered: {text}", text=downtime.text)))
+    book.write_header_row(sheet, HEADER_ROW, [book.render(CAUSE_HEADING), book.render(Text("Minutes per year"))], (1,))
+    rows: list[tuple[Text, int | Fraction]] = [(cause.title, cause.minutes) for cause in downtime.causes]
     rows += [
         (Text("Downtime in minutes per year, typical"), minutes.typical),
         (Text("Downtime in minutes per year, low"), minutes.low),
         (Text("Downtime in minutes per year, high"), minutes.high),
     ]
     for number, (title, figure) in enumerate(rows):
-        row, total = HEAD + 1 + number, number >= len(found.causes)
-        book.text(sheet, row, 0, book.say(title), book.format(bold=total, indent=1, align="left"))
-        book.calculated(sheet, row, 1, figure, WHOLE if total else "#,##0.00", bold=total)
-    below = HEAD + len(rows) + 2
-    for row, text in enumerate((LEFT_OUT, *found.left_out), start=below):
-        book.text(sheet, row, 0, book.say(text), book.head() if text is LEFT_OUT else None)
-    sheet.print_area(0, 0, below + len(found.left_out), 1)
-    book.guard(sheet)
+        row, is_total = HEADER_ROW + 1 + number, number >= len(downtime.causes)
+        book.write_text(sheet, row, 0, book.render(title), book.cell_format(bold=is_total, indent=1, align="left"))
+        book.write_calculated(sheet, row, 1, figure, INTEGER_FORMAT if is_total else "#,##0.00", bold=is_total)
+    exclusions_row = HEADER_ROW + len(rows) + 2
+    for row, text in enumerate((EXCLUDED_HEADING, *downtime.left_out), start=exclusions_row):
+        book.write_text(sheet, row, 0, book.render(text), book.header_format() if text is EXCLUDED_HEADING else None)
+    sheet.print_area(0, 0, exclusions_row + len(downtime.left_out), 1)
+    book.protect_sheet(sheet)

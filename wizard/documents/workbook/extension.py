@@ -5,62 +5,62 @@ from __future__ import annotations
 from decimal import Decimal
 
 from wizard.documents.blocks import Paragraph, Table
-from wizard.documents.offer.extension import ways_chapter
-from wizard.documents.offer.standing import LASTING_TITLES, resource_words, until_words
-from wizard.documents.workbook.styles import MONEY, Book, Worksheet
-from wizard.model.existing import Extension, Lasting
+from wizard.documents.offer.extension import extension_options_chapter
+from wizard.documents.offer.standing import RUNWAY_HEADINGS, format_runway_end, runway_resource_label
+from wizard.documents.workbook.styles import MONEY_FORMAT, WorkbookWriter, Worksheet
+from wizard.model.existing import Extension, ResourceRunway
 from wizard.model.text import Text
 from wizard.model.units import GIB, TIB
 
-_HEAD = 2
+_HEADER_ROW = 2
 _UNITS = {"cores": (1, ""), "memory": (GIB, " (GiB)"), "storage": (TIB, " (TiB)")}
 
 
-def write_extension(book: Book, way: Extension) -> None:
+def write_extension_sheets(book: WorkbookWriter, extension: Extension) -> None:
     """Write the sheets that replace a new design's capacity and network sheets."""
-    if way.lasting:
-        _write_capacity(book, way)
-    if not book.source.offer.check_only and not book.source.bid:
-        _write_ways(book)
+    if extension.lasting:
+        _write_capacity(book, extension)
+    if not book.source.offer.check_only and not book.source.is_bid:
+        _write_extension_options(book)
 
 
-def _write_capacity(book: Book, way: Extension) -> None:
-    sheet, row = book.sheet(Text("Capacity"), (52, 18, 18, 18, 22)), _HEAD
-    book.heads(sheet, row, [book.say(title) for title in LASTING_TITLES], (1, 2, 3))
-    before = book.source.standing.lasting
-    for title, lasting in (
+def _write_capacity(book: WorkbookWriter, extension: Extension) -> None:
+    sheet, row = book.add_sheet(Text("Capacity"), (52, 18, 18, 18, 22)), _HEADER_ROW
+    book.write_header_row(sheet, row, [book.render(title) for title in RUNWAY_HEADINGS], (1, 2, 3))
+    before = book.source.existing_assessment.lasting
+    for title, runways in (
         (Text("Capacity outlook without changes"), before),
-        (Text("Capacity outlook after the extension"), () if way.lasting == before else way.lasting),
+        (Text("Capacity outlook after the extension"), () if extension.lasting == before else extension.lasting),
     ):
-        if lasting:
+        if runways:
             row += 1
-            book.text(sheet, row, 0, book.say(title), book.format(bold=True, indent=1, align="left"))
-        for one in lasting:
+            book.write_text(sheet, row, 0, book.render(title), book.cell_format(bold=True, indent=1, align="left"))
+        for runway in runways:
             row += 1
-            _write_lasting(sheet, book, row, one)
-    sheet.print_area(0, 0, row, len(LASTING_TITLES) - 1)
-    book.guard(sheet)
+            _write_runway(sheet, book, row, runway)
+    sheet.print_area(0, 0, row, len(RUNWAY_HEADINGS) - 1)
+    book.protect_sheet(sheet)
 
 
-def _write_lasting(sheet: Worksheet, book: Book, row: int, one: Lasting) -> None:
-    unit, named = _UNITS[one.resource]
-    book.text(sheet, row, 0, resource_words(one, book.source) + named)
-    for column, figure in enumerate((int(one.today), one.needed, one.available), start=1):
-        book.calculated(sheet, row, column, figure, "#,##0.##", unit)
-    book.text(sheet, row, len(LASTING_TITLES) - 1, until_words(one, book.source))
+def _write_runway(sheet: Worksheet, book: WorkbookWriter, row: int, runway: ResourceRunway) -> None:
+    unit, unit_suffix = _UNITS[runway.resource]
+    book.write_text(sheet, row, 0, runway_resource_label(runway, book.source) + unit_suffix)
+    for column, figure in enumerate((int(runway.today), runway.needed, runway.available), start=1):
+        book.write_calculated(sheet, row, column, figure, "#,##0.##", unit)
+    book.write_text(sheet, row, len(RUNWAY_HEADINGS) - 1, format_runway_end(runway, book.source))
 
 
-def _write_ways(book: Book) -> None:
-    match list(ways_chapter(book.source)):
-        case [_, Paragraph(words), Table(columns, rows)]:
-            sheet, last = book.sheet(Text("The ways compared"), (46, 60, 26, 20)), len(columns) - 1
-            book.text(sheet, 1, 0, words, book.format())
-            book.heads(sheet, _HEAD, [column.title for column in columns], (last,))
-            for row, one in enumerate(rows, start=_HEAD + 1):
-                for column, cell in enumerate(one.cells):
+def _write_extension_options(book: WorkbookWriter) -> None:
+    match list(extension_options_chapter(book.source)):
+        case [_, Paragraph(intro), Table(columns, rows)]:
+            sheet, last = book.add_sheet(Text("The ways compared"), (46, 60, 26, 20)), len(columns) - 1
+            book.write_text(sheet, 1, 0, intro, book.cell_format())
+            book.write_header_row(sheet, _HEADER_ROW, [column.title for column in columns], (last,))
+            for row, table_row in enumerate(rows, start=_HEADER_ROW + 1):
+                for column, cell in enumerate(table_row.cells):
                     if isinstance(cell, Decimal):
-                        book.calculated(sheet, row, column, cell, MONEY)
+                        book.write_calculated(sheet, row, column, cell, MONEY_FORMAT)
                     else:
-                        book.text(sheet, row, column, str(cell))
-            sheet.print_area(0, 0, _HEAD + len(rows), last)
-            book.guard(sheet)
+                        book.write_text(sheet, row, column, str(cell))
+            sheet.print_area(0, 0, _HEADER_ROW + len(rows), last)
+            book.protect_sheet(sheet)

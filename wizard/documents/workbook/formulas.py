@@ -38,21 +38,21 @@ def cell_formula(formula: str, cells: Mapping[str, str]) -> str:
     >>> cell_formula("ceil(vcpus / ratio)", {"vcpus": "B4", "ratio": "B5"})
     '-INT(-ROUND((B4/B5),6))'
     """
-    return _written(ast.parse(formula, mode="eval").body, cells)
+    return _translate_node(ast.parse(formula, mode="eval").body, cells)
 
 
-def _written(node: ast.expr, cells: Mapping[str, str]) -> str:
+def _translate_node(node: ast.expr, cells: Mapping[str, str]) -> str:
     match node:
         case ast.Name(id=name):
             return cells[name]
         case ast.Constant(value=int() as number):
             return str(number)
         case ast.BinOp(left=left, op=ast.FloorDiv(), right=right):
-            return f"INT(ROUND({_written(left, cells)}/{_written(right, cells)},6))"
+            return f"INT(ROUND({_translate_node(left, cells)}/{_translate_node(right, cells)},6))"
         case ast.BinOp(left=left, op=op, right=right):
-            return f"({_written(left, cells)}{_OPERATORS[type(op)]}{_written(right, cells)})"
+            return f"({_translate_node(left, cells)}{_OPERATORS[type(op)]}{_translate_node(right, cells)})"
         case ast.UnaryOp(op=ast.USub(), operand=operand):
-            return f"(-{_written(operand, cells)})"
+            return f"(-{_translate_node(operand, cells)})"
         case ast.Call(func=ast.Name(id=name), args=arguments):
-            return _FUNCTIONS[name].format(",".join(_written(argument, cells) for argument in arguments))
+            return _FUNCTIONS[name].format(",".join(_translate_node(argument, cells) for argument in arguments))
     raise KeyError(ast.unparse(node))

@@ -4,26 +4,26 @@ from __future__ import annotations
 
 from collections import Counter
 
-from wizard.documents.offer.cabling import cable_cells, tables
-from wizard.documents.offer.source import Source
-from wizard.documents.workbook.styles import INPUT, WHOLE, Book, at
+from wizard.documents.offer.cabling import cable_cells, cable_runs_by_site
+from wizard.documents.offer.source import DocumentSource
+from wizard.documents.workbook.styles import INPUT_STYLE, INTEGER_FORMAT, WorkbookWriter, cell_ref
 from wizard.model.assessment import Network
-from wizard.model.calculation import at_site
-from wizard.model.names import NETWORKS
+from wizard.model.calculation import with_site_prefix
+from wizard.model.names import NETWORK_LABELS
 from wizard.model.text import Text
 
-_HEAD = 2
+_HEADER_ROW = 2
 
 
-def write_network(book: Book) -> None:
+def write_network_sheets(book: WorkbookWriter) -> None:
     """Write the network and cabling sheets."""
-    _network(book)
-    _cabling(book)
+    _write_network_sheet(book)
+    _write_cabling_sheet(book)
 
 
-def _network(book: Book) -> None:
-    source, voice = book.source, book.source.voice
-    sheet = book.sheet(Text("Network"), (24, 10, 10, 12, 14, 12, 44, 60, 44))
+def _write_network_sheet(book: WorkbookWriter) -> None:
+    source, formatter = book.source, book.source.formatter
+    sheet = book.add_sheet(Text("Network"), (24, 10, 10, 12, 14, 12, 44, 60, 44))
     titles = (
         Text("Network"),
         Text("Ports"),
@@ -35,76 +35,94 @@ def _network(book: Book) -> None:
         Text("Reason"),
         *((Text("Site"),) if source.offer.design.per_site else ()),
     )
-    book.heads(sheet, _HEAD, [book.say(title) for title in titles], (1, 2, 3))
-    row = _HEAD + 1
-    for each, sites in _networks(source):
-        book.text(sheet, row, 0, voice.name(NETWORKS, each.name))
-        book.figure(sheet, row, 1, each.links, WHOLE, **INPUT)
-        cell = f"{book.quoted(sheet)}!{at(row, 1, True, True)}"
-        for links in [at_site(each.links, number) for number in sites] or [each.links]:
-            book.plan.put(links, cell)
-        book.figure(sheet, row, 2, each.gbps, WHOLE)
-        book.formula(sheet, row, 3, f"={at(row, 1)}*{at(row, 2)}", each.links * each.gbps, num_format=WHOLE)
-        words = [each.connector, voice.yes(each.dedicated), voice.say(each.redundancy), voice.say(each.because)]
-        words += [", ".join(sites.values())] if source.offer.design.per_site else []
-        for column, text in enumerate(words, start=4):
-            book.text(sheet, row, column, text)
+    book.write_header_row(sheet, _HEADER_ROW, [book.render(title) for title in titles], (1, 2, 3))
+    row = _HEADER_ROW + 1
+    for network, sites in _networks_with_sites(source):
+        book.write_text(sheet, row, 0, formatter.label_for(NETWORK_LABELS, network.name))
+        book.write_number(sheet, row, 1, network.links, INTEGER_FORMAT, **INPUT_STYLE)
+        cell = f"{book.quoted_sheet_name(sheet)}!{cell_ref(row, 1, True, True)}"
+        for links in [with_site_prefix(network.links, number) for number in sites] or [network.links]:
+            book.cell_index.register_input(links, cell)
+        book.write_number(sheet, row, 2, network.gbps, INTEGER_FORMAT)
+        book.write_formula(
+            sheet,
+            row,
+            3,
+            f"={cell_ref(row, 1)}*{cell_ref(row, 2)}",
+            network.links * network.gbps,
+            num_format=INTEGER_FORMAT,
+        )
+        texts = [
+            network.connector,
+            formatter.yes_no(network.dedicated),
+            formatter.render(network.redundancy),
+            formatter.render(network.because),
+        ]
+        texts += [", ".join(sites.values())] if source.offer.design.per_site else []
+        for column, text in enumerate(texts, start=4):
+            book.write_text(sheet, row, column, text)
         row += 1
-    if row > _HEAD + 1:
-        sheet.autofilter(_HEAD, 0, row - 1, len(titles) - 1)
-    book.text(sheet, row + 1, 0, book.say(Text("Ports per node")), book.format(bold=True, indent=1, align="left"))
+    if row > _HEADER_ROW + 1:
+        sheet.autofilter(_HEADER_ROW, 0, row - 1, len(titles) - 1)
+    book.write_text(
+        sheet, row + 1, 0, book.render(Text("Ports per node")), book.cell_format(bold=True, indent=1, align="left")
+    )
     ports = source.offer.design.ports_per_node
-    book.calculated(sheet, row + 1, 1, ports, WHOLE, bold=True)
-    book.name(sheet, "Ports_per_node", row + 1, 1)
+    book.write_calculated(sheet, row + 1, 1, ports, INTEGER_FORMAT, bold=True)
+    book.define_name(sheet, "Ports_per_node", row + 1, 1)
     sheet.print_area(0, 0, row + 1, len(titles) - 1)
-    book.guard(sheet)
+    book.protect_sheet(sheet)
 
 
-def _networks(source: Source) -> list[tuple[Network, dict[int, str]]]:
+def _networks_with_sites(source: DocumentSource) -> list[tuple[Network, dict[int, str]]]:
     """Return each network with its sites by number; fleet sites with identical networks are grouped."""
     design = source.offer.design
     if not design.per_site:
         return [(network, {}) for network in design.networks]
-    found: dict[tuple[Network, ...], dict[int, str]] = {}
+    sites_by_networks: dict[tuple[Network, ...], dict[int, str]] = {}
     for number, site in enumerate(design.per_site, start=1):
-        found.setdefault(site.design.networks, {})[number] = site.site
-    return [(network, sites) for networks, sites in found.items() for network in networks]
+        sites_by_networks.setdefault(site.design.networks, {})[number] = site.site
+    return [(network, sites) for networks, sites in sites_by_networks.items() for network in networks]
 
 
-def _cabling(book: Book) -> None:
-    every = tables(book.source)
-    if not every:
+def _write_cabling_sheet(book: WorkbookWriter) -> None:
+    by_site = cable_runs_by_site(book.source)
+    if not by_site:
         return
-    sheet = book.sheet(Text("Cabling"), (8, 24, 10, 24, 40, 40, 30, 4, 30, 12))
+    sheet = book.add_sheet(Text("Cabling"), (8, 24, 10, 24, 40, 40, 30, 4, 30, 12))
     titles = (Text("No."), Text("Network"), Text("Gbit/s"), Text("Site"), Text("From"), Text("To"), Text("Cable"))
-    book.heads(sheet, _HEAD, [book.say(title) for title in titles], (0, 2))
+    book.write_header_row(sheet, _HEADER_ROW, [book.render(title) for title in titles], (0, 2))
     rows = [
         (*cells[:3], site or run.site or "–", *cells[3:])
-        for site, runs in every
+        for site, runs in by_site
         for run in runs
         for cells in [cable_cells(run, book.source)]
     ]
-    for row, cells in enumerate(rows, start=_HEAD + 1):
+    for row, cells in enumerate(rows, start=_HEADER_ROW + 1):
         for column, cell in enumerate(cells):
             if isinstance(cell, int):
-                book.figure(sheet, row, column, cell, WHOLE)
+                book.write_number(sheet, row, column, cell, INTEGER_FORMAT)
             else:
-                book.text(sheet, row, column, str(cell))
-    last = _HEAD + len(rows)
-    sheet.autofilter(_HEAD, 0, last, len(titles) - 1)
+                book.write_text(sheet, row, column, str(cell))
+    last = _HEADER_ROW + len(rows)
+    sheet.autofilter(_HEADER_ROW, 0, last, len(titles) - 1)
     for column, title in ((8, Text("Cable")), (9, Text("Count"))):
-        book.text(sheet, _HEAD, column, book.say(title), book.head(right=column == 9))
+        book.write_text(sheet, _HEADER_ROW, column, book.render(title), book.header_format(right=column == 9))
     kinds = Counter(str(cells[6]) for cells in rows)
-    place = f"{at(_HEAD + 1, 6, True, True)}:{at(last, 6, True, True)}"
-    for row, (kind, number) in enumerate(kinds.items(), start=_HEAD + 1):
-        book.text(sheet, row, 8, kind)
+    cable_range = f"{cell_ref(_HEADER_ROW + 1, 6, True, True)}:{cell_ref(last, 6, True, True)}"
+    for row, (kind, count) in enumerate(kinds.items(), start=_HEADER_ROW + 1):
+        book.write_text(sheet, row, 8, kind)
         # SUMPRODUCT compares literally; COUNTIF would treat some characters as wildcards.
-        formula = f"=SUMPRODUCT(--({place}={at(row, 8)}))"
-        book.formula(sheet, row, 9, formula, number, num_format=WHOLE)
-    total = _HEAD + 1 + len(kinds)
-    book.text(sheet, total, 8, book.say(Text("Total")), book.format(bold=True, top=1, indent=1, align="left"))
-    cells_ = f"{at(_HEAD + 1, 9)}:{at(total - 1, 9)}"
-    book.formula(sheet, total, 9, f"=SUM({cells_})", len(rows), num_format=WHOLE, bold=True, top=1)
-    book.name(sheet, "Cables", total, 9)
-    sheet.print_area(0, 0, max(last, total), 9)
-    book.guard(sheet)
+        formula = f"=SUMPRODUCT(--({cable_range}={cell_ref(row, 8)}))"
+        book.write_formula(sheet, row, 9, formula, count, num_format=INTEGER_FORMAT)
+    total_row = _HEADER_ROW + 1 + len(kinds)
+    book.write_text(
+        sheet, total_row, 8, book.render(Text("Total")), book.cell_format(bold=True, top=1, indent=1, align="left")
+    )
+    count_range = f"{cell_ref(_HEADER_ROW + 1, 9)}:{cell_ref(total_row - 1, 9)}"
+    book.write_formula(
+        sheet, total_row, 9, f"=SUM({count_range})", len(rows), num_format=INTEGER_FORMAT, bold=True, top=1
+    )
+    book.define_name(sheet, "Cables", total_row, 9)
+    sheet.print_area(0, 0, max(last, total_row), 9)
+    book.protect_sheet(sheet)

@@ -22,29 +22,29 @@ from openpyxl.utils.cell import range_boundaries
 from openpyxl.worksheet.table import Table
 from openpyxl.worksheet.worksheet import Worksheet
 
-from wizard.documents.offer.bill import line_words, unit_words
-from wizard.documents.offer.source import Source
+from wizard.documents.offer.bill import describe_line, unit_label
+from wizard.documents.offer.source import DocumentSource
 from wizard.model.assessment import Design
 from wizard.model.existing import Extension
 from wizard.model.faults import FileFault
 from wizard.model.offer import OfferLine
 from wizard.model.text import Text
 
-TABLE = "Bill"
+BILL_TABLE_NAME = "Bill"
 """Name of the table that receives the bill lines."""
-_KEPT = re.compile(
+_PRESERVED_PARTS = re.compile(
     r"(\[Content_Types\]\.xml|_rels/.*|docProps/.*|xl/(workbook|styles|sharedStrings|calcChain|metadata)\.xml|xl/_rels/.*"
     r"|xl/worksheets/(sheet[^/]*\.xml|_rels/.*)|xl/theme/.*|xl/tables/.*|xl/media/.*|xl/printerSettings/.*"
     r"|xl/drawings/(drawing[^/]*\.xml|_rels/.*)|xl/charts/.*)"
 )
-_SHAPES = (b"<xdr:sp>", b"<xdr:sp ", b"<xdr:grpSp", b"<xdr:cxnSp")
-_CONTROL = re.compile("[\x00-\x08\x0b\x0c\x0e-\x1f\ufffe\uffff\ud800-\udfff]")
-_LARGEST, _UNPACKED = 20_000_000, 200_000_000
-_CELL = 32_000
-Value = str | int | Decimal | datetime | None
+_SHAPE_TAGS = (b"<xdr:sp>", b"<xdr:sp ", b"<xdr:grpSp", b"<xdr:cxnSp")
+_CONTROL_CHARACTERS = re.compile("[\x00-\x08\x0b\x0c\x0e-\x1f\ufffe\uffff\ud800-\udfff]")
+_MAX_FILE_BYTES, _MAX_UNPACKED_BYTES = 20_000_000, 200_000_000
+_MAX_CELL_LENGTH = 32_000
+CellValue = str | int | Decimal | datetime | None
 
 
-def fill_template(content: bytes, source: Source) -> bytes:
+def fill_template(content: bytes, source: DocumentSource) -> bytes:
     """Return the template workbook filled with an offer's values.
 
     Raises
@@ -53,20 +53,24 @@ def fill_template(content: bytes, source: Source) -> bytes:
         If the file is not a workbook, has content that would be lost, has no known name or table, or has too few free
         rows.
     """
-    _check(content)
+    _validate_template(content)
     try:
         book = openpyxl.load_workbook(io.BytesIO(content), rich_text=True)
     except Exception as error:
         raise FileFault.inside(Text("is not a readable workbook: {reason}", reason=str(error)[:200])) from error
-    filled = _fill_names(book, _values(source))
-    filled += sum(_fill_table(sheet, sheet.tables[TABLE], source) for sheet in book.worksheets if TABLE in sheet.tables)
-    if not filled:
-        words = Text(
+    filled_count = _fill_names(book, _named_values(source))
+    filled_count += sum(
+        _fill_table(sheet, sheet.tables[BILL_TABLE_NAME], source)
+        for sheet in book.worksheets
+        if BILL_TABLE_NAME in sheet.tables
+    )
+    if not filled_count:
+        message = Text(
             "has neither a cell with a known name nor a table {table}; known names: {names}",
-            table=TABLE,
-            names=", ".join(_values(source)),
+            table=BILL_TABLE_NAME,
+            names=", ".join(_named_values(source)),
         )
-        raise FileFault.inside(words)
+        raise FileFault.inside(message)
     # openpyxl writes formulas without cached values, so force a recalculation on opening.
     book.calculation.fullCalcOnLoad = True
     target = io.BytesIO()
@@ -74,15 +78,20 @@ def fill_template(content: bytes, source: Source) -> bytes:
     return target.getvalue()
 
 
-def _check(content: bytes) -> None:
+def _validate_template(content: bytes) -> None:
     """Reject a file that is not a workbook, is too large packed or unpacked, or would lose content."""
     try:
         with zipfile.ZipFile(io.BytesIO(content)) as package:
-            if len(content) > _LARGEST or sum(part.file_size for part in package.infolist()) > _UNPACKED:
+            if (
+                len(content) > _MAX_FILE_BYTES
+                or sum(part.file_size for part in package.infolist()) > _MAX_UNPACKED_BYTES
+            ):
                 raise FileFault.inside(Text("is too large for a template"))
-            lost = [name for name in package.namelist() if not name.endswith("/") and not _KEPT.fullmatch(name)]
+            lost = [
+                name for name in package.namelist() if not name.endswith("/") and not _PRESERVED_PARTS.fullmatch(name)
+            ]
             drawings = [name for name in package.namelist() if name.startswith("xl/drawings/drawing")]
-            lost += [name for name in drawings if any(shape in package.read(name) for shape in _SHAPES)]
+            lost += [name for name in drawings if any(shape in package.read(name) for shape in _SHAPE_TAGS)]
     except zipfile.BadZipFile as error:
         raise FileFault.inside(Text("is not a readable workbook: {reason}", reason=str(error))) from error
     if lost:
@@ -91,7 +100,7 @@ def _check(content: bytes) -> None:
         )
 
 
-def _values(source: Source) -> Mapping[str, Value]:
+def _named_values(source: DocumentSource) -> Mapping[str, CellValue]:
     """Return the value for each supported name; none of them is vendor-only."""
     offer = source.offer
     return {
@@ -114,26 +123,26 @@ def _values(source: Source) -> Mapping[str, Value]:
         "Total_net": offer.total_net,
         "VAT": offer.vat.vat,
         "Total_gross": offer.vat.gross,
-        "Usable_bytes": _usable(offer.sized),
+        "Usable_bytes": _usable_bytes(offer.sized),
         "Fingerprint": offer.assessment.fingerprint,
     }
 
 
-def _usable(sized: Design | Extension) -> Value:
+def _usable_bytes(sized: Design | Extension) -> CellValue:
     if isinstance(sized, Design):
         return sized.storage.usable_bytes
-    return min((one.available for one in sized.lasting if one.resource == "storage"), default="")
+    return min((runway.available for runway in sized.lasting if runway.resource == "storage"), default="")
 
 
-def _fill_names(book: openpyxl.Workbook, values: Mapping[str, Value]) -> int:
-    known = {name.casefold(): value for name, value in values.items()}
-    filled = 0
-    places = [
+def _fill_names(book: openpyxl.Workbook, values: Mapping[str, CellValue]) -> int:
+    by_name = {name.casefold(): value for name, value in values.items()}
+    filled_count = 0
+    defined_names = [
         *book.defined_names.values(),
-        *(each for sheet in book.worksheets for each in sheet.defined_names.values()),
+        *(defined for sheet in book.worksheets for defined in sheet.defined_names.values()),
     ]
-    for name in places:
-        if str(name.name).casefold() not in known:
+    for name in defined_names:
+        if str(name.name).casefold() not in by_name:
             continue
         for sheet, reference in name.destinations:
             if sheet not in book.sheetnames or ":" in reference:
@@ -141,74 +150,74 @@ def _fill_names(book: openpyxl.Workbook, values: Mapping[str, Value]) -> int:
                     Text("the name {name} does not refer to a single cell", name=str(name.name)[:60])
                 )
             cell = book[sheet][reference.replace("$", "")]
-            filled += _write(cell, known[str(name.name).casefold()])
-    return filled
+            filled_count += _write_cell(cell, by_name[str(name.name).casefold()])
+    return filled_count
 
 
-def _write(cell: Any, value: Value) -> int:
+def _write_cell(cell: Any, value: CellValue) -> int:
     """Write a value, keeping the cell's format and never treating text as a formula; return 1 if written."""
     if isinstance(cell, MergedCell) or not isinstance(cell, Cell):
         return 0
-    kept = cell.number_format
+    number_format = cell.number_format
     if isinstance(value, str):
-        cell.value = _CONTROL.sub("", value)[:_CELL]
+        cell.value = _CONTROL_CHARACTERS.sub("", value)[:_MAX_CELL_LENGTH]
         cell.data_type = "s"
     else:
         cell.value = value
-    cell.number_format = kept
+    cell.number_format = number_format
     return 1
 
 
-_Column = Callable[[Source, OfferLine], Value]
-_COLUMNS: tuple[tuple[Text, _Column], ...] = (
+_ColumnGetter = Callable[[DocumentSource, OfferLine], CellValue]
+_COLUMNS: tuple[tuple[Text, _ColumnGetter], ...] = (
     (Text("Item"), lambda source, line: line.position),
-    (Text("Description"), line_words),
+    (Text("Description"), describe_line),
     (Text("Part"), lambda source, line: line.part),
     (Text("Manufacturer’s number"), lambda source, line: line.article.number),
     (Text("EAN"), lambda source, line: line.article.ean),
     (Text("Quantity"), lambda source, line: line.quantity),
-    (Text("Unit"), unit_words),
+    (Text("Unit"), unit_label),
     (Text("Unit price"), lambda source, line: None if line.in_package else line.unit_net),
     (Text("Net"), lambda source, line: line.net if line.counted and not line.in_package else None),
     (Text("VAT"), lambda source, line: line.vat_percent),
-    (Text("Reason"), lambda source, line: source.voice.say(line.because)),
+    (Text("Reason"), lambda source, line: source.formatter.render(line.because)),
 )
 """The table's columns by heading, which may be in English or in the document's language."""
-_EARLIER = {"position": Text("Item"), "because": Text("Reason"), "weil": Text("Reason")}
+_LEGACY_HEADINGS = {"position": Text("Item"), "because": Text("Reason"), "weil": Text("Reason")}
 """Headings used by older templates."""
 
 
-def _fill_table(sheet: Worksheet, table: Table, source: Source) -> int:
+def _fill_table(sheet: Worksheet, table: Table, source: DocumentSource) -> int:
     """Fill and resize the table of bill lines, extending the template's own columns and formulas."""
     left, top, right, bottom = (int(edge or 1) for edge in range_boundaries(str(table.ref)))
     lines = [line for line in source.offer.lines if line.priced]
     needed = max(len(lines), 1)
-    across, below = range(left, right + 1), range(bottom + 1, top + needed + 1)
-    occupied = [row for row in below if any(sheet.cell(row, column).value is not None for column in across)]
+    table_columns, extra_rows = range(left, right + 1), range(bottom + 1, top + needed + 1)
+    occupied = [row for row in extra_rows if any(sheet.cell(row, column).value is not None for column in table_columns)]
     if occupied:
-        room = occupied[0] - top - 1
-        words = Text(
+        free_rows = occupied[0] - top - 1
+        message = Text(
             "the table {table} has room for {room:item|items}, but {needed:is|are} needed: leave the rows below it "
             "empty",
-            table=TABLE,
-            room=room,
+            table=BILL_TABLE_NAME,
+            room=free_rows,
             needed=needed,
         )
-        raise FileFault.inside(words)
-    heads = [str(sheet.cell(top, column).value or "").strip().casefold() for column in across]
-    columns = _known(source, heads)
+        raise FileFault.inside(message)
+    headings = [str(sheet.cell(top, column).value or "").strip().casefold() for column in table_columns]
+    columns = _match_columns(source, headings)
     if not columns:
-        raise FileFault.inside(Text("the table {table} has no column with a known heading", table=TABLE))
+        raise FileFault.inside(Text("the table {table} has no column with a known heading", table=BILL_TABLE_NAME))
     for offset, line in enumerate(lines):
         row = top + 1 + offset
-        for column in across:
+        for column in table_columns:
             cell = sheet.cell(row, column)
             if offset:
-                _like(sheet.cell(top + 1, column), cell)
+                _copy_style_and_formula(sheet.cell(top + 1, column), cell)
             if column - left in columns:
-                _write(cell, columns[column - left](source, line))
+                _write_cell(cell, columns[column - left](source, line))
     for row in range(top + 1 + needed, bottom + 1):
-        for column in across:
+        for column in table_columns:
             sheet.cell(row, column).value = None
     last = sheet.cell(top + needed, right).coordinate
     table.ref = f"{sheet.cell(top, left).coordinate}:{last}"
@@ -217,14 +226,14 @@ def _fill_table(sheet: Worksheet, table: Table, source: Source) -> int:
     return len(lines)
 
 
-def _known(source: Source, heads: Sequence[str]) -> dict[int, _Column]:
-    titles = {str(title).casefold(): make for title, make in _COLUMNS}
-    titles |= {old: titles[str(now).casefold()] for old, now in _EARLIER.items()}
-    titles |= {source.voice.say(title).casefold(): make for title, make in _COLUMNS}
-    return {number: titles[head] for number, head in enumerate(heads) if head in titles}
+def _match_columns(source: DocumentSource, headings: Sequence[str]) -> dict[int, _ColumnGetter]:
+    getters = {str(title).casefold(): getter for title, getter in _COLUMNS}
+    getters |= {old: getters[str(current).casefold()] for old, current in _LEGACY_HEADINGS.items()}
+    getters |= {source.formatter.render(title).casefold(): getter for title, getter in _COLUMNS}
+    return {number: getters[heading] for number, heading in enumerate(headings) if heading in getters}
 
 
-def _like(first: Any, cell: Any) -> None:
+def _copy_style_and_formula(first: Any, cell: Any) -> None:
     """Copy the first row's cell style and formula to a cell in a later row, adjusting references."""
     cell._style = copy(first._style)
     if isinstance(first.value, str) and first.data_type == "f":

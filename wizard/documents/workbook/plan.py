@@ -7,59 +7,61 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from wizard.documents.offer.source import Source
-from wizard.model.calculation import Calculation, Known
+from wizard.documents.offer.source import DocumentSource
+from wizard.model.calculation import Calculation, TracedNumber
 from wizard.model.text import Text
 
-HEAD = 2
+HEADER_ROW = 2
 """Counted from 0."""
-RESULT = 1
+RESULT_COLUMN = 1
 """Column of results and inputs."""
-SHEET = Text("Calculations")
+CALCULATION_SHEET_TITLE = Text("Calculations")
 
 
 @dataclass(frozen=True, slots=True)
-class Place:
+class CalculationRow:
     """A calculation and its row."""
 
     calculation: Calculation
     row: int
 
 
-class Plan:
+class CellIndex:
     """Assigns rows on the calculations sheet: each calculation, followed by its inputs."""
 
-    def __init__(self, source: Source) -> None:
-        self.places: list[Place] = []
-        self._first: dict[str, Place] = {}
-        self._elsewhere: dict[str, str] = {}
+    def __init__(self, source: DocumentSource) -> None:
+        self.entries: list[CalculationRow] = []
+        self._first_by_key: dict[str, CalculationRow] = {}
+        self._input_cells: dict[str, str] = {}
         """Cells on other sheets that hold calculation inputs, by key."""
-        self._sheet = source.voice.say(SHEET)[:31].replace("'", "''")
-        row = HEAD + 1
-        for each in source.calculations:
-            place = Place(each, row)
-            self.places.append(place)
-            self._first.setdefault(each.key, place)
-            row += 1 + len(each.inputs)
-        self.end = row
+        self._sheet = source.formatter.render(CALCULATION_SHEET_TITLE)[:31].replace("'", "''")
+        row = HEADER_ROW + 1
+        for calculation in source.calculations:
+            entry = CalculationRow(calculation, row)
+            self.entries.append(entry)
+            self._first_by_key.setdefault(calculation.key, entry)
+            row += 1 + len(calculation.inputs)
+        self.end_row = row
 
-    def put(self, figure: object, cell: str) -> None:
-        """Record that an input figure is on another sheet; ``cell`` may be a formula."""
-        if isinstance(figure, Known):
-            self._elsewhere[figure.key] = cell
+    def register_input(self, figure: object, cell: str) -> None:
+        """Record that an input figure is on another sheet; ``local_reference`` may be a formula."""
+        if isinstance(figure, TracedNumber):
+            self._input_cells[figure.key] = cell
 
-    def cell(self, figure: object) -> str | None:
+    def local_reference(self, figure: object) -> str | None:
         """Return a figure's reference for use on the calculations sheet, if it has one."""
-        if not isinstance(figure, Known):
+        if not isinstance(figure, TracedNumber):
             return None
-        found = self._first.get(figure.key)
-        return self._elsewhere.get(figure.key) if found is None else f"${chr(ord('A') + RESULT)}${found.row + 1}"
+        entry = self._first_by_key.get(figure.key)
+        return (
+            self._input_cells.get(figure.key) if entry is None else f"${chr(ord('A') + RESULT_COLUMN)}${entry.row + 1}"
+        )
 
-    def link(self, figure: object) -> str | None:
+    def qualified_reference(self, figure: object) -> str | None:
         """Return the sheet-qualified reference to a calculation's result, if it has one."""
-        here = isinstance(figure, Known) and figure.key in self._first
-        return f"'{self._sheet}'!{self.cell(figure)}" if here else None
+        is_result = isinstance(figure, TracedNumber) and figure.key in self._first_by_key
+        return f"'{self._sheet}'!{self.local_reference(figure)}" if is_result else None
 
-    def first(self, place: Place) -> bool:
+    def is_first(self, entry: CalculationRow) -> bool:
         """Return whether an entry is the first with its calculation key."""
-        return self._first[place.calculation.key] is place
+        return self._first_by_key[entry.calculation.key] is entry

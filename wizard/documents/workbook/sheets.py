@@ -10,203 +10,216 @@ from typing import Any
 from wizard.documents.blocks import Cell
 from wizard.documents.drawings.scene import PALETTE
 from wizard.documents.offer.bill import group_title
-from wizard.documents.offer.naming import contact_words
-from wizard.documents.offer.price import indicative_words, validity_words
-from wizard.documents.offer.source import STALE
-from wizard.documents.offer.standing import verdict_words
-from wizard.documents.workbook.bill import Where, total_gross, total_net
-from wizard.documents.workbook.bill_columns import Bill
-from wizard.documents.workbook.styles import WHOLE, Book, Worksheet
-from wizard.model.names import TOPOLOGIES, VERDICTS
+from wizard.documents.offer.naming import format_contact
+from wizard.documents.offer.price import indicative_price_notes, validity_notes
+from wizard.documents.offer.source import STALE_MARK
+from wizard.documents.offer.standing import describe_existing_verdict
+from wizard.documents.workbook.bill import BillReferences, gross_total_label, net_total_label
+from wizard.documents.workbook.bill_columns import BillColumn
+from wizard.documents.workbook.styles import INTEGER_FORMAT, WorkbookWriter, Worksheet
+from wizard.model.names import TOPOLOGY_LABELS, VERDICT_LABELS
 from wizard.model.offer import Offer
 from wizard.model.text import Text
 
 
-def write_summary(sheet: Worksheet, book: Book, where: Where) -> None:
+def write_summary_sheet(sheet: Worksheet, book: WorkbookWriter, bill_refs: BillReferences) -> None:
     """Write the cover's information, with totals that refer to the bill."""
-    offer, say, source = book.source.offer, book.say, book.source
-    head = (
+    offer, render, source = book.source.offer, book.render, book.source
+    facts = (
         (Text("Project"), offer.project.title),
         (Text("Customer"), offer.project.customer.name),
         (Text("Offered by"), offer.vendor),
-        *(((Text("Your contact"), contact_words(source)),) if offer.contact.said else ()),
+        *(((Text("Your contact"), format_contact(source)),) if offer.contact.said else ()),
         (Text("Offer number"), offer.number),
-        (Text("Date"), source.day(offer.date)),
-        (Text("Binding until") if source.bid else Text("Valid until"), source.day(offer.valid_until)),
+        (Text("Date"), source.format_date(offer.date)),
+        (Text("Binding until") if source.is_bid else Text("Valid until"), source.format_date(offer.valid_until)),
         (Text("Offered solution") if offer.extension else Text("Topology"), source.topology_title()),
-        *((Text("Existing servers"), words) for words in verdict_words(source)),
-        *((title, words) for title, words in _conditions(offer) if words),
+        *((Text("Existing servers"), verdict) for verdict in describe_existing_verdict(source)),
+        *((title, text) for title, text in _reference_and_terms(offer) if text),
         (Text("Fingerprint"), offer.assessment.fingerprint),
-        (Text("Prices"), " ".join(indicative_words(source))),
+        (Text("Prices"), " ".join(indicative_price_notes(source))),
     )
     row = 2
-    for label, value in head:
-        book.text(sheet, row, 0, say(label), book.format(font_color=PALETTE["quiet"], indent=1, align="left"))
-        sheet.merge_range(row, 1, row, 2, "", book.wrapped)
-        book.text(sheet, row, 1, value)
+    for label, value in facts:
+        book.write_text(
+            sheet, row, 0, render(label), book.cell_format(font_color=PALETTE["quiet"], indent=1, align="left")
+        )
+        sheet.merge_range(row, 1, row, 2, "", book.wrapped_format)
+        book.write_text(sheet, row, 1, value)
         sheet.set_row(row, min(12.5 * (len(value) // 80 + 1) + 4, 200))
         row += 1
-    row = _summary_sums(sheet, book, where, row + 1)
-    for words in validity_words(source):
-        sheet.merge_range(row, 0, row, 2, "", book.wrapped)
-        book.text(sheet, row, 0, words, book.format(font_color=PALETTE["quiet"], indent=1, align="left"))
+    row = _write_summary_totals(sheet, book, bill_refs, row + 1)
+    for note in validity_notes(source):
+        sheet.merge_range(row, 0, row, 2, "", book.wrapped_format)
+        book.write_text(sheet, row, 0, note, book.cell_format(font_color=PALETTE["quiet"], indent=1, align="left"))
         row += 1
     sheet.print_area(0, 0, row, 2)
 
 
-def _conditions(offer: Offer) -> tuple[tuple[Text, str], ...]:
-    customer, said = offer.project.customer, offer.particulars
+def _reference_and_terms(offer: Offer) -> tuple[tuple[Text, str], ...]:
+    customer, particulars = offer.project.customer, offer.particulars
     return (
         (Text("Customer number"), customer.number),
         (Text("Your reference"), customer.reference),
-        (Text("Delivery time"), said.delivery),
-        (Text("Payment terms"), said.payment),
+        (Text("Delivery time"), particulars.delivery),
+        (Text("Payment terms"), particulars.payment),
     )
 
 
-def _summary_sums(sheet: Worksheet, book: Book, where: Where, row: int) -> int:
-    say = book.say
-    book.text(sheet, row, 0, say(Text("Total")), book.head())
-    book.text(
-        sheet, row, 1, say(Text("Amount ({currency})", currency=book.source.voice.currency)), book.head(right=True)
+def _write_summary_totals(sheet: Worksheet, book: WorkbookWriter, bill_refs: BillReferences, row: int) -> int:
+    render = book.render
+    book.write_text(sheet, row, 0, render(Text("Total")), book.header_format())
+    book.write_text(
+        sheet,
+        row,
+        1,
+        render(Text("Amount ({currency})", currency=book.source.formatter.currency)),
+        book.header_format(right=True),
     )
     row += 1
-    for group, once, year in where.sums:
+    for group, once, year in bill_refs.group_totals:
         title = group_title(book.source, group)
         for template, cell, value in (
             (Text("{group}, one-off", group=title), once, group.once_net),
             (Text("{group}, per year", group=title), year, group.per_year_net),
         ):
             if value:
-                book.text(sheet, row, 0, say(template))
-                book.formula(sheet, row, 1, f"={cell}", value)
+                book.write_text(sheet, row, 0, render(template))
+                book.write_formula(sheet, row, 1, f"={cell}", value)
                 row += 1
-    for one, place in where.discounts:
-        for column, value, words in ((Bill.ONCE, one.once_net, _once), (Bill.YEAR, one.per_year_net, _yearly)):
+    for discount, bill_row in bill_refs.discounts:
+        for column, value, build_label in (
+            (BillColumn.ONCE, discount.once_net, _one_off_discount_label),
+            (BillColumn.YEAR, discount.per_year_net, _yearly_discount_label),
+        ):
             if value:
-                follows = [(where.at(place, Bill.DISCOUNT), one.percent)]
-                if book.source.several_rates:
-                    follows.append((where.at(place, Bill.VAT), one.vat_percent))
-                book.live_words(sheet, row, 0, words, follows)
-                book.formula(sheet, row, 1, f"={where.at(place, column)}", -value)
+                linked_cells = [(bill_refs.absolute_ref(bill_row, BillColumn.DISCOUNT), discount.percent)]
+                if book.source.has_mixed_vat_rates:
+                    linked_cells.append((bill_refs.absolute_ref(bill_row, BillColumn.VAT), discount.vat_percent))
+                book.write_live_text(sheet, row, 0, build_label, linked_cells)
+                book.write_formula(sheet, row, 1, f"={bill_refs.absolute_ref(bill_row, column)}", -value)
                 row += 1
-    return _totals(sheet, book, where, row)
+    return _write_grand_totals(sheet, book, bill_refs, row)
 
 
-def _once(percent: Decimal, vat: Decimal | None = None) -> Text:
-    return _with_rate(Text("Discount of {percent:number} %, one-off", percent=percent), vat)
+def _one_off_discount_label(percent: Decimal, vat: Decimal | None = None) -> Text:
+    return _with_vat_rate(Text("Discount of {percent:number} %, one-off", percent=percent), vat)
 
 
-def _yearly(percent: Decimal, vat: Decimal | None = None) -> Text:
-    return _with_rate(Text("Discount of {percent:number} %, per year", percent=percent), vat)
+def _yearly_discount_label(percent: Decimal, vat: Decimal | None = None) -> Text:
+    return _with_vat_rate(Text("Discount of {percent:number} %, per year", percent=percent), vat)
 
 
-def _with_rate(text: Text, vat: Decimal | None) -> Text:
+def _with_vat_rate(text: Text, vat: Decimal | None) -> Text:
     return text if vat is None else Text("{text} (VAT {vat:number} %)", text=text, vat=vat)
 
 
-def _totals(sheet: Worksheet, book: Book, where: Where, row: int) -> int:
+def _write_grand_totals(sheet: Worksheet, book: WorkbookWriter, bill_refs: BillReferences, row: int) -> int:
     """Write the bill's totals; the term in their labels also follows the bill."""
     offer = book.source.offer
     strong = {"bold": True, "bg_color": PALETTE["accent-soft"]}
     sums: list[tuple[Text | Callable[..., Text], str, Decimal, dict[str, Any]]] = [
-        (Text("One-off, net"), where.once, offer.once_net, {"top": 1}),
-        (Text("Per year, net"), where.per_year, offer.per_year_net, {}),
-        (total_net, where.total, offer.total_net, strong),
-        (Text("VAT"), where.vat, offer.vat.vat, {}),
-        (total_gross, where.gross, offer.vat.gross, strong),
+        (Text("One-off, net"), bill_refs.once, offer.once_net, {"top": 1}),
+        (Text("Per year, net"), bill_refs.per_year, offer.per_year_net, {}),
+        (net_total_label, bill_refs.total, offer.total_net, strong),
+        (Text("VAT"), bill_refs.vat, offer.vat.vat, {}),
+        (gross_total_label, bill_refs.gross, offer.vat.gross, strong),
     ]
     for label, cell, value, style in sums:
-        shape = book.format(**style, indent=1, align="left")
+        label_format = book.cell_format(**style, indent=1, align="left")
         if isinstance(label, Text):
-            book.text(sheet, row, 0, book.say(label), shape)
+            book.write_text(sheet, row, 0, book.render(label), label_format)
         else:
-            book.live_words(sheet, row, 0, label, [(where.years, offer.years)], shape)
-        book.formula(sheet, row, 1, f"={cell}", value, **style)
+            book.write_live_text(sheet, row, 0, label, [(bill_refs.years, offer.years)], label_format)
+        book.write_formula(sheet, row, 1, f"={cell}", value, **style)
         row += 1
-    return _budget(sheet, book, where, row) + 1
+    return _write_budget(sheet, book, bill_refs, row) + 1
 
 
-def _budget(sheet: Worksheet, book: Book, where: Where, row: int) -> int:
+def _write_budget(sheet: Worksheet, book: WorkbookWriter, bill_refs: BillReferences, row: int) -> int:
     """Write the budget, if there is one, and the difference to the total, which only the workbook shows."""
     budget = book.source.offer.assessment.budget_net
     if budget is None:
         return row
-    book.text(sheet, row, 0, book.say(Text("Budget, net")))
-    book.figure(sheet, row, 1, budget, "#,##0.00")
+    book.write_text(sheet, row, 0, book.render(Text("Budget, net")))
+    book.write_number(sheet, row, 1, budget, "#,##0.00")
     book.file.define_name("Budget_net", f"='{sheet.get_name()}'!$B${row + 1}")
-    book.text(sheet, row + 1, 0, book.say(Text("Budget minus total, net")))
-    left = budget - book.source.offer.total_net
-    book.formula(sheet, row + 1, 1, f"=Budget_net-{where.total}", left)
+    book.write_text(sheet, row + 1, 0, book.render(Text("Budget minus total, net")))
+    remaining = budget - book.source.offer.total_net
+    book.write_formula(sheet, row + 1, 1, f"=Budget_net-{bill_refs.total}", remaining)
     return row + 2
 
 
-def _rows(
-    book: Book,
+def _write_table(
+    book: WorkbookWriter,
     sheet: Worksheet,
     titles: Sequence[Text],
     rows: Sequence[Sequence[Cell | date]],
-    number: str = "#,##0.####",
+    number_format: str = "#,##0.####",
 ) -> None:
-    figures = {column for cells in rows[:1] for column, cell in enumerate(cells) if not isinstance(cell, str | date)}
-    book.heads(sheet, 2, [book.say(title) for title in titles], figures)
+    numeric_columns = {
+        column for cells in rows[:1] for column, cell in enumerate(cells) if not isinstance(cell, str | date)
+    }
+    book.write_header_row(sheet, 2, [book.render(title) for title in titles], numeric_columns)
     for row, cells in enumerate(rows, start=3):
         for column, cell in enumerate(cells):
             if isinstance(cell, str):
-                book.text(sheet, row, column, cell)
+                book.write_text(sheet, row, column, cell)
             elif isinstance(cell, date):
-                book.date(sheet, row, column, cell)
+                book.write_date(sheet, row, column, cell)
             else:
-                book.figure(sheet, row, column, cell, number if not isinstance(cell, Decimal) else "#,##0.00")
+                book.write_number(
+                    sheet, row, column, cell, number_format if not isinstance(cell, Decimal) else "#,##0.00"
+                )
     if rows:
         sheet.autofilter(2, 0, len(rows) + 2, len(titles) - 1)
     sheet.print_area(0, 0, max(len(rows) + 2, 3), len(titles) - 1)
-    book.guard(sheet)
+    book.protect_sheet(sheet)
 
 
-def write_assumptions(book: Book) -> None:
+def write_assumptions_sheet(book: WorkbookWriter) -> None:
     """Write the assumptions and changed rules."""
-    assessment, say = book.source.offer.assessment, book.say
-    sheet = book.sheet(Text("Assumptions"), (18, 70, 24, 44))
+    assessment, render = book.source.offer.assessment, book.render
+    sheet = book.add_sheet(Text("Assumptions"), (18, 70, 24, 44))
     rows = [
-        (say(kind), say(each.text), book.source.assumed(each.value), each.key)
+        (render(kind), render(entry.text), book.source.format_assumed_value(entry.value), entry.key)
         for kind, group in (
             (Text("Assumption"), assessment.assumptions),
             (Text("Changed rule"), assessment.rules_changed),
         )
-        for each in group
+        for entry in group
     ]
-    _rows(book, sheet, (Text("Kind"), Text("Assumption"), Text("Value"), Text("Project file field")), rows)
+    _write_table(book, sheet, (Text("Kind"), Text("Assumption"), Text("Value"), Text("Project file field")), rows)
 
 
-def write_prices(book: Book) -> None:
+def write_prices_sheet(book: WorkbookWriter) -> None:
     """Write each price's date and validity; its source appears only in the internal view."""
-    source, say = book.source, book.say
-    internal = source.internal
-    sheet = book.sheet(Text("Price sources") if internal else Text("Price dates"), (12, 56, 18, 24, 18, 50, 12))
+    source, render = book.source, book.render
+    internal = source.is_internal
+    sheet = book.add_sheet(Text("Price sources") if internal else Text("Price dates"), (12, 56, 18, 24, 18, 50, 12))
     rows: list[tuple[Cell | date, ...]] = []
     for line in (line for group in source.offer.groups for line in group.lines if line.quoted):
-        kind = say(Text("estimated")) if line.price_estimated else say(Text("quoted or listed"))
-        kind += f" {STALE}" if line.price_stale else ""
-        cells = (line.position, say(line.text), line.price_date, line.price_valid_until, kind)
+        kind = render(Text("estimated")) if line.price_estimated else render(Text("quoted or listed"))
+        kind += f" {STALE_MARK}" if line.price_stale else ""
+        cells = (line.position, render(line.text), line.price_date, line.price_valid_until, kind)
         rows.append((*cells, line.price_source, line.price_confidence) if internal else cells)
     titles = [Text("Item"), Text("Part"), Text("Price date"), Text("Valid until"), Text("Price type")]
-    _rows(book, sheet, [*titles, Text("Source"), Text("Confidence")] if internal else titles, rows)
+    _write_table(book, sheet, [*titles, Text("Source"), Text("Confidence")] if internal else titles, rows)
 
 
-def write_search(book: Book) -> None:
+def write_search_sheet(book: WorkbookWriter) -> None:
     """Write the search statistics for the vendor."""
-    voice = book.source.voice
-    sheet = book.sheet(Text("Internal search"), (40, 16, 10, 20, 24))
+    formatter = book.source.formatter
+    sheet = book.add_sheet(Text("Internal search"), (40, 16, 10, 20, 24))
     rows = [
         (
-            voice.name(TOPOLOGIES, each.id),
-            voice.name(VERDICTS, each.verdict),
-            each.rank,
-            each.candidates,
-            each.missing_net,
+            formatter.label_for(TOPOLOGY_LABELS, judged.id),
+            formatter.label_for(VERDICT_LABELS, judged.verdict),
+            judged.rank,
+            judged.candidates,
+            judged.missing_net,
         )
-        for each in book.source.offer.assessment.topologies
+        for judged in book.source.offer.assessment.topologies
     ]
     titles = (Text("Topology"), Text("Verdict"), Text("Rank"), Text("Candidates evaluated"), Text("Budget shortfall"))
-    _rows(book, sheet, titles, rows, WHOLE)
+    _write_table(book, sheet, titles, rows, INTEGER_FORMAT)

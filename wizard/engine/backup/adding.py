@@ -5,83 +5,109 @@ from __future__ import annotations
 from collections import Counter
 from dataclasses import replace
 
-from wizard.engine.backup.datastore import Datastore, fewest_groups, pool_needed, special_needed
-from wizard.engine.backup.extras import BackupPlan, backup_plan
-from wizard.engine.backup.media import Media, media
-from wizard.engine.backup.server import BackupServer, around, server_shape
-from wizard.engine.backup.stored import stored
+from wizard.engine.backup.datastore import Datastore, min_drive_groups, required_pool_bytes, required_special_bytes
+from wizard.engine.backup.extras import BackupPlan, plan_backup
+from wizard.engine.backup.media import BackupMedia, choose_backup_media
+from wizard.engine.backup.server import BackupServer, backup_server_shape, build_backup_server
+from wizard.engine.backup.stored import estimate_stored_bytes
 from wizard.engine.capacity import zfs
-from wizard.engine.choice.workshop import Workshop
-from wizard.engine.compute.memory import filled_further
+from wizard.engine.choice.workshop import SearchCache
+from wizard.engine.compute.memory import larger_memory_sets
 from wizard.engine.demand.context import Context
 from wizard.engine.demand.ledger import Ledger
-from wizard.engine.storage.adding import only
-from wizard.engine.storage.pools import BayKind, bay_of
+from wizard.engine.storage.adding import restrict_catalogue
+from wizard.engine.storage.pools import BayKind, bay_kind_of
 from wizard.model.assessment import Reason
 from wizard.model.text import Text
 
 
-def backup_added(sold: BackupPlan, workshop: Workshop) -> BackupPlan | None:
+def expand_backup(sold: BackupPlan, search_cache: SearchCache) -> BackupPlan | None:
     """Return the cheapest backup plan for a later demand that keeps all sold parts, or None."""
     if sold.server is None:
-        return backup_plan(workshop)
-    context = workshop.context
+        return plan_backup(search_cache)
+    context = search_cache.context
     ledger = Ledger(context.rules)
-    later = replace(sold, stored=stored(context, ledger), calculations=tuple(ledger.calculations))
-    found = []
-    for each in range(sold.each, context.rules.whole("backup.servers_of_a_place") + 1):
-        plan = replace(later, each=each)
-        copies = _media(sold.media, plan.share, context)
-        server = _server(sold.server, plan.share, copies, workshop)
+    future_plan = replace(sold, stored=estimate_stored_bytes(context, ledger), calculations=tuple(ledger.calculations))
+    plans = []
+    for per_location in range(sold.servers_per_location, context.rules.whole("backup.servers_of_a_place") + 1):
+        plan = replace(future_plan, servers_per_location=per_location)
+        backup_media = _expand_media(sold.media, plan.bytes_per_server, context)
+        server = _expand_server(sold.server, plan.bytes_per_server, backup_media, search_cache)
         if server is not None:
-            found.append(replace(plan, server=server, media=copies))
-    return min(found, key=lambda one: one.cents, default=None)
+            plans.append(replace(plan, server=server, media=backup_media))
+    return min(plans, key=lambda plan: plan.cents, default=None)
 
 
-def backup_full(context: Context) -> Reason:
+def backup_full_reason(context: Context) -> Reason:
     """Return the reason to report when :func:`expand_backup` finds no plan."""
-    most = context.rules.whole("backup.servers_of_a_place")
-    text = Text("The backups do not fit on {n:backup server|backup servers} of this type.", n=most)
+    max_servers = context.rules.whole("backup.servers_of_a_place")
+    text = Text("The backups do not fit on {n:backup server|backup servers} of this type.", n=max_servers)
     return context.reason("backup.servers_of_a_place", text)
 
 
-def _media(sold: Media, share: int, context: Context) -> Media:
+def _expand_media(sold: BackupMedia, stored_bytes: int, context: Context) -> BackupMedia:
     tape, disks = sold.tape, sold.removable
-    same = only(
+    restricted = restrict_catalogue(
         context,
         tape_drives=() if tape is None else (tape.device,),
         tape_media=() if tape is None else (tape.media, tape.cleaning),
         drives=() if disks is None else (disks.drive,),
     )
-    return media(share, same)
+    return choose_backup_media(stored_bytes, restricted)
 
 
-def _server(sold: BackupServer, share: int, copies: Media, workshop: Workshop) -> BackupServer | None:
+def _expand_server(
+    sold: BackupServer, stored_bytes: int, backup_media: BackupMedia, search_cache: SearchCache
+) -> BackupServer | None:
     """Return a sold server with enough drive groups and memory for ``stored_bytes``, or None."""
-    old, variant, rules = sold.store, sold.variant, workshop.context.rules
-    most = (variant.bays(old.drive) - copies.bays(old.drive)) // old.width
-    pool = max(old.pool, pool_needed(share + copies.cache).value(rules))
-    groups = fewest_groups(pool, old.drive, old.layout, old.width, most, copies.feed, rules)
-    store = None if groups is None else _larger(old, groups, workshop.context)
-    if store is None or not variant.holds(_bays(store, copies)):
+    sold_store, variant, rules = sold.store, sold.variant, search_cache.context.rules
+    max_groups = (variant.bays_for(sold_store.drive) - backup_media.occupied_bays(sold_store.drive)) // sold_store.width
+    pool_bytes = max(sold_store.pool_bytes, required_pool_bytes(stored_bytes + backup_media.cache).value(rules))
+    groups = min_drive_groups(
+        pool_bytes,
+        sold_store.drive,
+        sold_store.layout,
+        sold_store.width,
+        max_groups,
+        backup_media.tape_feed_rate,
+        rules,
+    )
+    store = None if groups is None else _expand_datastore(sold_store, groups, search_cache.context)
+    if store is None or not variant.has_bays_for(_count_required_bays(store, backup_media)):
         return None
-    variant = replace(variant, memories=filled_further(sold.memory, variant.platform, variant.sockets, sold.cpu, rules))
-    found = around(store, variant, sold.cpu, copies, workshop.wiring(server_shape(workshop.context)), workshop.context)
-    kept = found is not None and found.network == sold.network and sold.controller in (None, found.controller)
-    return found if kept else None
+    variant = replace(
+        variant, memories=larger_memory_sets(sold.memory, variant.platform, variant.sockets, sold.cpu, rules)
+    )
+    server = build_backup_server(
+        store,
+        variant,
+        sold.cpu,
+        backup_media,
+        search_cache.wiring_for(backup_server_shape(search_cache.context)),
+        search_cache.context,
+    )
+    keeps_sold_parts = (
+        server is not None and server.network == sold.network and sold.controller in (None, server.controller)
+    )
+    return server if keeps_sold_parts else None
 
 
-def _larger(old: Datastore, groups: int, context: Context) -> Datastore:
+def _expand_datastore(store: Datastore, groups: int, context: Context) -> Datastore:
     """Return the datastore with ``groups`` drive groups and enough metadata mirrors for them."""
     rules = context.rules
-    pool = zfs.pool(old.layout, old.width, groups, old.drive.bytes, rules).pool_bytes
-    if old.special is None:
-        return replace(old, groups=groups, pool=pool)
-    needed = (special_needed(one, context.answers.backup.domains).value(rules) for one in (old.pool, pool))
-    before, after = (-(-one // old.special.bytes) for one in needed)
-    return replace(old, groups=groups, pool=pool, specials=old.specials * max(1, after) // max(1, before))
+    pool_bytes = zfs.empty_pool_space(store.layout, store.width, groups, store.drive.bytes, rules).pool_bytes
+    if store.special is None:
+        return replace(store, groups=groups, pool_bytes=pool_bytes)
+    needed = (
+        required_special_bytes(size, context.answers.backup.domains).value(rules)
+        for size in (store.pool_bytes, pool_bytes)
+    )
+    before, after = (-(-size // store.special.bytes) for size in needed)
+    return replace(
+        store, groups=groups, pool_bytes=pool_bytes, special_count=store.special_count * max(1, after) // max(1, before)
+    )
 
 
-def _bays(store: Datastore, copies: Media) -> Counter[BayKind]:
-    disks = () if copies.removable is None else ((copies.removable.drive, copies.removable.per_set),)
-    return Counter(bay_of(drive) for drive, number in (*store.parts, *disks) for _ in range(number))
+def _count_required_bays(store: Datastore, backup_media: BackupMedia) -> Counter[BayKind]:
+    disks = () if backup_media.removable is None else ((backup_media.removable.drive, backup_media.removable.per_set),)
+    return Counter(bay_kind_of(drive) for drive, number in (*store.drive_quantities, *disks) for _ in range(number))

@@ -12,7 +12,7 @@ from wizard.model.backup import CopyRule
 from wizard.model.text import Text
 
 
-def copy_rule(plan: BackupPlan, keeps_up: bool, context: Context, ledger: Ledger) -> CopyRule:
+def evaluate_copy_rule(plan: BackupPlan, keeps_up: bool, context: Context, ledger: Ledger) -> CopyRule:
     """Count the copies, media kinds, off-site copies and offline copies of a backup plan.
 
     Production data, each backup server, tape, removable sets and the object store count once each. Replicas, RAID and
@@ -31,47 +31,51 @@ def copy_rule(plan: BackupPlan, keeps_up: bool, context: Context, ledger: Ledger
     ----------
     Proxmox, Scalable Infrastructures; Proxmox Backup Server documentation, Ransomware Protection.
     """
-    asked, rules = context.answers.backup, context.rules
-    own = plan.places - 1 if keeps_up else 0
-    away = own + (keeps_up and plan.hosted is not None)
-    given = {
+    backup, rules = context.answers.backup, context.rules
+    remote_servers = plan.locations - 1 if keeps_up else 0
+    offsite_servers = remote_servers + (keeps_up and plan.hosted is not None)
+    media_copies = {
         "tape": int(plan.media.tape is not None),
         "removable": int(plan.media.removable is not None),
-        "object": int(asked.s3 and keeps_up and not context.answers.air_gapped),
+        "object": int(backup.s3 and keeps_up and not context.answers.air_gapped),
     }
-    kinds = ("disk", *(name for name, number in given.items() if number))
-    pulled = own if asked.sync == "pull" else 0
+    kinds = ("disk", *(name for name, number in media_copies.items() if number))
+    pulled = remote_servers if backup.sync == "pull" else 0
 
-    def total(key: str, title: Text, unit: str, **parts: int) -> int:
-        given = {name: (number, unit) for name, number in parts.items()}
-        return ledger.figure(f"backup.copy_rule.{key}", title, " + ".join(parts), unit, given)
+    def record_total(key: str, title: Text, unit: str, **parts: int) -> int:
+        inputs = {name: (number, unit) for name, number in parts.items()}
+        return ledger.record_figure(f"backup.copy_rule.{key}", title, " + ".join(parts), unit, inputs)
 
-    copies = total("copies", Text("Copies of the data"), "copies", production=1, servers=1 + away, **given)
-    total("media_kinds", Text("Media types"), "kinds", disk=1, **given)
-    elsewhere = total("offsite", Text("Off-site copies"), "copies", servers_elsewhere=away, object=given["object"])
-    offline = total(
+    copies = record_total(
+        "copies", Text("Copies of the data"), "copies", production=1, servers=1 + offsite_servers, **media_copies
+    )
+    record_total("media_kinds", Text("Media types"), "kinds", disk=1, **media_copies)
+    offsite_copies = record_total(
+        "offsite", Text("Off-site copies"), "copies", servers_elsewhere=offsite_servers, object=media_copies["object"]
+    )
+    offline = record_total(
         "offline",
         Text("Copies an attacker cannot delete"),
         "copies",
         pulled=pulled,
-        tape=given["tape"],
-        removable=given["removable"],
+        tape=media_copies["tape"],
+        removable=media_copies["removable"],
     )
-    found = CopyRule(
+    result = CopyRule(
         copies,
         rules.whole("backup.copies"),
         kinds,
         rules.whole("backup.media_kinds"),
-        elsewhere,
+        offsite_copies,
         rules.whole("backup.offsite_copies"),
         offline,
         rules.whole("backup.offline_copies"),
         (),
     )
-    return replace(found, missing=tuple(text for _, text in missing(found)))
+    return replace(result, missing=tuple(text for _, text in copy_rule_violations(result)))
 
 
-def missing(rule: CopyRule) -> Iterator[tuple[str, Text]]:
+def copy_rule_violations(rule: CopyRule) -> Iterator[tuple[str, Text]]:
     """Yield the rule id and message for each unmet part of the copy rule."""
     if rule.copies < rule.copies_wanted:
         yield (
@@ -93,13 +97,13 @@ def missing(rule: CopyRule) -> Iterator[tuple[str, Text]]:
             ),
         )
     if rule.offsite < rule.offsite_wanted:
-        carried = {"tape", "removable"} & set(rule.media)
+        portable_media = {"tape", "removable"} & set(rule.media)
         yield (
             "backup.offsite_copies",
             Text(
                 "Off-site copies: {n} of {wanted} (3-2-1 rule). Take the ejected media off site, and decide who is "
                 "responsible."
-                if carried
+                if portable_media
                 else "Off-site copies: {n} of {wanted} (3-2-1 rule). A fire at the backup location would destroy "
                 "both the backups and the data there.",
                 n=rule.offsite,

@@ -5,72 +5,72 @@ from __future__ import annotations
 from collections.abc import Iterator
 from fractions import Fraction
 
-from wizard.engine.backup.copies import missing
-from wizard.engine.backup.extras import BackupPlan, Extras
+from wizard.engine.backup.copies import copy_rule_violations
+from wizard.engine.backup.extras import AuxiliaryMachines, BackupPlan
 from wizard.engine.candidate import Candidate
 from wizard.engine.demand.context import Context
 from wizard.model.assessment import Finding, Level
 from wizard.model.backup import BackupDesign, OffsiteCopy
 from wizard.model.text import Text
-from wizard.model.units import HOURS_PER_DAY, MINUTES_PER_HOUR, count
+from wizard.model.units import HOURS_PER_DAY, MINUTES_PER_HOUR, ceil_exact
 
 
-def backup_findings(
+def check_backup(
     plan: BackupPlan | None, design: BackupDesign | None, nodes: int, context: Context
 ) -> tuple[Finding, ...]:
     """Return the findings for the backup servers of a design with ``nodes`` nodes."""
     if plan is None or design is None:
         return ()
     return (
-        *_side_by_side(plan, design, context),
-        *_rule_of_copies(design, context),
-        *_times(design, nodes, context),
-        *_slow_network(plan, design, nodes, context),
-        *_away(plan, design, context),
-        *_tape(plan, context),
-        *_tape_use(plan, design, context),
-        *_removable(plan, design, context),
-        *_object_store(design, context),
-        *_keys(design, context),
+        *_check_server_count(plan, design, context),
+        *_check_copy_rule(design, context),
+        *_check_durations(design, nodes, context),
+        *_check_slow_restore(plan, design, nodes, context),
+        *_check_offsite_copy(plan, design, context),
+        *_check_tape_available(plan, context),
+        *_check_tape_operation(plan, design, context),
+        *_check_removable_disks(plan, design, context),
+        *_check_object_store(design, context),
+        *_check_encryption_keys(design, context),
     )
 
 
-def _side_by_side(plan: BackupPlan, design: BackupDesign, context: Context) -> Iterator[Finding]:
-    if plan.each > 1:
+def _check_server_count(plan: BackupPlan, design: BackupDesign, context: Context) -> Iterator[Finding]:
+    if plan.servers_per_location > 1:
         text = Text(
             "No server in the catalogue can store {stored:size} of backups, so a site’s VMs are split across "
             "{n:server|servers}, about {share:size} each. Assign each VM to one server in its backup job; "
             "deduplication does not span servers.",
             stored=design.stored.typical_bytes,
-            n=plan.each,
-            share=plan.share,
+            n=plan.servers_per_location,
+            share=plan.bytes_per_server,
         )
         yield context.finding(Level.ADVICE, "backup.servers_of_a_place", text)
 
 
-def _rule_of_copies(design: BackupDesign, context: Context) -> Iterator[Finding]:
+def _check_copy_rule(design: BackupDesign, context: Context) -> Iterator[Finding]:
     if design.copy_rule is not None:
-        for rule, text in missing(design.copy_rule):
+        for rule, text in copy_rule_violations(design.copy_rule):
             if design.central and rule == "backup.offsite_copies":
                 text = Text("{sites}: {text}", sites=context.answers.headquarters.name, text=text)
             yield context.finding(Level.WARNING, rule, text)
-    wanted = context.rules("backup.oldest_days")
-    if design.oldest_days is not None and design.oldest_days < wanted:
+    min_days = context.rules("backup.oldest_days")
+    if design.oldest_days is not None and design.oldest_days < min_days:
         text = Text(
             "The oldest backup is {days:day|days} old: malware that goes unnoticed for {wanted:day|days} would be in "
             "every backup.",
             days=design.oldest_days,
-            wanted=wanted,
+            wanted=min_days,
         )
         yield context.finding(Level.WARNING, "backup.oldest_days", text)
 
 
-def _times(design: BackupDesign, nodes: int, context: Context) -> Iterator[Finding]:
+def _check_durations(design: BackupDesign, nodes: int, context: Context) -> Iterator[Finding]:
     interval, streams = context.rules("recovery.backup_interval_minutes"), context.answers.backup.streams
     if design.backup_window_minutes > interval:
         text = Text(
             "A daily backup takes {hours:hour|hours}: it does not finish before the next one starts.",
-            hours=count(Fraction(design.backup_window_minutes, MINUTES_PER_HOUR)),
+            hours=ceil_exact(Fraction(design.backup_window_minutes, MINUTES_PER_HOUR)),
         )
         yield context.finding(Level.WARNING, "recovery.backup_interval_minutes", text)
     if streams is not None and nodes > streams:
@@ -82,28 +82,28 @@ def _times(design: BackupDesign, nodes: int, context: Context) -> Iterator[Findi
         )
         yield context.finding(Level.ADVICE, "backup.cores_per_stream", text)
     if design.verify_minutes is not None:
-        days, hours = context.rules("backup.verify_days"), count(Fraction(design.verify_minutes, MINUTES_PER_HOUR))
-        late = hours > days * HOURS_PER_DAY
+        days, hours = context.rules("backup.verify_days"), ceil_exact(Fraction(design.verify_minutes, MINUTES_PER_HOUR))
+        too_slow = hours > days * HOURS_PER_DAY
         text = Text(
             "Verify new backups daily and all backups every {days:day|days} (takes {time:minutes}); test restores to "
             "a new VM.",
             days=days,
             time=design.verify_minutes,
         )
-        yield context.finding(Level.WARNING if late else Level.ADVICE, "backup.verify_days", text)
+        yield context.finding(Level.WARNING if too_slow else Level.ADVICE, "backup.verify_days", text)
 
 
-def _slow_network(plan: BackupPlan, design: BackupDesign, nodes: int, context: Context) -> Iterator[Finding]:
+def _check_slow_restore(plan: BackupPlan, design: BackupDesign, nodes: int, context: Context) -> Iterator[Finding]:
     """Report the bottleneck of a full restore that takes more than a day."""
     if design.gbps is None or design.restore_all_minutes <= HOURS_PER_DAY * MINUTES_PER_HOUR:
         return
-    own = 0 if plan.server is None else min(kind.gbps for _, kind in plan.server.network.ports)
-    if own > design.gbps:
+    server_gbps = 0 if plan.server is None else min(kind.gbps for _, kind in plan.server.network.ports)
+    if server_gbps > design.gbps:
         text = Text(
             "At {lan} Gbit/s on the existing network, restoring all VMs takes more than a day. The backup server has "
             "{own} Gbit/s ports: switches of that speed would shorten the restore.",
             lan=design.gbps,
-            own=own,
+            own=server_gbps,
         )
         if nodes and not context.answers.backup.own_network:
             text = Text("{told} A separate backup network includes them.", told=text)
@@ -117,18 +117,18 @@ def _slow_network(plan: BackupPlan, design: BackupDesign, nodes: int, context: C
         yield context.finding(Level.ADVICE, "backup.gbps", text)
 
 
-def _away(plan: BackupPlan, design: BackupDesign, context: Context) -> Iterator[Finding]:
+def _check_offsite_copy(plan: BackupPlan, design: BackupDesign, context: Context) -> Iterator[Finding]:
     copy = design.offsite_copy
     if copy is None or (copy.mode == "object" and context.answers.air_gapped):
         return
-    yield from _line(copy, context)
+    yield from _check_offsite_link(copy, context)
     if context.answers.offsite == "hosted" and plan.hosted is None:
         text = Text(
             "A copy at a provider requires Internet access and a catalogue price: a second server is planned instead."
         )
         yield context.finding(Level.WARNING, "backup.offsite_copies", text)
     if copy.mode != "object":
-        yield _roles(plan, copy, context)
+        yield _sync_roles_finding(plan, copy, context)
     if copy.namespaces > 1:
         text = Text(
             "One namespace for each of {n:site|sites}; each sync job transfers only its own site’s namespace, so "
@@ -141,7 +141,7 @@ def _away(plan: BackupPlan, design: BackupDesign, context: Context) -> Iterator[
         yield context.finding(Level.ADVICE, "offsite.namespace_levels", text)
 
 
-def _line(copy: OffsiteCopy, context: Context) -> Iterator[Finding]:
+def _check_offsite_link(copy: OffsiteCopy, context: Context) -> Iterator[Finding]:
     if copy.mbps_stated is None:
         text = Text(
             "The bandwidth of the off-site link is unknown. The copy needs {mbps} Mbit/s for {hours:hour|hours} a "
@@ -171,19 +171,19 @@ def _line(copy: OffsiteCopy, context: Context) -> Iterator[Finding]:
         text = Text(
             "The initial copy takes {days:day|days} over the link, running around the clock: use a removable "
             "datastore or tape instead.",
-            days=count(Fraction(copy.seed_hours, HOURS_PER_DAY)),
+            days=ceil_exact(Fraction(copy.seed_hours, HOURS_PER_DAY)),
         )
         yield context.finding(Level.ADVICE, "offsite.seed_days", text)
 
 
-def _roles(plan: BackupPlan, copy: OffsiteCopy, context: Context) -> Finding:
+def _sync_roles_finding(plan: BackupPlan, copy: OffsiteCopy, context: Context) -> Finding:
     if plan.hosted is not None:
         text = Text(
             "The backup server pushes its copy to the provider using an account without delete permission. Encrypt "
             "the backups on the nodes, and agree data protection terms and restore costs with the provider."
         )
         return context.finding(Level.ADVICE, "offsite.accounts", text)
-    if plan.places == 1:
+    if plan.locations == 1:
         text = Text(
             "Each site backs up with its own API token, which has the DatastoreBackup role on the site’s namespace "
             "and no prune permission."
@@ -204,7 +204,7 @@ def _roles(plan: BackupPlan, copy: OffsiteCopy, context: Context) -> Finding:
     return context.finding(Level.WARNING, "offsite.accounts", text)
 
 
-def _tape(plan: BackupPlan, context: Context) -> Iterator[Finding]:
+def _check_tape_available(plan: BackupPlan, context: Context) -> Iterator[Finding]:
     if context.answers.backup.tape and plan.media.tape is None:
         text = Text(
             "Tape was requested, but this catalogue has no tape drive with matching cartridges and card, so none is "
@@ -213,16 +213,16 @@ def _tape(plan: BackupPlan, context: Context) -> Iterator[Finding]:
         yield context.finding(Level.WARNING, "tape.fill", text)
 
 
-def _tape_use(plan: BackupPlan, design: BackupDesign, context: Context) -> Iterator[Finding]:
-    chosen, tape, rules = plan.media.tape, design.tape, context.rules
-    if chosen is None or tape is None:
+def _check_tape_operation(plan: BackupPlan, design: BackupDesign, context: Context) -> Iterator[Finding]:
+    choice, tape, rules = plan.media.tape, design.tape, context.rules
+    if choice is None or tape is None:
         return
     text = Text("A restore from tape needs every cartridge in the set and goes through a datastore first.")
     yield context.finding(Level.ADVICE, "tape.set_whole", text)
     text = Text(
         "Each new cartridge is optimised for up to {minutes:minute|minutes} before first use; new cartridges: {n}.",
         minutes=rules("tape.calibration_minutes"),
-        n=plan.each * chosen.cartridges,
+        n=plan.servers_per_location * choice.cartridge_count,
     )
     yield context.finding(Level.ADVICE, "tape.calibration_minutes", text)
     if tape.by_hand:
@@ -247,26 +247,26 @@ def _tape_use(plan: BackupPlan, design: BackupDesign, context: Context) -> Itera
         yield context.finding(Level.WARNING, "tape.window_hours", text)
 
 
-def _removable(plan: BackupPlan, design: BackupDesign, context: Context) -> Iterator[Finding]:
-    asked, kept = context.answers.backup.removable, design.removable
-    if asked and kept is None:
+def _check_removable_disks(plan: BackupPlan, design: BackupDesign, context: Context) -> Iterator[Finding]:
+    requested, copy = context.answers.backup.removable, design.removable
+    if requested and copy is None:
         text = Text(
             "Removable disks were requested, but no server in this catalogue has bays for a set, so none are included."
         )
         yield context.finding(Level.WARNING, "removable.filesystems", text)
-    if kept is None:
+    if copy is None:
         return
     text = Text(
         "Removable datastores use ext4 or xfs. Mounting one starts the sync job, and it is unmounted when the job "
         "ends. {sets:set is|sets are} in rotation, with one always off site; disks per set: {n}, each a separate "
         "datastore.",
-        sets=kept.sets,
-        n=kept.per_set,
+        sets=copy.sets,
+        n=copy.per_set,
     )
     yield context.finding(Level.ADVICE, "removable.filesystems", text)
 
 
-def _object_store(design: BackupDesign, context: Context) -> Iterator[Finding]:
+def _check_object_store(design: BackupDesign, context: Context) -> Iterator[Finding]:
     store = design.object_store
     if store is None:
         return
@@ -288,7 +288,7 @@ def _object_store(design: BackupDesign, context: Context) -> Iterator[Finding]:
     yield context.finding(Level.ADVICE, "s3.servers", text)
 
 
-def _keys(design: BackupDesign, context: Context) -> Iterator[Finding]:
+def _check_encryption_keys(design: BackupDesign, context: Context) -> Iterator[Finding]:
     if design.encrypted:
         text = Text(
             "Keep the encryption key on paper and outside the systems being backed up: without it, nothing can be "
@@ -308,13 +308,13 @@ def _keys(design: BackupDesign, context: Context) -> Iterator[Finding]:
         yield context.finding(Level.ADVICE, "backup.dedup_border", text)
 
 
-def missing_backup(candidate: Candidate, extras: Extras, context: Context) -> Iterator[Finding]:
+def check_missing_backup(candidate: Candidate, extras: AuxiliaryMachines, context: Context) -> Iterator[Finding]:
     """Warn if the design has no backup server, or omits a requested backup feature."""
     if not context.answers.backup_wanted:
         text = Text("No backup is planned: neither replicas nor HA can replace one.")
         yield context.finding(Level.WARNING, "recovery.backup_interval_minutes", text)
-        asked = context.answers.backup
-        if asked.tape or asked.removable or asked.s3 or context.answers.offsite != "none":
+        backup = context.answers.backup
+        if backup.tape or backup.removable or backup.s3 or context.answers.offsite != "none":
             text = Text("The project specifies backup copies but no backups, so neither is planned.")
             yield context.finding(Level.WARNING, "backup.copies", text)
         return
@@ -322,11 +322,11 @@ def missing_backup(candidate: Candidate, extras: Extras, context: Context) -> It
         text = Text("Backups go over the link to headquarters, so there is no backup network.")
         yield context.finding(Level.ADVICE, "backup.links", text)
     if extras.backup is None or extras.backup.server is None:
-        stored = 0 if extras.backup is None else extras.backup.stored.typical_bytes
+        stored_bytes = 0 if extras.backup is None else extras.backup.stored.typical_bytes
         text = Text(
             "{stored:size} of backups is more than {n:catalogue server|catalogue servers} can store, so no backup "
             "server is included.",
-            stored=stored,
+            stored=stored_bytes,
             n=context.rules("backup.servers_of_a_place"),
         )
         yield context.finding(Level.WARNING, "backup.servers_of_a_place", text)

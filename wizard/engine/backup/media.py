@@ -6,13 +6,13 @@ from dataclasses import dataclass
 from fractions import Fraction
 
 from wizard.engine.demand.context import Context
-from wizard.engine.demand.formula import Amount, Formula
+from wizard.engine.demand.formula import BoundFormula, Formula
 from wizard.model.catalogue import Adapter, Drive, TapeDrive, TapeMedia
 from wizard.model.units import MB, SECONDS_PER_HOUR
 
-CARTRIDGES = Formula("ceil(stored / (native * fill))")
-DISKS = Formula("ceil(stored / (disk * fill))")
-HELD = Formula("floor(per_set * disk * fill)")
+CARTRIDGES_FORMULA = Formula("ceil(stored / (native * fill))")
+REMOVABLE_DISKS_FORMULA = Formula("ceil(stored / (disk * fill))")
+REMOVABLE_CAPACITY_FORMULA = Formula("floor(per_set * disk * fill)")
 """Capacity of a removable set: the inverse of :data:`REMOVABLE_DISKS_FORMULA`."""
 
 
@@ -24,25 +24,30 @@ class TapeChoice:
     media: TapeMedia
     cleaning: TapeMedia | None
     adapter: Adapter
-    adapters: int
+    adapter_count: int
     per_set: int
     sets: int
 
     @property
-    def cartridges(self) -> int:
+    def cartridge_count(self) -> int:
         """Number of cartridges in all sets."""
         return self.per_set * self.sets
 
     @property
-    def by_hand(self) -> bool:
+    def needs_manual_change(self) -> bool:
         """Whether a set has more cartridges than the device has data slots."""
-        return self.per_set > data_slots(self.device)
+        return self.per_set > tape_data_slots(self.device)
 
     @property
     def cents(self) -> int:
         """Total price of the device, adapters and cartridges [cents]."""
         cleaning = 0 if self.cleaning is None else self.cleaning.cents
-        return self.device.cents + self.adapters * self.adapter.cents + self.cartridges * self.media.cents + cleaning
+        return (
+            self.device.cents
+            + self.adapter_count * self.adapter.cents
+            + self.cartridge_count * self.media.cents
+            + cleaning
+        )
 
 
 @dataclass(frozen=True, slots=True)
@@ -60,7 +65,7 @@ class RemovableChoice:
 
 
 @dataclass(frozen=True, slots=True)
-class Media:
+class BackupMedia:
     """Media of a backup server in addition to its datastore. ``cache`` is for an object store [bytes]."""
 
     tape: TapeChoice | None = None
@@ -68,65 +73,71 @@ class Media:
     cache: int = 0
 
     @property
-    def feed(self) -> int:
+    def tape_feed_rate(self) -> int:
         """Read rate that the datastore must sustain to keep the tape streaming [bytes/s]."""
         return 0 if self.tape is None else self.tape.device.mb_s * MB
 
     @property
-    def slots(self) -> int:
+    def adapter_slots(self) -> int:
         """Number of server slots used by tape adapters."""
-        return 0 if self.tape is None else self.tape.adapters
+        return 0 if self.tape is None else self.tape.adapter_count
 
-    def bays(self, drive: Drive) -> int:
+    def occupied_bays(self, drive: Drive) -> int:
         """Return the number of bays of this drive's form factor that removable disks occupy."""
-        taken = self.removable
-        return taken.per_set if taken is not None and taken.drive.form == drive.form else 0
+        choice = self.removable
+        return choice.per_set if choice is not None and choice.drive.form == drive.form else 0
 
     @property
     def cents(self) -> int:
         """Price of all media [cents]."""
-        return sum(one.cents for one in (self.tape, self.removable) if one is not None)
+        return sum(choice.cents for choice in (self.tape, self.removable) if choice is not None)
 
 
-def media(stored: int, context: Context) -> Media:
+def choose_backup_media(stored_bytes: int, context: Context) -> BackupMedia:
     """Choose the cheapest parts for the requested copies.
 
     Parameters
     ----------
-    stored
+    stored_bytes
         Typical size of the backups in the datastore [bytes].
     context
         Answers, parts and rules.
     """
-    asked = context.answers.backup
-    return Media(
-        tape(stored, context) if asked.tape else None,
-        removable(stored, context) if asked.removable else None,
-        context.rules.whole("s3.cache") if asked.s3 else 0,
+    backup = context.answers.backup
+    return BackupMedia(
+        choose_tape(stored_bytes, context) if backup.tape else None,
+        choose_removable_disks(stored_bytes, context) if backup.removable else None,
+        context.rules.whole("s3.cache") if backup.s3 else 0,
     )
 
 
-def data_slots(device: TapeDrive) -> int:
+def tape_data_slots(device: TapeDrive) -> int:
     """Return the number of data slots; a device with several slots reserves one for cleaning."""
     return max(1, device.slots - 1)
 
 
-def cartridges_per_set(stored: int, native: int) -> Amount:
+def cartridges_per_set(stored_bytes: int, native_bytes: int) -> BoundFormula:
     """Return the cartridges per media set, at native capacity because backups are already compressed.
 
     References
     ----------
     Proxmox Backup Server documentation, Tape Backup.
     """
-    return Amount(CARTRIDGES, {"stored": (stored, "bytes"), "native": (native, "bytes")}, fill="tape.fill")
+    return BoundFormula(
+        CARTRIDGES_FORMULA, {"stored": (stored_bytes, "bytes"), "native": (native_bytes, "bytes")}, fill="tape.fill"
+    )
 
 
-def disks_per_set(stored: int, disk: int) -> Amount:
+def disks_per_set(stored_bytes: int, disk_bytes: int) -> BoundFormula:
     """Return the number of removable disks per set."""
-    return Amount(DISKS, {"stored": (stored, "bytes"), "disk": (disk, "bytes")}, fill="backup.fill_limit")
+    return BoundFormula(
+        REMOVABLE_DISKS_FORMULA,
+        {"stored": (stored_bytes, "bytes"), "disk": (disk_bytes, "bytes")},
+        fill="backup.fill_limit",
+    )
 
 
-def tape(stored: int, context: Context) -> TapeChoice | None:
+def choose_tape(stored_bytes: int, context: Context) -> TapeChoice | None:
     """Return the cheapest device that writes a set unattended and in time, or else the closest match.
 
     A tape job writes with one drive, however many the device has. Internal drives are excluded, because they need a bay
@@ -135,44 +146,52 @@ def tape(stored: int, context: Context) -> TapeChoice | None:
     choices = [
         choice
         for device in context.catalogue.tape_drives
-        if device.mount != "internal" and (choice := _with_media(device, stored, context)) is not None
+        if device.mount != "internal" and (choice := _build_tape_choice(device, stored_bytes, context)) is not None
     ]
-    hours = context.rules("tape.window_hours")
+    window_hours = context.rules("tape.window_hours")
 
-    def order(choice: TapeChoice) -> tuple[bool, bool, int, str]:
-        seconds = Fraction(stored, choice.device.mb_s * MB)
-        late = seconds > hours * SECONDS_PER_HOUR
-        return choice.by_hand, late, choice.cents, choice.device.id
+    def sort_key(choice: TapeChoice) -> tuple[bool, bool, int, str]:
+        seconds = Fraction(stored_bytes, choice.device.mb_s * MB)
+        late = seconds > window_hours * SECONDS_PER_HOUR
+        return choice.needs_manual_change, late, choice.cents, choice.device.id
 
-    return min(choices, key=order, default=None)
+    return min(choices, key=sort_key, default=None)
 
 
-def _with_media(device: TapeDrive, stored: int, context: Context) -> TapeChoice | None:
-    parts, sets = context.catalogue, context.answers.backup.tape_sets
-    fitting = [one for one in parts.tape_media if one.use == "data" and one.generation == device.generation]
-    adapters = [one for one in parts.adapters if one.ports.connector == "SAS"]
+def _build_tape_choice(device: TapeDrive, stored_bytes: int, context: Context) -> TapeChoice | None:
+    catalogue, sets = context.catalogue, context.answers.backup.tape_sets
+    fitting = [
+        cartridge
+        for cartridge in catalogue.tape_media
+        if cartridge.use == "data" and cartridge.generation == device.generation
+    ]
+    adapters = [card for card in catalogue.adapters if card.ports.connector == "SAS"]
     if not fitting or not adapters or sets is None:
         return None
 
-    def price(media: TapeMedia) -> tuple[int, str]:
-        return cartridges_per_set(stored, media.native_bytes).value(context.rules) * media.cents, media.id
+    def set_price(cartridge: TapeMedia) -> tuple[int, str]:
+        return cartridges_per_set(stored_bytes, cartridge.native_bytes).value(
+            context.rules
+        ) * cartridge.cents, cartridge.id
 
-    chosen = min(fitting, key=price)
-    adapter = min(adapters, key=lambda one: (-(-device.drives // one.ports.count) * one.cents, one.id))
+    chosen = min(fitting, key=set_price)
+    adapter = min(adapters, key=lambda card: (-(-device.drives // card.ports.count) * card.cents, card.id))
     cleaning = min(
-        (one for one in parts.tape_media if one.use == "cleaning"), key=lambda one: (one.cents, one.id), default=None
+        (cartridge for cartridge in catalogue.tape_media if cartridge.use == "cleaning"),
+        key=lambda cartridge: (cartridge.cents, cartridge.id),
+        default=None,
     )
-    per_set = cartridges_per_set(stored, chosen.native_bytes).value(context.rules)
+    per_set = cartridges_per_set(stored_bytes, chosen.native_bytes).value(context.rules)
     return TapeChoice(device, chosen, cleaning, adapter, -(-device.drives // adapter.ports.count), per_set, sets)
 
 
-def removable(stored: int, context: Context) -> RemovableChoice | None:
+def choose_removable_disks(stored_bytes: int, context: Context) -> RemovableChoice | None:
     """Return the cheapest removable sets; each disk is a separate datastore for a share of the guests."""
     sets = context.answers.backup.removable_sets
     if sets is None:
         return None
     choices = [
-        RemovableChoice(drive, disks_per_set(stored, drive.bytes).value(context.rules), sets)
+        RemovableChoice(drive, disks_per_set(stored_bytes, drive.bytes).value(context.rules), sets)
         for drive in context.catalogue.drives
         if drive.kind == "hdd"
     ]

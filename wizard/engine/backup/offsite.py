@@ -6,23 +6,23 @@ from collections import Counter
 from fractions import Fraction
 from typing import Literal
 
-from wizard.engine.backup.datastore import chunk_rule
+from wizard.engine.backup.datastore import chunk_rate_rule
 from wizard.engine.backup.server import BackupServer
-from wizard.engine.backup.stored import used_bytes
+from wizard.engine.backup.stored import guest_used_bytes
 from wizard.engine.demand.context import Context
 from wizard.engine.demand.ledger import Ledger
 from wizard.model.backup import OffsiteCopy
 from wizard.model.project import GuestGroup
 from wizard.model.text import Text
-from wizard.model.units import BITS_PER_BYTE, GB, HOURS_PER_DAY, MB, SECONDS_PER_HOUR, SECONDS_PER_MINUTE, count
+from wizard.model.units import BITS_PER_BYTE, GB, HOURS_PER_DAY, MB, SECONDS_PER_HOUR, SECONDS_PER_MINUTE, ceil_exact
 
-DAILY = "ceil(data * share * change / compression)"
-NEEDED = "ceil(daily * bits / (hours * hour) / link_share / mega)"
-DURATION = "ceil(amount / min(mbps * mega / bits * link_share, gbps * giga / bits, drives * chunks) / unit)"
-SEED = "ceil(data * share / compression / max(1, dedup / domains))"
+DAILY_BYTES_FORMULA = "ceil(data * share * change / compression)"
+BANDWIDTH_FORMULA = "ceil(daily * bits / (hours * hour) / link_share / mega)"
+DURATION_FORMULA = "ceil(amount / min(mbps * mega / bits * link_share, gbps * giga / bits, drives * chunks) / unit)"
+SEED_BYTES_FORMULA = "ceil(data * share / compression / max(1, dedup / domains))"
 
 
-def offsite(
+def build_offsite_copy(
     mode: str, sync: Literal["pull", "push"], server: BackupServer, context: Context, ledger: Ledger
 ) -> OffsiteCopy:
     """Calculate the figures of the off-site copy.
@@ -50,16 +50,20 @@ def offsite(
     ----------
     Proxmox Backup Server documentation, Managing Remotes.
     """
-    asked = context.answers.backup
-    hours = asked.offsite_window_hours or context.rules("default.offsite_window_hours")
-    busiest, everything = shares(mode, context)
-    data = used_bytes(context)
-    daily = _daily(Text("Daily copy over the busiest link"), "daily_bytes", data, busiest, context, ledger)
-    together = _daily(Text("Daily copy over all links combined"), "all_bytes", data, everything, context, ledger)
-    seed = _first_copy(data, busiest, asked.domains, ledger)
-    mbps = line_mbps(mode, context)
-    largest = count(_largest(mode, context) / context.rules("backup.compression"))
-    seed_hours = _duration(
+    backup = context.answers.backup
+    hours = backup.offsite_window_hours or context.rules("default.offsite_window_hours")
+    busiest_share, total_share = link_data_shares(mode, context)
+    data = guest_used_bytes(context)
+    daily = _record_daily_bytes(
+        Text("Daily copy over the busiest link"), "daily_bytes", data, busiest_share, context, ledger
+    )
+    daily_total = _record_daily_bytes(
+        Text("Daily copy over all links combined"), "all_bytes", data, total_share, context, ledger
+    )
+    seed = _record_seed_bytes(data, busiest_share, backup.domains, ledger)
+    mbps = offsite_link_mbps(mode, context)
+    largest = ceil_exact(_largest_remote_guest_bytes(mode, context) / context.rules("backup.compression"))
+    seed_hours = _record_transfer_time(
         "seed_hours",
         Text("Initial copy over the specified link"),
         "hours",
@@ -75,10 +79,14 @@ def offsite(
         namespaces=len(context.answers.sites),
         daily_bytes=daily,
         window_hours=hours,
-        mbps_needed=_needed("mbps_needed", Text("Bandwidth required for the daily copy"), daily, hours, ledger),
-        mbps_everything=_needed("mbps_everything", Text("Bandwidth where all links converge"), together, hours, ledger),
+        mbps_needed=_record_required_mbps(
+            "mbps_needed", Text("Bandwidth required for the daily copy"), daily, hours, ledger
+        ),
+        mbps_everything=_record_required_mbps(
+            "mbps_everything", Text("Bandwidth where all links converge"), daily_total, hours, ledger
+        ),
         mbps_stated=mbps,
-        daily_minutes=_duration(
+        daily_minutes=_record_transfer_time(
             "daily_minutes",
             Text("Daily copy over the specified link"),
             "minutes",
@@ -90,7 +98,7 @@ def offsite(
         ),
         seed_bytes=seed,
         seed_hours=seed_hours,
-        restore_largest_minutes=_duration(
+        restore_largest_minutes=_record_transfer_time(
             "restore_largest_minutes",
             Text("Transfer time for the largest VM over that link"),
             "minutes",
@@ -104,19 +112,19 @@ def offsite(
     )
 
 
-def _first_copy(data: int, busiest: Fraction, domains: int, ledger: Ledger) -> int:
-    return ledger.figure(
+def _record_seed_bytes(data: int, busiest_share: Fraction, domains: int, ledger: Ledger) -> int:
+    return ledger.record_figure(
         "backup.offsite_copy.seed_bytes",
         Text("Initial copy over the busiest link"),
-        SEED,
+        SEED_BYTES_FORMULA,
         "bytes",
-        {"data": (data, "bytes"), "share": (busiest, "share"), "domains": (domains, "")},
+        {"data": (data, "bytes"), "share": (busiest_share, "share"), "domains": (domains, "")},
         compression="backup.compression",
         dedup="backup.dedup",
     )
 
 
-def shares(mode: str, context: Context) -> tuple[Fraction, Fraction]:
+def link_data_shares(mode: str, context: Context) -> tuple[Fraction, Fraction]:
     """Return the share of all data sent over the busiest link, and over all links together.
 
     Guests without a site count at the first data site, which is headquarters.
@@ -124,32 +132,34 @@ def shares(mode: str, context: Context) -> tuple[Fraction, Fraction]:
     headquarters = context.answers.headquarters.name
     sizes = Counter[str]()
     for group in context.answers.groups:
-        sizes[_place(group, context)] += group.count * group.disk
+        sizes[_site_name_of(group, context)] += group.count * group.disk
     total = sizes.total()
-    others = [size for name, size in sizes.items() if name != headquarters]
-    if mode == "many-to-one" and any(others):
-        return Fraction(max(others), total), Fraction(sum(others), total)
+    branch_sizes = [size for name, size in sizes.items() if name != headquarters]
+    if mode == "many-to-one" and any(branch_sizes):
+        return Fraction(max(branch_sizes), total), Fraction(sum(branch_sizes), total)
     if mode == "two-way" and total:
         busiest = Fraction(max(sizes.values()), total)
         return busiest, busiest
     return Fraction(1), Fraction(1)
 
 
-def _place(group: GuestGroup, context: Context) -> str:
+def _site_name_of(group: GuestGroup, context: Context) -> str:
     return (
         group.site if group.site in {site.name for site in context.answers.sites} else context.answers.headquarters.name
     )
 
 
-def _largest(mode: str, context: Context) -> int:
+def _largest_remote_guest_bytes(mode: str, context: Context) -> int:
     """Return the size of the largest guest restored over the link [bytes]; headquarters restores locally."""
-    behind = [
-        group.disk for group in context.answers.groups if _place(group, context) != context.answers.headquarters.name
+    branch_disks = [
+        group.disk
+        for group in context.answers.groups
+        if _site_name_of(group, context) != context.answers.headquarters.name
     ]
-    return max(behind) if mode == "many-to-one" and behind else context.demand.largest_disk_bytes
+    return max(branch_disks) if mode == "many-to-one" and branch_disks else context.demand.largest_disk_bytes
 
 
-def line_mbps(mode: str, context: Context) -> Fraction | None:
+def offsite_link_mbps(mode: str, context: Context) -> Fraction | None:
     """Return the off-site bandwidth [Mbit/s]: the specified value, else the slowest known link on the way.
 
     Branches reach headquarters over the links between all sites. A second server is either at another site that has
@@ -167,18 +177,18 @@ def line_mbps(mode: str, context: Context) -> Fraction | None:
     return min(links) * GB / MB if links else None
 
 
-def _daily(title: Text, key: str, data: int, share: Fraction, context: Context, ledger: Ledger) -> int:
-    return ledger.figure(
+def _record_daily_bytes(title: Text, key: str, data: int, share: Fraction, context: Context, ledger: Ledger) -> int:
+    return ledger.record_figure(
         f"backup.offsite_copy.{key}",
         title,
-        DAILY,
+        DAILY_BYTES_FORMULA,
         "bytes",
         {"data": (data, "bytes"), "share": (share, "share"), "change": (context.answers.daily_change, "share")},
         compression="backup.compression",
     )
 
 
-def _needed(key: str, title: Text, daily: int, hours: Fraction, ledger: Ledger) -> int:
+def _record_required_mbps(key: str, title: Text, daily: int, hours: Fraction, ledger: Ledger) -> int:
     inputs = {
         "daily": (daily, "bytes"),
         "bits": (BITS_PER_BYTE, ""),
@@ -186,15 +196,17 @@ def _needed(key: str, title: Text, daily: int, hours: Fraction, ledger: Ledger) 
         "hour": (SECONDS_PER_HOUR, "s"),
         "mega": (MB, ""),
     }
-    return ledger.figure(f"backup.offsite_copy.{key}", title, NEEDED, "Mbit/s", inputs, link_share="offsite.link_share")
+    return ledger.record_figure(
+        f"backup.offsite_copy.{key}", title, BANDWIDTH_FORMULA, "Mbit/s", inputs, link_share="offsite.link_share"
+    )
 
 
-def _duration(
+def _record_transfer_time(
     key: str,
     title: Text,
     unit: str,
-    seconds: int,
-    amount: int,
+    seconds_per_unit: int,
+    size: int,
     mbps: Fraction | None,
     server: BackupServer,
     ledger: Ledger,
@@ -202,21 +214,21 @@ def _duration(
     if mbps is None:
         return None
     inputs = {
-        "amount": (amount, "bytes"),
+        "amount": (size, "bytes"),
         "bits": (BITS_PER_BYTE, ""),
         "mbps": (mbps, "Mbit/s"),
         "mega": (MB, ""),
         "giga": (GB, ""),
-        "unit": (seconds, "s"),
+        "unit": (seconds_per_unit, "s"),
         "gbps": (min(kind.gbps for _, kind in server.network.ports), "gbps"),
-        "drives": (server.store.drives, "drives"),
+        "drives": (server.store.drive_count, "drives"),
     }
-    return ledger.figure(
+    return ledger.record_figure(
         f"backup.offsite_copy.{key}",
         title,
-        DURATION,
+        DURATION_FORMULA,
         unit,
         inputs,
         link_share="offsite.link_share",
-        chunks=chunk_rule(server.store.drive),
+        chunks=chunk_rate_rule(server.store.drive),
     )

@@ -10,22 +10,22 @@ from itertools import pairwise
 from wizard.model.project import Keep
 
 _PERIODS: tuple[tuple[str, Callable[[datetime], Hashable]], ...] = (
-    ("last", lambda moment: moment),
-    ("hourly", lambda moment: (moment.date(), moment.hour)),
-    ("daily", lambda moment: moment.date()),
-    ("weekly", lambda moment: moment.isocalendar()[:2]),
-    ("monthly", lambda moment: (moment.year, moment.month)),
-    ("yearly", lambda moment: moment.year),
+    ("last", lambda timestamp: timestamp),
+    ("hourly", lambda timestamp: (timestamp.date(), timestamp.hour)),
+    ("daily", lambda timestamp: timestamp.date()),
+    ("weekly", lambda timestamp: timestamp.isocalendar()[:2]),
+    ("monthly", lambda timestamp: (timestamp.year, timestamp.month)),
+    ("yearly", lambda timestamp: timestamp.year),
 )
 """Keep options in processing order, each with the function that maps a backup time to its period."""
 
 
-def prune(moments: Sequence[datetime], keep: Keep) -> list[datetime]:
+def prune_backups(timestamps: Sequence[datetime], keep: Keep) -> list[datetime]:
     """Return the backups that one prune run keeps, newest first.
 
     Parameters
     ----------
-    moments
+    timestamps
         Times of the backups, newest first.
     keep
         Number of backups to keep per period. If no number is set, all are kept.
@@ -40,36 +40,36 @@ def prune(moments: Sequence[datetime], keep: Keep) -> list[datetime]:
     Proxmox Backup Server documentation, Maintenance Tasks, Pruning; source pbs-datastore, prune.rs.
     """
     if not any(keep.model_dump().values()):
-        return list(moments)
+        return list(timestamps)
     kept: dict[datetime, bool] = {}
     for name, period in _PERIODS:
-        number = getattr(keep, name)
-        if number:
-            _select(moments, kept, number, period)
-    return [moment for moment in moments if kept.get(moment)]
+        limit = getattr(keep, name)
+        if limit:
+            _mark_newest_per_period(timestamps, kept, limit, period)
+    return [timestamp for timestamp in timestamps if kept.get(timestamp)]
 
 
-def _select(
-    moments: Iterable[datetime], kept: dict[datetime, bool], number: int, period: Callable[[datetime], Hashable]
+def _mark_newest_per_period(
+    timestamps: Iterable[datetime], kept: dict[datetime, bool], limit: int, period: Callable[[datetime], Hashable]
 ) -> None:
-    covered = {period(moment) for moment, keeps in kept.items() if keeps}
+    covered = {period(timestamp) for timestamp, is_kept in kept.items() if is_kept}
     chosen: set[Hashable] = set()
-    for moment in moments:
-        if moment in kept:
+    for timestamp in timestamps:
+        if timestamp in kept:
             continue
-        mine = period(moment)
-        if mine in covered:
+        period_key = period(timestamp)
+        if period_key in covered:
             continue
-        if mine in chosen:
-            kept[moment] = False
-        elif len(chosen) >= number:
+        if period_key in chosen:
+            kept[timestamp] = False
+        elif len(chosen) >= limit:
             return
         else:
-            chosen.add(mine)
-            kept[moment] = True
+            chosen.add(period_key)
+            kept[timestamp] = True
 
 
-def history(end: datetime, step: timedelta, runs: int, keep: Keep) -> list[datetime]:
+def simulate_history(end: datetime, step: timedelta, runs: int, keep: Keep) -> list[datetime]:
     """Return the backups left after ``runs`` backups, each followed by a prune, newest first.
 
     Parameters
@@ -85,12 +85,12 @@ def history(end: datetime, step: timedelta, runs: int, keep: Keep) -> list[datet
     """
     kept: list[datetime] = []
     for number in range(runs - 1, -1, -1):
-        kept = prune([end - number * step, *kept], keep)
+        kept = prune_backups([end - number * step, *kept], keep)
     return kept
 
 
 @lru_cache(maxsize=64)
-def daily_gaps(keep: Keep, days: int) -> tuple[int, ...]:
+def daily_backup_gaps(keep: Keep, days: int) -> tuple[int, ...]:
     """Return the days between each kept backup and the next older one, newest first, with one backup a day.
 
     Parameters
@@ -101,5 +101,5 @@ def daily_gaps(keep: Keep, days: int) -> tuple[int, ...]:
         Days of history: long enough for the oldest backup that is kept.
     """
     first = datetime.min.replace(tzinfo=UTC)
-    kept = history(first + timedelta(days=days), timedelta(days=1), days, keep)
+    kept = simulate_history(first + timedelta(days=days), timedelta(days=1), days, keep)
     return tuple((newer - older).days for newer, older in pairwise(kept))

@@ -6,7 +6,7 @@ from decimal import Decimal, DefaultContext, localcontext
 from fractions import Fraction
 from functools import lru_cache
 
-from wizard.engine.backup.prune import daily_gaps
+from wizard.engine.backup.prune import daily_backup_gaps
 from wizard.engine.demand.context import Context
 from wizard.engine.demand.formula import Formula
 from wizard.engine.demand.ledger import Ledger
@@ -14,17 +14,19 @@ from wizard.model.backup import BackupRange
 from wizard.model.project import Keep
 from wizard.model.rulebook import Rulebook
 from wizard.model.text import Text
-from wizard.model.units import count
+from wizard.model.units import ceil_exact
 
-_PLACES = Decimal("0.000001")
-STORED = Formula("ceil(data / compression * (1 / max(1, dedup / domains) + sum(changed) + change * (gc_days + 1)))")
+_SHARE_PRECISION = Decimal("0.000001")
+STORED_BYTES_FORMULA = Formula(
+    "ceil(data / compression * (1 / max(1, dedup / domains) + sum(changed) + change * (gc_days + 1)))"
+)
 
 
-def gaps_days(keep: Keep, rules: Rulebook) -> tuple[int, ...]:
+def retention_gaps_days(keep: Keep, rules: Rulebook) -> tuple[int, ...]:
     """Return the days between consecutive kept backups, in the steady state with one backup a day."""
     year = rules.whole("backup.days_per_year")
     # Every year after the second is identical, so only two are simulated.
-    lived = keep.model_copy(update={"yearly": min(keep.yearly, 2)})
+    simulated = keep.model_copy(update={"yearly": min(keep.yearly, 2)})
     span = (
         1
         + keep.last
@@ -32,9 +34,9 @@ def gaps_days(keep: Keep, rules: Rulebook) -> tuple[int, ...]:
         + keep.daily
         + (1 + keep.weekly) * rules.whole("backup.days_per_week")
         + (1 + keep.monthly) * rules.whole("backup.days_per_month")
-        + lived.yearly * year
+        + simulated.yearly * year
     )
-    return (*daily_gaps(lived, span), *(keep.yearly - lived.yearly) * (year,))
+    return (*daily_backup_gaps(simulated, span), *(keep.yearly - simulated.yearly) * (year,))
 
 
 @lru_cache(maxsize=4096)
@@ -57,19 +59,19 @@ def changed_share(change: Fraction, days: int, spread: Fraction) -> Fraction:
     """
     exponent = 1 + spread * (days - 1)
     with localcontext(DefaultContext):
-        kept = (1 - Decimal(change.numerator) / Decimal(change.denominator)) ** (
+        unchanged = (1 - Decimal(change.numerator) / Decimal(change.denominator)) ** (
             Decimal(exponent.numerator) / Decimal(exponent.denominator)
         )
-    return Fraction((1 - kept).quantize(_PLACES))
+    return Fraction((1 - unchanged).quantize(_SHARE_PRECISION))
 
 
-def used_bytes(context: Context) -> int:
+def guest_used_bytes(context: Context) -> int:
     """Return the used space on the guests' disks [bytes]; unused space takes no room in a backup."""
     disks, share = context.demand.disk_bytes, context.rules("backup.used_share")
-    return disks if share == 1 else count(disks * share)
+    return disks if share == 1 else ceil_exact(disks * share)
 
 
-def stored(context: Context, ledger: Ledger) -> BackupRange:
+def estimate_stored_bytes(context: Context, ledger: Ledger) -> BackupRange:
     """Estimate datastore usage at the planning horizon for low, typical and high change [bytes].
 
     Returns
@@ -78,7 +80,7 @@ def stored(context: Context, ledger: Ledger) -> BackupRange:
         Monthly retention widens the range; a measured change rate narrows it.
     """
     keep, change = context.answers.keep, context.answers.daily_change
-    spans = gaps_days(keep, context.rules)
+    gaps = retention_gaps_days(keep, context.rules)
     figures = []
     for name, title in (
         ("low", Text("Backup space used, low change rate")),
@@ -86,13 +88,13 @@ def stored(context: Context, ledger: Ledger) -> BackupRange:
         ("high", Text("Backup space used, high change rate")),
     ):
         spread = context.rules(f"backup.spread_{name}")
-        changed = [changed_share(change, days, spread) for days in spans]
-        data = used_bytes(context)
+        changed = [changed_share(change, days, spread) for days in gaps]
+        data = guest_used_bytes(context)
         figures.append(
-            ledger.figure(
+            ledger.record_figure(
                 f"backup.stored.{name}_bytes",
                 title,
-                STORED,
+                STORED_BYTES_FORMULA,
                 "bytes",
                 {
                     "data": (data, "bytes"),

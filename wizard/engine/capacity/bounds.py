@@ -9,12 +9,12 @@ from dataclasses import dataclass
 from fractions import Fraction
 from math import lcm
 
-Host = tuple[int, ...]
-Site = tuple[Host, ...]
+HostOsds = tuple[int, ...]
+SiteOsds = tuple[HostOsds, ...]
 
 
 @dataclass(frozen=True, slots=True)
-class Placement:
+class CopyPlacement:
     """Redundancy of a pool: ``copies`` per block, ``per_site`` of them in each site, ``data`` data chunks."""
 
     copies: int
@@ -22,18 +22,21 @@ class Placement:
     data: int = 1
 
     @property
-    def sites(self) -> int:
+    def site_count(self) -> int:
         """Number of sites that hold copies of one block."""
         return self.copies // self.per_site
 
 
-def exact_bound(capacities: Iterable[int | Fraction], copies: int) -> Fraction:
+def exact_capacity_bound(capacities: Iterable[int | Fraction], copies: int) -> Fraction:
     """Return the largest D such that sum(min(c, D)) reaches copies × D, with one copy per failure domain."""
-    common = lcm(*range(1, copies + 1))  # with a common denominator only the minimum is divided
-    return Fraction(min((rest * (common // left) for rest, left in terms(capacities, copies)), default=0), common)
+    denominator = lcm(*range(1, copies + 1))  # with a common denominator only the minimum is divided
+    return Fraction(
+        min((rest * (denominator // copies_left) for rest, copies_left in bound_terms(capacities, copies)), default=0),
+        denominator,
+    )
 
 
-def terms(capacities: Iterable[int | Fraction], copies: int) -> list[tuple[int | Fraction, int]]:
+def bound_terms(capacities: Iterable[int | Fraction], copies: int) -> list[tuple[int | Fraction, int]]:
     """Return (remaining capacity, remaining copies) for each number of largest domains excluded.
 
     The smallest quotient is the bound. The list is empty if there are fewer domains than copies.
@@ -43,65 +46,69 @@ def terms(capacities: Iterable[int | Fraction], copies: int) -> list[tuple[int |
         return []
     rest: int | Fraction = sum(ordered)
     result = []
-    for taken in range(copies):
-        result.append((rest, copies - taken))
-        rest -= ordered[taken]
+    for excluded in range(copies):
+        result.append((rest, copies - excluded))
+        rest -= ordered[excluded]
     return result
 
 
-def cluster_bound(sites: Sequence[Site], placement: Placement) -> Fraction:
+def cluster_capacity_bound(sites: Sequence[SiteOsds], placement: CopyPlacement) -> Fraction:
     """Return the most client data that any placement could hold [bytes, exact]."""
-    return _of_totals(_totals(sites), placement)
+    return _bound_from_host_totals(_host_totals(sites), placement)
 
 
-def _of_totals(totals: Sequence[Sequence[int]], placement: Placement) -> Fraction:
-    inside = [exact_bound(hosts, placement.per_site) for hosts in totals]
-    return placement.data * (inside[0] if placement.sites == len(inside) == 1 else exact_bound(inside, placement.sites))
+def _bound_from_host_totals(totals: Sequence[Sequence[int]], placement: CopyPlacement) -> Fraction:
+    site_bounds = [exact_capacity_bound(hosts, placement.per_site) for hosts in totals]
+    return placement.data * (
+        site_bounds[0]
+        if placement.site_count == len(site_bounds) == 1
+        else exact_capacity_bound(site_bounds, placement.site_count)
+    )
 
 
-def _totals(sites: Sequence[Site]) -> list[list[int]]:
+def _host_totals(sites: Sequence[SiteOsds]) -> list[list[int]]:
     return [[sum(host) for host in site] for site in sites]
 
 
-def healing_losses(hosts: int, kept: int, failures: int) -> int:
+def recoverable_host_losses(hosts: int, copies: int, failures: int) -> int:
     """Return how many planned host failures a site can recover from while keeping a host per copy."""
-    return max(0, min(failures, hosts - kept))
+    return max(0, min(failures, hosts - copies))
 
 
-def after_host_loss(sites: Sequence[Site], placement: Placement, failures: int) -> Fraction | None:
+def bound_after_host_loss(sites: Sequence[SiteOsds], placement: CopyPlacement, failures: int) -> Fraction | None:
     """Return the bound after the worst recoverable host loss in one site; None if no site has a spare host.
 
     Within a site, losing the largest hosts is always the worst case.
     """
-    totals = _totals(sites)
+    totals = _host_totals(sites)
     worst: Fraction | None = None
-    for number, hosts in enumerate(totals):
-        lost = healing_losses(len(hosts), placement.per_site, failures)
+    for site_index, hosts in enumerate(totals):
+        lost = recoverable_host_losses(len(hosts), placement.per_site, failures)
         if not lost:
             continue
-        left = [*totals[:number], sorted(hosts)[:-lost], *totals[number + 1 :]]
-        bound = _of_totals(left, placement)
+        remaining = [*totals[:site_index], sorted(hosts)[:-lost], *totals[site_index + 1 :]]
+        bound = _bound_from_host_totals(remaining, placement)
         worst = bound if worst is None else min(worst, bound)
     return worst
 
 
-def after_osd_loss(sites: Sequence[Site], placement: Placement) -> Fraction:
+def bound_after_osd_loss(sites: Sequence[SiteOsds], placement: CopyPlacement) -> Fraction:
     """Return the bound after the worst single OSD loss: the largest OSD of the most affected host.
 
     Losing a host's only OSD loses the host. If no other host can take its copies, nothing is rebuilt and no other OSD
     fills up.
     """
-    totals = _totals(sites)
+    totals = _host_totals(sites)
     worst: Fraction | None = None
-    for number, site in enumerate(sites):
+    for site_index, site in enumerate(sites):
         seen: set[tuple[int, int]] = set()
         for index, host in enumerate(site):
-            if (kind := (sum(host), max(host))) in seen:
+            if (signature := (sum(host), max(host))) in seen:
                 continue
-            seen.add(kind)
-            hosts = list(totals[number])
-            if len(host) > 1 or healing_losses(len(site), placement.per_site, 1):
+            seen.add(signature)
+            hosts = list(totals[site_index])
+            if len(host) > 1 or recoverable_host_losses(len(site), placement.per_site, 1):
                 hosts[index] = sum(host) - max(host)
-            bound = _of_totals([*totals[:number], hosts, *totals[number + 1 :]], placement)
+            bound = _bound_from_host_totals([*totals[:site_index], hosts, *totals[site_index + 1 :]], placement)
             worst = bound if worst is None else min(worst, bound)
     return Fraction(0) if worst is None else worst

@@ -6,16 +6,27 @@ from functools import lru_cache
 from typing import Any
 
 from wizard.engine.capacity import ceph_findings, ceph_report, crush
-from wizard.engine.capacity.bounds import Placement, Site, cluster_bound, exact_bound, healing_losses
-from wizard.engine.capacity.ceph_terms import BALANCED, equal_cluster, heal_osd_rule, terms_of
+from wizard.engine.capacity.bounds import (
+    CopyPlacement,
+    SiteOsds,
+    cluster_capacity_bound,
+    exact_capacity_bound,
+    recoverable_host_losses,
+)
+from wizard.engine.capacity.ceph_terms import (
+    BALANCED_FORMULA,
+    ceph_capacity_terms,
+    is_homogeneous_cluster,
+    osd_recovery_rule_id,
+)
 from wizard.model.faults import InputFault
 from wizard.model.layout import CephCapacity, CephLayout, ErasurePool
 from wizard.model.rulebook import Rulebook
 from wizard.model.text import Text
-from wizard.model.units import whole
+from wizard.model.units import floor_exact
 
 
-def bound(capacities: Sequence[int], copies: int) -> int:
+def replicated_bound(capacities: Sequence[int], copies: int) -> int:
     """Return the most data that any placement could hold with one copy per domain.
 
     Parameters
@@ -38,15 +49,16 @@ def bound(capacities: Sequence[int], copies: int) -> int:
 
     Examples
     --------
-    >>> bound([4, 4, 8], 3), bound([10, 10, 10, 20], 3), bound([4, 4, 4, 4, 40], 3), bound([4, 4], 3)
+    >>> (replicated_bound([4, 4, 8], 3), replicated_bound([10, 10, 10, 20], 3),
+    ...  replicated_bound([4, 4, 4, 4, 40], 3), replicated_bound([4, 4], 3))
     (4, 15, 8, 0)
     """
     if copies < 1:
         raise ValueError("copies: one or more")
-    return whole(exact_bound(capacities, copies))
+    return floor_exact(exact_capacity_bound(capacities, copies))
 
 
-def bound_erasure(hosts: Sequence[Sequence[int]], data: int, coding: int, chunks_per_host: int = 1) -> int:
+def erasure_coded_bound(hosts: Sequence[Sequence[int]], data: int, coding: int, chunks_per_host: int = 1) -> int:
     """Return the most data that an erasure-coded pool could hold.
 
     Parameters
@@ -62,16 +74,16 @@ def bound_erasure(hosts: Sequence[Sequence[int]], data: int, coding: int, chunks
     --------
     Four data and two coding chunks on three hosts, two in each:
 
-    >>> bound_erasure([[4, 4, 4, 4]] * 3, 4, 2, chunks_per_host=2)
+    >>> erasure_coded_bound([[4, 4, 4, 4]] * 3, 4, 2, chunks_per_host=2)
     32
     """
     if chunks_per_host == 1:
-        return whole(data * exact_bound([sum(host) for host in hosts], data + coding))
-    inside = [exact_bound(host, chunks_per_host) for host in hosts]
-    return whole(data * exact_bound(inside, (data + coding) // chunks_per_host))
+        return floor_exact(data * exact_capacity_bound([sum(host) for host in hosts], data + coding))
+    host_bounds = [exact_capacity_bound(host, chunks_per_host) for host in hosts]
+    return floor_exact(data * exact_capacity_bound(host_bounds, (data + coding) // chunks_per_host))
 
 
-def bound_sites(sites: Sequence[Sequence[int]], copies_per_site: int, copies: int) -> int:
+def multi_site_bound(sites: Sequence[Sequence[int]], copies_per_site: int, copies: int) -> int:
     """Return the most data that a pool with a number of copies in each site could hold.
 
     Parameters
@@ -86,14 +98,16 @@ def bound_sites(sites: Sequence[Sequence[int]], copies_per_site: int, copies: in
     One large host in a site adds no capacity. Hosts of 8 and 24 in one site, 16 and 16 in the other, two copies in
     each:
 
-    >>> bound_sites([[8, 24], [16, 16]], 2, 4)
+    >>> multi_site_bound([[8, 24], [16, 16]], 2, 4)
     8
     """
-    return whole(exact_bound([exact_bound(site, copies_per_site) for site in sites], copies // copies_per_site))
+    return floor_exact(
+        exact_capacity_bound([exact_capacity_bound(site, copies_per_site) for site in sites], copies // copies_per_site)
+    )
 
 
 @lru_cache(maxsize=65536)
-def homogeneous(
+def homogeneous_usable_bytes(
     hosts: int, osds: int, osd_bytes: int, copies: int, sites: int, rules: Rulebook, failures: int = 1
 ) -> int:
     """Return the usable capacity of identical hosts [bytes]; the search's fast path for :func:`ceph_capacity`.
@@ -125,43 +139,45 @@ def homogeneous(
     Three hosts with four OSDs keep 0.90 × 0.92 × 3/4 of the nominal capacity, less 1 % for BlueStore:
 
     >>> from wizard.persistence.rulebook import bundled_rulebook
-    >>> homogeneous(3, 4, 10**12, 3, 1, bundled_rulebook())
+    >>> homogeneous_usable_bytes(3, 4, 10**12, 3, 1, bundled_rulebook())
     2459160000000
     """
     if hosts % sites or copies % sites:
         raise ValueError("hosts: hosts and copies divide into equal sites")
     if not osds:
         return 0
-    every = (((osd_bytes,) * osds,) * (hosts // sites),) * sites
-    placement = Placement(copies, copies // sites)
-    terms = terms_of(every, placement, failures, rules)
-    balanced = equal_balanced(terms.ideal, hosts * osds, copies, osd_bytes, hosts * osds * osd_bytes, rules)
-    return int(terms.usable(balanced).value(rules))
+    cluster = (((osd_bytes,) * osds,) * (hosts // sites),) * sites
+    placement = CopyPlacement(copies, copies // sites)
+    terms = ceph_capacity_terms(cluster, placement, failures, rules)
+    balanced = balanced_bytes_equal_hosts(terms.ideal, hosts * osds, copies, osd_bytes, hosts * osds * osd_bytes, rules)
+    return int(terms.usable_amount(balanced).value(rules))
 
 
 @lru_cache(maxsize=4096)
-def usable_share(hosts: int, copies: int, sites: int, rules: Rulebook, failures: int) -> Fraction:
+def max_usable_share(hosts: int, copies: int, sites: int, rules: Rulebook, failures: int) -> Fraction:
     """Return an upper bound on :func:`homogeneous_usable_bytes` as a share of raw space, for any OSDs."""
-    here, kept = hosts // sites, copies // sites
-    if here < kept:
+    site_hosts, site_copies = hosts // sites, copies // sites
+    if site_hosts < site_copies:
         return Fraction(0)
     backfill = rules("ceph.full.backfillfull")
-    left = Fraction(here - healing_losses(here, kept, failures), here)
-    most = min(
+    surviving_share = Fraction(site_hosts - recoverable_host_losses(site_hosts, site_copies, failures), site_hosts)
+    max_fill = min(
         rules("ceph.full.nearfull") * rules("ceph.balance.equal"),
-        backfill * rules(heal_osd_rule(here == kept, True)),
-        backfill * rules("ceph.heal.host_equal") * left if left < 1 else Fraction(1),
+        backfill * rules(osd_recovery_rule_id(site_hosts == site_copies, True)),
+        backfill * rules("ceph.heal.host_equal") * surviving_share if surviving_share < 1 else Fraction(1),
     )
-    return (1 - rules("ceph.capacity.bluestore_reserve")) * most / copies
+    return (1 - rules("ceph.capacity.bluestore_reserve")) * max_fill / copies
 
 
-def equal_balanced(ideal: int, osds: int, copies: int, smallest: int, raw: int, rules: Rulebook) -> int:
+def balanced_bytes_equal_hosts(ideal: int, osds: int, copies: int, smallest_osd: int, raw: int, rules: Rulebook) -> int:
     """Return the capacity of equal hosts, with the smallest OSD about one placement group above its share."""
-    groups, deviation = crush.placement_groups(osds, copies, rules), rules.whole("ceph.crush.deviation")
-    return int(BALANCED(ideal=ideal, groups=groups, copies=copies, smallest=smallest, deviation=deviation, raw=raw))
+    groups, deviation = crush.placement_group_count(osds, copies, rules), rules.whole("ceph.crush.deviation")
+    return int(
+        BALANCED_FORMULA(ideal=ideal, groups=groups, copies=copies, smallest=smallest_osd, deviation=deviation, raw=raw)
+    )
 
 
-def capacity(layout: CephLayout, rules: Rulebook) -> CephCapacity:
+def ceph_capacity(layout: CephLayout, rules: Rulebook) -> CephCapacity:
     """Return the capacity of any Ceph cluster, with its limiting factor, findings and calculations.
 
     Parameters
@@ -186,43 +202,43 @@ def capacity(layout: CephLayout, rules: Rulebook) -> CephCapacity:
     >>> from wizard.persistence.rulebook import bundled_rulebook
     >>> hosts = [{"name": name, "osds": [size] * 4} for name, size in (("a", 25), ("b", 25), ("c", 25), ("d", 50))]
     >>> layout = LAYOUT.validate_python({"format": "rackwright-layout/1", "storage": "ceph", "hosts": hosts})
-    >>> answer = capacity(layout, bundled_rulebook())
+    >>> answer = ceph_capacity(layout, bundled_rulebook())
     >>> answer.raw_bytes, answer.nominal_bytes, answer.ideal_bytes
     (500, 166, 150)
     """
-    placement = placement_of(layout)
-    installed, left = clusters(layout)
-    sites = tuple(tuple(host.osds for host in site if host.osds) for site in left)
+    placement = copy_placement_of(layout)
+    installed, remaining = group_hosts_by_site(layout)
+    sites = tuple(tuple(host.osds for host in site if host.osds) for site in remaining)
     sites = tuple(site for site in sites if site)
-    ideal = whole(cluster_bound(sites, placement))
-    balanced, equal = _balanced(layout, installed, left, sites, ideal, placement, rules)
-    figures = ceph_report.Figures(
+    ideal = floor_exact(cluster_capacity_bound(sites, placement))
+    balanced, equal = _balanced_capacity(layout, installed, remaining, sites, ideal, placement, rules)
+    figures = ceph_report.CephFigures(
         layout=layout,
         placement=placement,
         sites=sites,
         raw=sum(osd for host in layout.hosts for osd in host.osds),
-        left=sum(osd for site in sites for host in site for osd in host),
+        remaining=sum(osd for site in sites for host in site for osd in host),
         ideal=ideal,
         balanced=balanced,
-        equal=equal,
-        terms=terms_of(sites, placement, layout.host_failures, rules),
+        is_homogeneous=equal,
+        terms=ceph_capacity_terms(sites, placement, layout.host_failures, rules),
     )
-    calculations = ceph_report.calculations(figures, rules)
-    made: dict[str, Any] = {one.key: one.result for one in calculations}
+    calculations = ceph_report.build_calculations(figures, rules)
+    results: dict[str, Any] = {calculation.key: calculation.result for calculation in calculations}
     return CephCapacity(
-        raw_bytes=made["storage.raw"],
-        nominal_bytes=made["storage.nominal"],
+        raw_bytes=results["storage.raw"],
+        nominal_bytes=results["storage.nominal"],
         ideal_bytes=ideal,
         balanced_bytes=balanced,
-        nearfull_bytes=made["storage.nearfull"],
-        usable_bytes=made["storage.usable"],
-        limited_by=ceph_report.limit(figures, rules),
-        findings=ceph_findings.findings(figures, rules),
+        nearfull_bytes=results["storage.nearfull"],
+        usable_bytes=results["storage.usable"],
+        limited_by=ceph_report.describe_limit(figures, rules),
+        findings=ceph_findings.check_ceph_layout(figures, rules),
         calculations=calculations,
     )
 
 
-def placement_of(layout: CephLayout) -> Placement:
+def copy_placement_of(layout: CephLayout) -> CopyPlacement:
     """Return how the pool places the copies or chunks of each block.
 
     Raises
@@ -232,9 +248,9 @@ def placement_of(layout: CephLayout) -> Placement:
     """
     pool = layout.pool
     if isinstance(pool, ErasurePool):
-        return Placement(pool.data + pool.coding, pool.data + pool.coding, pool.data)
+        return CopyPlacement(pool.data + pool.coding, pool.data + pool.coding, pool.data)
     if pool.copies_per_site is None:
-        return Placement(pool.copies, pool.copies)
+        return CopyPlacement(pool.copies, pool.copies)
     if pool.copies % pool.copies_per_site:
         raise InputFault(
             Text(
@@ -243,14 +259,14 @@ def placement_of(layout: CephLayout) -> Placement:
                 each=pool.copies_per_site,
             )
         )
-    for number, host in enumerate(layout.hosts):
+    for index, host in enumerate(layout.hosts):
         if host.site is None:
-            words = Text("hosts.{n}.site: the pool places replicas by site, but this host has no site", n=str(number))
-            raise InputFault(words)
-    return Placement(pool.copies, pool.copies_per_site)
+            message = Text("hosts.{n}.site: the pool places replicas by site, but this host has no site", n=str(index))
+            raise InputFault(message)
+    return CopyPlacement(pool.copies, pool.copies_per_site)
 
 
-def clusters(layout: CephLayout) -> tuple[tuple[Site, ...], tuple[tuple[crush.Host, ...], ...]]:
+def group_hosts_by_site(layout: CephLayout) -> tuple[tuple[SiteOsds, ...], tuple[tuple[crush.CrushHost, ...], ...]]:
     """Return the hosts by site, both as installed and without the lost hosts and OSDs.
 
     Raises
@@ -259,45 +275,45 @@ def clusters(layout: CephLayout) -> tuple[tuple[Site, ...], tuple[tuple[crush.Ho
         If two hosts share a name, or a lost host or OSD does not exist.
     """
     names = [host.name for host in layout.hosts]
-    for number, name in enumerate(names):
-        if name in names[:number]:
-            raise InputFault(Text("hosts.{n}.name: “{name}” appears twice", n=str(number), name=name))
-    for number, name in enumerate(layout.lost.hosts):
+    for index, name in enumerate(names):
+        if name in names[:index]:
+            raise InputFault(Text("hosts.{n}.name: “{name}” appears twice", n=str(index), name=name))
+    for index, name in enumerate(layout.lost.hosts):
         if name not in names:
-            raise InputFault(Text("lost.hosts.{n}: there is no host “{name}”", n=str(number), name=name))
-    gone: set[tuple[str, int]] = set()
-    for number, (name, position) in enumerate(layout.lost.osds):
+            raise InputFault(Text("lost.hosts.{n}: there is no host “{name}”", n=str(index), name=name))
+    lost_osds: set[tuple[str, int]] = set()
+    for index, (name, position) in enumerate(layout.lost.osds):
         if name not in names:
-            raise InputFault(Text("lost.osds.{n}: there is no host “{name}”", n=str(number), name=name))
+            raise InputFault(Text("lost.osds.{n}: there is no host “{name}”", n=str(index), name=name))
         if not 0 <= position < len(layout.hosts[names.index(name)].osds):
             raise InputFault(
                 Text(
                     "lost.osds.{n}: host “{name}” has no OSD number {position}",
-                    n=str(number),
+                    n=str(index),
                     name=name,
                     position=position,
                 )
             )
-        gone.add((name, position))
-    by_site = isinstance(layout.pool, ErasurePool) or layout.pool.copies_per_site is None
+        lost_osds.add((name, position))
+    ignore_sites = isinstance(layout.pool, ErasurePool) or layout.pool.copies_per_site is None
     installed: dict[str | None, list[tuple[int, ...]]] = {}
-    left: dict[str | None, list[crush.Host]] = {}
+    remaining: dict[str | None, list[crush.CrushHost]] = {}
     for host in layout.hosts:
-        site = None if by_site else host.site
-        whole_host = host.name not in layout.lost.hosts
-        rest = tuple(osd for i, osd in enumerate(host.osds) if whole_host and (host.name, i) not in gone)
+        site = None if ignore_sites else host.site
+        host_is_up = host.name not in layout.lost.hosts
+        live_osds = tuple(osd for i, osd in enumerate(host.osds) if host_is_up and (host.name, i) not in lost_osds)
         installed.setdefault(site, []).append(host.osds)
-        left.setdefault(site, []).append(crush.Host(sum(host.osds), rest))
-    return tuple(map(tuple, installed.values())), tuple(map(tuple, left.values()))
+        remaining.setdefault(site, []).append(crush.CrushHost(sum(host.osds), live_osds))
+    return tuple(map(tuple, installed.values())), tuple(map(tuple, remaining.values()))
 
 
-def _balanced(
+def _balanced_capacity(
     layout: CephLayout,
-    installed: tuple[Site, ...],
-    left: tuple[tuple[crush.Host, ...], ...],
-    sites: tuple[Site, ...],
+    installed: tuple[SiteOsds, ...],
+    remaining: tuple[tuple[crush.CrushHost, ...], ...],
+    sites: tuple[SiteOsds, ...],
     ideal: int,
-    placement: Placement,
+    placement: CopyPlacement,
     rules: Rulebook,
 ) -> tuple[int, bool]:
     """Return the capacity that the balancer reaches, and whether the closed form for equal hosts was used.
@@ -305,19 +321,21 @@ def _balanced(
     If full redundancy cannot be kept after a loss, return the capacity with the copies that can still be placed,
     provided that the pool accepts writes with them.
     """
-    every = [osd for site in sites for host in site for osd in host]
-    lost = len(every) < sum(len(host) for site in installed for host in site)
-    if not lost and equal_cluster(sites, placement):
-        return equal_balanced(ideal, len(every), placement.copies, min(every), sum(every), rules), True
-    if not ideal and not (lost and _writable(layout, sites, placement)):
+    osds = [osd for site in sites for host in site for osd in host]
+    degraded = len(osds) < sum(len(host) for site in installed for host in site)
+    if not degraded and is_homogeneous_cluster(sites, placement):
+        return balanced_bytes_equal_hosts(ideal, len(osds), placement.copies, min(osds), sum(osds), rules), True
+    if not ideal and not (degraded and _accepts_writes(layout, sites, placement)):
         return 0, False
-    held = whole(crush.predict(left, placement, isinstance(layout.pool, ErasurePool), rules))
-    return (min(held, ideal) if ideal else held), False
+    predicted = floor_exact(
+        crush.predict_balanced_capacity(remaining, placement, isinstance(layout.pool, ErasurePool), rules)
+    )
+    return (min(predicted, ideal) if ideal else predicted), False
 
 
-def _writable(layout: CephLayout, sites: tuple[Site, ...], placement: Placement) -> bool:
+def _accepts_writes(layout: CephLayout, sites: tuple[SiteOsds, ...], placement: CopyPlacement) -> bool:
     """Return whether enough copies can be placed for writes; erasure coding needs data + 1 chunks if it can."""
-    placed = sum(sorted((min(len(site), placement.per_site) for site in sites), reverse=True)[: placement.sites])
+    placed = sum(sorted((min(len(site), placement.per_site) for site in sites), reverse=True)[: placement.site_count])
     pool = layout.pool
     if isinstance(pool, ErasurePool):
         return placed >= pool.data + (1 if pool.coding > 1 else 0)

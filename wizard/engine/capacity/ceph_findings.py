@@ -3,25 +3,30 @@
 from collections.abc import Iterator
 from fractions import Fraction
 
-from wizard.engine.capacity.ceph_report import Figures
+from wizard.engine.capacity.ceph_report import CephFigures
 from wizard.model.assessment import Finding, Level
 from wizard.model.layout import ErasurePool, ReplicatedPool
 from wizard.model.rulebook import Rulebook
 from wizard.model.text import Text
-from wizard.model.units import whole
+from wizard.model.units import floor_exact
 
-Remark = tuple[Level, str, Text]
+RawFinding = tuple[Level, str, Text]
 
 
-def findings(figures: Figures, rules: Rulebook) -> tuple[Finding, ...]:
+def check_ceph_layout(figures: CephFigures, rules: Rulebook) -> tuple[Finding, ...]:
     """Return blockers first, then warnings, then advice, each with its rule and source."""
-    found = [*_pool(figures, rules), *_hosts(figures, rules), *_balance(figures, rules), *_osds(figures, rules)]
+    raw_findings = [
+        *_check_pool_redundancy(figures, rules),
+        *_check_host_count(figures, rules),
+        *_check_balance(figures, rules),
+        *_check_osd_sizes(figures, rules),
+    ]
     order = list(Level)
-    found.sort(key=lambda remark: order.index(remark[0]))
-    return tuple(Finding(level, rule, text, rules[rule].source) for level, rule, text in found)
+    raw_findings.sort(key=lambda finding: order.index(finding[0]))
+    return tuple(Finding(level, rule, text, rules[rule].source) for level, rule, text in raw_findings)
 
 
-def _pool(figures: Figures, rules: Rulebook) -> Iterator[Remark]:
+def _check_pool_redundancy(figures: CephFigures, rules: Rulebook) -> Iterator[RawFinding]:
     pool = figures.layout.pool
     if isinstance(pool, ErasurePool):
         if pool.coding < rules("ceph.capacity.min_coding"):
@@ -35,12 +40,12 @@ def _pool(figures: Figures, rules: Rulebook) -> Iterator[Remark]:
                 ),
             )
         return
-    yield from _replicas(pool, rules)
+    yield from _check_replica_counts(pool, rules)
 
 
-def _replicas(pool: ReplicatedPool, rules: Rulebook) -> Iterator[Remark]:
-    least = rules.whole("ceph.capacity.min_copies")
-    if pool.copies < least:
+def _check_replica_counts(pool: ReplicatedPool, rules: Rulebook) -> Iterator[RawFinding]:
+    min_copies = rules.whole("ceph.capacity.min_copies")
+    if pool.copies < min_copies:
         yield (
             Level.BLOCKER,
             "ceph.capacity.min_copies",
@@ -48,18 +53,18 @@ def _replicas(pool: ReplicatedPool, rules: Rulebook) -> Iterator[Remark]:
                 "{copies:replica|replicas}: one failure leaves {left}; use {least}",
                 copies=pool.copies,
                 left=pool.copies - 1,
-                least=least,
+                least=min_copies,
             ),
         )
-    floor = rules.whole("ceph.capacity.min_min_size")
-    if pool.min_size < floor:
+    lowest_min_size = rules.whole("ceph.capacity.min_min_size")
+    if pool.min_size < lowest_min_size:
         yield (
             Level.BLOCKER,
             "ceph.capacity.min_min_size",
             Text(
                 "min_size {min_size}: writes accepted with so few replicas can be lost; set it to at least {least}",
                 min_size=pool.min_size,
-                least=floor,
+                least=lowest_min_size,
             ),
         )
     if pool.min_size > pool.copies:
@@ -74,7 +79,7 @@ def _replicas(pool: ReplicatedPool, rules: Rulebook) -> Iterator[Remark]:
         )
 
 
-def _hosts(figures: Figures, rules: Rulebook) -> Iterator[Remark]:
+def _check_host_count(figures: CephFigures, rules: Rulebook) -> Iterator[RawFinding]:
     placement = figures.placement
     if not figures.ideal:
         yield (
@@ -83,7 +88,7 @@ def _hosts(figures: Figures, rules: Rulebook) -> Iterator[Remark]:
             Text(
                 "{hosts:host remains|hosts remain} at {sites:site|sites} for {copies:replica|replicas} or chunks "
                 "({per_site} per site): full redundancy cannot be maintained",
-                hosts=figures.hosts,
+                hosts=figures.host_count,
                 sites=len(figures.sites),
                 copies=placement.copies,
                 per_site=placement.per_site,
@@ -91,8 +96,8 @@ def _hosts(figures: Figures, rules: Rulebook) -> Iterator[Remark]:
         )
         return
     needed = placement.per_site + rules.whole("ceph.capacity.spare_hosts")
-    short = [site for site in figures.sites if len(site) < needed]
-    if short:
+    short_sites = [site for site in figures.sites if len(site) < needed]
+    if short_sites:
         yield (
             Level.WARNING,
             "ceph.capacity.spare_hosts",
@@ -100,30 +105,33 @@ def _hosts(figures: Figures, rules: Rulebook) -> Iterator[Remark]:
                 "A failed host’s replicas are not rebuilt until it is repaired or replaced. Rebuilding them on other "
                 "hosts would require {needed:host|hosts}; {hosts:is|are} planned.",
                 needed=needed,
-                hosts=min(len(site) for site in short),
+                hosts=min(len(site) for site in short_sites),
             ),
         )
     else:
-        yield from _marked_out(figures, rules)
+        yield from _check_mark_out_limit(figures, rules)
 
 
-def _marked_out(figures: Figures, rules: Rulebook) -> Iterator[Remark]:
-    out = whole((1 - rules("ceph.heal.min_in_ratio")) * sum(len(h) for site in figures.sites for h in site)) + 1
+def _check_mark_out_limit(figures: CephFigures, rules: Rulebook) -> Iterator[RawFinding]:
+    max_out = (
+        floor_exact((1 - rules("ceph.heal.min_in_ratio")) * sum(len(host) for site in figures.sites for host in site))
+        + 1
+    )
     largest = max(len(host) for site in figures.sites for host in site)
-    if largest > out:
+    if largest > max_out:
         yield (
             Level.WARNING,
             "ceph.heal.min_in_ratio",
             Text(
                 "The monitors mark only {out:OSD|OSDs} out automatically, but the largest host has {largest}: if it "
                 "fails, the rest must be marked out manually",
-                out=out,
+                out=max_out,
                 largest=largest,
             ),
         )
 
 
-def _balance(figures: Figures, rules: Rulebook) -> Iterator[Remark]:
+def _check_balance(figures: CephFigures, rules: Rulebook) -> Iterator[RawFinding]:
     ratio = rules("ceph.balance.unequal_hosts")
     for site in figures.sites:
         sizes = [sum(host) for host in site]
@@ -138,7 +146,7 @@ def _balance(figures: Figures, rules: Rulebook) -> Iterator[Remark]:
                     most=max(sizes),
                 ),
             )
-    if figures.placement.sites > 1:
+    if figures.placement.site_count > 1:
         totals = [sum(sum(host) for host in site) for site in figures.sites]
         if len(set(totals)) > 1:
             yield (
@@ -152,10 +160,10 @@ def _balance(figures: Figures, rules: Rulebook) -> Iterator[Remark]:
                 ),
             )
     elif figures.ideal:
-        yield from _never_used(figures)
+        yield from _check_unusable_space(figures)
 
 
-def _never_used(figures: Figures) -> Iterator[Remark]:
+def _check_unusable_space(figures: CephFigures) -> Iterator[RawFinding]:
     cap = figures.ideal // figures.placement.data
     unused = sum(max(0, sum(host) - cap) for site in figures.sites for host in site)
     if unused:
@@ -170,12 +178,14 @@ def _never_used(figures: Figures) -> Iterator[Remark]:
         )
 
 
-def _osds(figures: Figures, rules: Rulebook) -> Iterator[Remark]:
-    share = rules("ceph.capacity.osd_share_of_host")
+def _check_osd_sizes(figures: CephFigures, rules: Rulebook) -> Iterator[RawFinding]:
+    max_share = rules("ceph.capacity.osd_share_of_host")
     worst = max(
-        ((max(host), sum(host)) for site in figures.sites for host in site), key=lambda h: h[0] / h[1], default=None
+        ((max(host), sum(host)) for site in figures.sites for host in site),
+        key=lambda sizes: sizes[0] / sizes[1],
+        default=None,
     )
-    if worst is not None and worst[0] > share * worst[1]:
+    if worst is not None and worst[0] > max_share * worst[1]:
         yield (
             Level.WARNING,
             "ceph.capacity.osd_share_of_host",
@@ -184,17 +194,17 @@ def _osds(figures: Figures, rules: Rulebook) -> Iterator[Remark]:
                 "others",
                 osd=worst[0],
                 share=Fraction(*worst),
-                most=share,
+                most=max_share,
             ),
         )
-    every = [osd for site in figures.sites for host in site for osd in host]
-    if every and max(every) > rules("ceph.capacity.osd_size_ratio") * min(every):
+    osds = [osd for site in figures.sites for host in site for osd in host]
+    if osds and max(osds) > rules("ceph.capacity.osd_size_ratio") * min(osds):
         yield (
             Level.WARNING,
             "ceph.capacity.osd_size_ratio",
             Text(
                 "OSD sizes range from {least:size} to {most:size}: the largest carry several times the load",
-                least=min(every),
-                most=max(every),
+                least=min(osds),
+                most=max(osds),
             ),
         )

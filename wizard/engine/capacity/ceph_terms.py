@@ -4,19 +4,19 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 
 from wizard.engine.capacity.bounds import (
-    Placement,
-    Site,
-    after_host_loss,
-    after_osd_loss,
-    cluster_bound,
-    healing_losses,
+    CopyPlacement,
+    SiteOsds,
+    bound_after_host_loss,
+    bound_after_osd_loss,
+    cluster_capacity_bound,
+    recoverable_host_losses,
 )
-from wizard.engine.capacity.crush import expected
-from wizard.engine.demand.formula import Amount, Formula
+from wizard.engine.capacity.crush import expected_crush_capacity
+from wizard.engine.demand.formula import BoundFormula, Formula
 from wizard.model.rulebook import Rulebook
-from wizard.model.units import whole
+from wizard.model.units import floor_exact
 
-LIMITS = {
+LIMIT_FORMULAS = {
     "nearfull": Formula("nearfull*balance*ideal"),
     "balanced": Formula("nearfull*balanced"),
     "osd": Formula("backfillfull*heal_osd*after_osd"),
@@ -25,68 +25,73 @@ LIMITS = {
 """Capacity limits before a failure and after a drive or host failure; the smallest one applies."""
 
 
-BALANCED = Formula("ideal*groups*copies*smallest//(groups*copies*smallest+deviation*raw)")
+BALANCED_FORMULA = Formula("ideal*groups*copies*smallest//(groups*copies*smallest+deviation*raw)")
 """Capacity of equal hosts until the first OSD is full."""
 
 
-def _least(*names: str) -> Formula:
-    return Formula(f"floor((1-reserve)*min({', '.join(LIMITS[name].text for name in names)}))")
+def _min_of_limits(*names: str) -> Formula:
+    return Formula(f"floor((1-reserve)*min({', '.join(LIMIT_FORMULAS[name].text for name in names)}))")
 
 
-USABLE, USABLE_UNHEALED = _least(*LIMITS), _least("nearfull", "balanced", "osd")
+USABLE_FORMULA, USABLE_NO_SPARE_HOST_FORMULA = (
+    _min_of_limits(*LIMIT_FORMULAS),
+    _min_of_limits("nearfull", "balanced", "osd"),
+)
 
 
 @dataclass(frozen=True, slots=True)
-class Terms:
+class CephCapacityTerms:
     """A cluster's capacity bounds in bytes of client data, and the rules for the share that Ceph reaches."""
 
-    counted: str
+    uniformity: str
     """``unequal`` hosts, equal hosts with ``mixed`` OSDs, or ``equal`` hosts and OSDs."""
     ideal: int
-    balance: str
-    after_host: int | None
+    balance_rule: str
+    after_host_loss: int | None
     hosts_lost: int
-    """Number of lost hosts that ``after_host_loss`` assumes: the recoverable part of the planned failure."""
-    heal_host: str
-    after_osd: int
-    heal_osd: str
+    """Number of lost hosts that ``bound_after_host_loss`` assumes: the recoverable part of the planned failure."""
+    host_recovery_rule: str
+    after_osd_loss: int
+    osd_recovery_rule: str
 
-    def usable(self, balanced: int) -> Amount:
+    def usable_amount(self, balanced: int) -> BoundFormula:
         """Return the usable capacity, given that the first OSD is full at ``balanced`` bytes."""
-        given = {"ideal": self.ideal, "balanced": balanced, "after_osd": self.after_osd}
+        sizes = {"ideal": self.ideal, "balanced": balanced, "after_osd": self.after_osd_loss}
         rules = {
             "reserve": "ceph.capacity.bluestore_reserve",
             "nearfull": "ceph.full.nearfull",
-            "balance": self.balance,
+            "balance": self.balance_rule,
             "backfillfull": "ceph.full.backfillfull",
-            "heal_osd": self.heal_osd,
+            "heal_osd": self.osd_recovery_rule,
         }
-        if self.after_host is not None:
-            given["after_host"], rules["heal_host"] = self.after_host, self.heal_host
-        formula = USABLE_UNHEALED if self.after_host is None else USABLE
-        return Amount(formula, {name: (size, "bytes") for name, size in given.items()}, **rules)
+        if self.after_host_loss is not None:
+            sizes["after_host"], rules["heal_host"] = self.after_host_loss, self.host_recovery_rule
+        formula = USABLE_NO_SPARE_HOST_FORMULA if self.after_host_loss is None else USABLE_FORMULA
+        return BoundFormula(formula, {name: (size, "bytes") for name, size in sizes.items()}, **rules)
 
-    def limit(self, balanced: int, rules: Rulebook) -> str:
+    def limiting_term(self, balanced: int, rules: Rulebook) -> str:
         """Return the key of the smallest of :data:`LIMIT_FORMULAS`, or ``hosts`` if copies outnumber hosts."""
         if not self.ideal:
             return "hosts"
-        inputs = self.usable(balanced).inputs(rules)
+        inputs = self.usable_amount(balanced).resolve_inputs(rules)
         names = ["nearfull", "osd", *(["host"] if "after_host" in inputs else []), "balanced"]
-        return min(names, key=lambda name: LIMITS[name].of(inputs))
+        return min(names, key=lambda name: LIMIT_FORMULAS[name].evaluate(inputs))
 
 
-def equal_cluster(sites: Sequence[Site], placement: Placement) -> bool:
+def is_homogeneous_cluster(sites: Sequence[SiteOsds], placement: CopyPlacement) -> bool:
     """Return whether hosts are equal in size, sites are equal in host count, and there are enough of both."""
     return (
         bool(sites)
-        and len(sites) == placement.sites
+        and len(sites) == placement.site_count
         and len({len(site) for site in sites}) == 1
         and len(sites[0]) >= placement.per_site
         and len({sum(host) for site in sites for host in site}) == 1
     )
 
 
-def terms_of(sites: Sequence[Site], placement: Placement, failures: int, rules: Rulebook) -> Terms:
+def ceph_capacity_terms(
+    sites: Sequence[SiteOsds], placement: CopyPlacement, failures: int, rules: Rulebook
+) -> CephCapacityTerms:
     """Return the capacity terms of a cluster, allowing for Ceph's poor balance on unequal hosts.
 
     Parameters
@@ -109,37 +114,41 @@ def terms_of(sites: Sequence[Site], placement: Placement, failures: int, rules: 
     ----------
     Measured placements of Ceph 19.2.3; hosts within a tenth of each other balance like equal ones.
     """
-    if not _nearly_equal(sites, rules):
-        return _terms(sites, placement, "unequal", failures, rules)
+    if not _hosts_nearly_equal(sites, rules):
+        return _build_terms(sites, placement, "unequal", failures, rules)
     sizes = {osd for site in sites for host in site for osd in host}
-    return _terms(sites, placement, "mixed" if len(sizes) > 1 else "equal", failures, rules)
+    return _build_terms(sites, placement, "mixed" if len(sizes) > 1 else "equal", failures, rules)
 
 
-def _nearly_equal(sites: Sequence[Site], rules: Rulebook) -> bool:
+def _hosts_nearly_equal(sites: Sequence[SiteOsds], rules: Rulebook) -> bool:
     totals = [sum(host) for site in sites for host in site]
-    alike = bool(totals) and len({len(site) for site in sites}) == 1
-    return alike and max(totals) <= min(totals) * rules("ceph.balance.unequal_hosts")
+    same_host_count = bool(totals) and len({len(site) for site in sites}) == 1
+    return same_host_count and max(totals) <= min(totals) * rules("ceph.balance.unequal_hosts")
 
 
-def _terms(sites: Sequence[Site], placement: Placement, counted: str, failures: int, rules: Rulebook) -> Terms:
-    ideal = cluster_bound(sites, placement)
-    unequal = counted == "unequal"
+def _build_terms(
+    sites: Sequence[SiteOsds], placement: CopyPlacement, uniformity: str, failures: int, rules: Rulebook
+) -> CephCapacityTerms:
+    ideal = cluster_capacity_bound(sites, placement)
+    unequal = uniformity == "unequal"
     if unequal:
-        ideal = min(ideal, expected(sites, placement, rules))
-    host = after_host_loss(sites, placement, failures)
-    return Terms(
-        counted=counted,
-        ideal=whole(ideal),
-        balance="ceph.balance.unequal" if unequal else "ceph.balance.equal",
-        after_host=None if host is None else whole(host),
-        hosts_lost=max((healing_losses(len(site), placement.per_site, failures) for site in sites), default=0),
-        heal_host="ceph.heal.host_unequal" if unequal else "ceph.heal.host_equal",
-        after_osd=whole(after_osd_loss(sites, placement)),
-        heal_osd=heal_osd_rule(all(len(site) == placement.per_site for site in sites), counted == "equal"),
+        ideal = min(ideal, expected_crush_capacity(sites, placement, rules))
+    host_loss_bound = bound_after_host_loss(sites, placement, failures)
+    return CephCapacityTerms(
+        uniformity=uniformity,
+        ideal=floor_exact(ideal),
+        balance_rule="ceph.balance.unequal" if unequal else "ceph.balance.equal",
+        after_host_loss=None if host_loss_bound is None else floor_exact(host_loss_bound),
+        hosts_lost=max((recoverable_host_losses(len(site), placement.per_site, failures) for site in sites), default=0),
+        host_recovery_rule="ceph.heal.host_unequal" if unequal else "ceph.heal.host_equal",
+        after_osd_loss=floor_exact(bound_after_osd_loss(sites, placement)),
+        osd_recovery_rule=osd_recovery_rule_id(
+            all(len(site) == placement.per_site for site in sites), uniformity == "equal"
+        ),
     )
 
 
-def heal_osd_rule(copies_equal_hosts: bool, equal_osds: bool) -> str:
+def osd_recovery_rule_id(copies_equal_hosts: bool, equal_osds: bool) -> str:
     """Return the id of the rule for the fill share reached after the loss of one OSD."""
     if copies_equal_hosts:
         return "ceph.heal.osd_copies_equal_hosts"

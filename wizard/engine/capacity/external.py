@@ -3,7 +3,7 @@
 from dataclasses import dataclass
 from fractions import Fraction
 
-from wizard.engine.demand.ledger import calculated
+from wizard.engine.demand.ledger import build_calculation
 from wizard.model.calculation import Calculation
 from wizard.model.rulebook import Rulebook
 from wizard.model.text import Text
@@ -13,7 +13,7 @@ BLOCK_KINDS = ("iscsi", "fc", "sas")
 
 
 @dataclass(frozen=True, slots=True)
-class Shared:
+class SharedStorageCapacity:
     """Planned capacity of a shared storage for guest data; sizes in bytes."""
 
     stated_bytes: int
@@ -22,18 +22,20 @@ class Shared:
     calculations: tuple[Calculation, ...]
 
 
-def share(kind: str, rules: Rulebook) -> Fraction:
+def shared_usable_share(kind: str, rules: Rulebook) -> Fraction:
     """Return the usable share of a storage's size; the search's fast path for :func:`shared_storage_capacity`."""
-    return rules("lvm.external.fill_limit") / (1 + _full_snapshots(kind, rules, None))
+    return rules("lvm.external.fill_limit") / (1 + _full_size_snapshot_count(kind, rules, None))
 
 
-def _full_snapshots(kind: str, rules: Rulebook, snapshots: int | None) -> int:
+def _full_size_snapshot_count(kind: str, rules: Rulebook, snapshots: int | None) -> int:
     if kind not in BLOCK_KINDS:
         return 0
     return rules.whole("lvm.chain.snapshots") if snapshots is None else snapshots
 
 
-def usable(kind: str, stated_bytes: int, rules: Rulebook, snapshots: int | None = None, other_bytes: int = 0) -> Shared:
+def shared_storage_capacity(
+    kind: str, stated_bytes: int, rules: Rulebook, snapshots: int | None = None, other_bytes: int = 0
+) -> SharedStorageCapacity:
     """Return the guest data that a shared storage is planned to hold.
 
     Parameters
@@ -58,22 +60,29 @@ def usable(kind: str, stated_bytes: int, rules: Rulebook, snapshots: int | None 
     --------
     >>> from wizard.persistence.rulebook import bundled_rulebook
     >>> rules = bundled_rulebook()
-    >>> [usable(kind, 100, rules, snapshots=1).usable_bytes for kind in ("nfs", "fc")]
+    >>> [shared_storage_capacity(kind, 100, rules, snapshots=1).usable_bytes for kind in ("nfs", "fc")]
     [80, 40]
     """
-    kept = _full_snapshots(kind, rules, snapshots)
+    snapshot_count = _full_size_snapshot_count(kind, rules, snapshots)
     fill = rules("lvm.external.fill_limit")
-    if kept:
-        limited = Text("{kept:snapshot per disk takes|snapshots per disk each take} up the full disk size", kept=kept)
+    if snapshot_count:
+        limited_by = Text(
+            "{kept:snapshot per disk takes|snapshots per disk each take} up the full disk size", kept=snapshot_count
+        )
     else:
-        limited = Text("the storage is filled to {fill:percent}", fill=fill)
-    other = {"other": (Fraction(other_bytes), "bytes")} if other_bytes else {}
-    step = calculated(
+        limited_by = Text("the storage is filled to {fill:percent}", fill=fill)
+    other_input = {"other": (Fraction(other_bytes), "bytes")} if other_bytes else {}
+    calculation = build_calculation(
         "storage.usable",
         Text("VM data within the fill limit, including each disk’s snapshots"),
-        "floor(max(0, stated*fill-other)/(1+snapshots))" if other else "floor(stated*fill/(1+snapshots))",
+        "floor(max(0, stated*fill-other)/(1+snapshots))" if other_input else "floor(stated*fill/(1+snapshots))",
         "bytes",
-        {"stated": (Fraction(stated_bytes), "bytes"), "fill": (fill, "share"), "snapshots": (kept, ""), **other},
+        {
+            "stated": (Fraction(stated_bytes), "bytes"),
+            "fill": (fill, "share"),
+            "snapshots": (snapshot_count, ""),
+            **other_input,
+        },
         ("lvm.external.fill_limit", "lvm.chain.snapshots"),
     )
-    return Shared(stated_bytes, int(step.figure), limited, (step,))
+    return SharedStorageCapacity(stated_bytes, int(calculation.figure), limited_by, (calculation,))

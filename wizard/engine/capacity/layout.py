@@ -5,7 +5,7 @@ from wizard.model.layout import CephCapacity, CephLayout, ZfsCapacity, ZfsLayout
 from wizard.model.rulebook import Rulebook
 
 
-def answer(layout: CephLayout | ZfsLayout, rules: Rulebook) -> CephCapacity | ZfsCapacity:
+def calculate_layout_capacity(layout: CephLayout | ZfsLayout, rules: Rulebook) -> CephCapacity | ZfsCapacity:
     """Return the capacity of a storage layout.
 
     Parameters
@@ -22,17 +22,18 @@ def answer(layout: CephLayout | ZfsLayout, rules: Rulebook) -> CephCapacity | Zf
 
     Notes
     -----
-    Sources are those of :func:`wizard.engine.capacity.ceph.capacity` and :func:`wizard.engine.capacity.zfs.capacity`.
+    Sources are those of :func:`wizard.engine.capacity.ceph.ceph_capacity` and
+    :func:`wizard.engine.capacity.zfs.zfs_capacity`.
 
     Examples
     --------
     >>> from wizard.model.layout import LAYOUT
     >>> from wizard.persistence.rulebook import bundled_rulebook
     >>> text = '{"format": "rackwright-layout/1", "storage": "zfs", "layout": "raidz9", "disks": 6, "disk": "4 TB"}'
-    >>> answer(LAYOUT.validate_json(text), bundled_rulebook())
+    >>> calculate_layout_capacity(LAYOUT.validate_json(text), bundled_rulebook())
     Traceback (most recent call last):
     ...
     wizard.model.faults.InputFault: layout: "raidz9" is not known: write "mirror", "raidz1", "raidz2", "raidz3" \
 or, for dRAID, "draid2:8d:24c:2s" and its like
     """
-    return ceph.capacity(layout, rules) if isinstance(layout, CephLayout) else zfs.capacity(layout, rules)
+    return ceph.ceph_capacity(layout, rules) if isinstance(layout, CephLayout) else zfs.zfs_capacity(layout, rules)

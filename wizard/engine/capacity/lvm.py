@@ -2,13 +2,13 @@
 
 from dataclasses import dataclass
 
-from wizard.engine.demand.ledger import calculated
+from wizard.engine.demand.ledger import build_calculation
 from wizard.model.calculation import Calculation
 from wizard.model.rulebook import Rulebook
 from wizard.model.text import Text
-from wizard.model.units import whole
+from wizard.model.units import floor_exact
 
-LEVELS = ("raid0", "raid1", "raid5", "raid6", "raid10", "raid50", "raid60")
+RAID_LEVELS = ("raid0", "raid1", "raid5", "raid6", "raid10", "raid50", "raid60")
 
 
 @dataclass(frozen=True, slots=True)
@@ -25,7 +25,7 @@ class ThinPool:
     calculations: tuple[Calculation, ...]
 
 
-def minimum_drives(level: str, rules: Rulebook, groups: int = 2) -> int:
+def min_raid_drives(level: str, rules: Rulebook, groups: int = 2) -> int:
     """Return the minimum number of drives for a RAID level, excluding hot spares [count].
 
     Raises
@@ -36,7 +36,7 @@ def minimum_drives(level: str, rules: Rulebook, groups: int = 2) -> int:
     Examples
     --------
     >>> from wizard.persistence.rulebook import bundled_rulebook
-    >>> [minimum_drives(level, bundled_rulebook()) for level in LEVELS]
+    >>> [min_raid_drives(level, bundled_rulebook()) for level in RAID_LEVELS]
     [1, 2, 3, 4, 4, 6, 8]
     """
     if level == "raid0":
@@ -44,16 +44,16 @@ def minimum_drives(level: str, rules: Rulebook, groups: int = 2) -> int:
     if level in ("raid50", "raid60"):
         return groups * rules.whole(f"raid.minimum.{level[:-1]}")
     if f"raid.minimum.{level}" not in rules:
-        raise ValueError(f'level: "{level[:20]}" is not known: {", ".join(LEVELS)}')
+        raise ValueError(f'level: "{level[:20]}" is not known: {", ".join(RAID_LEVELS)}')
     return rules.whole(f"raid.minimum.{level}")
 
 
-def tolerated(level: str, drives: int) -> int:
+def tolerated_raid_failures(level: str, drives: int) -> int:
     """Return how many arbitrary drives may fail without loss of data [count].
 
     Examples
     --------
-    >>> [tolerated(level, 8) for level in LEVELS]
+    >>> [tolerated_raid_failures(level, 8) for level in RAID_LEVELS]
     [0, 7, 1, 2, 1, 1, 2]
     """
     if level == "raid1":
@@ -61,13 +61,13 @@ def tolerated(level: str, drives: int) -> int:
     return {"raid0": 0, "raid6": 2, "raid60": 2}.get(level, 1)
 
 
-def data_drives(level: str, drives: int, groups: int = 2) -> int:
+def raid_data_drives(level: str, drives: int, groups: int = 2) -> int:
     """Return the capacity of a RAID set in units of one drive [count]."""
     parity = {"raid0": 0, "raid1": drives - 1, "raid5": 1, "raid6": 2, "raid50": groups, "raid60": 2 * groups}
     return drives // 2 if level == "raid10" else drives - parity[level]
 
 
-def thin_pool(disk_bytes: int, memory_bytes: int, rules: Rulebook) -> ThinPool:
+def installer_thin_pool(disk_bytes: int, memory_bytes: int, rules: Rulebook) -> ThinPool:
     """Return the Proxmox VE installer's layout of a disk or RAID set, with the thin pool's usable size.
 
     Parameters
@@ -91,7 +91,7 @@ def thin_pool(disk_bytes: int, memory_bytes: int, rules: Rulebook) -> ThinPool:
     Examples
     --------
     >>> from wizard.persistence.rulebook import bundled_rulebook
-    >>> layout = thin_pool(3840755982336, 256 * 2**30, bundled_rulebook())
+    >>> layout = installer_thin_pool(3840755982336, 256 * 2**30, bundled_rulebook())
     >>> [round(size / 2**30) for size in (layout.swap_bytes, layout.root_bytes, layout.free_bytes)]
     [8, 96, 16]
     """
@@ -106,19 +106,19 @@ def thin_pool(disk_bytes: int, memory_bytes: int, rules: Rulebook) -> ThinPool:
         disk_bytes // rules.whole("lvm.installer.root_divisor") + rules.whole("lvm.installer.root_extra"),
         rules.whole("lvm.installer.root_max"),
     )
-    large = disk_bytes > rules.whole("lvm.installer.free_from")
-    free = rules.whole("lvm.installer.free") if large else disk_bytes // rules.whole("lvm.installer.free_divisor")
+    is_large = disk_bytes > rules.whole("lvm.installer.free_from")
+    free = rules.whole("lvm.installer.free") if is_large else disk_bytes // rules.whole("lvm.installer.free_divisor")
     volume = disk_bytes - rules.whole("lvm.boot.esp") - swap - root - free
     metadata = min(
-        max(whole(volume * rules("lvm.thin.metadata_share")), rules.whole("lvm.thin.metadata_min")),
+        max(floor_exact(volume * rules("lvm.thin.metadata_share")), rules.whole("lvm.thin.metadata_min")),
         rules.whole("lvm.thin.metadata_max"),
     )
-    pool = _pool_step(disk_bytes, swap, root, free, metadata, rules)
-    usable = _usable_step(pool, rules)
+    pool = _pool_calculation(disk_bytes, swap, root, free, metadata, rules)
+    usable = _usable_calculation(pool, rules)
     return ThinPool(swap, root, free, metadata, int(pool.figure), int(usable.figure), (pool, usable))
 
 
-def data_pool(disk_bytes: int, rules: Rulebook) -> ThinPool:
+def dedicated_thin_pool(disk_bytes: int, rules: Rulebook) -> ThinPool:
     """Return a thin pool on a dedicated disk or RAID set, with the installer's metadata size.
 
     Parameters
@@ -129,14 +129,14 @@ def data_pool(disk_bytes: int, rules: Rulebook) -> ThinPool:
     Examples
     --------
     >>> from wizard.persistence.rulebook import bundled_rulebook
-    >>> data_pool(100 * 2**30, bundled_rulebook()).pool_bytes // 2**30
+    >>> dedicated_thin_pool(100 * 2**30, bundled_rulebook()).pool_bytes // 2**30
     98
     """
     metadata = min(
-        max(whole(disk_bytes * rules("lvm.thin.metadata_share")), rules.whole("lvm.thin.metadata_min")),
+        max(floor_exact(disk_bytes * rules("lvm.thin.metadata_share")), rules.whole("lvm.thin.metadata_min")),
         rules.whole("lvm.thin.metadata_max"),
     )
-    pool = calculated(
+    pool = build_calculation(
         "storage.pool",
         Text("Thin pool: the whole set minus metadata and spare metadata"),
         "max(0, disk-volumes*metadata)",
@@ -148,12 +148,12 @@ def data_pool(disk_bytes: int, rules: Rulebook) -> ThinPool:
         },
         ("lvm.thin.metadata_share", "lvm.thin.metadata_min", "lvm.thin.metadata_max"),
     )
-    usable = _usable_step(pool, rules)
+    usable = _usable_calculation(pool, rules)
     return ThinPool(0, 0, 0, metadata, int(pool.figure), int(usable.figure), (pool, usable))
 
 
-def _pool_step(disk: int, swap: int, root: int, free: int, metadata: int, rules: Rulebook) -> Calculation:
-    return calculated(
+def _pool_calculation(disk: int, swap: int, root: int, free: int, metadata: int, rules: Rulebook) -> Calculation:
+    return build_calculation(
         "storage.pool",
         Text("Installer’s thin pool: the disk minus boot partitions, swap, root, free space and metadata"),
         "disk-boot-swap-root-free-volumes*metadata",
@@ -171,8 +171,8 @@ def _pool_step(disk: int, swap: int, root: int, free: int, metadata: int, rules:
     )
 
 
-def _usable_step(pool: Calculation, rules: Rulebook) -> Calculation:
-    return calculated(
+def _usable_calculation(pool: Calculation, rules: Rulebook) -> Calculation:
+    return build_calculation(
         "storage.usable",
         Text("VM data within the fill limit"),
         "floor(pool*fill)",

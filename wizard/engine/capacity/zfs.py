@@ -5,7 +5,7 @@ from fractions import Fraction
 from functools import lru_cache
 
 from wizard.engine.capacity import zfs_report
-from wizard.engine.capacity.zfs_layouts import Vdev, parse
+from wizard.engine.capacity.zfs_layouts import Vdev, parse_vdev
 from wizard.model.faults import InputFault
 from wizard.model.layout import ZfsCapacity, ZfsLayout
 from wizard.model.rulebook import Rulebook
@@ -14,7 +14,7 @@ from wizard.model.units import KIB, SECTOR_BYTES
 
 
 @dataclass(frozen=True, slots=True)
-class Pool:
+class ZfsPoolSpace:
     """Space accounting of an empty pool; sizes in bytes."""
 
     vdev_bytes: int
@@ -28,7 +28,7 @@ class Pool:
     pool_bytes: int
 
 
-def block_bytes(vdev: Vdev, block: int, rules: Rulebook) -> int:
+def allocated_block_bytes(vdev: Vdev, block: int, rules: Rulebook) -> int:
     """Return the on-disk size of a block, including parity and padding but not mirror copies.
 
     Parameters
@@ -49,25 +49,25 @@ def block_bytes(vdev: Vdev, block: int, rules: Rulebook) -> int:
     A block of 16 KiB on raidz2 of five disks occupies nine sectors:
 
     >>> from wizard.persistence.rulebook import bundled_rulebook
-    >>> block_bytes(parse("raidz2", 5), 16 * 1024, bundled_rulebook())
+    >>> allocated_block_bytes(parse_vdev("raidz2", 5), 16 * 1024, bundled_rulebook())
     36864
     """
     sector = rules.whole("zfs.sector")
-    data = -(-block // sector)
+    data_sectors = -(-block // sector)
     if vdev.kind == "mirror":
-        return data * sector
-    stripes = -(-data // vdev.data)
+        return data_sectors * sector
+    stripes = -(-data_sectors // vdev.data)
     if vdev.kind == "draid":
         return stripes * (vdev.data + vdev.parity) * sector
-    total = data + vdev.parity * stripes
+    total = data_sectors + vdev.parity * stripes
     padded = -(-total // (vdev.parity + 1)) * (vdev.parity + 1)
     return padded * sector
 
 
 def _vdev_bytes(vdev: Vdev, disk_bytes: int, rules: Rulebook) -> int:
     """Return the size of one vdev without labels; dRAID is rounded down to whole rows and groups."""
-    align = rules.whole("zfs.label_alignment")
-    disk = disk_bytes // align * align - rules.whole("zfs.labels")
+    alignment = rules.whole("zfs.label_alignment")
+    disk = disk_bytes // alignment * alignment - rules.whole("zfs.labels")
     if disk <= 0:
         return 0
     if vdev.kind == "mirror":
@@ -83,20 +83,20 @@ def _vdev_bytes(vdev: Vdev, disk_bytes: int, rules: Rulebook) -> int:
 def _metaslab_bytes(vdev_bytes: int, rules: Rulebook) -> int:
     """Return the metaslab size: a power of two, within bounds, that gives about 200 metaslabs."""
     size = rules.whole("zfs.metaslab.default_bytes")
-    fewest, most = rules.whole("zfs.metaslab.min_count"), rules.whole("zfs.metaslab.default_count")
-    if vdev_bytes // size < fewest:
-        size = _power_above(vdev_bytes // fewest)
-    elif vdev_bytes // size > most:
-        size = _power_above(vdev_bytes // most)
-    largest, limit = rules.whole("zfs.metaslab.max_bytes"), rules.whole("zfs.metaslab.limit_count")
-    if size > largest:
-        size = largest
-        if vdev_bytes // size > limit:
-            size = _power_above(vdev_bytes // limit)
+    min_count, target_count = rules.whole("zfs.metaslab.min_count"), rules.whole("zfs.metaslab.default_count")
+    if vdev_bytes // size < min_count:
+        size = _next_power_of_two(vdev_bytes // min_count)
+    elif vdev_bytes // size > target_count:
+        size = _next_power_of_two(vdev_bytes // target_count)
+    max_size, max_count = rules.whole("zfs.metaslab.max_bytes"), rules.whole("zfs.metaslab.limit_count")
+    if size > max_size:
+        size = max_size
+        if vdev_bytes // size > max_count:
+            size = _next_power_of_two(vdev_bytes // max_count)
     return max(size, rules.whole("zfs.metaslab.min_bytes"))
 
 
-def _power_above(amount: int) -> int:
+def _next_power_of_two(amount: int) -> int:
     return 1 << amount.bit_length()
 
 
@@ -106,11 +106,11 @@ def _metaslab_space(vdev: Vdev, size: int, count: int, rules: Rulebook) -> tuple
         return size if count else 0, size * count
     stripe = (vdev.data + vdev.parity) * rules.whole("zfs.sector")
     starts = (index * size for index in range(count))
-    offered = [(size - (-start % stripe)) // stripe * stripe for start in starts]
-    return sum(offered[:1]), sum(offered)
+    aligned = [(size - (-start % stripe)) // stripe * stripe for start in starts]
+    return sum(aligned[:1]), sum(aligned)
 
 
-def pool(layout: str, disks: int, vdevs: int, disk_bytes: int, rules: Rulebook) -> Pool:
+def empty_pool_space(layout: str, disks: int, vdevs: int, disk_bytes: int, rules: Rulebook) -> ZfsPoolSpace:
     """Return the space of an empty pool, exactly as ``zfs list`` shows it.
 
     Parameters
@@ -141,30 +141,30 @@ def pool(layout: str, disks: int, vdevs: int, disk_bytes: int, rules: Rulebook) 
     Six drives of 3.84 TB in three mirrors:
 
     >>> from wizard.persistence.rulebook import bundled_rulebook
-    >>> pool("mirror", 2, 3, 3840755982336, bundled_rulebook()).pool_bytes
+    >>> empty_pool_space("mirror", 2, 3, 3840755982336, bundled_rulebook()).pool_bytes
     11355893530624
     """
-    return _pool(parse(layout, disks), vdevs, disk_bytes, rules)
+    return _cached_pool_space(parse_vdev(layout, disks), vdevs, disk_bytes, rules)
 
 
 @lru_cache(maxsize=4096)
-def _pool(vdev: Vdev, vdevs: int, disk_bytes: int, rules: Rulebook) -> Pool:
+def _cached_pool_space(vdev: Vdev, vdevs: int, disk_bytes: int, rules: Rulebook) -> ZfsPoolSpace:
     vdev_bytes = _vdev_bytes(vdev, disk_bytes, rules)
     size = _metaslab_bytes(vdev_bytes, rules)
     slabs = vdev_bytes // size
-    first, every = _metaslab_space(vdev, size, slabs, rules)
+    first_slab, all_slabs = _metaslab_space(vdev, size, slabs, rules)
     reference = rules.whole("zfs.deflate_block")
-    deflate = reference // (block_bytes(vdev, reference, rules) // SECTOR_BYTES)
+    deflate = reference // (allocated_block_bytes(vdev, reference, rules) // SECTOR_BYTES)
     # The first metaslab of a vdev holds the embedded intent log, unless the vdev has very few.
     has_log = slabs > rules.whole("zfs.embedded_log.min_metaslabs")
-    log = (first if has_log else 0) // SECTOR_BYTES * deflate * vdevs
-    normal = every // SECTOR_BYTES * deflate * vdevs - log
+    log = (first_slab if has_log else 0) // SECTOR_BYTES * deflate * vdevs
+    normal = all_slabs // SECTOR_BYTES * deflate * vdevs - log
     slop = min(normal // rules.whole("zfs.slop.divisor"), rules.whole("zfs.slop.max_bytes"))
     slop = max(slop - min(log, slop // 2), min(normal // 2, rules.whole("zfs.slop.min_bytes")))
-    return Pool(vdev_bytes, size, slabs, deflate, normal, log, slop, normal - slop)
+    return ZfsPoolSpace(vdev_bytes, size, slabs, deflate, normal, log, slop, normal - slop)
 
 
-def usable(
+def zfs_pool_sizes(
     layout: str, disks: int, vdevs: int, disk_bytes: int, volblocksize_kib: int, rules: Rulebook
 ) -> tuple[int, int, int, int]:
     """Return raw, pool, zvol and usable bytes of a pool: the fast path of the search.
@@ -172,7 +172,7 @@ def usable(
     Parameters
     ----------
     layout, disks, vdevs, disk_bytes, rules
-        As for :func:`pool`.
+        As for :func:`empty_pool_space`.
     volblocksize_kib
         Block size of the guests' volumes [KiB].
 
@@ -186,65 +186,66 @@ def usable(
     Four drives of 3.84 TB in two mirrors show 6.844 TiB; 80 % of the data that fits in 16 KiB blocks is usable:
 
     >>> from wizard.persistence.rulebook import bundled_rulebook
-    >>> usable("mirror", 2, 2, 3840755982336, 16, bundled_rulebook())
+    >>> zfs_pool_sizes("mirror", 2, 2, 3840755982336, 16, bundled_rulebook())
     (15363023929344, 7524782702592, 7482878582529, 5986302866023)
     """
-    return _usable(parse(layout, disks), vdevs, disk_bytes, volblocksize_kib, rules)
+    return _cached_pool_sizes(parse_vdev(layout, disks), vdevs, disk_bytes, volblocksize_kib, rules)
 
 
 @lru_cache(maxsize=4096)
-def _usable(
+def _cached_pool_sizes(
     vdev: Vdev, vdevs: int, disk_bytes: int, volblocksize_kib: int, rules: Rulebook
 ) -> tuple[int, int, int, int]:
     volblock = volblocksize_kib * KIB
-    empty = _pool(vdev, vdevs, disk_bytes, rules)
-    zvol = zfs_report.ZVOL(
-        pool=empty.pool_bytes,
+    space = _cached_pool_space(vdev, vdevs, disk_bytes, rules)
+    zvol = zfs_report.ZVOL_FORMULA(
+        pool=space.pool_bytes,
         block=volblock,
         sector=SECTOR_BYTES,
-        block_on_disk=block_bytes(vdev, volblock, rules),
-        visible_per_sector=empty.deflate,
-        metadata=metadata_share(volblocksize_kib, rules),
+        block_on_disk=allocated_block_bytes(vdev, volblock, rules),
+        visible_per_sector=space.deflate,
+        metadata=zvol_metadata_share(volblocksize_kib, rules),
     )
-    promised = zfs_report.USABLE(zvol=zvol, fill=rules("zfs.fill_limit"))
-    return vdev.disks * vdevs * disk_bytes, empty.pool_bytes, zvol, promised
+    usable_bytes = zfs_report.USABLE_FORMULA(zvol=zvol, fill=rules("zfs.fill_limit"))
+    return vdev.disks * vdevs * disk_bytes, space.pool_bytes, zvol, usable_bytes
 
 
-def metadata_share(volblocksize_kib: int, rules: Rulebook) -> Fraction:
+def zvol_metadata_share(volblocksize_kib: int, rules: Rulebook) -> Fraction:
     """Return the metadata that a full zvol needs on top of its data [share of the data]."""
     return rules(f"zfs.metadata.{volblocksize_kib}k")
 
 
-def tolerated(layout: str, disks: int) -> int:
+def tolerated_zfs_failures(layout: str, disks: int) -> int:
     """Return how many arbitrary drives of a pool may fail without loss of data.
 
     Examples
     --------
-    >>> tolerated("mirror", 2), tolerated("mirror", 3), tolerated("raidz2", 6), tolerated("mirror", 1)
+    >>> (tolerated_zfs_failures("mirror", 2), tolerated_zfs_failures("mirror", 3),
+    ...  tolerated_zfs_failures("raidz2", 6), tolerated_zfs_failures("mirror", 1))
     (1, 2, 2, 0)
     """
-    return parse(layout, disks).tolerated
+    return parse_vdev(layout, disks).tolerated_failures
 
 
-def minimum_disks(layout: str, rules: Rulebook) -> int:
+def min_vdev_disks(layout: str, rules: Rulebook) -> int:
     """Return the fewest disks of one vdev that the Proxmox VE installer and GUI accept [count].
 
     Examples
     --------
     >>> from wizard.persistence.rulebook import bundled_rulebook
-    >>> [minimum_disks(layout, bundled_rulebook()) for layout in ("mirror", "raidz1", "raidz2", "raidz3")]
+    >>> [min_vdev_disks(layout, bundled_rulebook()) for layout in ("mirror", "raidz1", "raidz2", "raidz3")]
     [2, 3, 4, 5]
     """
     kind = layout.split(":")[0]
     if kind.startswith("draid"):
-        vdev = parse(layout, None)
+        vdev = parse_vdev(layout, None)
         return vdev.data + vdev.parity + vdev.spares + rules.whole("zfs.minimum.draid_extra")
     if f"zfs.minimum.{kind}" not in rules:
         raise ValueError(f'layout: "{layout[:40]}" is not a layout of ZFS')
     return rules.whole(f"zfs.minimum.{kind}")
 
 
-def capacity(layout: ZfsLayout, rules: Rulebook) -> ZfsCapacity:
+def zfs_capacity(layout: ZfsLayout, rules: Rulebook) -> ZfsCapacity:
     """Return the capacity of a ZFS pool, with its calculations and findings.
 
     Parameters
@@ -261,46 +262,46 @@ def capacity(layout: ZfsLayout, rules: Rulebook) -> ZfsCapacity:
 
     Notes
     -----
-    Proxmox VE Administration Guide, "ZFS on Linux"; OpenZFS 2.4 allocation code as for :func:`pool`.
+    Proxmox VE Administration Guide, "ZFS on Linux"; OpenZFS 2.4 allocation code as for :func:`empty_pool_space`.
 
     Examples
     --------
     >>> from wizard.model.layout import LAYOUT
     >>> from wizard.persistence.rulebook import bundled_rulebook
     >>> six = {"format": "rackwright-layout/1", "storage": "zfs", "layout": "raidz2", "disks": 6, "disk": 3840755982336}
-    >>> answer = capacity(LAYOUT.validate_python(six), bundled_rulebook())
+    >>> answer = zfs_capacity(LAYOUT.validate_python(six), bundled_rulebook())
     >>> round(answer.pool_bytes / 2**40, 3), round(answer.usable_bytes / 2**40, 2)
     (13.83, 11.01)
     """
-    vdev = parse(layout.layout, layout.disks)
+    vdev = parse_vdev(layout.layout, layout.disks)
     if layout.boot_reserve >= layout.disk:
         raise InputFault(Text("boot_reserve: takes up the whole disk"))
     disk = layout.disk - layout.boot_reserve
-    empty = _pool(vdev, layout.vdevs, disk, rules)
-    _, pool_bytes, zvol, promised = _usable(vdev, layout.vdevs, disk, layout.volblocksize_kib, rules)
-    block = block_bytes(vdev, layout.volblocksize_kib * KIB, rules)
-    figures = zfs_report.Figures(
+    space = _cached_pool_space(vdev, layout.vdevs, disk, rules)
+    _, pool_bytes, zvol, usable_bytes = _cached_pool_sizes(vdev, layout.vdevs, disk, layout.volblocksize_kib, rules)
+    block = allocated_block_bytes(vdev, layout.volblocksize_kib * KIB, rules)
+    figures = zfs_report.ZfsFigures(
         vdev=vdev,
         vdevs=layout.vdevs,
         disk_bytes=layout.disk,
         boot_reserve=layout.boot_reserve,
         volblock=layout.volblocksize_kib * KIB,
         block_on_disk=block,
-        metadata=metadata_share(layout.volblocksize_kib, rules),
-        deflate=empty.deflate,
-        normal=empty.normal_bytes,
-        slop=empty.slop_bytes,
+        metadata=zvol_metadata_share(layout.volblocksize_kib, rules),
+        deflate=space.deflate,
+        normal=space.normal_bytes,
+        slop=space.slop_bytes,
         pool=pool_bytes,
         zvol=zvol,
-        usable=promised,
-        minimum=minimum_disks(layout.layout, rules),
+        usable=usable_bytes,
+        min_disks=min_vdev_disks(layout.layout, rules),
     )
     return ZfsCapacity(
         raw_bytes=vdev.disks * layout.vdevs * layout.disk,
         pool_bytes=pool_bytes,
         zvol_bytes=zvol,
-        usable_bytes=promised,
-        limited_by=zfs_report.limit(figures, rules),
-        findings=zfs_report.findings(figures, rules),
-        calculations=zfs_report.calculations(figures, rules),
+        usable_bytes=usable_bytes,
+        limited_by=zfs_report.describe_limit(figures, rules),
+        findings=zfs_report.check_zfs_layout(figures, rules),
+        calculations=zfs_report.build_calculations(figures, rules),
     )

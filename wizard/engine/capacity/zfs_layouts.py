@@ -7,9 +7,9 @@ from typing import Literal
 from wizard.model.faults import InputFault
 from wizard.model.text import Text
 
-_RAIDZ = re.compile(r"raidz([1-3])?")
-_DRAID = re.compile(r"draid([1-3])?((?::\d+[dcs])*)")
-_KNOWN = Text('use "mirror", "raidz1", "raidz2", "raidz3" or, for dRAID, a form such as "draid2:8d:24c:2s"')
+_RAIDZ_PATTERN = re.compile(r"raidz([1-3])?")
+_DRAID_PATTERN = re.compile(r"draid([1-3])?((?::\d+[dcs])*)")
+_LAYOUT_HINT = Text('use "mirror", "raidz1", "raidz2", "raidz3" or, for dRAID, a form such as "draid2:8d:24c:2s"')
 
 
 @dataclass(frozen=True, slots=True)
@@ -23,12 +23,12 @@ class Vdev:
     spares: int = 0
 
     @property
-    def tolerated(self) -> int:
+    def tolerated_failures(self) -> int:
         """Number of arbitrary drives that may fail without loss of data."""
         return self.disks - 1 if self.kind == "mirror" else self.parity
 
 
-def parse(layout: str, disks: int | None) -> Vdev:
+def parse_vdev(layout: str, disks: int | None) -> Vdev:
     """Parse a vdev layout.
 
     Parameters
@@ -45,12 +45,12 @@ def parse(layout: str, disks: int | None) -> Vdev:
 
     Examples
     --------
-    >>> parse("draid2:8d:12c:1s", 12)
+    >>> parse_vdev("draid2:8d:12c:1s", 12)
     Vdev(kind='draid', disks=12, data=8, parity=2, spares=1)
     """
     if layout == "mirror":
         return Vdev("mirror", disks or 1, 1, 0)
-    if match := _RAIDZ.fullmatch(layout):
+    if match := _RAIDZ_PATTERN.fullmatch(layout):
         parity, width = int(match[1] or 1), disks or 0
         if width <= parity:
             raise InputFault(
@@ -62,12 +62,12 @@ def parse(layout: str, disks: int | None) -> Vdev:
                 )
             )
         return Vdev("raidz", width, width - parity, parity)
-    if match := _DRAID.fullmatch(layout):
-        return _draid(layout, int(match[1] or 1), match[2], disks)
-    raise InputFault(Text("layout: unknown layout “{layout}”: {known}", layout=layout[:40], known=_KNOWN))
+    if match := _DRAID_PATTERN.fullmatch(layout):
+        return _parse_draid(layout, int(match[1] or 1), match[2], disks)
+    raise InputFault(Text("layout: unknown layout “{layout}”: {known}", layout=layout[:40], known=_LAYOUT_HINT))
 
 
-def _draid(layout: str, parity: int, options: str, disks: int | None) -> Vdev:
+def _parse_draid(layout: str, parity: int, options: str, disks: int | None) -> Vdev:
     """Parse the dRAID options: data disks per stripe, children and distributed spares."""
     numbers = {option[-1]: int(option[:-1]) for option in options.split(":") if option}
     if len(numbers) != options.count(":"):
@@ -77,7 +77,7 @@ def _draid(layout: str, parity: int, options: str, disks: int | None) -> Vdev:
             Text(
                 "layout: {layout} does not specify the number of data disks per stripe: {known}",
                 layout=layout,
-                known=_KNOWN,
+                known=_LAYOUT_HINT,
             )
         )
     children = numbers.get("c", disks or 0)

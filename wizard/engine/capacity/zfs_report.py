@@ -7,18 +7,18 @@ from fractions import Fraction
 from wizard.engine.capacity.zfs_layouts import Vdev
 from wizard.engine.demand.formula import Formula
 from wizard.model.assessment import Finding, Level
-from wizard.model.calculation import Calculation, recorded
+from wizard.model.calculation import Calculation, record_calculation
 from wizard.model.rulebook import Rulebook
 from wizard.model.text import Text
 from wizard.model.units import KIB, SECTOR_BYTES
 
-ZVOL = Formula("floor(pool*block*sector/(block_on_disk*visible_per_sector)/(1+metadata))")
+ZVOL_FORMULA = Formula("floor(pool*block*sector/(block_on_disk*visible_per_sector)/(1+metadata))")
 """Guest data that fits in a pool, allowing for per-block allocation overhead and metadata."""
-USABLE = Formula("floor(zvol*fill)")
+USABLE_FORMULA = Formula("floor(zvol*fill)")
 
 
 @dataclass(frozen=True, slots=True)
-class Figures:
+class ZfsFigures:
     """Values for the capacity report of one pool; sizes in bytes."""
 
     vdev: Vdev
@@ -34,28 +34,28 @@ class Figures:
     pool: int
     zvol: int
     usable: int
-    minimum: int
+    min_disks: int
 
     @property
     def efficiency(self) -> Fraction:
         """Guest data per byte of disk at this block size, before metadata and fill limit."""
         if self.vdev.kind == "mirror":
             return Fraction(1, self.vdev.disks)
-        working = Fraction(self.vdev.disks - self.vdev.spares, self.vdev.disks)
-        return working * Fraction(self.volblock, self.block_on_disk)
+        active_share = Fraction(self.vdev.disks - self.vdev.spares, self.vdev.disks)
+        return active_share * Fraction(self.volblock, self.block_on_disk)
 
     @property
-    def ideal(self) -> Fraction:
+    def ideal_efficiency(self) -> Fraction:
         """Efficiency without padding."""
         if self.vdev.kind == "mirror":
             return self.efficiency
-        working = Fraction(self.vdev.disks - self.vdev.spares, self.vdev.disks)
-        return working * Fraction(self.vdev.data, self.vdev.data + self.vdev.parity)
+        active_share = Fraction(self.vdev.disks - self.vdev.spares, self.vdev.disks)
+        return active_share * Fraction(self.vdev.data, self.vdev.data + self.vdev.parity)
 
 
-def limit(figures: Figures, rules: Rulebook) -> Text:
+def describe_limit(figures: ZfsFigures, rules: Rulebook) -> Text:
     """Describe why the usable capacity is below the raw capacity."""
-    if figures.efficiency < figures.ideal:
+    if figures.efficiency < figures.ideal_efficiency:
         return Text(
             "a {block:size} block occupies {disk:size} with parity and padding, and the pool is filled to "
             "{fill:percent}",
@@ -70,12 +70,12 @@ def limit(figures: Figures, rules: Rulebook) -> Text:
     )
 
 
-def findings(figures: Figures, rules: Rulebook) -> tuple[Finding, ...]:
+def check_zfs_layout(figures: ZfsFigures, rules: Rulebook) -> tuple[Finding, ...]:
     """Return the findings for the layout."""
-    return tuple(Finding(level, rule, text, rules[rule].source) for level, rule, text in _remarks(figures, rules))
+    return tuple(Finding(level, rule, text, rules[rule].source) for level, rule, text in _check_vdev(figures, rules))
 
 
-def _remarks(figures: Figures, rules: Rulebook) -> Iterator[tuple[Level, str, Text]]:
+def _check_vdev(figures: ZfsFigures, rules: Rulebook) -> Iterator[tuple[Level, str, Text]]:
     vdev = figures.vdev
     if vdev.kind == "mirror" and vdev.disks == 1:
         yield (
@@ -83,26 +83,26 @@ def _remarks(figures: Figures, rules: Rulebook) -> Iterator[tuple[Level, str, Te
             "zfs.minimum.mirror",
             Text("Single drive without redundancy: if it fails, the entire pool must be restored from backup"),
         )
-    elif vdev.disks < figures.minimum:
+    elif vdev.disks < figures.min_disks:
         yield (
             Level.BLOCKER,
-            _minimum_rule(vdev),
+            _min_disks_rule(vdev),
             Text(
-                "{disks:disk|disks} in a vdev; this layout needs {minimum}", disks=vdev.disks, minimum=figures.minimum
+                "{disks:disk|disks} in a vdev; this layout needs {minimum}", disks=vdev.disks, minimum=figures.min_disks
             ),
         )
     if vdev.kind != "mirror":
-        yield from _parity_remarks(figures, rules)
+        yield from _check_parity_vdev(figures, rules)
     if vdev.kind == "draid":
-        yield from _draid_remarks(vdev, rules)
+        yield from _check_draid(vdev, rules)
 
 
-def _minimum_rule(vdev: Vdev) -> str:
+def _min_disks_rule(vdev: Vdev) -> str:
     return "zfs.minimum.draid_extra" if vdev.kind == "draid" else f"zfs.minimum.raidz{vdev.parity}"
 
 
-def _parity_remarks(figures: Figures, rules: Rulebook) -> Iterator[tuple[Level, str, Text]]:
-    mirror = 1 / rules("zfs.mirror_ways")
+def _check_parity_vdev(figures: ZfsFigures, rules: Rulebook) -> Iterator[tuple[Level, str, Text]]:
+    mirror_efficiency = 1 / rules("zfs.mirror_ways")
     yield (
         Level.WARNING,
         "zfs.mirror_ways",
@@ -112,7 +112,7 @@ def _parity_remarks(figures: Figures, rules: Rulebook) -> Iterator[tuple[Level, 
             disks=figures.vdev.disks,
         ),
     )
-    if figures.efficiency < mirror:
+    if figures.efficiency < mirror_efficiency:
         yield (
             Level.WARNING,
             "zfs.sector",
@@ -121,10 +121,10 @@ def _parity_remarks(figures: Figures, rules: Rulebook) -> Iterator[tuple[Level, 
                 "{mirror:percent} and are faster",
                 block=figures.volblock,
                 efficiency=figures.efficiency,
-                mirror=mirror,
+                mirror=mirror_efficiency,
             ),
         )
-    elif figures.efficiency < figures.ideal:
+    elif figures.efficiency < figures.ideal_efficiency:
         yield (
             Level.ADVICE,
             "zfs.sector",
@@ -133,12 +133,12 @@ def _parity_remarks(figures: Figures, rules: Rulebook) -> Iterator[tuple[Level, 
                 "the rest is short-stripe parity and padding",
                 block=figures.volblock,
                 efficiency=figures.efficiency,
-                ideal=figures.ideal,
+                ideal=figures.ideal_efficiency,
             ),
         )
 
 
-def _draid_remarks(vdev: Vdev, rules: Rulebook) -> Iterator[tuple[Level, str, Text]]:
+def _check_draid(vdev: Vdev, rules: Rulebook) -> Iterator[tuple[Level, str, Text]]:
     if vdev.spares == 0:
         yield (
             Level.ADVICE,
@@ -157,11 +157,11 @@ def _draid_remarks(vdev: Vdev, rules: Rulebook) -> Iterator[tuple[Level, str, Te
         )
 
 
-def calculations(figures: Figures, rules: Rulebook) -> tuple[Calculation, ...]:
+def build_calculations(figures: ZfsFigures, rules: Rulebook) -> tuple[Calculation, ...]:
     """Return the calculations of the raw, pool, zvol and usable bytes."""
     vdev = figures.vdev
     fill = rules("zfs.fill_limit")
-    pool = recorded(
+    pool = record_calculation(
         "storage.pool",
         Text("Empty pool as reported by ZFS: whole metaslabs excluding parity, minus the ZFS reserve"),
         "metaslabs-slop",
@@ -170,9 +170,9 @@ def calculations(figures: Figures, rules: Rulebook) -> tuple[Calculation, ...]:
         "bytes",
         ("zfs.deflate_block", "zfs.metaslab.default_count", "zfs.slop.divisor", "zfs.slop.max_bytes"),
     )
-    zvol = _zvol(figures, pool)
+    zvol = _zvol_calculation(figures, pool)
     return (
-        recorded(
+        record_calculation(
             "storage.raw",
             Text("Raw capacity"),
             "vdevs*disks*disk",
@@ -182,10 +182,10 @@ def calculations(figures: Figures, rules: Rulebook) -> tuple[Calculation, ...]:
         ),
         pool,
         zvol,
-        recorded(
+        record_calculation(
             "storage.usable",
             Text("VM data within the fill limit"),
-            USABLE.text,
+            USABLE_FORMULA.text,
             {"zvol": zvol.figure, "fill": (fill, "share")},
             figures.usable,
             "bytes",
@@ -194,11 +194,11 @@ def calculations(figures: Figures, rules: Rulebook) -> tuple[Calculation, ...]:
     )
 
 
-def _zvol(figures: Figures, pool: Calculation) -> Calculation:
-    return recorded(
+def _zvol_calculation(figures: ZfsFigures, pool: Calculation) -> Calculation:
+    return record_calculation(
         "storage.zvol",
         Text("VM data at this block size, minus metadata"),
-        ZVOL.text,
+        ZVOL_FORMULA.text,
         {
             "pool": pool.figure,
             "block": (figures.volblock, "bytes"),

@@ -12,22 +12,22 @@ from dataclasses import replace
 
 from wizard.checkpoint import with_checkpoints
 from wizard.engine.candidate import Candidate
-from wizard.engine.choice.cheapest import fits, qdevice_cents, serves, unplaced
-from wizard.engine.choice.supplies import supplied
-from wizard.engine.choice.workshop import Workshop
-from wizard.engine.compute.cores import node_need
-from wizard.engine.compute.memory import filled_further
-from wizard.engine.network.cabling import Cabling, cablings_with
+from wizard.engine.choice.cheapest import find_unplaced_guest, has_enough_cores, qdevice_cents, storage_fits_platform
+from wizard.engine.choice.supplies import has_sufficient_power
+from wizard.engine.choice.workshop import SearchCache
+from wizard.engine.compute.cores import node_requirement
+from wizard.engine.compute.memory import larger_memory_sets
+from wizard.engine.network.cabling import Cabling, cablings_reusing
 from wizard.engine.storage import rebuild
-from wizard.engine.storage.adding import drives_added
+from wizard.engine.storage.adding import expanded_storage_options
 from wizard.engine.storage.options import StorageOption
 from wizard.engine.topologies.kind import Shape
 from wizard.model.text import Text
 
-_NETWORK = Text("the network would need different cards or switches")
+_NETWORK_MISMATCH = Text("the network would need different cards or switches")
 
 
-def added(sold: Candidate, shapes: Sequence[Shape], workshop: Workshop) -> Candidate | Text:
+def cheapest_expansion(sold: Candidate, shapes: Sequence[Shape], search_cache: SearchCache) -> Candidate | Text:
     """Find the cheapest candidate that contains all parts of a sold one.
 
     Parameters
@@ -36,7 +36,7 @@ def added(sold: Candidate, shapes: Sequence[Shape], workshop: Workshop) -> Candi
         The installed design.
     shapes
         At least one shape, by ascending node count, none with fewer nodes than were sold.
-    workshop
+    search_cache
         Parts, rules and the later demand.
 
     Returns
@@ -46,71 +46,90 @@ def added(sold: Candidate, shapes: Sequence[Shape], workshop: Workshop) -> Candi
         not enough.
     """
     best: Candidate | None = None
-    why = _NETWORK
+    reason = _NETWORK_MISMATCH
     for shape in with_checkpoints(shapes):
         if best is not None and shape.nodes * _node_cents(sold) >= best.cents:
             break
-        for found in _ways(sold, shape, workshop):
-            if isinstance(found, Text):
-                why = found
-            elif best is None or found.cents < best.cents:
-                best = found
-    return best or Text("With {n:node|nodes}, the maximum possible here, {why}.", n=shapes[-1].nodes, why=why)
+        for result in _expansion_candidates(sold, shape, search_cache):
+            if isinstance(result, Text):
+                reason = result
+            elif best is None or result.cents < best.cents:
+                best = result
+    return best or Text("With {n:node|nodes}, the maximum possible here, {why}.", n=shapes[-1].nodes, why=reason)
 
 
-def _ways(sold: Candidate, plain: Shape, workshop: Workshop) -> Iterator[Candidate | Text]:
+def _expansion_candidates(sold: Candidate, base_shape: Shape, search_cache: SearchCache) -> Iterator[Candidate | Text]:
     """Yield, for each drive set, the cheapest candidate of a shape or the reason why there is none."""
-    context = workshop.context
-    shape = rebuild.in_time(plain, context)
+    context = search_cache.context
+    shape = rebuild.with_rebuild_bandwidth(base_shape, context)
     if shape is None:
         yield Text("a failed node’s replicas are not rebuilt in time")
         return
-    options = [one for one in drives_added(sold.storage, shape, context) if fits(sold.variant, one)]
+    options = [
+        option
+        for option in expanded_storage_options(sold.storage, shape, context)
+        if storage_fits_platform(sold.variant, option)
+    ]
     if not options:
         yield Text("additional drives of the same type do not fit or are not enough")
     for option in options:
-        mine = rebuild.for_many_nvme(shape, context) if rebuild.many_nvme(option.nvme, context) else shape
-        yield _completed(sold, mine, option, workshop)
+        final_shape = (
+            rebuild.with_fast_ceph_ports(shape, context)
+            if rebuild.needs_fast_ceph_ports(option.nvme_drives, context)
+            else shape
+        )
+        yield _complete_candidate(sold, final_shape, option, search_cache)
 
 
-def _completed(sold: Candidate, shape: Shape, option: StorageOption, workshop: Workshop) -> Candidate | Text:
-    context, variant = workshop.context, sold.variant
-    need = node_need(shape, context.demand)
-    if not serves(sold.cpu, variant.sockets, need, option):
+def _complete_candidate(
+    sold: Candidate, shape: Shape, option: StorageOption, search_cache: SearchCache
+) -> Candidate | Text:
+    context, variant = search_cache.context, sold.variant
+    need = node_requirement(shape, context.demand)
+    if not has_enough_cores(sold.cpu, variant.sockets, need, option):
         return Text("the processors have too few cores")
-    memories = filled_further(sold.memory, variant.platform, variant.sockets, sold.cpu, context.rules)
-    enough = [one for one in memories if option.guest_memory(one.bytes) >= need.memory]
-    if not enough:
+    memories = larger_memory_sets(sold.memory, variant.platform, variant.sockets, sold.cpu, context.rules)
+    sufficient = [memory for memory in memories if option.guest_memory(memory.bytes) >= need.memory]
+    if not sufficient:
         return Text("there are too few memory slots for modules of the same type")
-    network = _network(sold, shape, option, workshop)
+    network = _cheapest_network(sold, shape, option, search_cache)
     if network is None:
-        return _NETWORK
-    array = workshop.array(shape)
-    once = _network_cents(sold, network, workshop) + (0 if array is None else array.cents)
-    once += qdevice_cents(context) if shape.qdevice or sold.shape.qdevice else 0
-    for memory in enough:
-        found = Candidate(shape, variant, sold.cpu, memory, option, network, 0, array)
-        if not supplied(found, context.rules):
+        return _NETWORK_MISMATCH
+    array = search_cache.array_for(shape)
+    shared_cents = _network_cents(sold, network, search_cache) + (0 if array is None else array.cents)
+    shared_cents += qdevice_cents(context) if shape.qdevice or sold.shape.qdevice else 0
+    for memory in sufficient:
+        candidate = Candidate(shape, variant, sold.cpu, memory, option, network, 0, array)
+        if not has_sufficient_power(candidate, context.rules):
             return Text("the power supplies cannot support more parts")
-        if unplaced(found, workshop) is None:
-            return replace(found, cents=shape.nodes * _node_cents(found) + once)
+        if find_unplaced_guest(candidate, search_cache) is None:
+            return replace(candidate, cents=shape.nodes * _node_cents(candidate) + shared_cents)
     return Text("not every VM fits on a node")
 
 
-def _node_cents(one: Candidate) -> int:
-    return one.variant.cents + one.variant.sockets * one.cpu.cents + one.memory.cents + one.storage.cents
+def _node_cents(candidate: Candidate) -> int:
+    return (
+        candidate.variant.cents
+        + candidate.variant.sockets * candidate.cpu.cents
+        + candidate.memory.cents
+        + candidate.storage.cents
+    )
 
 
-def _network(sold: Candidate, shape: Shape, option: StorageOption, workshop: Workshop) -> Cabling | None:
+def _cheapest_network(
+    sold: Candidate, shape: Shape, option: StorageOption, search_cache: SearchCache
+) -> Cabling | None:
     variant = sold.variant
     pcie = variant.pcie_slots - (option.controller is not None)
-    ways = cablings_with(sold.network, shape, pcie, variant.ocp_slots, workshop.context)
-    fitting = (one for one in ways if option.lanes + one.cards.lanes <= variant.lanes)
-    return min(fitting, key=lambda one: _network_cents(sold, one, workshop), default=None)
+    cablings = cablings_reusing(sold.network, shape, pcie, variant.ocp_slots, search_cache.context)
+    fitting = (cabling for cabling in cablings if option.lanes + cabling.cards.lanes <= variant.lanes)
+    return min(fitting, key=lambda cabling: _network_cents(sold, cabling, search_cache), default=None)
 
 
-def _network_cents(sold: Candidate, network: Cabling, workshop: Workshop) -> int:
+def _network_cents(sold: Candidate, network: Cabling, search_cache: SearchCache) -> int:
     """Return the price of a network plus the sold cables it leaves unused, which are not refunded [cents]."""
-    had, has = (Counter({one.part: one.count for one in each.cables}) for each in (sold.network, network))
-    parts = workshop.context.catalogue.parts
-    return network.cents + sum(number * parts[part].cents for part, number in (had - has).items())
+    sold_cables, new_cables = (
+        Counter({cable.part: cable.count for cable in cabling.cables}) for cabling in (sold.network, network)
+    )
+    parts = search_cache.context.catalogue.parts
+    return network.cents + sum(number * parts[part].cents for part, number in (sold_cables - new_cables).items())

@@ -12,214 +12,226 @@ from dataclasses import dataclass
 
 from wizard.checkpoint import with_checkpoints
 from wizard.engine.candidate import Candidate
-from wizard.engine.choice.platforms import Variant
-from wizard.engine.choice.supplies import supplied
-from wizard.engine.choice.workshop import Workshop
-from wizard.engine.compute.cores import NodeNeed, node_need
+from wizard.engine.choice.platforms import PlatformVariant
+from wizard.engine.choice.supplies import has_sufficient_power
+from wizard.engine.choice.workshop import SearchCache
+from wizard.engine.compute.cores import NodeRequirement, node_requirement
 from wizard.engine.compute.memory import MemorySet
-from wizard.engine.compute.placement import Unplaced
+from wizard.engine.compute.placement import UnplacedGuest
 from wizard.engine.demand.context import Context
-from wizard.engine.network.cabling import Cabling, Wiring, quorum_cable
+from wizard.engine.network.cabling import Cabling, CablingPlanner, qdevice_cable
 from wizard.engine.storage import floor as storage_floor
 from wizard.engine.storage import options as storage
 from wizard.engine.storage import rebuild
 from wizard.engine.storage.options import StorageOption
-from wizard.engine.storage.pools import most_drives
+from wizard.engine.storage.pools import max_platform_bays
 from wizard.engine.topologies.kind import Shape
 from wizard.model.catalogue import Cpu
 
 
 @dataclass(frozen=True, slots=True)
-class Found:
+class SearchResult:
     """The cheapest candidate, if any, the number evaluated, and the guest that could not be placed, if any."""
 
     candidate: Candidate | None
-    judged: int
-    unplaced: Unplaced | None
+    evaluated: int
+    unplaced: UnplacedGuest | None
     nodes_tried: int
 
 
 @dataclass(slots=True)
-class _State:
+class _SearchState:
     best: Candidate | None = None
-    judged: int = 0
-    unplaced: Unplaced | None = None
+    evaluated: int = 0
+    unplaced: UnplacedGuest | None = None
     nodes: int = 0
 
-    def beats(self, cents: int, nodes: int) -> bool:
+    def would_improve(self, cents: int, nodes: int) -> bool:
         return self.best is None or (cents, nodes) < (self.best.cents, self.best.shape.nodes)
 
 
-def cheapest(shapes: Iterable[Shape], workshop: Workshop, once_cents: int = 0) -> Found:
+def find_cheapest_design(shapes: Iterable[Shape], search_cache: SearchCache, fixed_cents: int = 0) -> SearchResult:
     """Find the cheapest design among the shapes of a topology.
 
     Parameters
     ----------
     shapes
         Shapes by ascending node count.
-    workshop
+    search_cache
         Parts, demand and rules.
-    once_cents
+    fixed_cents
         Price of the extras that every shape needs, such as a tie-breaker [cents]; it does not affect the choice.
 
     Returns
     -------
-    Found
+    SearchResult
         Ties go to the design with fewer nodes, then to the platform that comes first.
     """
-    state = _State()
-    context = workshop.context
-    qdevice = qdevice_cents(context)
-    barest = min((variant.least_cents for variant in workshop.compute), default=0)
-    for plain in with_checkpoints(shapes):
-        state.nodes = plain.nodes
-        shape = rebuild.in_time(plain, context)
+    state = _SearchState()
+    context = search_cache.context
+    qdevice_price = qdevice_cents(context)
+    min_node_cents = min((variant.min_cents for variant in search_cache.compute_variants), default=0)
+    for base_shape in with_checkpoints(shapes):
+        state.nodes = base_shape.nodes
+        shape = rebuild.with_rebuild_bandwidth(base_shape, context)
         if shape is None:
             continue
-        array = workshop.array(shape)
-        extra = once_cents + (qdevice if shape.qdevice else 0) + (0 if array is None else array.cents)
-        if not state.beats(shape.nodes * barest + extra, shape.nodes):
+        array = search_cache.array_for(shape)
+        extra_cents = fixed_cents + (qdevice_price if shape.qdevice else 0) + (0 if array is None else array.cents)
+        if not state.would_improve(shape.nodes * min_node_cents + extra_cents, shape.nodes):
             continue
-        need = node_need(shape, context.demand)
-        floors = _floors(shape, need, workshop)
-        if not floors:
+        need = node_requirement(shape, context.demand)
+        min_prices = _min_node_prices(shape, need, search_cache)
+        if not min_prices:
             continue
-        least = shape.nodes * min(floors) + storage_floor.floor_cents(shape, context) + extra
-        if not state.beats(least, shape.nodes):
+        lower_bound = shape.nodes * min(min_prices) + storage_floor.min_storage_cents(shape, context) + extra_cents
+        if not state.would_improve(lower_bound, shape.nodes):
             continue
-        network = workshop.roomiest_cabling(shape)
-        if network is not None and state.beats(least + network.cents, shape.nodes):
-            _search_shape(shape, need, floors, workshop, extra, state)
-    return Found(state.best, state.judged, state.unplaced, state.nodes)
+        network = search_cache.best_case_cabling(shape)
+        if network is not None and state.would_improve(lower_bound + network.cents, shape.nodes):
+            _search_shape(shape, need, min_prices, search_cache, extra_cents, state)
+    return SearchResult(state.best, state.evaluated, state.unplaced, state.nodes)
 
 
 def qdevice_cents(context: Context) -> int:
     """Return the price of a QDevice host and its cable, or 0 if the customer has one [cents]."""
     if context.answers.quorum_host or not context.catalogue.quorum_hosts:
         return 0
-    cable = quorum_cable(context)
+    cable = qdevice_cable(context)
     return min(host.cents for host in context.catalogue.quorum_hosts) + (0 if cable is None else cable.cents)
 
 
-def _floors(shape: Shape, need: NodeNeed, workshop: Workshop) -> list[int]:
+def _min_node_prices(shape: Shape, need: NodeRequirement, search_cache: SearchCache) -> list[int]:
     """Return, per platform, the lowest price of a node that meets the need, without drives and cards [cents]."""
-    memory = need.memory + storage_floor.least_reserve(shape, workshop.context)
-    return [variant.cents_with(need.cores, memory) for variant in workshop.compute]
+    memory = need.memory + storage_floor.min_host_memory(shape, search_cache.context)
+    return [variant.min_cents_for(need.cores, memory) for variant in search_cache.compute_variants]
 
 
 def _search_shape(
-    shape: Shape, need: NodeNeed, floors: list[int], workshop: Workshop, extra: int, state: _State
+    shape: Shape,
+    need: NodeRequirement,
+    min_prices: list[int],
+    search_cache: SearchCache,
+    extra_cents: int,
+    state: _SearchState,
 ) -> None:
     """Try every platform with every set of drives."""
-    context, nodes = workshop.context, shape.nodes
-    roomiest = workshop.roomiest_cabling(shape)
-    least_extra = extra + (0 if roomiest is None else roomiest.cents)
-    dearest = None if state.best is None else (state.best.cents - least_extra) // nodes - min(floors)
-    choices = storage.options(shape, context, most_drives(context.catalogue), dearest)
+    context, nodes = search_cache.context, shape.nodes
+    cheapest_network = search_cache.best_case_cabling(shape)
+    min_extra_cents = extra_cents + (0 if cheapest_network is None else cheapest_network.cents)
+    storage_price_limit = (
+        None if state.best is None else (state.best.cents - min_extra_cents) // nodes - min(min_prices)
+    )
+    choices = storage.find_storage_options(shape, context, max_platform_bays(context.catalogue), storage_price_limit)
     if not choices:
         return
-    faster: Shape | None = None
+    nvme_shape: Shape | None = None
     # Try the potentially cheapest platforms first: an early good design prunes more of the search.
-    cheap_first = sorted(zip(floors, workshop.compute, strict=True), key=lambda pair: pair[0])
-    for floor, variant in with_checkpoints(cheap_first):
+    cheap_first = sorted(zip(min_prices, search_cache.compute_variants, strict=True), key=lambda pair: pair[0])
+    for min_price, variant in with_checkpoints(cheap_first):
         for option in choices:
-            if not state.beats(nodes * (floor + option.cents) + least_extra, nodes):
+            if not state.would_improve(nodes * (min_price + option.cents) + min_extra_cents, nodes):
                 break
-            if not fits(variant, option) or sum(option.bays.values()) > variant.most_drives:
+            if not storage_fits_platform(variant, option) or sum(option.bays.values()) > variant.max_drives:
                 continue
-            mine = shape
-            if rebuild.many_nvme(option.nvme, context):
-                mine = faster = faster or rebuild.for_many_nvme(shape, context)
-            network = _network(workshop.wiring(mine), variant, option)
+            final_shape = shape
+            if rebuild.needs_fast_ceph_ports(option.nvme_drives, context):
+                final_shape = nvme_shape = nvme_shape or rebuild.with_fast_ceph_ports(shape, context)
+            network = _cheapest_network(search_cache.wiring_for(final_shape), variant, option)
             if network is None:
                 continue
-            fixed = nodes * (variant.cents + option.cents) + network.cents + extra
-            if state.beats(fixed + nodes * (floor - variant.cents), nodes):
-                _complete(mine, need, variant, option, network, fixed, workshop, state)
+            base_cents = nodes * (variant.cents + option.cents) + network.cents + extra_cents
+            if state.would_improve(base_cents + nodes * (min_price - variant.cents), nodes):
+                _try_cpus_and_memory(final_shape, need, variant, option, network, base_cents, search_cache, state)
 
 
-def fits(variant: Variant, option: StorageOption) -> bool:
+def storage_fits_platform(variant: PlatformVariant, option: StorageOption) -> bool:
     """Return whether a platform has the bays, ports and lanes for a set of drives."""
-    if "compute" not in variant.platform.roles and not option.hard_disks:
+    if "compute" not in variant.platform.roles and not option.has_hard_disks:
         return False
-    if not variant.holds(option.bays) or option.onboard > variant.platform.sata_ports:
+    if not variant.has_bays_for(option.bays) or option.onboard_drives > variant.platform.sata_ports:
         return False
     if option.boot is not None and not option.boot.mirrored and variant.platform.boot != "m.2":
         return False
     return option.lanes <= variant.lanes
 
 
-def _network(wiring: Wiring, variant: Variant, option: StorageOption) -> Cabling | None:
-    taken = 0 if option.controller is None else 1
-    if variant.pcie_slots < taken:
+def _cheapest_network(wiring: CablingPlanner, variant: PlatformVariant, option: StorageOption) -> Cabling | None:
+    controller_slots = 0 if option.controller is None else 1
+    if variant.pcie_slots < controller_slots:
         return None
-    found = wiring.cheapest(variant.pcie_slots - taken, variant.ocp_slots)
-    if found is None or option.lanes + found.cards.lanes > variant.lanes:
+    cabling = wiring.cheapest_cabling(variant.pcie_slots - controller_slots, variant.ocp_slots)
+    if cabling is None or option.lanes + cabling.cards.lanes > variant.lanes:
         return None
-    return found
+    return cabling
 
 
-def _complete(
+def _try_cpus_and_memory(
     shape: Shape,
-    need: NodeNeed,
-    variant: Variant,
+    need: NodeRequirement,
+    variant: PlatformVariant,
     option: StorageOption,
     network: Cabling,
-    fixed: int,
-    workshop: Workshop,
-    state: _State,
+    base_cents: int,
+    search_cache: SearchCache,
+    state: _SearchState,
 ) -> None:
     """Try processors and memory by ascending price until the guests fit or the best price is exceeded."""
-    for cents, cpu, memory in _pairs(shape, need, variant, option, fixed, state):
-        if not state.beats(cents, shape.nodes):
+    for cents, cpu, memory in _cpu_memory_pairs(shape, need, variant, option, base_cents, state):
+        if not state.would_improve(cents, shape.nodes):
             return
-        candidate = Candidate(shape, variant, cpu, memory, option, network, cents, workshop.array(shape))
-        if not supplied(candidate, workshop.context.rules):
+        candidate = Candidate(shape, variant, cpu, memory, option, network, cents, search_cache.array_for(shape))
+        if not has_sufficient_power(candidate, search_cache.context.rules):
             continue
-        left = unplaced(candidate, workshop)
-        if left is None:
+        unplaced_guest = find_unplaced_guest(candidate, search_cache)
+        if unplaced_guest is None:
             state.best = candidate
             return
-        state.unplaced = left
+        state.unplaced = unplaced_guest
 
 
-def _pairs(
-    shape: Shape, need: NodeNeed, variant: Variant, option: StorageOption, fixed: int, state: _State
+def _cpu_memory_pairs(
+    shape: Shape,
+    need: NodeRequirement,
+    variant: PlatformVariant,
+    option: StorageOption,
+    base_cents: int,
+    state: _SearchState,
 ) -> Iterator[tuple[int, Cpu, MemorySet]]:
     """Yield the processor and memory combinations that meet the node's totals, cheapest first."""
-    enough = [one for one in variant.memories if option.guest_memory(one.bytes) >= need.memory]
-    cpus = [cpu for cpu in variant.cpus if serves(cpu, variant.sockets, need, option)]
-    state.judged += len(enough) * len(cpus)
-    if not enough or not cpus:
+    sufficient = [memory for memory in variant.memories if option.guest_memory(memory.bytes) >= need.memory]
+    cpus = [cpu for cpu in variant.cpus if has_enough_cores(cpu, variant.sockets, need, option)]
+    state.evaluated += len(sufficient) * len(cpus)
+    if not sufficient or not cpus:
         return
     nodes, sockets = shape.nodes, variant.sockets
     first = min(
-        ((nodes * (memory.cents + sockets * cpu.cents), cpu, memory) for memory in enough[:1] for cpu in cpus[:1]),
+        ((nodes * (memory.cents + sockets * cpu.cents), cpu, memory) for memory in sufficient[:1] for cpu in cpus[:1]),
         key=lambda pair: pair[0],
     )
     if first[2].bytes <= first[1].maximum_memory * sockets:
-        yield fixed + first[0], first[1], first[2]
+        yield base_cents + first[0], first[1], first[2]
     pairs = [
         (nodes * (memory.cents + sockets * cpu.cents), cpu, memory)
-        for memory in enough
+        for memory in sufficient
         for cpu in cpus
         if memory.bytes <= cpu.maximum_memory * sockets
     ]
     for cents, cpu, memory in sorted(pairs, key=lambda pair: (pair[0], pair[1].id, pair[2].bytes)):
-        yield fixed + cents, cpu, memory
+        yield base_cents + cents, cpu, memory
 
 
-def serves(cpu: Cpu, sockets: int, need: NodeNeed, option: StorageOption) -> bool:
+def has_enough_cores(cpu: Cpu, sockets: int, need: NodeRequirement, option: StorageOption) -> bool:
     """Return whether a node's processors leave enough cores and threads for its guests."""
     return cpu.threads * sockets >= need.threads and option.guest_cores(cpu, sockets) >= need.cores
 
 
-def unplaced(candidate: Candidate, workshop: Workshop) -> Unplaced | None:
+def find_unplaced_guest(candidate: Candidate, search_cache: SearchCache) -> UnplacedGuest | None:
     """Place all guests on all nodes and HA guests on the surviving nodes; return a guest that does not fit.
 
     The surviving nodes are tried first: if all guests have HA, that placement also proves the one on all nodes.
     """
     shape, memory = candidate.shape, candidate.guest_memory
-    vcpus = candidate.guest_cores * workshop.context.demand.vcpus_per_core
-    after = workshop.survivors.unplaced(shape.survivors, memory, vcpus) if shape.failures else None
-    return workshop.everyone.unplaced(shape.nodes, memory, vcpus) or after
+    vcpus = candidate.guest_cores * search_cache.context.demand.vcpus_per_core
+    after_failure = search_cache.ha_placements.find_unplaced(shape.survivors, memory, vcpus) if shape.failures else None
+    return search_cache.all_placements.find_unplaced(shape.nodes, memory, vcpus) or after_failure

@@ -5,23 +5,23 @@ from __future__ import annotations
 from collections.abc import Sequence
 from fractions import Fraction
 
-from wizard.engine.choice.cheapest import Found
-from wizard.engine.choice.workshop import Workshop
-from wizard.engine.compute.cores import node_need
+from wizard.engine.choice.cheapest import SearchResult
+from wizard.engine.choice.workshop import SearchCache
+from wizard.engine.compute.cores import node_requirement
 from wizard.engine.demand.context import Context
 from wizard.engine.storage import options as storage
-from wizard.engine.storage.pools import most_drives
-from wizard.engine.storage.rebuild import never_in_time
+from wizard.engine.storage.pools import max_platform_bays
+from wizard.engine.storage.rebuild import rebuild_time_reason
 from wizard.engine.topologies.kind import Shape
-from wizard.engine.topologies.restart import restart_minutes
+from wizard.engine.topologies.restart import ha_restart_minutes
 from wizard.model.assessment import Reason
 from wizard.model.text import Text
-from wizard.model.units import count, whole
+from wizard.model.units import ceil_exact, floor_exact
 
 
-def too_slow(shapes: Sequence[Shape], context: Context) -> Reason:
+def slow_restart_reason(shapes: Sequence[Shape], context: Context) -> Reason:
     """Return the reason, with the shortest restart time, when no node count restarts the guests in time."""
-    quickest = min(restart_minutes(shape, context).value(context.rules) for shape in shapes)
+    quickest = min(ha_restart_minutes(shape, context).value(context.rules) for shape in shapes)
     return context.reason(
         "recovery.release_s",
         Text(
@@ -32,47 +32,47 @@ def too_slow(shapes: Sequence[Shape], context: Context) -> Reason:
     )
 
 
-def why_not(found: Found, last: Shape, workshop: Workshop) -> Reason:
+def no_design_reason(result: SearchResult, largest: Shape, search_cache: SearchCache) -> Reason:
     """Return the reason why the catalogue yields no design, based on the largest shape tried.
 
     Parameters
     ----------
-    found
+    result
         Result of the search.
-    last
+    largest
         Largest shape.
-    workshop
+    search_cache
         Parts and rules.
     """
-    context = workshop.context
-    if not workshop.compute:
+    context = search_cache.context
+    if not search_cache.compute_variants:
         return context.reason("host.memory", Text("No platform in the catalogue matches the preferences."))
     for reason in (
-        _too_large(last, workshop),
-        _slow_rebuild(last, workshop),
-        _no_drives(last, context),
-        _no_ports(last, workshop),
+        _node_too_large_reason(largest, search_cache),
+        _slow_rebuild_reason(largest, search_cache),
+        _no_drives_reason(largest, context),
+        _no_ports_reason(largest, search_cache),
     ):
         if reason is not None:
             return reason
-    if found.unplaced is not None:
+    if result.unplaced is not None:
         return context.reason(
             "default.node_failures",
             Text(
                 "After the planned failure, there is no capacity for {guest} ({memory:size}, {vcpus:vCPU|vCPUs}), "
                 "even with {nodes:node|nodes}.",
-                guest=found.unplaced.name,
-                memory=found.unplaced.memory_bytes,
-                vcpus=next(one.vcpus for one in context.demand.classes if one.name == found.unplaced.name),
-                nodes=found.nodes_tried,
+                guest=result.unplaced.name,
+                memory=result.unplaced.memory_bytes,
+                vcpus=next(guest.vcpus for guest in context.demand.classes if guest.name == result.unplaced.name),
+                nodes=result.nodes_tried,
             ),
         )
-    return context.reason("cluster.nodes_reported", _no_machine(last, context))
+    return context.reason("cluster.nodes_reported", _describe_node_needs(largest, context))
 
 
-def _no_machine(last: Shape, context: Context) -> Text:
+def _describe_node_needs(largest: Shape, context: Context) -> Text:
     """Describe the node requirements that no machine meets together; high IOPS can add drives."""
-    need = node_need(last, context.demand)
+    need = node_requirement(largest, context.demand)
     text = Text(
         "Each node needs cores ({cores}), memory ({memory:size}) and drives ({data:size}) for VMs, plus network ports "
         "({links}): no machine in the catalogue has enough bays, lanes and slots. Nodes tried: up to {nodes}."
@@ -84,23 +84,29 @@ def _no_machine(last: Shape, context: Context) -> Text:
             "up to {nodes}."
         )
     return text.filled(
-        nodes=last.nodes,
+        nodes=largest.nodes,
         cores=need.cores,
         memory=need.memory,
-        links=sum(one.links for one in last.networks),
-        data=count(Fraction(storage.needed(last, context), last.nodes)),
-        iops=count(Fraction(context.demand.iops or 0, last.nodes)),
+        links=sum(network.links for network in largest.networks),
+        data=ceil_exact(Fraction(storage.required_storage_bytes(largest, context), largest.nodes)),
+        iops=ceil_exact(Fraction(context.demand.iops or 0, largest.nodes)),
     )
 
 
-def _too_large(shape: Shape, workshop: Workshop) -> Reason | None:
-    context = workshop.context
-    need = node_need(shape, context.demand)
-    memory = max(one.bytes for variant in workshop.compute for one in variant.memories)
-    given = memory - context.rules.whole("host.memory")
-    threads = max(cpu.threads * variant.sockets for variant in workshop.compute for cpu in variant.cpus)
-    cores = max(whole(cpu.full_cores * variant.sockets) for variant in workshop.compute for cpu in variant.cpus)
-    if need.memory > given:
+def _node_too_large_reason(shape: Shape, search_cache: SearchCache) -> Reason | None:
+    context = search_cache.context
+    need = node_requirement(shape, context.demand)
+    max_memory = max(memory.bytes for variant in search_cache.compute_variants for memory in variant.memories)
+    guest_memory = max_memory - context.rules.whole("host.memory")
+    max_threads = max(
+        cpu.threads * variant.sockets for variant in search_cache.compute_variants for cpu in variant.cpus
+    )
+    max_cores = max(
+        floor_exact(cpu.full_cores * variant.sockets)
+        for variant in search_cache.compute_variants
+        for cpu in variant.cpus
+    )
+    if need.memory > guest_memory:
         return context.reason(
             "host.memory",
             Text(
@@ -108,19 +114,19 @@ def _too_large(shape: Shape, workshop: Workshop) -> Reason | None:
                 "provides {most:size}.",
                 nodes=shape.nodes,
                 needed=need.memory,
-                most=given,
+                most=guest_memory,
             ),
         )
-    if need.threads > threads:
+    if need.threads > max_threads:
         return context.reason(
             "host.threads",
             Text(
                 "The largest VM has {needed:vCPU|vCPUs}; the largest available node has {most:thread|threads}.",
                 needed=need.threads,
-                most=threads,
+                most=max_threads,
             ),
         )
-    if need.cores > cores:
+    if need.cores > max_cores:
         return context.reason(
             "host.threads",
             Text(
@@ -128,47 +134,49 @@ def _too_large(shape: Shape, workshop: Workshop) -> Reason | None:
                 "{most}.",
                 nodes=shape.nodes,
                 needed=need.cores,
-                most=cores,
+                most=max_cores,
             ),
         )
     return None
 
 
-def _slow_rebuild(shape: Shape, workshop: Workshop) -> Reason | None:
-    most = max(
+def _slow_rebuild_reason(shape: Shape, search_cache: SearchCache) -> Reason | None:
+    max_nvme_bays = max(
         (
-            variant.bays(drive)
-            for variant in workshop.compute
-            for drive in workshop.context.catalogue.drives
+            variant.bays_for(drive)
+            for variant in search_cache.compute_variants
+            for drive in search_cache.context.catalogue.drives
             if drive.kind == "nvme"
         ),
         default=0,
     )
-    return never_in_time(shape, most, workshop.context)
+    return rebuild_time_reason(shape, max_nvme_bays, search_cache.context)
 
 
-def _no_drives(shape: Shape, context: Context) -> Reason | None:
-    if storage.options(shape, context, most_drives(context.catalogue)):
+def _no_drives_reason(shape: Shape, context: Context) -> Reason | None:
+    if storage.find_storage_options(shape, context, max_platform_bays(context.catalogue)):
         return None
-    wanted = storage.needed(shape, context)
-    operations = context.demand.iops
-    if operations:
+    needed_bytes = storage.required_storage_bytes(shape, context)
+    iops = context.demand.iops
+    if iops:
         text = Text(
             "The drives cannot provide {needed:size} and {iops} IOPS (nodes: {nodes}).",
-            needed=wanted,
-            iops=operations,
+            needed=needed_bytes,
+            iops=iops,
             nodes=shape.nodes,
         )
     else:
-        text = Text("The drives cannot safely store {needed:size} (nodes: {nodes}).", needed=wanted, nodes=shape.nodes)
+        text = Text(
+            "The drives cannot safely store {needed:size} (nodes: {nodes}).", needed=needed_bytes, nodes=shape.nodes
+        )
     return context.reason("default.disk_failures", text)
 
 
-def _no_ports(shape: Shape, workshop: Workshop) -> Reason | None:
-    if workshop.roomiest_cabling(shape) is not None:
+def _no_ports_reason(shape: Shape, search_cache: SearchCache) -> Reason | None:
+    if search_cache.best_case_cabling(shape) is not None:
         return None
     links = sum(need.links for need in shape.networks)
-    return workshop.context.reason(
+    return search_cache.context.reason(
         "network.production_links",
         Text(
             "With {nodes:node|nodes}, no cards, switches and cables in the catalogue can provide {links:port|ports} "

@@ -7,14 +7,14 @@ from dataclasses import replace
 from difflib import get_close_matches
 from operator import itemgetter
 
-from wizard.engine.choice.platforms import Variant
-from wizard.engine.choice.workshop import Workshop
+from wizard.engine.choice.platforms import PlatformVariant
+from wizard.engine.choice.workshop import SearchCache
 from wizard.engine.demand.context import Context
 from wizard.engine.storage import options as storage
 from wizard.engine.storage.options import StorageOption
-from wizard.engine.storage.pools import Pool, most_drives
-from wizard.engine.topologies.kind import Kind, Shape, StorageKind
-from wizard.engine.topologies.requirements import collect
+from wizard.engine.storage.pools import DrivePool, max_platform_bays
+from wizard.engine.topologies.kind import Shape, StorageKind, TopologySpec
+from wizard.engine.topologies.requirements import collect_reasons
 from wizard.model.assessment import Reason
 from wizard.model.catalogue import Catalogue, Cpu, Drive, Part, Platform
 from wizard.model.faults import InputFault
@@ -22,7 +22,7 @@ from wizard.model.project import Preferences
 from wizard.model.text import Text
 
 
-def refuse_unknown(preferences: Preferences, catalogue: Catalogue) -> None:
+def validate_pinned_parts(preferences: Preferences, catalogue: Catalogue) -> None:
     """Reject pinned parts that are not in the catalogue.
 
     Raises
@@ -30,30 +30,30 @@ def refuse_unknown(preferences: Preferences, catalogue: Catalogue) -> None:
     InputFault
         With the field's path and the closest known id.
     """
-    known: Mapping[str, tuple[Text, Sequence[Part]]] = {
+    pinnable: Mapping[str, tuple[Text, Sequence[Part]]] = {
         "platform": (Text("platform"), catalogue.platforms),
         "cpu": (Text("processor"), catalogue.cpus),
         "drive": (Text("drive"), catalogue.drives),
     }
-    for field, (what, parts) in known.items():
-        asked = getattr(preferences, field)
+    for field, (label, parts) in pinnable.items():
+        pinned_id = getattr(preferences, field)
         ids = [part.id for part in parts]
-        if asked is None or asked in ids:
+        if pinned_id is None or pinned_id in ids:
             continue
-        near = get_close_matches(asked[:100], ids, n=1)
-        hint = Text("did you mean “{near}”?", near=near[0]) if near else Text("it lists {n} others", n=len(ids))
+        matches = get_close_matches(pinned_id[:100], ids, n=1)
+        hint = Text("did you mean “{near}”?", near=matches[0]) if matches else Text("it lists {n} others", n=len(ids))
         raise InputFault(
             Text(
                 "preferences.{field}: the catalogue has no {what} “{asked}”; {hint}",
                 field=field,
-                what=what,
-                asked=asked[:40],
+                what=label,
+                asked=pinned_id[:40],
                 hint=hint,
             )
         )
 
 
-def against(kind: Kind, context: Context) -> tuple[Reason, ...]:
+def pin_exclusion_reasons(kind: TopologySpec, context: Context) -> tuple[Reason, ...]:
     """Return the reasons why the pinned node count or copies exclude a topology.
 
     Parameters
@@ -66,43 +66,45 @@ def against(kind: Kind, context: Context) -> tuple[Reason, ...]:
     answers = context.answers
     if answers.nodes_per_site is None and answers.copies is None:
         return ()
-    every = list(kind.shapes(context))
-    if not every:
+    shapes = list(kind.shapes(context))
+    if not shapes:
         return ()
-    return collect(_nodes(every, context), _copies(every, context)) or collect(_too_few_nodes(every, context))
+    return collect_reasons(_node_count_reason(shapes, context), _copy_count_reason(shapes, context)) or collect_reasons(
+        _too_few_nodes_reason(shapes, context)
+    )
 
 
-def pinned_shapes(kind: Kind, context: Context) -> Iterator[Shape]:
+def pinned_shapes(kind: TopologySpec, context: Context) -> Iterator[Shape]:
     """Yield the shapes of a topology that have the pinned node count, with the pinned copies."""
-    for shape in _with_nodes(kind.shapes(context), context):
-        asked = context.answers.copies
-        if asked is None or asked == shape.copies:
+    for shape in _filter_by_pinned_nodes(kind.shapes(context), context):
+        copies = context.answers.copies
+        if copies is None or copies == shape.copies:
             yield shape
-        elif asked <= shape.nodes and _keeps_copies(shape):
-            yield replace(shape, copies=asked)
+        elif copies <= shape.nodes and _has_adjustable_copies(shape):
+            yield replace(shape, copies=copies)
 
 
-def _with_nodes(shapes: Iterable[Shape], context: Context) -> Iterator[Shape]:
-    asked = context.answers.nodes_per_site
-    return (shape for shape in shapes if asked is None or shape.nodes == asked * shape.sites)
+def _filter_by_pinned_nodes(shapes: Iterable[Shape], context: Context) -> Iterator[Shape]:
+    per_site = context.answers.nodes_per_site
+    return (shape for shape in shapes if per_site is None or shape.nodes == per_site * shape.sites)
 
 
-def _keeps_copies(shape: Shape) -> bool:
+def _has_adjustable_copies(shape: Shape) -> bool:
     """Return whether a shape's copies can be pinned; stretch clusters and single nodes have a fixed number."""
     return shape.storage in (StorageKind.CEPH, StorageKind.ZFS) and shape.sites == 1 and shape.nodes > 1
 
 
-def _nodes(every: Sequence[Shape], context: Context) -> Reason | None:
-    if any(True for _ in _with_nodes(every, context)):
+def _node_count_reason(shapes: Sequence[Shape], context: Context) -> Reason | None:
+    if any(True for _ in _filter_by_pinned_nodes(shapes, context)):
         return None
-    numbers = [shape.nodes // shape.sites for shape in every]
-    if min(numbers) == max(numbers):
+    node_counts = [shape.nodes // shape.sites for shape in shapes]
+    if min(node_counts) == max(node_counts):
         return context.reason(
             "cluster.nodes_minimum",
             Text(
                 "{asked:node per site is|nodes per site are} specified; this topology uses {only}.",
                 asked=context.answers.nodes_per_site,
-                only=min(numbers),
+                only=min(node_counts),
             ),
         )
     return context.reason(
@@ -111,81 +113,87 @@ def _nodes(every: Sequence[Shape], context: Context) -> Reason | None:
             "{asked:node per site is|nodes per site are} specified; in this project, the topology allows {fewest} to "
             "{most}.",
             asked=context.answers.nodes_per_site,
-            fewest=min(numbers),
-            most=max(numbers),
+            fewest=min(node_counts),
+            most=max(node_counts),
         ),
     )
 
 
-def _copies(every: Sequence[Shape], context: Context) -> Reason | None:
-    asked, rules = context.answers.copies, context.rules
-    least = min(shape.copies for shape in every)
-    if asked is None or asked == least:
+def _copy_count_reason(shapes: Sequence[Shape], context: Context) -> Reason | None:
+    requested, rules = context.answers.copies, context.rules
+    min_copies = min(shape.copies for shape in shapes)
+    if requested is None or requested == min_copies:
         return None
-    if not any(_keeps_copies(shape) for shape in every):
-        text = Text("{asked:replica is|replicas are} specified; this topology keeps {least}.", asked=asked, least=least)
-        return context.reason("cluster.stretch_copies" if every[0].sites > 1 else "choice.copies_fewer", text)
-    if asked < least - rules("choice.copies_fewer"):
+    if not any(_has_adjustable_copies(shape) for shape in shapes):
+        text = Text(
+            "{asked:replica is|replicas are} specified; this topology keeps {least}.", asked=requested, least=min_copies
+        )
+        return context.reason("cluster.stretch_copies" if shapes[0].sites > 1 else "choice.copies_fewer", text)
+    if requested < min_copies - rules("choice.copies_fewer"):
         return context.reason(
             "choice.copies_fewer",
             Text(
                 "{asked:replica is|replicas are} specified; the planned failures require at least {least}.",
-                asked=asked,
-                least=least,
+                asked=requested,
+                least=min_copies,
             ),
         )
-    most = rules.whole("ceph.copies_maximum")
-    if every[0].storage is StorageKind.CEPH and asked > most:
+    max_copies = rules.whole("ceph.copies_maximum")
+    if shapes[0].storage is StorageKind.CEPH and requested > max_copies:
         return context.reason(
             "ceph.copies_maximum",
-            Text("{asked:replica is|replicas are} specified; a pool keeps at most {most}.", asked=asked, most=most),
+            Text(
+                "{asked:replica is|replicas are} specified; a pool keeps at most {most}.",
+                asked=requested,
+                most=max_copies,
+            ),
         )
     return None
 
 
-def _too_few_nodes(every: Sequence[Shape], context: Context) -> Reason | None:
-    asked, most = context.answers.copies, max(shape.nodes for shape in _with_nodes(every, context))
-    if asked is None or asked <= most:
+def _too_few_nodes_reason(shapes: Sequence[Shape], context: Context) -> Reason | None:
+    copies, max_nodes = context.answers.copies, max(shape.nodes for shape in _filter_by_pinned_nodes(shapes, context))
+    if copies is None or copies <= max_nodes:
         return None
     return context.reason(
         "ceph.copies",
         Text(
             "{asked:replica needs|replicas need} one node each; in this project, the topology allows at most "
             "{most:node|nodes}.",
-            asked=asked,
-            most=most,
+            asked=copies,
+            most=max_nodes,
         ),
     )
 
 
-def obstacle(last: Shape, workshop: Workshop) -> Reason | None:
+def pinned_parts_reason(largest: Shape, search_cache: SearchCache) -> Reason | None:
     """Return the reason why the pinned parts yield no design, or None if the pins are not the cause.
 
     Parameters
     ----------
-    last
+    largest
         Largest shape that was tried.
-    workshop
+    search_cache
         Parts and rules.
     """
-    answers, parts = workshop.context.answers, workshop.context.catalogue.parts
+    answers, parts = search_cache.context.answers, search_cache.context.catalogue.parts
     cpu = parts.get(answers.cpu or "")
     drive = parts.get(answers.drive or "")
-    if isinstance(cpu, Cpu) and not workshop.compute:
-        return _no_socket(cpu, workshop.context)
+    if isinstance(cpu, Cpu) and not search_cache.compute_variants:
+        return _incompatible_cpu_reason(cpu, search_cache.context)
     platform = parts.get(answers.platform or "")
-    if isinstance(platform, Platform) and not workshop.compute:
-        return _no_node(platform, workshop.context)
-    if isinstance(drive, Drive) and last.storage is not StorageKind.EXTERNAL:
-        unfit = _unfit(drive, workshop.context)
-        if unfit is not None:
-            return unfit
-    if workshop.compute and (drive is not None or answers.platform is not None):
-        return _too_few_bays(last, workshop)
+    if isinstance(platform, Platform) and not search_cache.compute_variants:
+        return _unusable_platform_reason(platform, search_cache.context)
+    if isinstance(drive, Drive) and largest.storage is not StorageKind.EXTERNAL:
+        reason = _unsuitable_drive_reason(drive, search_cache.context)
+        if reason is not None:
+            return reason
+    if search_cache.compute_variants and (drive is not None or answers.platform is not None):
+        return _too_few_bays_reason(largest, search_cache)
     return None
 
 
-def _no_socket(cpu: Cpu, context: Context) -> Reason:
+def _incompatible_cpu_reason(cpu: Cpu, context: Context) -> Reason:
     platform = context.catalogue.parts.get(context.answers.platform or "")
     if context.answers.cpu_vendor not in (None, cpu.vendor):
         text = Text(
@@ -195,12 +203,12 @@ def _no_socket(cpu: Cpu, context: Context) -> Reason:
             asked=context.answers.cpu_vendor,
         )
     elif isinstance(platform, Platform):
-        fitting = sum(one.family in platform.cpu_families for one in context.catalogue.cpus)
+        compatible = sum(other.family in platform.cpu_families for other in context.catalogue.cpus)
         text = Text(
             "{platform} supports {n:processor|processors} in the catalogue ({families}); {cpu} ({family}) is not "
             "among them.",
             platform=platform.name,
-            n=fitting,
+            n=compatible,
             families=", ".join(platform.cpu_families),
             cpu=cpu.name,
             family=cpu.family,
@@ -215,13 +223,13 @@ def _no_socket(cpu: Cpu, context: Context) -> Reason:
     return context.reason("host.threads", text)
 
 
-def _no_node(platform: Platform, context: Context) -> Reason:
+def _unusable_platform_reason(platform: Platform, context: Context) -> Reason:
     """Return the reason why a platform cannot host guests in any configuration."""
     if "compute" not in platform.roles:
         text = Text("{platform} is built for hard disks; these VMs need flash storage.", platform=platform.name)
     else:
-        asked = context.answers.cpu_vendor
-        allowed = [one for one in context.catalogue.cpus if asked in (None, one.vendor)]
+        vendor = context.answers.cpu_vendor
+        allowed = [cpu for cpu in context.catalogue.cpus if vendor in (None, cpu.vendor)]
         text = Text(
             "{platform} ({families}) supports none of the available processors ({n}).",
             platform=platform.name,
@@ -231,57 +239,57 @@ def _no_node(platform: Platform, context: Context) -> Reason:
     return context.reason("host.threads", text)
 
 
-def _unfit(drive: Drive, context: Context) -> Reason | None:
+def _unsuitable_drive_reason(drive: Drive, context: Context) -> Reason | None:
     if drive.power_loss_protection if drive.kind != "hdd" else context.demand.disk is not None:
         return None
-    usable = sum(one.kind != "hdd" and one.power_loss_protection for one in context.catalogue.drives)
+    suitable = sum(other.kind != "hdd" and other.power_loss_protection for other in context.catalogue.drives)
     return context.reason(
         "choice.guest_drives",
         Text(
             "{drive} is not one of the flash drives with power-loss protection used for VMs ({n} in the catalogue).",
             drive=drive.name,
-            n=usable,
+            n=suitable,
         ),
     )
 
 
-def _too_few_bays(last: Shape, workshop: Workshop) -> Reason | None:
+def _too_few_bays_reason(largest: Shape, search_cache: SearchCache) -> Reason | None:
     """Return a reason if the largest shape needs more drives per node than any platform has bays."""
-    context = workshop.context
-    found = [
-        max(((pool.drives - variant.bays(pool.drive), pool, variant) for pool in option.pools), key=itemgetter(0))
-        for option in _any_number(last, context)
-        for variant in workshop.compute
+    context = search_cache.context
+    shortfalls = [
+        max(((pool.drives - variant.bays_for(pool.drive), pool, variant) for pool in option.pools), key=itemgetter(0))
+        for option in _options_ignoring_bays(largest, context)
+        for variant in search_cache.compute_variants
         if option.pools
     ]
-    if not found:
+    if not shortfalls:
         return None
-    lacking, pool, variant = min(found, key=itemgetter(0))
-    return _bays(last, pool, variant, context) if lacking > 0 else None
+    shortfall, pool, variant = min(shortfalls, key=itemgetter(0))
+    return _build_bays_reason(largest, pool, variant, context) if shortfall > 0 else None
 
 
-def _bays(last: Shape, pool: Pool, variant: Variant, context: Context) -> Reason:
+def _build_bays_reason(largest: Shape, pool: DrivePool, variant: PlatformVariant, context: Context) -> Reason:
     return context.reason(
         "default.disk_failures",
         Text(
             "{needed:size} on {nodes:node|nodes} requires {drives} × {drive} per node; {platform} has {bays:bay|bays} "
             "for them.",
-            needed=storage.needed(last, storage.of_medium(pool.medium, context)),
+            needed=storage.required_storage_bytes(largest, storage.context_for_medium(pool.medium, context)),
             drives=pool.drives,
             drive=pool.drive.name,
-            nodes=last.nodes,
+            nodes=largest.nodes,
             platform=variant.platform.name,
-            bays=variant.bays(pool.drive),
+            bays=variant.bays_for(pool.drive),
         ),
     )
 
 
-def _any_number(shape: Shape, context: Context) -> list[StorageOption]:
+def _options_ignoring_bays(shape: Shape, context: Context) -> list[StorageOption]:
     """Return the drive sets that would suffice with unlimited bays; empty if even the search limit fails."""
-    most, limit = most_drives(context.catalogue), context.rules("choice.bays_imagined")
-    while most <= limit:
-        found = storage.options(shape, context, most)
-        if found:
-            return found
-        most *= 2
+    bays, limit = max_platform_bays(context.catalogue), context.rules("choice.bays_imagined")
+    while bays <= limit:
+        drive_sets = storage.find_storage_options(shape, context, bays)
+        if drive_sets:
+            return drive_sets
+        bays *= 2
     return []

@@ -9,18 +9,18 @@ from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass, replace
 from itertools import accumulate, combinations
 
-from wizard.engine.compute.memory import MemorySet, memory_sets
+from wizard.engine.compute.memory import MemorySet, platform_memory_sets
 from wizard.engine.storage.pools import BayKind
 from wizard.model.catalogue import Catalogue, Cpu, Drive, Platform, Subscription
 from wizard.model.rulebook import Rulebook
-from wizard.model.units import count, whole
+from wizard.model.units import ceil_exact, floor_exact
 
-NEVER = sys.maxsize
+INFEASIBLE_CENTS = sys.maxsize
 """Price of a node that cannot be built [cents]."""
 
 
 @dataclass(frozen=True, slots=True)
-class Wanted:
+class PlatformFilter:
     """The role of the machines to build, and the parts that the project pins."""
 
     roles: tuple[str, ...]
@@ -38,7 +38,7 @@ class Wanted:
 
 
 @dataclass(frozen=True, slots=True)
-class Variant:
+class PlatformVariant:
     """A platform with a number of populated sockets and its compatible parts, cheapest first."""
 
     platform: Platform
@@ -49,40 +49,40 @@ class Variant:
     subscription: Subscription
     cents: int
     """Price of one node with subscriptions, without processors, memory, drives and cards."""
-    most_cores: tuple[int, ...]
-    most_memory: tuple[int, ...]
+    running_max_cores: tuple[int, ...]
+    running_max_memory: tuple[int, ...]
     """Running maxima of cores per processor and of memory [bytes], in price order."""
     pcie_slots: int
     ocp_slots: int
     """Slots that are usable with this number of processors."""
     bay_counts: Counter[BayKind]
     """Bays by form and interface."""
-    most_drives: int
+    max_drives: int
     """Number of bays that a new design may fill."""
 
     @property
-    def least_cents(self) -> int:
+    def min_cents(self) -> int:
         """Price of the cheapest node on this variant, without drives and cards."""
         return self.cents + self.sockets * self.cpus[0].cents + self.memories[0].cents
 
-    def bays(self, drive: Drive) -> int:
+    def bays_for(self, drive: Drive) -> int:
         """Return the number of bays that accept a drive."""
         return self.bay_counts[drive.form, drive.interface]
 
-    def holds(self, wanted: Mapping[BayKind, int], *, trays: bool = True) -> bool:
+    def has_bays_for(self, required: Mapping[BayKind, int], *, trays: bool = True) -> bool:
         """Return whether there are bays for these drive counts; a bay may accept several interfaces.
 
         With ``trays``, a 3.5in bay also accepts a 2.5in drive.
         """
-        if len(wanted) == 1 and all(number <= self.bay_counts[kind] for kind, number in wanted.items()):
+        if len(required) == 1 and all(number <= self.bay_counts[kind] for kind, number in required.items()):
             return True
         return all(
-            sum(wanted[kind] for kind in some) <= self._room(some, trays)
-            for size in range(1, len(wanted) + 1)
-            for some in combinations(wanted, size)
+            sum(required[kind] for kind in subset) <= self._count_matching_bays(subset, trays)
+            for size in range(1, len(required) + 1)
+            for subset in combinations(required, size)
         )
 
-    def _room(self, kinds: tuple[BayKind, ...], trays: bool) -> int:
+    def _count_matching_bays(self, kinds: tuple[BayKind, ...], trays: bool) -> int:
         """Return the number of bays that accept a drive of any of these kinds."""
         return sum(
             bay.count
@@ -93,111 +93,113 @@ class Variant:
             )
         )
 
-    def cents_with(self, cores: int, memory: int) -> int:
+    def min_cents_for(self, cores: int, memory: int) -> int:
         """Return the lowest price of a node with these cores and memory [bytes], without drives and cards.
 
         Return :data:`INFEASIBLE_CENTS` if no such node can be built.
         """
-        cpu = bisect_left(self.most_cores, -(-cores // self.sockets))
-        module = bisect_left(self.most_memory, memory)
-        if cpu == len(self.cpus) or module == len(self.memories):
-            return NEVER
-        return self.cents + self.sockets * self.cpus[cpu].cents + self.memories[module].cents
+        cpu_index = bisect_left(self.running_max_cores, -(-cores // self.sockets))
+        memory_index = bisect_left(self.running_max_memory, memory)
+        if cpu_index == len(self.cpus) or memory_index == len(self.memories):
+            return INFEASIBLE_CENTS
+        return self.cents + self.sockets * self.cpus[cpu_index].cents + self.memories[memory_index].cents
 
 
-def variants(catalogue: Catalogue, rules: Rulebook, wanted: Wanted) -> tuple[Variant, ...]:
+def platform_variants(catalogue: Catalogue, rules: Rulebook, criteria: PlatformFilter) -> tuple[PlatformVariant, ...]:
     """Return the platform variants that match ``criteria``, cheapest first."""
-    found = list(_variants(catalogue, rules, wanted))
-    if wanted.room:
-        free, dearer = count(rules("expansion.free_bays")), 1 + rules("expansion.room_share")
-        found = [
-            replace(one, most_drives=max(0, one.most_drives - free))
+    matching = list(_build_variants(catalogue, rules, criteria))
+    if criteria.room:
+        free_bays, price_factor = ceil_exact(rules("expansion.free_bays")), 1 + rules("expansion.room_share")
+        matching = [
+            replace(variant, max_drives=max(0, variant.max_drives - free_bays))
             if any(
-                _roomier(other, one, free) and other.platform.cents <= one.platform.cents * dearer for other in found
+                _has_more_room(other, variant, free_bays)
+                and other.platform.cents <= variant.platform.cents * price_factor
+                for other in matching
             )
-            else one
-            for one in found
+            else variant
+            for variant in matching
         ]
-    return tuple(sorted(found, key=lambda variant: (variant.least_cents, variant.platform.id)))
+    return tuple(sorted(matching, key=lambda variant: (variant.min_cents, variant.platform.id)))
 
 
-def _roomier(other: Variant, one: Variant, bays: int) -> bool:
+def _has_more_room(other: PlatformVariant, variant: PlatformVariant, extra_bays: int) -> bool:
     """Return whether ``other`` accepts every part that ``variant`` does and has ``extra_bays`` more bays."""
-    new, old = other.platform, one.platform
+    new, old = other.platform, variant.platform
     return (
-        other.most_drives >= one.most_drives + bays
-        and (other.sockets, new.boot, new.roles) == (one.sockets, old.boot, old.roles)
+        other.max_drives >= variant.max_drives + extra_bays
+        and (other.sockets, new.boot, new.roles) == (variant.sockets, old.boot, old.roles)
         and (new.form == "tower") == (old.form == "tower")
         and (new.memory_type, new.dimm_slots, new.sockets) == (old.memory_type, old.dimm_slots, old.sockets)
         and set(new.cpu_families) >= set(old.cpu_families)
-        and all(other.bay_counts[kind] >= one.most_drives for kind in one.bay_counts)
-        and all(more >= less for more, less in zip(_limits(other), _limits(one), strict=True))
+        and all(other.bay_counts[kind] >= variant.max_drives for kind in variant.bay_counts)
+        and all(more >= less for more, less in zip(_capacity_limits(other), _capacity_limits(variant), strict=True))
     )
 
 
-def _limits(one: Variant) -> tuple[int, ...]:
-    platform = one.platform
+def _capacity_limits(variant: PlatformVariant) -> tuple[int, ...]:
+    platform = variant.platform
     watts = platform.maximum_cpu_watts or sys.maxsize, max(platform.supply_watts, default=sys.maxsize)
-    return one.lanes, one.pcie_slots, one.ocp_slots, platform.sata_ports, platform.maximum_memory, *watts
+    return variant.lanes, variant.pcie_slots, variant.ocp_slots, platform.sata_ports, platform.maximum_memory, *watts
 
 
-def _variants(catalogue: Catalogue, rules: Rulebook, wanted: Wanted) -> Iterator[Variant]:
+def _build_variants(catalogue: Catalogue, rules: Rulebook, criteria: PlatformFilter) -> Iterator[PlatformVariant]:
     for platform in catalogue.platforms:
-        if not set(wanted.roles) & set(platform.roles) or wanted.platform not in (None, platform.id):
+        if not set(criteria.roles) & set(platform.roles) or criteria.platform not in (None, platform.id):
             continue
         for sockets in range(1, platform.sockets + 1):
-            cpus = _useful(_fitting(platform, sockets, catalogue.cpus, wanted))
-            memories = memory_sets(platform, sockets, catalogue, rules, room=wanted.room)
-            subscription = smallest_key(catalogue, wanted.product, wanted.subscription, sockets)
+            cpus = _undominated_cpus(_compatible_cpus(platform, sockets, catalogue.cpus, criteria))
+            memories = platform_memory_sets(platform, sockets, catalogue, rules, leave_room=criteria.room)
+            subscription = cheapest_covering_subscription(catalogue, criteria.product, criteria.subscription, sockets)
             if not cpus or not memories or subscription is None:
                 continue
-            yield Variant(
+            yield PlatformVariant(
                 platform=platform,
                 sockets=sockets,
                 cpus=cpus,
                 memories=memories,
                 lanes=platform.nvme_lanes * sockets // platform.sockets,
                 subscription=subscription,
-                cents=platform.cents + subscription.cents * wanted.years,
-                most_cores=tuple(accumulate((whole(cpu.full_cores) for cpu in cpus), max)),
-                most_memory=tuple(accumulate((one.bytes for one in memories), max)),
-                pcie_slots=_open(platform.pcie_slots, platform.pcie_slots_one_cpu, sockets),
-                ocp_slots=_open(platform.ocp_slots, platform.ocp_slots_one_cpu, sockets),
-                bay_counts=_bay_counts(platform),
-                most_drives=sum(bay.count for bay in platform.bays),
+                cents=platform.cents + subscription.cents * criteria.years,
+                running_max_cores=tuple(accumulate((floor_exact(cpu.full_cores) for cpu in cpus), max)),
+                running_max_memory=tuple(accumulate((memory.bytes for memory in memories), max)),
+                pcie_slots=_usable_slots(platform.pcie_slots, platform.pcie_slots_one_cpu, sockets),
+                ocp_slots=_usable_slots(platform.ocp_slots, platform.ocp_slots_one_cpu, sockets),
+                bay_counts=_count_bays(platform),
+                max_drives=sum(bay.count for bay in platform.bays),
             )
 
 
-def _open(every: int, of_one: int | None, sockets: int) -> int:
+def _usable_slots(all_slots: int, single_cpu_slots: int | None, sockets: int) -> int:
     """Return the slots usable with ``sockets`` processors; all if the single-CPU count is unspecified."""
-    return every if of_one is None or sockets > 1 else of_one
+    return all_slots if single_cpu_slots is None or sockets > 1 else single_cpu_slots
 
 
-def _bay_counts(platform: Platform) -> Counter[BayKind]:
-    found: Counter[BayKind] = Counter()
+def _count_bays(platform: Platform) -> Counter[BayKind]:
+    counts: Counter[BayKind] = Counter()
     for bay in platform.bays:
         for interface in set(bay.interfaces):
-            found[bay.form, interface] += bay.count
-    return found
+            counts[bay.form, interface] += bay.count
+    return counts
 
 
-def _fitting(platform: Platform, sockets: int, cpus: Iterable[Cpu], wanted: Wanted) -> Iterator[Cpu]:
+def _compatible_cpus(platform: Platform, sockets: int, cpus: Iterable[Cpu], criteria: PlatformFilter) -> Iterator[Cpu]:
     return (
         cpu
         for cpu in cpus
         if cpu.family in platform.cpu_families
         and sockets <= cpu.maximum_sockets
         and (platform.maximum_cpu_watts is None or cpu.tdp_watts <= platform.maximum_cpu_watts)
-        and wanted.cpu_vendor in (None, cpu.vendor)
-        and wanted.cpu in (None, cpu.id)
+        and criteria.cpu_vendor in (None, cpu.vendor)
+        and criteria.cpu in (None, cpu.id)
     )
 
 
-def _useful(cpus: Iterable[Cpu]) -> tuple[Cpu, ...]:
+def _undominated_cpus(cpus: Iterable[Cpu]) -> tuple[Cpu, ...]:
     """Drop processors that another one equals or beats in price and in every searched property."""
     kept: list[Cpu] = []
     # A dominating processor sorts first, and dominance is transitive, so comparing with the kept ones is enough.
-    for cpu in sorted(cpus, key=lambda one: (one.cents, -one.full_cores, -one.threads, -one.maximum_memory, one.id)):
+    for cpu in sorted(cpus, key=lambda cpu: (cpu.cents, -cpu.full_cores, -cpu.threads, -cpu.maximum_memory, cpu.id)):
         if not any(
             other.full_cores >= cpu.full_cores
             and other.threads >= cpu.threads
@@ -208,11 +210,13 @@ def _useful(cpus: Iterable[Cpu]) -> tuple[Cpu, ...]:
     return tuple(sorted(kept, key=lambda cpu: (cpu.cents, cpu.id)))
 
 
-def smallest_key(catalogue: Catalogue, product: str, level: str, sockets: int) -> Subscription | None:
+def cheapest_covering_subscription(catalogue: Catalogue, product: str, level: str, sockets: int) -> Subscription | None:
     """Return the cheapest subscription of a level that covers the sockets of a machine."""
     fitting = [
-        one
-        for one in catalogue.subscriptions
-        if one.product == product and one.level == level and (one.per != "socket" or one.sockets >= sockets)
+        subscription
+        for subscription in catalogue.subscriptions
+        if subscription.product == product
+        and subscription.level == level
+        and (subscription.per != "socket" or subscription.sockets >= sockets)
     ]
-    return min(fitting, key=lambda one: (one.cents, one.id), default=None)
+    return min(fitting, key=lambda subscription: (subscription.cents, subscription.id), default=None)

@@ -26,75 +26,75 @@ from wizard.model.catalogue import (
     Switch,
 )
 
-Respects = Callable[[Any], tuple[tuple[object, ...], tuple[float, ...]]]
+DominanceKey = Callable[[Any], tuple[tuple[object, ...], tuple[float, ...]]]
 """Returns the properties that must be equal for a comparison, and the scores for which higher is better."""
 
 
-def _cpu(one: Cpu) -> tuple[tuple[object, ...], tuple[float, ...]]:
-    gives = one.full_cores, one.threads, one.maximum_memory, one.maximum_sockets, -one.tdp_watts
-    return (one.vendor, one.family, one.memory_channels, one.core_share), tuple(map(float, gives))
+def _cpu_key(cpu: Cpu) -> tuple[tuple[object, ...], tuple[float, ...]]:
+    scores = cpu.full_cores, cpu.threads, cpu.maximum_memory, cpu.maximum_sockets, -cpu.tdp_watts
+    return (cpu.vendor, cpu.family, cpu.memory_channels, cpu.core_share), tuple(map(float, scores))
 
 
-def _drive(one: Drive) -> tuple[tuple[object, ...], tuple[float, ...]]:
-    rates = one.read_iops, one.write_iops, one.read_mb_s, one.write_mb_s, one.dwpd
+def _drive_key(drive: Drive) -> tuple[tuple[object, ...], tuple[float, ...]]:
+    rates = drive.read_iops, drive.write_iops, drive.read_mb_s, drive.write_mb_s, drive.dwpd
     # An unknown rate imposes no limit, so it is not comparable with a known one.
-    known = tuple(rate is None for rate in rates)
-    gives = one.power_loss_protection, *(0 if rate is None else rate for rate in rates)
-    return (one.kind, one.form, one.bytes, known), tuple(map(float, gives))
+    unknown = tuple(rate is None for rate in rates)
+    scores = drive.power_loss_protection, *(0 if rate is None else rate for rate in rates)
+    return (drive.kind, drive.form, drive.bytes, unknown), tuple(map(float, scores))
 
 
-def _platform(one: Platform) -> tuple[tuple[object, ...], tuple[float, ...]]:
-    fits = one.sockets, one.cpu_families, one.memory_type, one.dimm_slots, one.channels_per_socket, one.bays
-    known = one.pcie_slots_one_cpu is None, one.ocp_slots_one_cpu is None, one.maximum_cpu_watts is None
-    gives = (
-        one.maximum_memory,
-        one.nvme_lanes,
-        one.pcie_slots,
-        one.ocp_slots,
-        one.pcie_slots_one_cpu or 0,
-        one.ocp_slots_one_cpu or 0,
-        one.maximum_cpu_watts or 0,
-        one.sata_ports,
+def _platform_key(part: Platform) -> tuple[tuple[object, ...], tuple[float, ...]]:
+    layout = part.sockets, part.cpu_families, part.memory_type, part.dimm_slots, part.channels_per_socket, part.bays
+    unknown = part.pcie_slots_one_cpu is None, part.ocp_slots_one_cpu is None, part.maximum_cpu_watts is None
+    scores = (
+        part.maximum_memory,
+        part.nvme_lanes,
+        part.pcie_slots,
+        part.ocp_slots,
+        part.pcie_slots_one_cpu or 0,
+        part.ocp_slots_one_cpu or 0,
+        part.maximum_cpu_watts or 0,
+        part.sata_ports,
     )
-    return (*fits, *known, one.form, one.boot, one.roles, one.supply_watts), tuple(map(float, gives))
+    return (*layout, *unknown, part.form, part.boot, part.roles, part.supply_watts), tuple(map(float, scores))
 
 
-_RESPECTS: Mapping[type[Part], Respects] = {
-    Platform: _platform,
-    Cpu: _cpu,
-    Drive: _drive,
-    ArrayDrive: lambda one: ((one.family, *_drive(one)[0]), _drive(one)[1]),
-    Array: lambda one: ((one.protocol, one.ports, one.family, one.form), (one.bays, one.iops)),
-    MemoryModule: lambda one: ((one.type, one.size), (one.mts,)),
-    BootDevice: lambda one: ((one.mirrored,), (one.bytes,)),
-    Adapter: lambda one: ((one.ports.gbps, one.ports.connector, one.slots), (one.ports.count, -one.lanes)),
-    Controller: lambda one: ((one.mode, one.interfaces, one.slots), (one.drives, -one.lanes)),
-    Switch: lambda one: ((one.role, one.ports), (one.mlag,)),
-    Cable: lambda one: ((one.connector, one.metres), (one.gbps,)),
-    QuorumHost: lambda one: ((), ()),
+_DOMINANCE_KEYS: Mapping[type[Part], DominanceKey] = {
+    Platform: _platform_key,
+    Cpu: _cpu_key,
+    Drive: _drive_key,
+    ArrayDrive: lambda drive: ((drive.family, *_drive_key(drive)[0]), _drive_key(drive)[1]),
+    Array: lambda array: ((array.protocol, array.ports, array.family, array.form), (array.bays, array.iops)),
+    MemoryModule: lambda module: ((module.type, module.size), (module.mts,)),
+    BootDevice: lambda device: ((device.mirrored,), (device.bytes,)),
+    Adapter: lambda card: ((card.ports.gbps, card.ports.connector, card.slots), (card.ports.count, -card.lanes)),
+    Controller: lambda card: ((card.mode, card.interfaces, card.slots), (card.drives, -card.lanes)),
+    Switch: lambda switch: ((switch.role, switch.ports), (switch.mlag,)),
+    Cable: lambda cable: ((cable.connector, cable.metres), (cable.gbps,)),
+    QuorumHost: lambda host: ((), ()),
 }
 
 
-def useful(catalogue: Catalogue, wanted: frozenset[str]) -> Catalogue:
+def drop_dominated_parts(catalogue: Catalogue, keep_ids: frozenset[str]) -> Catalogue:
     """Return the catalogue without dominated parts, except those in ``keep_ids``."""
-    groups = {name: tuple(_unbeaten(parts, wanted)) for name, parts in catalogue.groups.items()}
+    groups = {name: tuple(_undominated_parts(parts, keep_ids)) for name, parts in catalogue.groups.items()}
     changed = any(len(groups[name]) < len(parts) for name, parts in catalogue.groups.items())
     return catalogue.replaced(groups) if changed else catalogue
 
 
-def _unbeaten(parts: Iterable[Part], wanted: frozenset[str]) -> Iterator[Part]:
+def _undominated_parts(parts: Iterable[Part], keep_ids: frozenset[str]) -> Iterator[Part]:
     """Yield the undominated parts in their original order; ties go to the cheapest, then the lowest id."""
     parts = tuple(parts)
     kept: dict[tuple[object, ...], list[tuple[float, ...]]] = {}
-    beaten: set[str] = set()
-    for part in sorted(parts, key=lambda one: (one.cents, one.id)):
-        respects = _RESPECTS.get(type(part))
-        if respects is None:
+    dominated: set[str] = set()
+    for part in sorted(parts, key=lambda part: (part.cents, part.id)):
+        key_of = _DOMINANCE_KEYS.get(type(part))
+        if key_of is None:
             continue
-        alike, gives = respects(part)
-        better = kept.setdefault(alike, [])
-        if any(all(more >= less for more, less in zip(other, gives, strict=True)) for other in better):
-            beaten.add(part.id)
+        group, scores = key_of(part)
+        kept_scores = kept.setdefault(group, [])
+        if any(all(more >= less for more, less in zip(other, scores, strict=True)) for other in kept_scores):
+            dominated.add(part.id)
         else:
-            better.append(gives)
-    return (part for part in parts if part.id not in beaten or part.id in wanted)
+            kept_scores.append(scores)
+    return (part for part in parts if part.id not in dominated or part.id in keep_ids)

@@ -5,14 +5,14 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import dataclass
 
-from wizard.engine.demand.formula import Amount, Formula
+from wizard.engine.demand.formula import BoundFormula, Formula
 from wizard.engine.demand.horizon import Demand
 from wizard.engine.topologies.kind import Shape, StorageKind
 from wizard.model.catalogue import Drive
 
 
 @dataclass(frozen=True, slots=True)
-class NodeNeed:
+class NodeRequirement:
     """Guest resources required of each compute node: cores, memory [bytes] and the largest guest's threads."""
 
     cores: int
@@ -20,11 +20,13 @@ class NodeNeed:
     threads: int
 
 
-CORES = Formula("max(ceil(surviving / (ratio * survivors)), ceil(all_guests / (ratio * nodes)), ceil(largest / ratio))")
-MEMORY = Formula("max(ceil(surviving / survivors), ceil(all_guests / nodes), largest)")
+NODE_CORES_FORMULA = Formula(
+    "max(ceil(surviving / (ratio * survivors)), ceil(all_guests / (ratio * nodes)), ceil(largest / ratio))"
+)
+NODE_MEMORY_FORMULA = Formula("max(ceil(surviving / survivors), ceil(all_guests / nodes), largest)")
 
 
-def node_need(shape: Shape, demand: Demand) -> NodeNeed:
+def node_requirement(shape: Shape, demand: Demand) -> NodeRequirement:
     """Return the resources per node that cover the total demand, before and after the planned failure.
 
     Parameters
@@ -36,7 +38,7 @@ def node_need(shape: Shape, demand: Demand) -> NodeNeed:
 
     Returns
     -------
-    NodeNeed
+    NodeRequirement
         Necessary but not sufficient: only placing the actual guests proves that they fit.
 
     References
@@ -44,31 +46,31 @@ def node_need(shape: Shape, demand: Demand) -> NodeNeed:
     Proxmox VE Administration Guide, High Availability, Recover Fenced Services: the remaining nodes carry the guests of
     the failed one. QEMU/KVM Virtual Machines, CPU: a guest has no more vCPUs than the node has threads.
     """
-    cores = CORES(
+    cores = NODE_CORES_FORMULA(
         surviving=demand.surviving_vcpus,
         survivors=shape.survivors,
-        all_guests=demand.counted_vcpus,
+        all_guests=demand.weighted_vcpus,
         nodes=shape.nodes,
-        largest=demand.widest_vcpus,
+        largest=demand.largest_weighted_vcpus,
         ratio=demand.vcpus_per_core,
     )
-    memory = MEMORY(
+    memory = NODE_MEMORY_FORMULA(
         surviving=demand.surviving_memory_bytes,
         survivors=shape.survivors,
         all_guests=demand.memory_bytes,
         nodes=shape.nodes,
         largest=demand.largest_memory_bytes,
     )
-    return NodeNeed(cores, memory, demand.largest_vcpus)
+    return NodeRequirement(cores, memory, demand.largest_vcpus)
 
 
-RESERVED_CEPH = Formula("host + osds * osd_threads + monitor + manager")
-RESERVED_MIXED = Formula("host + osds * osd_threads + disks * disk_threads + monitor + manager")
-RESERVED_PLAIN = Formula("host")
-GUEST_CORES = Formula("floor((threads - reserved) * cores / threads)")
+RESERVED_CEPH_FORMULA = Formula("host + osds * osd_threads + monitor + manager")
+RESERVED_MIXED_FORMULA = Formula("host + osds * osd_threads + disks * disk_threads + monitor + manager")
+RESERVED_BASE_FORMULA = Formula("host")
+GUEST_CORES_FORMULA = Formula("floor((threads - reserved) * cores / threads)")
 
 
-def reserved_threads(storage: StorageKind, drives: Sequence[tuple[Drive, int]]) -> Amount:
+def reserved_threads(storage: StorageKind, drives: Sequence[tuple[Drive, int]]) -> BoundFormula:
     """Return the threads of a node that are reserved for the host.
 
     References
@@ -76,18 +78,18 @@ def reserved_threads(storage: StorageKind, drives: Sequence[tuple[Drive, int]]) 
     Proxmox VE Administration Guide, Hyper-Converged Ceph, CPU.
     """
     if storage is not StorageKind.CEPH or not drives:
-        return Amount(RESERVED_PLAIN, host="host.threads")
+        return BoundFormula(RESERVED_BASE_FORMULA, host="host.threads")
     rules = {"host": "host.threads", "monitor": "host.monitor_threads", "manager": "host.manager_threads"}
-    (drive, number), *others = drives
-    given = {"osds": (number, "drives")}
+    (drive, osds), *others = drives
+    inputs = {"osds": (osds, "drives")}
     if not others:
-        return Amount(RESERVED_CEPH, given, osd_threads=f"host.osd_threads_{osd_kind(drive)}", **rules)
-    ((other, more),) = others  # flash and hard disks in one node
+        return BoundFormula(RESERVED_CEPH_FORMULA, inputs, osd_threads=f"host.osd_threads_{osd_kind(drive)}", **rules)
+    ((disk, disk_count),) = others  # flash and hard disks in one node
     rules |= {
         "osd_threads": f"host.osd_threads_{osd_kind(drive)}",
-        "disk_threads": f"host.osd_threads_{osd_kind(other)}",
+        "disk_threads": f"host.osd_threads_{osd_kind(disk)}",
     }
-    return Amount(RESERVED_MIXED, {**given, "disks": (more, "drives")}, **rules)
+    return BoundFormula(RESERVED_MIXED_FORMULA, {**inputs, "disks": (disk_count, "drives")}, **rules)
 
 
 def osd_kind(drive: Drive) -> str:

@@ -6,103 +6,103 @@ from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
 from wizard.engine.candidate import Candidate
-from wizard.engine.compute.apart import labels
+from wizard.engine.compute.apart import anti_affinity_groups
 from wizard.engine.demand.context import Context
 from wizard.model.assessment import Finding, Level
-from wizard.model.measured import measured_use
-from wizard.model.names import listed
+from wizard.model.measured import total_measured_use
+from wizard.model.names import abbreviate_names
 from wizard.model.text import Text
 
 if TYPE_CHECKING:
-    from wizard.engine.backup.extras import Extras
+    from wizard.engine.backup.extras import AuxiliaryMachines
 
 
-def guests(candidate: Candidate, extras: Extras, context: Context) -> Iterator[Finding]:
+def check_guest_mobility(candidate: Candidate, extras: AuxiliaryMachines, context: Context) -> Iterator[Finding]:
     """Report guests that need special handling when a node fails or is evacuated."""
-    yield from _smaller(context)
+    yield from _check_usage_sizing(context)
     classes = context.demand.classes
     if candidate.shape.nodes == 1:
         return
-    waiting = context.demand.waiting_guests
+    waiting = context.demand.non_ha_guests
     if context.answers.ha and waiting:
         text = Text(
             "{n:VM without HA stays|VMs without HA stay} down after a node failure until the node is repaired.",
             n=waiting,
         )
         yield context.finding(Level.ADVICE, "recovery.repair_minutes", text)
-    containers = [name for one in classes if one.container for name in one.names]
+    containers = [name for guest in classes if guest.container for name in guest.names]
     if containers:
         text = Text(
             "Containers restart when migrated (up to {seconds} s to shut down): {names}.",
             seconds=context.rules("cluster.container_restart_s"),
-            names=listed(containers),
+            names=abbreviate_names(containers),
         )
         yield context.finding(Level.ADVICE, "cluster.container_restart_s", text)
-    fixed = [one for one in classes if not one.migratable]
-    if fixed:
+    node_bound = [guest for guest in classes if not guest.migratable]
+    if node_bound:
         text = Text(
             "Passthrough devices are not included in the sizing: check slots, lanes, space and power in the node that "
             "will host them."
         )
         yield context.finding(Level.WARNING, "cluster.local_resources", text)
-    if lost := [name for one in fixed if not one.ha for name in one.names]:
+    if without_ha := [name for guest in node_bound if not guest.ha for name in guest.names]:
         text = Text(
             "Tied to their node, with no live migration and no restart elsewhere if it fails: {names}.",
-            names=listed(lost),
+            names=abbreviate_names(without_ha),
         )
         yield context.finding(Level.WARNING, "cluster.local_resources", text)
-    if stated := [name for one in fixed if one.ha for name in one.names]:
+    if with_ha := [name for guest in node_bound if guest.ha for name in guest.names]:
         text = Text(
             "No live migration; HA restarts them only if every node has the same device, mapped under the same name: "
             "{names}.",
-            names=listed(stated),
+            names=abbreviate_names(with_ha),
         )
         yield context.finding(Level.WARNING, "cluster.local_resources", text)
-    yield from _apart(candidate, context)
-    yield from _give_way(candidate, context)
+    yield from _check_anti_affinity(candidate, context)
+    yield from _check_memory_after_failure(candidate, context)
 
 
-def _smaller(context: Context) -> Iterator[Finding]:
+def _check_usage_sizing(context: Context) -> Iterator[Finding]:
     """Warn that sizing by usage requires smaller guest memory and a long enough measurement."""
-    use = measured_use(context.answers.groups)
-    if context.answers.reserve_percent is None or use is None:
+    usage = total_measured_use(context.answers.groups)
+    if context.answers.reserve_percent is None or usage is None:
         return
-    if use.memory_bytes:
+    if usage.memory_bytes:
         text = Text(
             "Sized by usage: when migrating, allocate no more than {sized:size} of memory in total to the measured "
             "VMs. With their current allocation, the nodes may be too small.",
-            sized=use.memory_bytes,
+            sized=usage.memory_bytes,
         )
         yield context.finding(Level.WARNING, "default.reserve_percent", text)
-    least = context.rules("measured.days")
-    if use.days is None or use.days < least:
+    min_days = context.rules("measured.days")
+    if usage.days is None or usage.days < min_days:
         text = Text(
             "VMs are sized by usage, {period}. This may miss peak days: measure for {least:day|days} before ordering.",
-            period=use.period,
-            least=least,
+            period=usage.period,
+            least=min_days,
         )
         yield context.finding(Level.WARNING, "measured.days", text)
 
 
-def _apart(candidate: Candidate, context: Context) -> Iterator[Finding]:
-    for label in labels(context):
+def _check_anti_affinity(candidate: Candidate, context: Context) -> Iterator[Finding]:
+    for group in anti_affinity_groups(context):
         text = Text(
             "Create a negative resource affinity rule for {label}: {guests:VM|VMs} on {nodes:node|nodes}.",
-            label=label.name,
-            guests=label.guests,
+            label=group.name,
+            guests=group.guests,
             nodes=candidate.shape.nodes,
         )
         yield context.finding(Level.ADVICE, "cluster.apart_guests_per_node", text)
 
 
-def _give_way(candidate: Candidate, context: Context) -> Iterator[Finding]:
+def _check_memory_after_failure(candidate: Candidate, context: Context) -> Iterator[Finding]:
     """Warn if guests without HA, which keep running on surviving nodes, may have to be stopped for room."""
-    left = candidate.shape.survivors * candidate.guest_memory
-    if candidate.shape.failures and context.demand.memory_bytes > left:
+    remaining = candidate.shape.survivors * candidate.guest_memory
+    if candidate.shape.failures and context.demand.memory_bytes > remaining:
         text = Text(
             "After the planned failure, {left:size} of memory remains for VMs that need {all:size}: those without HA "
             "may have to be stopped to make room.",
-            left=left,
+            left=remaining,
             all=context.demand.memory_bytes,
         )
         yield context.finding(Level.WARNING, "default.node_failures", text)

@@ -10,18 +10,18 @@ from typing import TYPE_CHECKING
 
 from wizard.engine.candidate import Candidate
 from wizard.engine.demand.context import Context
-from wizard.engine.demand.formula import Amount, Formula
+from wizard.engine.demand.formula import BoundFormula, Formula
 from wizard.engine.demand.ledger import Ledger
 from wizard.model.assessment import Finding, Level
 from wizard.model.project import GuestGroup
 from wizard.model.text import Text
 
 if TYPE_CHECKING:
-    from wizard.engine.backup.extras import Extras
+    from wizard.engine.backup.extras import AuxiliaryMachines
 
-_HOST = "max(host_least, ceil(sockets * max(socket_least, cores) / pack) * pack)"
-DATACENTER = Formula(f"nodes * {_HOST}")
-STANDARD = Formula(f"nodes * ceil(ceil(guests / survivors) / per_set) * {_HOST}")
+_HOST_CORES_TERM = "max(host_least, ceil(sockets * max(socket_least, cores) / pack) * pack)"
+DATACENTER_FORMULA = Formula(f"nodes * {_HOST_CORES_TERM}")
+STANDARD_FORMULA = Formula(f"nodes * ceil(ceil(guests / survivors) / per_set) * {_HOST_CORES_TERM}")
 _HOST_RULES: Mapping[str, str] = {
     "host_least": "windows.host_cores",
     "socket_least": "windows.socket_cores",
@@ -29,43 +29,45 @@ _HOST_RULES: Mapping[str, str] = {
 }
 
 
-def _windows(context: Context) -> list[GuestGroup]:
+def _windows_groups(context: Context) -> list[GuestGroup]:
     return [group for group in context.answers.groups if "windows-server" in group.software]
 
 
-def _by_host(candidate: Candidate, context: Context) -> tuple[Amount, Amount]:
+def _host_licence_cores(candidate: Candidate, context: Context) -> tuple[BoundFormula, BoundFormula]:
     """Return the cores to license on all nodes for Datacenter and for Standard."""
     shape = candidate.shape
-    machine = {
+    host_inputs = {
         "nodes": (shape.nodes, "nodes"),
         "sockets": (candidate.variant.sockets, "sockets"),
         "cores": (candidate.cpu.cores, "cores"),
     }
-    guests = {
-        "guests": (sum(group.count for group in _windows(context)), "guests"),
+    guest_inputs = {
+        "guests": (sum(group.count for group in _windows_groups(context)), "guests"),
         "survivors": (shape.survivors, "nodes"),
     }
-    standard = Amount(STANDARD, machine | guests, per_set="windows.guests_per_set", **_HOST_RULES)
-    return Amount(DATACENTER, machine, **_HOST_RULES), standard
+    standard = BoundFormula(
+        STANDARD_FORMULA, host_inputs | guest_inputs, per_set="windows.guests_per_set", **_HOST_RULES
+    )
+    return BoundFormula(DATACENTER_FORMULA, host_inputs, **_HOST_RULES), standard
 
 
-def licence_figures(candidate: Candidate, context: Context, ledger: Ledger) -> None:
+def record_licence_cores(candidate: Candidate, context: Context, ledger: Ledger) -> None:
     """Record the calculations of the host licences."""
-    if _windows(context):
-        datacenter, standard = _by_host(candidate, context)
+    if _windows_groups(context):
+        datacenter, standard = _host_licence_cores(candidate, context)
         title = Text("Cores to license for Windows Server Datacenter")
-        ledger.amount("licences.datacenter_cores", title, datacenter, "cores")
+        ledger.record_amount("licences.datacenter_cores", title, datacenter, "cores")
         title = Text("Cores to license for Windows Server Standard, per host")
-        ledger.amount("licences.standard_cores", title, standard, "cores")
+        ledger.record_amount("licences.standard_cores", title, standard, "cores")
 
 
-def licences(candidate: Candidate, extras: Extras, context: Context) -> Iterator[Finding]:
+def check_windows_licences(candidate: Candidate, extras: AuxiliaryMachines, context: Context) -> Iterator[Finding]:
     """Report the licences that the Windows guests need on this design; none is on the bill."""
-    groups = _windows(context)
+    groups = _windows_groups(context)
     if not groups:
         return
-    datacenter, standard = (amount.value(context.rules) for amount in _by_host(candidate, context))
-    least = context.rules.whole("windows.guest_cores")
+    datacenter, standard = (amount.value(context.rules) for amount in _host_licence_cores(candidate, context))
+    min_cores = context.rules.whole("windows.guest_cores")
     text = Text(
         "Windows Server on {n:VM|VMs} needs licences that are not included: Datacenter for {datacenter:core|cores}, "
         "Standard for {standard:core|cores} or, with Software Assurance, per-VM Standard for {each:core|cores}. "
@@ -73,6 +75,6 @@ def licences(candidate: Candidate, extras: Extras, context: Context) -> Iterator
         n=sum(group.count for group in groups),
         datacenter=datacenter,
         standard=standard,
-        each=sum(group.count * max(least, group.vcpus) for group in groups),
+        each=sum(group.count * max(min_cores, group.vcpus) for group in groups),
     )
     yield context.finding(Level.ADVICE, "windows.host_cores", text)

@@ -6,11 +6,11 @@ from dataclasses import dataclass
 from fractions import Fraction
 from functools import lru_cache
 
-from wizard.engine.demand.formula import Amount, Formula
+from wizard.engine.demand.formula import BoundFormula, Formula
 from wizard.engine.topologies.kind import StorageKind
 from wizard.model.catalogue import Catalogue, Cpu, MemoryModule, Platform
 from wizard.model.rulebook import Rulebook
-from wizard.model.units import TB, TIB, count
+from wizard.model.units import TB, TIB, ceil_exact
 
 
 @dataclass(frozen=True, slots=True)
@@ -23,15 +23,15 @@ class MemorySet:
     cents: int
 
 
-RESERVED_CEPH = Formula("host + max(osds * osd_memory, ceil(raw / tb) * per_tb) + monitor + manager")
-RESERVED_ZFS = Formula(
+RESERVED_CEPH_FORMULA = Formula("host + max(osds * osd_memory, ceil(raw / tb) * per_tb) + monitor + manager")
+RESERVED_ZFS_FORMULA = Formula(
     "host + max(arc_base + ceil(arc_per_tib * pool / tib), min(ceil(arc_share * memory), arc_maximum))"
 )
-RESERVED_PLAIN = Formula("host")
-GUEST_MEMORY = Formula("memory - reserved")
+RESERVED_BASE_FORMULA = Formula("host")
+GUEST_MEMORY_FORMULA = Formula("memory - reserved")
 
 
-def reserved_memory(storage: StorageKind, drives: int, raw_bytes: int, pool_bytes: int, memory: int) -> Amount:
+def reserved_memory(storage: StorageKind, drives: int, raw_bytes: int, pool_bytes: int, memory: int) -> BoundFormula:
     """Return the memory of a node that is reserved for the host [bytes].
 
     Parameters
@@ -53,8 +53,8 @@ def reserved_memory(storage: StorageKind, drives: int, raw_bytes: int, pool_byte
     Memory.
     """
     if storage is StorageKind.CEPH:
-        return Amount(
-            RESERVED_CEPH,
+        return BoundFormula(
+            RESERVED_CEPH_FORMULA,
             {"osds": (drives, "drives"), "raw": (raw_bytes, "bytes"), "tb": (TB, "")},
             host="host.memory",
             osd_memory="host.osd_memory",
@@ -63,9 +63,9 @@ def reserved_memory(storage: StorageKind, drives: int, raw_bytes: int, pool_byte
             manager="host.manager_memory",
         )
     if not pool_bytes:
-        return Amount(RESERVED_PLAIN, host="host.memory")
-    return Amount(
-        RESERVED_ZFS,
+        return BoundFormula(RESERVED_BASE_FORMULA, host="host.memory")
+    return BoundFormula(
+        RESERVED_ZFS_FORMULA,
         {"pool": (pool_bytes, "bytes"), "memory": (memory, "bytes"), "tib": (TIB, "")},
         host="host.memory",
         arc_base="host.arc_base",
@@ -76,22 +76,24 @@ def reserved_memory(storage: StorageKind, drives: int, raw_bytes: int, pool_byte
 
 
 @dataclass(frozen=True, slots=True)
-class Reserve:
+class HostMemoryReserve:
     """Host memory reserve [bytes]: ``min_bytes``, or with a ZFS pool more as the node's memory grows."""
 
-    least: int
-    pool: int
+    min_bytes: int
+    pool_bytes: int
     rules: Rulebook
 
-    def of(self, memory: int) -> int:
+    def bytes_for(self, memory: int) -> int:
         """Return the reserve of a node with ``memory`` bytes."""
-        return _reserved_with_pool(self.pool, memory, self.rules) if self.pool else self.least
+        return _reserved_with_pool(self.pool_bytes, memory, self.rules) if self.pool_bytes else self.min_bytes
 
 
 @lru_cache(maxsize=4096)
-def reserve(storage: StorageKind, drives: int, raw_bytes: int, pool_bytes: int, rules: Rulebook) -> Reserve:
+def host_memory_reserve(
+    storage: StorageKind, drives: int, raw_bytes: int, pool_bytes: int, rules: Rulebook
+) -> HostMemoryReserve:
     """Return :func:`reserved_memory` as a function of the node's memory size alone."""
-    return Reserve(reserved_memory(storage, drives, raw_bytes, pool_bytes, 0).value(rules), pool_bytes, rules)
+    return HostMemoryReserve(reserved_memory(storage, drives, raw_bytes, pool_bytes, 0).value(rules), pool_bytes, rules)
 
 
 @lru_cache(maxsize=65536)
@@ -99,8 +101,8 @@ def _reserved_with_pool(pool_bytes: int, memory: int, rules: Rulebook) -> int:
     return int(reserved_memory(StorageKind.ZFS, 0, 0, pool_bytes, memory).value(rules))
 
 
-def memory_sets(
-    platform: Platform, sockets: int, catalogue: Catalogue, rules: Rulebook, *, room: bool = False
+def platform_memory_sets(
+    platform: Platform, sockets: int, catalogue: Catalogue, rules: Rulebook, *, leave_room: bool = False
 ) -> tuple[MemorySet, ...]:
     """Return a platform's evenly populated memory sets by price, keeping the cheapest of each size.
 
@@ -108,34 +110,38 @@ def memory_sets(
     count and is at least the rule's share of it; two per channel are used if there are enough slots. With
     ``leave_room``, an expandable set is preferred if it costs little more.
     """
-    dearer = 1 + rules("expansion.room_share")
+    price_factor = 1 + rules("expansion.room_share")
     best: dict[int, tuple[tuple[int | Fraction, bool], MemorySet]] = {}
     for module in catalogue.memory:
-        offers = _sets_of(module, platform, sockets, rules) if module.type == platform.memory_type else []
-        for offer in offers:
-            weight = (offer.cents * dearer, True) if room and offer is offers[-1] else (offer.cents, False)
-            if offer.bytes not in best or weight < best[offer.bytes][0]:
-                best[offer.bytes] = weight, offer
-    return tuple(sorted((offer for _, offer in best.values()), key=lambda one: (one.cents, one.bytes)))
+        options = _sets_for_module(module, platform, sockets, rules) if module.type == platform.memory_type else []
+        for option in options:
+            weight = (
+                (option.cents * price_factor, True) if leave_room and option is options[-1] else (option.cents, False)
+            )
+            if option.bytes not in best or weight < best[option.bytes][0]:
+                best[option.bytes] = weight, option
+    return tuple(sorted((option for _, option in best.values()), key=lambda option: (option.cents, option.bytes)))
 
 
-def filled_further(
+def larger_memory_sets(
     sold: MemorySet, platform: Platform, sockets: int, cpu: Cpu, rules: Rulebook
 ) -> tuple[MemorySet, ...]:
     """Return a memory set and the evenly populated sets reachable by adding the same module, by size."""
-    sets = _sets_of(sold.module, platform, sockets, rules)
-    return sold, *(one for one in sets if sold.bytes < one.bytes <= cpu.maximum_memory * sockets)
+    sets = _sets_for_module(sold.module, platform, sockets, rules)
+    return sold, *(upgrade for upgrade in sets if sold.bytes < upgrade.bytes <= cpu.maximum_memory * sockets)
 
 
-def _sets_of(module: MemoryModule, platform: Platform, sockets: int, rules: Rulebook) -> list[MemorySet]:
+def _sets_for_module(module: MemoryModule, platform: Platform, sockets: int, rules: Rulebook) -> list[MemorySet]:
     slots = platform.dimm_slots // platform.sockets
     limit = platform.maximum_memory * sockets // platform.sockets
-    numbers = (each * sockets for each in _balanced(platform.channels_per_socket, slots, rules))
-    return [MemorySet(module, n, n * module.size, n * module.cents) for n in numbers if n * module.size <= limit]
+    module_counts = (
+        per_socket * sockets for per_socket in _balanced_module_counts(platform.channels_per_socket, slots, rules)
+    )
+    return [MemorySet(module, n, n * module.size, n * module.cents) for n in module_counts if n * module.size <= limit]
 
 
 @lru_cache(maxsize=256)
-def _balanced(channels: int, slots: int, rules: Rulebook) -> tuple[int, ...]:
-    fewest = count(channels * rules("host.channel_share"))
-    once = tuple(number for number in range(fewest, min(channels, slots) + 1) if channels % number == 0)
-    return (*once, 2 * channels) if slots >= 2 * channels else once
+def _balanced_module_counts(channels: int, slots: int, rules: Rulebook) -> tuple[int, ...]:
+    minimum = ceil_exact(channels * rules("host.channel_share"))
+    single_per_channel = tuple(number for number in range(minimum, min(channels, slots) + 1) if channels % number == 0)
+    return (*single_per_channel, 2 * channels) if slots >= 2 * channels else single_per_channel

@@ -10,7 +10,7 @@ from wizard.model.project import ObstacleKind
 from wizard.model.text import Text
 
 _ADVICE, _WARNING = Level.ADVICE, Level.WARNING
-_SAID: Mapping[ObstacleKind, tuple[Level, Text]] = {
+_OBSTACLE_MESSAGES: Mapping[ObstacleKind, tuple[Level, Text]] = {
     "raw-mapping": (
         _WARNING,
         Text(
@@ -60,18 +60,20 @@ _SAID: Mapping[ObstacleKind, tuple[Level, Text]] = {
 }
 
 
-def moving(context: Context) -> Iterator[Finding]:
+def check_migration_obstacles(context: Context) -> Iterator[Finding]:
     """Report the preparations that guest migration needs, once for the whole project."""
     for obstacle in context.answers.obstacles:
-        level, text = _SAID[obstacle.kind]
-        said = text.filled(names=_named(obstacle.guests, context), limit=context.rules("moving.large_disks"))
-        yield context.finding(level, f"moving.{obstacle.kind.replace('-', '_')}", said)
+        level, text = _OBSTACLE_MESSAGES[obstacle.kind]
+        message = text.filled(
+            names=_format_guest_names(obstacle.guests, context), limit=context.rules("moving.large_disks")
+        )
+        yield context.finding(level, f"moving.{obstacle.kind.replace('-', '_')}", message)
 
 
-def _named(names: Sequence[str], context: Context) -> Text:
+def _format_guest_names(names: Sequence[str], context: Context) -> Text:
     """List the affected guests, truncated to the number that the rulebook allows."""
-    most = context.rules.whole("moving.named")
-    first = ", ".join(name or "?" for name in names[:most])
-    if len(names) <= most:
-        return Text("{names}", names=first)
-    return Text("{names} and {n} more", names=first, n=len(names) - most)
+    limit = context.rules.whole("moving.named")
+    shown = ", ".join(name or "?" for name in names[:limit])
+    if len(names) <= limit:
+        return Text("{names}", names=shown)
+    return Text("{names} and {n} more", names=shown, n=len(names) - limit)

@@ -11,22 +11,22 @@ from dataclasses import dataclass
 
 from wizard.checkpoint import checkpoint
 
-Counts = tuple[int, ...]
+GuestCountsBySize = tuple[int, ...]
 """Number of guests of each size."""
 
 
 @dataclass(slots=True)
-class _Steps:
+class _StepBudget:
     """Remaining steps before the search gives up."""
 
-    left: int
+    remaining: int
 
-    def taken(self) -> bool:
-        self.left -= 1
-        return self.left >= 0
+    def consume(self) -> bool:
+        self.remaining -= 1
+        return self.remaining >= 0
 
 
-def packs(guests: Sequence[tuple[int, int, int]], nodes: int, memory: int, vcpus: int, steps: int) -> bool:
+def can_pack(guests: Sequence[tuple[int, int, int]], nodes: int, memory: int, vcpus: int, steps: int) -> bool:
     """Return whether a packing of all guests was found.
 
     Half of the steps go to filling each node like the average node, and half to filling it with the dominant size
@@ -50,76 +50,82 @@ def packs(guests: Sequence[tuple[int, int, int]], nodes: int, memory: int, vcpus
     --------
     Six nodes of 686: ten of 52 and four of 38 in each leave no room for two of 21, but other packings do.
 
-    >>> packs([(60, 52, 0), (24, 38, 0), (2, 21, 0)], 6, 686, 1, 10_000)
+    >>> can_pack([(60, 52, 0), (24, 38, 0), (2, 21, 0)], 6, 686, 1, 10_000)
     True
-    >>> packs([(3, 60, 0)], 2, 100, 1, 10_000)
+    >>> can_pack([(3, 60, 0)], 2, 100, 1, 10_000)
     False
     """
-    return any(_search(guests, nodes, memory, vcpus, _Steps(steps // 2), average) for average in (True, False))
+    return any(
+        _search_packing(guests, nodes, memory, vcpus, _StepBudget(steps // 2), evenly) for evenly in (True, False)
+    )
 
 
-def _search(
-    guests: Sequence[tuple[int, int, int]], nodes: int, memory: int, vcpus: int, count: _Steps, average: bool
+def _search_packing(
+    guests: Sequence[tuple[int, int, int]], nodes: int, memory: int, vcpus: int, budget: _StepBudget, evenly: bool
 ) -> bool:
-    def weight(one: tuple[int, int, int]) -> tuple[int, int]:
+    def node_share(guest: tuple[int, int, int]) -> tuple[int, int]:
         """Return the share of a node used by one guest, or by all guests of its size."""
-        number, size, width = one
-        return (1 if average else number) * (size * vcpus + width * memory), size
+        number, size, width = guest
+        return (1 if evenly else number) * (size * vcpus + width * memory), size
 
-    ordered = sorted(guests, key=weight, reverse=True)
+    ordered = sorted(guests, key=node_share, reverse=True)
     sizes = [(size, width) for _, size, width in ordered]
-    everyone = tuple(number for number, _, _ in ordered)
-    stack = [(everyone, _fillings(everyone, sizes, nodes, memory, vcpus, count, average))]
-    hopeless: set[tuple[int, Counts]] = set()
-    while stack and count.left > 0:
+    all_counts = tuple(number for number, _, _ in ordered)
+    stack = [(all_counts, _node_fillings(all_counts, sizes, nodes, memory, vcpus, budget, evenly))]
+    dead_ends: set[tuple[int, GuestCountsBySize]] = set()
+    while stack and budget.remaining > 0:
         checkpoint()
-        left, fillings = stack[-1]
+        remaining, fillings = stack[-1]
         filling = next(fillings, None)
         if filling is None:
-            hopeless.add((len(stack), left))
+            dead_ends.add((len(stack), remaining))
             stack.pop()
             continue
-        rest = tuple(number - taken for number, taken in zip(left, filling, strict=True))
+        rest = tuple(number - taken for number, taken in zip(remaining, filling, strict=True))
         if not any(rest):
             return True
-        if len(stack) < nodes and (len(stack) + 1, rest) not in hopeless:
-            stack.append((rest, _fillings(rest, sizes, nodes - len(stack), memory, vcpus, count, average)))
+        if len(stack) < nodes and (len(stack) + 1, rest) not in dead_ends:
+            stack.append((rest, _node_fillings(rest, sizes, nodes - len(stack), memory, vcpus, budget, evenly)))
     return False
 
 
-def _fillings(
-    left: Counts,
+def _node_fillings(
+    remaining: GuestCountsBySize,
     sizes: Sequence[tuple[int, int]],
     nodes: int,
     memory: int,
     vcpus: int,
-    steps: _Steps,
-    average: bool,
-) -> Iterator[Counts]:
+    budget: _StepBudget,
+    evenly: bool,
+) -> Iterator[GuestCountsBySize]:
     """Yield the ways to fill one of ``nodes`` nodes: nearest the average first, or most of the first size."""
-    behind = [(0, 0)]
-    for number, (size, width) in zip(reversed(left), reversed(sizes), strict=True):
-        behind.append((behind[-1][0] + number * size, behind[-1][1] + number * width))
-    behind.reverse()
-    spare = nodes * memory - behind[0][0], nodes * vcpus - behind[0][1]
-    if min(spare) < 0:
+    suffix_sums = [(0, 0)]
+    for number, (size, width) in zip(reversed(remaining), reversed(sizes), strict=True):
+        suffix_sums.append((suffix_sums[-1][0] + number * size, suffix_sums[-1][1] + number * width))
+    suffix_sums.reverse()
+    slack = nodes * memory - suffix_sums[0][0], nodes * vcpus - suffix_sums[0][1]
+    if min(slack) < 0:
         return
     # The space left on this node, even with all smaller guests added, must not exceed the total slack.
-    todo: list[tuple[Counts, int, int]] = [((), memory, vcpus)]
-    while todo:
-        taken, room, threads = todo.pop()
-        if not steps.taken():
+    pending: list[tuple[GuestCountsBySize, int, int]] = [((), memory, vcpus)]
+    while pending:
+        taken, free_memory, free_vcpus = pending.pop()
+        if not budget.consume():
             return
-        place = len(taken)
-        if room - behind[place][0] > spare[0] or threads - behind[place][1] > spare[1]:
+        index = len(taken)
+        if free_memory - suffix_sums[index][0] > slack[0] or free_vcpus - suffix_sums[index][1] > slack[1]:
             continue
-        if place == len(sizes):
+        if index == len(sizes):
             yield taken
             continue
-        size, width = sizes[place]
-        most = min(left[place], room // size if size else left[place], threads // width if width else left[place])
-        numbers: Iterable[int] = range(most + 1)
-        if average:  # the last entry is popped first
-            mean = left[place]
+        size, width = sizes[index]
+        max_count = min(
+            remaining[index],
+            free_memory // size if size else remaining[index],
+            free_vcpus // width if width else remaining[index],
+        )
+        numbers: Iterable[int] = range(max_count + 1)
+        if evenly:  # the last entry is popped first
+            mean = remaining[index]
             numbers = sorted(numbers, key=lambda number: -abs(number * nodes - mean))
-        todo += [((*taken, number), room - number * size, threads - number * width) for number in numbers]
+        pending += [((*taken, number), free_memory - number * size, free_vcpus - number * width) for number in numbers]

@@ -9,15 +9,15 @@ from functools import lru_cache
 from math import lcm
 
 from wizard.checkpoint import with_checkpoints
-from wizard.engine.compute.packing import packs
+from wizard.engine.compute.packing import can_pack
 from wizard.engine.demand.horizon import GuestClass
 
-Piece = tuple[int, int, int, str, int | None]
+PlacementItem = tuple[int, int, int, str, int | None]
 """Identical guests: count, memory [bytes], vCPUs · scale, one guest's name, and anti-affinity label."""
 
 
 @dataclass(frozen=True, slots=True)
-class Unplaced:
+class UnplacedGuest:
     """The first guest that fits on no node."""
 
     name: str
@@ -26,7 +26,7 @@ class Unplaced:
 
 
 @dataclass(frozen=True, slots=True)
-class Crowd:
+class GuestSet:
     """Guests to place, grouped by size: ``(count, memory [bytes], vCPUs · scale, one guest's name)``.
 
     ``anti_affinity`` lists the guests that must not share a node, in the same form plus the label's number.
@@ -34,38 +34,42 @@ class Crowd:
 
     guests: tuple[tuple[int, int, int, str], ...]
     scale: int
-    apart: tuple[tuple[int, int, int, str, int], ...] = ()
+    anti_affinity: tuple[tuple[int, int, int, str, int], ...] = ()
 
     @classmethod
-    def of(cls, classes: Iterable[GuestClass]) -> Crowd:
+    def from_classes(cls, classes: Iterable[GuestClass]) -> GuestSet:
         """Group guests by size, including the fractional guests that growth leaves over."""
         classes = tuple(classes)
-        pieces = [(one.name, *piece) for one in classes for piece in one.pieces()]
-        scale = lcm(*(width.denominator for _, _, _, width in pieces), *(one.width.denominator for one in classes))
-        numbers: dict[tuple[int, int], int] = {}
+        pieces = [(guest.name, *piece) for guest in classes for piece in guest.placement_items()]
+        scale = lcm(
+            *(width.denominator for _, _, _, width in pieces), *(guest.weighted_vcpus.denominator for guest in classes)
+        )
+        counts: dict[tuple[int, int], int] = {}
         names: dict[tuple[int, int], str] = {}
         for name, number, size, width in pieces:
-            sizes = (size, int(width * scale))
-            numbers[sizes] = numbers.get(sizes, 0) + number
-            names.setdefault(sizes, name)
-        labels = {label: place for place, label in enumerate(dict.fromkeys(one.apart for one in classes))}
-        apart = tuple(
-            (one.members, one.memory_bytes, int(one.width * scale), one.name, labels[one.apart])
-            for one in classes
-            if one.members
+            key = (size, int(width * scale))
+            counts[key] = counts.get(key, 0) + number
+            names.setdefault(key, name)
+        labels = {label: index for index, label in enumerate(dict.fromkeys(guest.apart for guest in classes))}
+        anti_affinity = tuple(
+            (guest.apart_count, guest.memory_bytes, int(guest.weighted_vcpus * scale), guest.name, labels[guest.apart])
+            for guest in classes
+            if guest.apart_count
         )
-        return cls(tuple((number, *key, names[key]) for key, number in numbers.items()), scale, apart)
+        return cls(tuple((number, *key, names[key]) for key, number in counts.items()), scale, anti_affinity)
 
 
 @lru_cache(maxsize=512)
-def place(crowd: Crowd, nodes: int, memory: int, vcpus: Fraction, steps: int) -> Unplaced | None:
+def place_on_equal_nodes(
+    guest_set: GuestSet, nodes: int, memory: int, vcpus: Fraction, steps: int
+) -> UnplacedGuest | None:
     """Place guests on identical nodes by first-fit decreasing, then evenly, then by exhaustive search.
 
     If all three fail, return the first guest that does not fit.
 
     Parameters
     ----------
-    crowd
+    guest_set
         Guests to place.
     nodes
         Number of identical nodes.
@@ -92,185 +96,194 @@ def place(crowd: Crowd, nodes: int, memory: int, vcpus: Fraction, steps: int) ->
     ----------
     Johnson (1973), Near-optimal bin packing algorithms: first-fit decreasing.
     """
-    room = int(vcpus * crowd.scale)
-    orders = _orders(crowd, memory, room)
-    refused = [_first_fit(orders[0], [memory] * nodes, [room] * nodes)]
-    if refused[0] is None:
+    scaled_vcpus = int(vcpus * guest_set.scale)
+    orders = _sort_orders(guest_set, memory, scaled_vcpus)
+    rejected = [_first_fit(orders[0], [memory] * nodes, [scaled_vcpus] * nodes)]
+    if rejected[0] is None:
         return None
     # Largest-first can put all CPU-heavy guests on one node and all memory-heavy ones on another, so try other orders.
-    if any(_first_fit(order, [memory] * nodes, [room] * nodes) is None for order in orders[1:]):
+    if any(_first_fit(order, [memory] * nodes, [scaled_vcpus] * nodes) is None for order in orders[1:]):
         return None
-    if not crowd.apart and any(_spreads(order, nodes, memory, room) for order in orders):
+    if not guest_set.anti_affinity and any(_fits_evenly(order, nodes, memory, scaled_vcpus) for order in orders):
         return None
-    if not crowd.apart and packs([one[:3] for one in crowd.guests], nodes, memory, room, steps):
+    if not guest_set.anti_affinity and can_pack(
+        [guest[:3] for guest in guest_set.guests], nodes, memory, scaled_vcpus, steps
+    ):
         return None
-    name, size, width = refused[0]
-    return Unplaced(name, size, Fraction(width, crowd.scale))
+    name, size, width = rejected[0]
+    return UnplacedGuest(name, size, Fraction(width, guest_set.scale))
 
 
-def place_on(crowd: Crowd, nodes: tuple[tuple[int, Fraction], ...], steps: int) -> Unplaced | None:
+def place_on_unequal_nodes(
+    guest_set: GuestSet, nodes: tuple[tuple[int, Fraction], ...], steps: int
+) -> UnplacedGuest | None:
     """Like :func:`place_on_equal_nodes`, but for unequal nodes, each given as memory [bytes] and vCPUs."""
-    memory, room = [size for size, _ in nodes], [int(vcpus * crowd.scale) for _, vcpus in nodes]
-    left = place(crowd, len(nodes), min(memory), min(vcpus for _, vcpus in nodes), steps)
-    if left is None or len(set(nodes)) == 1:
-        return left
-    for order in _orders(crowd, sum(memory), sum(room)):
-        if any(_first_fit(order, memory[::way], room[::way]) is None for way in (1, -1)):
+    memory, scaled_vcpus = [size for size, _ in nodes], [int(vcpus * guest_set.scale) for _, vcpus in nodes]
+    unplaced_guest = place_on_equal_nodes(guest_set, len(nodes), min(memory), min(vcpus for _, vcpus in nodes), steps)
+    if unplaced_guest is None or len(set(nodes)) == 1:
+        return unplaced_guest
+    for order in _sort_orders(guest_set, sum(memory), sum(scaled_vcpus)):
+        if any(_first_fit(order, memory[::direction], scaled_vcpus[::direction]) is None for direction in (1, -1)):
             return None
-        if not crowd.apart and _in_proportion(order, list(memory), list(room)):
+        if not guest_set.anti_affinity and _fits_proportionally(order, list(memory), list(scaled_vcpus)):
             return None
-    return left
+    return unplaced_guest
 
 
-def _in_proportion(order: list[Piece], memory: list[int], room: list[int]) -> bool:
+def _fits_proportionally(order: list[PlacementItem], memory: list[int], free_vcpus: list[int]) -> bool:
     """Return whether all guests fit if identical ones are distributed in proportion to each node's room."""
     for number, size, width, _, _ in with_checkpoints(order):
-        fits = [
-            min(free // size, vcpus // width if width else number) for free, vcpus in zip(memory, room, strict=True)
+        capacities = [
+            min(free // size, vcpus // width if width else number)
+            for free, vcpus in zip(memory, free_vcpus, strict=True)
         ]
-        left, places = number, sum(fits)
-        if places < number:
+        remaining, total_capacity = number, sum(capacities)
+        if total_capacity < number:
             return False
-        for node in sorted(range(len(fits)), key=fits.__getitem__):
-            taken = left * fits[node] // places
-            left, places = left - taken, places - fits[node]
+        for node in sorted(range(len(capacities)), key=capacities.__getitem__):
+            taken = remaining * capacities[node] // total_capacity
+            remaining, total_capacity = remaining - taken, total_capacity - capacities[node]
             memory[node] -= taken * size
-            room[node] -= taken * width
+            free_vcpus[node] -= taken * width
     return True
 
 
-class Places:
+class PlacementCache:
     """Cache of successful and failed placements of a guest set; a success also covers more or larger nodes.
 
     A design is therefore never rejected for guests that fit on a smaller one.
     """
 
-    def __init__(self, crowd: Crowd, steps: int) -> None:
-        self.crowd = crowd
+    def __init__(self, guest_set: GuestSet, steps: int) -> None:
+        self.guest_set = guest_set
         self.steps = steps
-        self._placed: list[tuple[int, int, Fraction]] = []
-        self._refused: list[tuple[int, int, Fraction, Unplaced]] = []
+        self._successes: list[tuple[int, int, Fraction]] = []
+        self._failures: list[tuple[int, int, Fraction, UnplacedGuest]] = []
 
-    def unplaced(self, nodes: int, memory: int, vcpus: Fraction) -> Unplaced | None:
+    def find_unplaced(self, nodes: int, memory: int, vcpus: Fraction) -> UnplacedGuest | None:
         """Return the result of :func:`place_on_equal_nodes`, from the cache if an earlier result implies it."""
-        if any(one <= nodes and size <= memory and width <= vcpus for one, size, width in self._placed):
+        if any(
+            known_nodes <= nodes and size <= memory and width <= vcpus for known_nodes, size, width in self._successes
+        ):
             return None
-        for one, size, width, left in self._refused:
-            if nodes <= one and memory <= size and vcpus <= width:
-                return left
-        found = place(self.crowd, nodes, memory, vcpus, self.steps)
-        if found is None:
-            self._placed.append((nodes, memory, vcpus))
+        for known_nodes, size, width, guest in self._failures:
+            if nodes <= known_nodes and memory <= size and vcpus <= width:
+                return guest
+        result = place_on_equal_nodes(self.guest_set, nodes, memory, vcpus, self.steps)
+        if result is None:
+            self._successes.append((nodes, memory, vcpus))
         else:
-            self._refused.append((nodes, memory, vcpus, found))
-        return found
+            self._failures.append((nodes, memory, vcpus, result))
+        return result
 
 
-def _orders(crowd: Crowd, memory: int, room: int) -> list[list[Piece]]:
+def _sort_orders(guest_set: GuestSet, memory: int, vcpus: int) -> list[list[PlacementItem]]:
     """Return the guests in several orders, each by descending size."""
-    everyone: list[Piece] = [*((*one, None) for one in crowd.guests), *crowd.apart]
-    sizes: tuple[Callable[[Piece], tuple[int, int]], ...] = (
+    items: list[PlacementItem] = [*((*guest, None) for guest in guest_set.guests), *guest_set.anti_affinity]
+    sort_keys: tuple[Callable[[PlacementItem], tuple[int, int]], ...] = (
         # A guest's size is the larger of its two shares of a node, or their sum; compared without dividing.
-        lambda one: (max(one[1] * room, one[2] * memory), one[1]),
-        lambda one: (one[1] * room + one[2] * memory, one[1]),
-        lambda one: (one[1], one[2]),
-        lambda one: (one[2], one[1]),
+        lambda item: (max(item[1] * vcpus, item[2] * memory), item[1]),
+        lambda item: (item[1] * vcpus + item[2] * memory, item[1]),
+        lambda item: (item[1], item[2]),
+        lambda item: (item[2], item[1]),
     )
-    orders = [sorted(everyone, key=size, reverse=True) for size in sizes]
-    if crowd.apart:
+    orders = [sorted(items, key=sort_key, reverse=True) for sort_key in sort_keys]
+    if guest_set.anti_affinity:
         # Anti-affinity guests are the most constrained, so also try placing them first.
-        orders += [sorted(order, key=lambda one: one[4] is None) for order in orders]
+        orders += [sorted(order, key=lambda item: item[4] is None) for order in orders]
     return orders
 
 
-def _first_fit(order: list[Piece], memory: list[int], room: list[int]) -> tuple[str, int, int] | None:
+def _first_fit(order: list[PlacementItem], memory: list[int], vcpus: list[int]) -> tuple[str, int, int] | None:
     """Place guests in order, each on the first node with room; return the first that does not fit."""
-    least = min((one[1] for one in order), default=0), min((one[2] for one in order), default=0)
-    free = _Free(memory, room, list(range(len(memory))), least)
-    taken: dict[int, set[int]] = {}
+    smallest_guest = min((item[1] for item in order), default=0), min((item[2] for item in order), default=0)
+    free = _FreeCapacity(memory, vcpus, list(range(len(memory))), smallest_guest)
+    nodes_by_label: dict[int, set[int]] = {}
     for number, size, width, name, label in with_checkpoints(order):
         if label is None:
-            left = _fill(number, size, width, free)
+            remaining = _fill_nodes(number, size, width, free)
         else:
-            left = _spread(number, size, width, free, taken.setdefault(label, set()))
-        if left:
+            remaining = _place_one_per_node(number, size, width, free, nodes_by_label.setdefault(label, set()))
+        if remaining:
             return name, size, width
     return None
 
 
-def _spreads(order: list[Piece], nodes: int, memory: int, room: int) -> bool:
+def _fits_evenly(order: list[PlacementItem], nodes: int, memory: int, vcpus: int) -> bool:
     """Return whether all guests fit if identical ones are spread evenly, the rest on the emptiest nodes."""
-    free = _Free([memory] * nodes, [room] * nodes, list(range(nodes)), (0, 0))
-    sizes, widths = free.memory, free.vcpus
+    free = _FreeCapacity([memory] * nodes, [vcpus] * nodes, list(range(nodes)), (0, 0))
+    free_memory, free_vcpus = free.memory, free.vcpus
     for number, size, width, _, _ in with_checkpoints(order):
-        each, rest = divmod(number, nodes)
-        more, wider = each * size, each * width
-        if min(sizes) >= more and min(widths) >= wider:
-            sizes[:] = [left - more for left in sizes]
-            widths[:] = [left - wider for left in widths]
+        per_node, rest = divmod(number, nodes)
+        added_memory, added_vcpus = per_node * size, per_node * width
+        if min(free_memory) >= added_memory and min(free_vcpus) >= added_vcpus:
+            free_memory[:] = [available - added_memory for available in free_memory]
+            free_vcpus[:] = [available - added_vcpus for available in free_vcpus]
         else:
             for node in range(nodes):
-                taken = min(each, sizes[node] // size, widths[node] // width if width else each)
-                sizes[node] -= taken * size
-                widths[node] -= taken * width
-                rest += each - taken
+                taken = min(per_node, free_memory[node] // size, free_vcpus[node] // width if width else per_node)
+                free_memory[node] -= taken * size
+                free_vcpus[node] -= taken * width
+                rest += per_node - taken
         if not rest:
             continue
-        empty = [left * room + threads * memory for left, threads in zip(sizes, widths, strict=True)]
-        for node in sorted(range(nodes), key=empty.__getitem__, reverse=True):
-            if sizes[node] >= size and widths[node] >= width:
-                sizes[node] -= size
-                widths[node] -= width
+        emptiness = [
+            available * vcpus + threads * memory for available, threads in zip(free_memory, free_vcpus, strict=True)
+        ]
+        for node in sorted(range(nodes), key=emptiness.__getitem__, reverse=True):
+            if free_memory[node] >= size and free_vcpus[node] >= width:
+                free_memory[node] -= size
+                free_vcpus[node] -= width
                 rest -= 1
                 if not rest:
                     break
-        if rest and _fill(rest, size, width, free):
+        if rest and _fill_nodes(rest, size, width, free):
             return False
     return True
 
 
 @dataclass(slots=True)
-class _Free:
+class _FreeCapacity:
     """Free memory and vCPUs per node; ``open_nodes`` have room for the smallest guest."""
 
     memory: list[int]
     vcpus: list[int]
-    open: list[int]
-    least: tuple[int, int]
+    open_nodes: list[int]
+    smallest_guest: tuple[int, int]
 
-    def close_full(self) -> None:
-        size, width = self.least
-        self.open = [node for node in self.open if self.memory[node] >= size and self.vcpus[node] >= width]
+    def close_full_nodes(self) -> None:
+        size, width = self.smallest_guest
+        self.open_nodes = [node for node in self.open_nodes if self.memory[node] >= size and self.vcpus[node] >= width]
 
 
-def _fill(number: int, size: int, width: int, free: _Free) -> int:
+def _fill_nodes(number: int, size: int, width: int, free: _FreeCapacity) -> int:
     """Put as many identical guests as fit on each node in turn; return how many are left over."""
-    memory, vcpus, full = free.memory, free.vcpus, False
-    for node in free.open:
+    memory, vcpus, any_full = free.memory, free.vcpus, False
+    for node in free.open_nodes:
         if not number:
             break
         if memory[node] < size or vcpus[node] < width:
             continue
-        fits = memory[node] // size
+        capacity = memory[node] // size
         if width:
-            fits = min(fits, vcpus[node] // width)
-        taken = min(fits, number)
+            capacity = min(capacity, vcpus[node] // width)
+        taken = min(capacity, number)
         memory[node] -= taken * size
         vcpus[node] -= taken * width
         number -= taken
-        full = full or memory[node] < free.least[0] or vcpus[node] < free.least[1]
-    if full:
-        free.close_full()
+        any_full = any_full or memory[node] < free.smallest_guest[0] or vcpus[node] < free.smallest_guest[1]
+    if any_full:
+        free.close_full_nodes()
     return number
 
 
-def _spread(number: int, size: int, width: int, free: _Free, taken: set[int]) -> int:
+def _place_one_per_node(number: int, size: int, width: int, free: _FreeCapacity, used_nodes: set[int]) -> int:
     """Put one guest on each node that has none with the same label; return how many are left over."""
-    for node in free.open:
+    for node in free.open_nodes:
         if not number:
             break
-        if free.memory[node] >= size and free.vcpus[node] >= width and node not in taken:
-            taken.add(node)
+        if free.memory[node] >= size and free.vcpus[node] >= width and node not in used_nodes:
+            used_nodes.add(node)
             free.memory[node] -= size
             free.vcpus[node] -= width
             number -= 1

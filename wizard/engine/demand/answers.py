@@ -89,12 +89,12 @@ class Answers:
         """The first data site, or else the first site. Guests without a site are counted there."""
         return next((site for site in self.sites if site.role == "data"), self.sites[0])
 
-    def of_site(self, site: Site, groups: tuple[GuestGroup, ...]) -> Answers:
+    def for_site(self, site: Site, groups: tuple[GuestGroup, ...]) -> Answers:
         """Return the answers for one site of a fleet: its guests, and no other site."""
-        own = replace(self, groups=groups, obstacles=(), sites=(site,), occupied=1, witnesses=(), links=())
-        return own.without_idle_ha()
+        site_answers = replace(self, groups=groups, obstacles=(), sites=(site,), occupied=1, witnesses=(), links=())
+        return site_answers.without_unused_ha()
 
-    def without_idle_ha(self) -> Answers:
+    def without_unused_ha(self) -> Answers:
         """Return the answers with HA turned off if no guest uses it."""
         if not self.ha or any(self.ha_unset if group.ha is None else group.ha for group in self.groups):
             return self

@@ -7,21 +7,28 @@ from wizard.model.project import Availability, Project, Topology
 from wizard.model.rulebook import Rulebook
 from wizard.model.text import Text
 
-_SINGLE = (Topology.SINGLE_DISK, Topology.SINGLE_RAID, Topology.SINGLE_ZFS, Topology.SINGLE_EXTERNAL)
-_REPLICATED = (Topology.TWO_NODE_REPLICATED, Topology.CLUSTER_REPLICATED)
+_SINGLE_NODE_TOPOLOGIES = (Topology.SINGLE_DISK, Topology.SINGLE_RAID, Topology.SINGLE_ZFS, Topology.SINGLE_EXTERNAL)
+_REPLICATED_TOPOLOGIES = (Topology.TWO_NODE_REPLICATED, Topology.CLUSTER_REPLICATED)
 
 
-def as_today(project: Project, rules: Rulebook) -> tuple[Availability, list[Assumption]]:
+def availability_from_existing(project: Project, rules: Rulebook) -> tuple[Availability, list[Assumption]]:
     """Return the required availability, with defaults that ask no more than the running system provides."""
-    given, runs = project.availability or Availability(), project.existing.topology
-    if runs in _SINGLE and given.ha is None and not given.node_failures and not given.survive_site_loss:
+    specified, topology = project.availability or Availability(), project.existing.topology
+    if (
+        topology in _SINGLE_NODE_TOPOLOGIES
+        and specified.ha is None
+        and not specified.node_failures
+        and not specified.survive_site_loss
+    ):
         text = Text("The current setup is a single node: HA is assumed not to be required.")
-        return given.model_copy(update={"ha": False}), [Assumption("availability.ha", "false", text)]
-    if runs in _REPLICATED and given.rpo_minutes is None:
-        lost = rules("replication.interval_default")
+        return specified.model_copy(update={"ha": False}), [Assumption("availability.ha", "false", text)]
+    if topology in _REPLICATED_TOPOLOGIES and specified.rpo_minutes is None:
+        rpo = rules("replication.interval_default")
         text = Text(
             "The VMs are currently on local drives: a data loss of {lost:minutes} is assumed to be acceptable.",
-            lost=lost,
+            lost=rpo,
         )
-        return given.model_copy(update={"rpo_minutes": lost}), [Assumption("availability.rpo_minutes", str(lost), text)]
-    return given, []
+        return specified.model_copy(update={"rpo_minutes": rpo}), [
+            Assumption("availability.rpo_minutes", str(rpo), text)
+        ]
+    return specified, []

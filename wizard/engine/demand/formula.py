@@ -16,10 +16,10 @@ def _ln(value: int | Fraction) -> Fraction:
     return Fraction((Decimal(value.numerator) / value.denominator).ln())
 
 
-_SIGNS = ast.Add | ast.Sub | ast.Mult | ast.FloorDiv
-_ROUNDED = ("ceil", "floor", "round")
+_PLAIN_OPERATORS = ast.Add | ast.Sub | ast.Mult | ast.FloorDiv
+_ROUNDING_FUNCTIONS = ("ceil", "floor", "round")
 _FUNCTIONS: dict[str, Callable[..., Any]] = {"min": min, "max": max, "sum": sum, "ln": _ln}
-_TAKEN = {*_ROUNDED, *_FUNCTIONS, "Fraction"}
+_RESERVED_NAMES = {*_ROUNDING_FUNCTIONS, *_FUNCTIONS, "Fraction"}
 """Names that cannot be used for inputs."""
 
 
@@ -49,21 +49,21 @@ class Formula:
     def __init__(self, text: str) -> None:
         self.text = text
         body = ast.parse(text, mode="eval").body
-        found = [node for node in ast.walk(body) if isinstance(node, ast.Name) and node.id not in _TAKEN]
-        self.names = tuple(dict.fromkeys(node.id for node in sorted(found, key=lambda node: node.col_offset)))
+        name_nodes = [node for node in ast.walk(body) if isinstance(node, ast.Name) and node.id not in _RESERVED_NAMES]
+        self.names = tuple(dict.fromkeys(node.id for node in sorted(name_nodes, key=lambda node: node.col_offset)))
         # The text itself is never run, only the tree that _to_exact_ast() builds from the permitted constructs.
         inputs = ast.arguments([], [ast.arg(name) for name in self.names], None, [], [], None, [])
-        code = ast.fix_missing_locations(ast.Expression(ast.Lambda(inputs, _exactly(body))))
+        code = ast.fix_missing_locations(ast.Expression(ast.Lambda(inputs, _to_exact_ast(body))))
         self.__call__ = eval(
             compile(code, f"<{text}>", "eval"), {"__builtins__": {}, "Fraction": Fraction, **_FUNCTIONS}
         )
 
-    def of(self, inputs: Mapping[str, Any]) -> Any:
+    def evaluate(self, inputs: Mapping[str, Any]) -> Any:
         """Return the exact value for a calculation's inputs, which may include money and unused names."""
-        return self(**{name: _number(inputs[name]) for name in self.names})
+        return self(**{name: _to_exact_number(inputs[name]) for name in self.names})
 
 
-class Amount:
+class BoundFormula:
     """A formula bound to its inputs; the search evaluates it and the ledger records its derivation.
 
     Parameters
@@ -83,9 +83,9 @@ class Amount:
 
     def value(self, rules: Rulebook) -> Any:
         """Return the exact value under these rules."""
-        return self.formula(**self.inputs(rules))
+        return self.formula(**self.resolve_inputs(rules))
 
-    def inputs(self, rules: Rulebook) -> dict[str, Any]:
+    def resolve_inputs(self, rules: Rulebook) -> dict[str, Any]:
         """Return all input values, with the rules looked up."""
         values = {name: value for name, (value, _) in self.given.items()}
         for name, rule in self.rules.items():
@@ -94,76 +94,80 @@ class Amount:
 
 
 @lru_cache(maxsize=4096)
-def formula_of(text: str) -> Formula:
+def compile_formula(text: str) -> Formula:
     """Return the cached formula for a text that is built at run time or comes from elsewhere."""
     return Formula(text)
 
 
-def _exactly(node: ast.expr) -> ast.expr:
+def _to_exact_ast(node: ast.expr) -> ast.expr:
     """Rewrite an expression to use exact division, and integer division for rounding."""
     match node:
-        case ast.Name(id=name) if name not in _TAKEN:
+        case ast.Name(id=name) if name not in _RESERVED_NAMES:
             return node
         case ast.Constant(value=int()):
             return node
         case ast.UnaryOp(op=ast.USub(), operand=operand):
-            return _minus(_exactly(operand))
+            return _negate_ast(_to_exact_ast(operand))
         case ast.BinOp(left=left, op=ast.Div(), right=right):
-            return _fraction(left, right)
+            return _fraction_ast(left, right)
         case ast.BinOp(left=left, op=ast.Pow() as op, right=right):
-            return ast.BinOp(_fraction(left), op, _exactly(right))
-        case ast.BinOp(left=left, op=op, right=right) if isinstance(op, _SIGNS):
-            return ast.BinOp(_exactly(left), op, _exactly(right))
-        case ast.Call(func=ast.Name(id=name), args=[amount], keywords=[]) if name in _ROUNDED:
-            return _rounded(name, amount)
+            return ast.BinOp(_fraction_ast(left), op, _to_exact_ast(right))
+        case ast.BinOp(left=left, op=op, right=right) if isinstance(op, _PLAIN_OPERATORS):
+            return ast.BinOp(_to_exact_ast(left), op, _to_exact_ast(right))
+        case ast.Call(func=ast.Name(id=name), args=[amount], keywords=[]) if name in _ROUNDING_FUNCTIONS:
+            return _rounding_ast(name, amount)
         case ast.Call(func=ast.Name(id=name) as function, args=amounts, keywords=[]) if name in _FUNCTIONS:
-            return ast.Call(function, [_exactly(amount) for amount in amounts], [])
+            return ast.Call(function, [_to_exact_ast(amount) for amount in amounts], [])
     raise ValueError(f"a formula cannot contain {ast.unparse(node)}")
 
 
-def _fraction(*parts: ast.expr) -> ast.expr:
-    return ast.Call(ast.Name("Fraction", ast.Load()), [_exactly(part) for part in parts], [])
+def _fraction_ast(*parts: ast.expr) -> ast.expr:
+    return ast.Call(ast.Name("Fraction", ast.Load()), [_to_exact_ast(part) for part in parts], [])
 
 
-def _rounded(how: str, amount: ast.expr) -> ast.expr:
-    over, under = _ratio(amount)
-    if how == "ceil":
-        return _minus(ast.BinOp(_minus(over), ast.FloorDiv(), under))
-    if how == "round":
-        twice = _times(ast.Constant(2), under)
-        return ast.BinOp(ast.BinOp(_times(ast.Constant(2), over), ast.Add(), under), ast.FloorDiv(), twice)
-    return ast.BinOp(over, ast.FloorDiv(), under)
+def _rounding_ast(mode: str, amount: ast.expr) -> ast.expr:
+    numerator, denominator = _split_ratio(amount)
+    if mode == "ceil":
+        return _negate_ast(ast.BinOp(_negate_ast(numerator), ast.FloorDiv(), denominator))
+    if mode == "round":
+        doubled = _multiply_ast(ast.Constant(2), denominator)
+        return ast.BinOp(
+            ast.BinOp(_multiply_ast(ast.Constant(2), numerator), ast.Add(), denominator), ast.FloorDiv(), doubled
+        )
+    return ast.BinOp(numerator, ast.FloorDiv(), denominator)
 
 
-def _ratio(amount: ast.expr) -> tuple[ast.expr, ast.expr]:
+def _split_ratio(amount: ast.expr) -> tuple[ast.expr, ast.expr]:
     """Split an expression into numerator and denominator; both are integers for inputs joined by * and /."""
     match amount:
         case ast.BinOp(left=left, op=ast.Mult() | ast.Div() as op, right=right):
-            over, under = _ratio(left)
-            more, less = _ratio(right) if isinstance(op, ast.Mult) else reversed(_ratio(right))
-            return _times(over, more), _times(under, less)
+            numerator, denominator = _split_ratio(left)
+            right_numerator, right_denominator = (
+                _split_ratio(right) if isinstance(op, ast.Mult) else reversed(_split_ratio(right))
+            )
+            return _multiply_ast(numerator, right_numerator), _multiply_ast(denominator, right_denominator)
         case ast.Name():
-            name = _exactly(amount)
+            name = _to_exact_ast(amount)
             return ast.Attribute(name, "numerator", ast.Load()), ast.Attribute(name, "denominator", ast.Load())
-    return _exactly(amount), ast.Constant(1)
+    return _to_exact_ast(amount), ast.Constant(1)
 
 
-def _times(one: ast.expr, other: ast.expr) -> ast.expr:
-    match one, other:
+def _multiply_ast(left: ast.expr, right: ast.expr) -> ast.expr:
+    match left, right:
         case (ast.Constant(value=1), product) | (product, ast.Constant(value=1)):
             return product
-    return ast.BinOp(one, ast.Mult(), other)
+    return ast.BinOp(left, ast.Mult(), right)
 
 
-def _minus(amount: ast.expr) -> ast.expr:
+def _negate_ast(amount: ast.expr) -> ast.expr:
     return ast.UnaryOp(ast.USub(), amount)
 
 
-def _number(value: Any) -> Any:
+def _to_exact_number(value: Any) -> Any:
     if isinstance(value, int):
         return value
     if isinstance(value, Decimal):
         value = Fraction(value)
     if isinstance(value, Fraction) and value.denominator == 1:
         return value.numerator
-    return list(map(_number, value)) if isinstance(value, tuple | list) else value
+    return list(map(_to_exact_number, value)) if isinstance(value, tuple | list) else value

@@ -9,80 +9,83 @@ from dataclasses import dataclass
 from fractions import Fraction
 from operator import attrgetter
 
-from wizard.engine.demand.remembered import Remembered
+from wizard.engine.demand.remembered import EqualityCache
 from wizard.model.project import GuestGroup
 
 
 @dataclass(frozen=True, slots=True)
-class Alike:
+class IdenticalGuests:
     """Guests that are identical for placement, from any number of groups."""
 
-    first: GuestGroup
-    number: int
+    first_group: GuestGroup
+    guest_count: int
     names: tuple[str, ...]
     """Names of their groups."""
 
 
 @dataclass(frozen=True, slots=True)
-class Guests:
+class GuestSummary:
     """Totals and maxima of some guest groups before growth."""
 
-    number: int
+    guest_count: int
     vcpus: int
     memory_bytes: int
     disk_bytes: int
     iops: int | None
     """Operations per second; None where no group states them."""
-    operations: dict[Fraction | None, int]
+    iops_by_write_percent: dict[Fraction | None, int]
     """Operations per second by their groups' write share [%], with None for an unspecified share."""
     largest: GuestGroup
     """The first group whose guests have the most memory, then the most vCPUs."""
-    most_vcpus: int
-    most_disk_bytes: int
-    alike: tuple[Alike, ...]
+    max_vcpus: int
+    max_disk_bytes: int
+    identical: tuple[IdenticalGuests, ...]
     """All guests, grouped by kind in order of first appearance."""
 
 
-_COUNT, _NAME, _DISK = attrgetter("count"), attrgetter("name"), attrgetter("disk")
-_KIND = attrgetter("vcpus", "vcpus_per_core", "memory", "ha", "kind", "migratable", "apart")
+_GET_COUNT, _GET_NAME, _GET_DISK = attrgetter("count"), attrgetter("name"), attrgetter("disk")
+_PLACEMENT_KEY = attrgetter("vcpus", "vcpus_per_core", "memory", "ha", "kind", "migratable", "apart")
 """The attributes that distinguish guests for placement."""
-_REMEMBERED = Remembered[tuple[GuestGroup, ...], Guests](maxsize=8)
+_SUMMARY_CACHE = EqualityCache[tuple[GuestGroup, ...], GuestSummary](maxsize=8)
 
 
-def guests_of(groups: tuple[GuestGroup, ...]) -> Guests:
+def summarise_guests(groups: tuple[GuestGroup, ...]) -> GuestSummary:
     """Return the cached summary of one or more guest groups."""
-    return _REMEMBERED.answer(groups, lambda: _count(groups))
+    return _SUMMARY_CACHE.get_or_compute(groups, lambda: _build_summary(groups))
 
 
-def _count(groups: tuple[GuestGroup, ...]) -> Guests:
-    alike = _alike(groups)
-    number = vcpus = memory = 0
-    for one in alike:
-        number += one.number
-        vcpus += one.number * one.first.vcpus
-        memory += one.number * one.first.memory
-    stated = [group for group in groups if group.iops is not None]
-    shares: dict[Fraction | None, int] = {}
-    for group in stated:
+def _build_summary(groups: tuple[GuestGroup, ...]) -> GuestSummary:
+    identical = _group_identical(groups)
+    guest_count = vcpus = memory = 0
+    for guests in identical:
+        guest_count += guests.guest_count
+        vcpus += guests.guest_count * guests.first_group.vcpus
+        memory += guests.guest_count * guests.first_group.memory
+    with_iops = [group for group in groups if group.iops is not None]
+    iops_by_share: dict[Fraction | None, int] = {}
+    for group in with_iops:
         if group.iops:
-            shares[group.write_percent] = shares.get(group.write_percent, 0) + group.count * group.iops
-    return Guests(
-        number=number,
+            iops_by_share[group.write_percent] = iops_by_share.get(group.write_percent, 0) + group.count * group.iops
+    return GuestSummary(
+        guest_count=guest_count,
         vcpus=vcpus,
         memory_bytes=memory,
         disk_bytes=sum(group.count * group.disk for group in groups),
-        iops=sum(shares.values()) if stated else None,
-        operations=shares,
-        largest=max((one.first for one in alike), key=lambda group: (group.memory, group.vcpus)),
-        most_vcpus=max(one.first.vcpus for one in alike),
-        most_disk_bytes=max(map(_DISK, groups)),
-        alike=alike,
+        iops=sum(iops_by_share.values()) if with_iops else None,
+        iops_by_write_percent=iops_by_share,
+        largest=max((guests.first_group for guests in identical), key=lambda group: (group.memory, group.vcpus)),
+        max_vcpus=max(guests.first_group.vcpus for guests in identical),
+        max_disk_bytes=max(map(_GET_DISK, groups)),
+        identical=identical,
     )
 
 
-def _alike(groups: tuple[GuestGroup, ...]) -> tuple[Alike, ...]:
+def _group_identical(groups: tuple[GuestGroup, ...]) -> tuple[IdenticalGuests, ...]:
     """Group identical guests, however many rows they were entered in."""
-    found: dict[object, list[GuestGroup]] = {}
+    by_key: dict[object, list[GuestGroup]] = {}
     for group in groups:
-        found.setdefault(_KIND(group), []).append(group)
-    return tuple(Alike(same[0], sum(map(_COUNT, same)), tuple(map(_NAME, same))) for same in found.values())
+        by_key.setdefault(_PLACEMENT_KEY(group), []).append(group)
+    return tuple(
+        IdenticalGuests(members[0], sum(map(_GET_COUNT, members)), tuple(map(_GET_NAME, members)))
+        for members in by_key.values()
+    )

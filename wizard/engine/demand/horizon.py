@@ -8,16 +8,16 @@ from fractions import Fraction
 
 from wizard.engine.demand.answers import Answers
 from wizard.engine.demand.formula import Formula
-from wizard.engine.demand.guests import Alike, guests_of
+from wizard.engine.demand.guests import IdenticalGuests, summarise_guests
 from wizard.engine.demand.ledger import Ledger
-from wizard.engine.demand.media import media, write_share
-from wizard.engine.demand.use import DENSITY
+from wizard.engine.demand.media import average_write_share, classify_by_medium
+from wizard.engine.demand.use import VCPUS_PER_CORE_FORMULA
 from wizard.model.assessment import DemandSummary, LargestGuest
-from wizard.model.calculation import given
-from wizard.model.measured import measured_use
+from wizard.model.calculation import traced_input
+from wizard.model.measured import total_measured_use
 from wizard.model.project import GuestGroup
 from wizard.model.text import Text
-from wizard.model.units import count, share, whole
+from wizard.model.units import ceil_exact, floor_exact, percent_to_share
 
 
 @dataclass(frozen=True, slots=True)
@@ -30,39 +30,39 @@ class GuestClass:
     name: str
     vcpus: int
     memory_bytes: int
-    amount: Fraction
+    grown_count: Fraction
     ha: bool
     container: bool
     apart: str | None = None
     """Anti-affinity label of guests that never share a node."""
-    members: int = 0
+    apart_count: int = 0
     """Number of guests that carry the label."""
     migratable: bool = True
     names: tuple[str, ...] = ()
     """Names of all groups that these guests come from."""
-    weight: Fraction = Fraction(1)
+    vcpu_weight: Fraction = Fraction(1)
     """Weight of one vCPU; above one if the group has fewer vCPUs per core than the project."""
 
     @property
-    def width(self) -> Fraction:
+    def weighted_vcpus(self) -> Fraction:
         """vCPUs of one guest at the project-wide ratio."""
-        return self.vcpus * self.weight
+        return self.vcpus * self.vcpu_weight
 
-    def pieces(self) -> tuple[tuple[int, int, Fraction], ...]:
+    def placement_items(self) -> tuple[tuple[int, int, Fraction], ...]:
         """Return ``(count, memory [bytes], vCPUs)`` for the whole guests and for the fractional one.
 
         Anti-affinity members are excluded.
         """
-        full = whole(self.amount - self.members)
-        rest = self.amount - self.members - full
-        pieces = [(full, self.memory_bytes, self.width)] if full else []
-        if rest:
-            pieces.append((1, count(rest * self.memory_bytes), rest * self.width))
-        return tuple(pieces)
+        whole_guests = floor_exact(self.grown_count - self.apart_count)
+        fraction = self.grown_count - self.apart_count - whole_guests
+        items = [(whole_guests, self.memory_bytes, self.weighted_vcpus)] if whole_guests else []
+        if fraction:
+            items.append((1, ceil_exact(fraction * self.memory_bytes), fraction * self.weighted_vcpus))
+        return tuple(items)
 
 
 @dataclass(frozen=True, slots=True)
-class Stored:
+class StorageDemand:
     """Disk space [bytes] and I/O load of some guests at the horizon."""
 
     disk_bytes: int
@@ -87,8 +87,8 @@ class Demand:
     surviving_vcpus: int
     surviving_memory_bytes: int
     surviving_guests: int
-    counted_vcpus: int
-    widest_vcpus: Fraction
+    weighted_vcpus: int
+    largest_weighted_vcpus: Fraction
     """Most weighted vCPUs of one guest; ``largest_vcpus`` is the unweighted maximum."""
     largest_vcpus: int
     largest_memory_bytes: int
@@ -98,13 +98,13 @@ class Demand:
     classes: tuple[GuestClass, ...]
     grown_guests: int
     """Number of guests at the horizon; ``guests`` is today's number."""
-    waiting_guests: int
+    non_ha_guests: int
     """Number of today's guests that HA does not restart."""
     reserve_percent: Fraction | None
     """Reserve on top of measured usage, if guests are sized by usage."""
-    flash: Stored | None
+    flash: StorageDemand | None
     """Storage demand of the guests that need flash."""
-    disk: Stored | None
+    disk: StorageDemand | None
     """Storage demand of the guests for which hard disks are fast enough."""
 
     @property
@@ -121,22 +121,22 @@ class Demand:
         )
 
 
-def memory_of(classes: Iterable[GuestClass]) -> Fraction:
+def total_guest_memory(classes: Iterable[GuestClass]) -> Fraction:
     """Return the exact total memory of guest classes [bytes], multiplying once per distinct count."""
     sums: dict[tuple[int, int], int] = {}
-    for one in classes:
-        key = (one.amount.numerator, one.amount.denominator)
-        sums[key] = sums.get(key, 0) + one.memory_bytes
+    for guest in classes:
+        key = (guest.grown_count.numerator, guest.grown_count.denominator)
+        sums[key] = sums.get(key, 0) + guest.memory_bytes
     return sum((Fraction(*amount) * size for amount, size in sums.items()), Fraction(0))
 
 
-_GROWTH = Formula("(1 + growth) ** years")
-MONTHS_LEFT = Formula("max(0, floor(months * (years + ln(available / needed) / ln(1 + growth))))")
+_GROWTH_FORMULA = Formula("(1 + growth) ** years")
+MONTHS_LEFT_FORMULA = Formula("max(0, floor(months * (years + ln(available / needed) / ln(1 + growth))))")
 """Whole months from today until growth exhausts ``available``; ``needed`` is the demand at the horizon."""
-_SUM = Formula(f"ceil(today * {_GROWTH.text})")
+_GROWN_TOTAL_FORMULA = Formula(f"ceil(today * {_GROWTH_FORMULA.text})")
 
 
-def demand(answers: Answers, ledger: Ledger) -> Demand:
+def project_demand(answers: Answers, ledger: Ledger) -> Demand:
     """Grow the workload to the horizon.
 
     Growth compounds exactly: 400 vCPUs and 10 % are 440 after a year; 100 GiB and 20 % are 248.832 GiB after five.
@@ -153,86 +153,99 @@ def demand(answers: Answers, ledger: Ledger) -> Demand:
     Demand
         Sizes in bytes; a fraction left over by growth counts as one proportionally smaller guest.
     """
-    guests = guests_of(answers.groups)
-    factor = _GROWTH(growth=answers.growth, years=answers.years)
-    density = _density(answers, ledger)
-    together = _together(guests.alike, answers)
-    numbers = [sum(alike.number for alike in same) for _, same in together]
+    guests = summarise_guests(answers.groups)
+    factor = _GROWTH_FORMULA(growth=answers.growth, years=answers.years)
+    vcpus_per_core = _effective_vcpus_per_core(answers, ledger)
+    merged = _merge_by_effective_ha(guests.identical, answers)
+    counts = [sum(identical.guest_count for identical in members) for _, members in merged]
     classes = tuple(
-        _class(same, number, number * factor, density, ha=ha)
-        for (ha, same), number in zip(together, numbers, strict=True)
+        _build_guest_class(members, number, number * factor, vcpus_per_core, ha=ha)
+        for (ha, members), number in zip(merged, counts, strict=True)
     )
     sums = {"vcpus": guests.vcpus, "memory_bytes": guests.memory_bytes, "disk_bytes": guests.disk_bytes}
-    grown = {name: _grow(name, today, answers, ledger) for name, today in sums.items()}
-    counted = grown["vcpus"]
-    if any(alike.first.vcpus_per_core for alike in guests.alike):
-        counted = _counted(classes, numbers, answers, ledger)
-    surviving = [(number, one) for number, one in zip(numbers, classes, strict=True) if one.ha]
-    every = len(surviving) == len(classes)
-    iops = None if guests.iops is None else _grow("iops", guests.iops, answers, ledger)
-    flash, disk = _by_media(
-        Stored(grown["disk_bytes"], iops, answers.write_share, guests.most_disk_bytes), answers, ledger
+    grown = {name: _record_grown_total(name, today, answers, ledger) for name, today in sums.items()}
+    weighted = grown["vcpus"]
+    if any(identical.first_group.vcpus_per_core for identical in guests.identical):
+        weighted = _record_weighted_vcpus(classes, counts, answers, ledger)
+    surviving = [(number, guest) for number, guest in zip(counts, classes, strict=True) if guest.ha]
+    all_have_ha = len(surviving) == len(classes)
+    iops = None if guests.iops is None else _record_grown_total("iops", guests.iops, answers, ledger)
+    flash, disk = _split_by_medium(
+        StorageDemand(grown["disk_bytes"], iops, answers.write_share, guests.max_disk_bytes), answers, ledger
     )
     return Demand(
-        guests=guests.number,
+        guests=guests.guest_count,
         vcpus=grown["vcpus"],
         memory_bytes=grown["memory_bytes"],
         disk_bytes=grown["disk_bytes"],
         iops=iops,
         write_share=answers.write_share,
-        surviving_vcpus=(counted if every else count(factor * sum(number * one.width for number, one in surviving))),
+        surviving_vcpus=(
+            weighted
+            if all_have_ha
+            else ceil_exact(factor * sum(number * guest.weighted_vcpus for number, guest in surviving))
+        ),
         surviving_memory_bytes=(
             grown["memory_bytes"]
-            if every
-            else count(factor * sum(number * one.memory_bytes for number, one in surviving))
+            if all_have_ha
+            else ceil_exact(factor * sum(number * guest.memory_bytes for number, guest in surviving))
         ),
-        surviving_guests=count(factor * sum(number for number, _ in surviving)),
-        counted_vcpus=counted,
-        widest_vcpus=max(one.width for one in classes),
-        largest_vcpus=guests.most_vcpus,
+        surviving_guests=ceil_exact(factor * sum(number for number, _ in surviving)),
+        weighted_vcpus=weighted,
+        largest_weighted_vcpus=max(guest.weighted_vcpus for guest in classes),
+        largest_vcpus=guests.max_vcpus,
         largest_memory_bytes=guests.largest.memory,
-        largest_disk_bytes=guests.most_disk_bytes,
+        largest_disk_bytes=guests.max_disk_bytes,
         largest_guest=guests.largest.name,
-        vcpus_per_core=density,
+        vcpus_per_core=vcpus_per_core,
         reserve_percent=answers.reserve_percent,
         classes=classes,
-        grown_guests=count(factor * guests.number),
-        waiting_guests=guests.number - sum(number for number, _ in surviving),
+        grown_guests=ceil_exact(factor * guests.guest_count),
+        non_ha_guests=guests.guest_count - sum(number for number, _ in surviving),
         flash=flash,
         disk=disk,
     )
 
 
-def _counted(classes: tuple[GuestClass, ...], numbers: list[int], answers: Answers, ledger: Ledger) -> int:
+def _record_weighted_vcpus(classes: tuple[GuestClass, ...], counts: list[int], answers: Answers, ledger: Ledger) -> int:
     """Return the vCPUs at the project-wide ratio: 16 vCPUs at 1 per core count as 64 at 4 per core."""
-    return ledger.figure(
+    return ledger.record_figure(
         "demand.counted_vcpus",
         Text("vCPUs at the overall ratio, including groups with their own ratio"),
-        f"ceil(sum(counted) * {_GROWTH.text})",
+        f"ceil(sum(counted) * {_GROWTH_FORMULA.text})",
         "vcpus",
         {
-            "counted": ([number * one.width for number, one in zip(numbers, classes, strict=True)], "vcpus"),
+            "counted": (
+                [number * guest.weighted_vcpus for number, guest in zip(counts, classes, strict=True)],
+                "vcpus",
+            ),
             "growth": (answers.growth, "share"),
             "years": (answers.years, "years"),
         },
     )
 
 
-def _by_media(every: Stored, answers: Answers, ledger: Ledger) -> tuple[Stored | None, Stored | None]:
+def _split_by_medium(
+    total: StorageDemand, answers: Answers, ledger: Ledger
+) -> tuple[StorageDemand | None, StorageDemand | None]:
     """Return the flash and hard disk demand; they are grown separately only if both exist."""
-    found = media(answers.groups, ledger.rules)
-    if not found.disk:
-        return every, None
-    if not found.flash:
-        return None, every
-    return _stored("flash", found.flash, answers, ledger), _stored("disk", found.disk, answers, ledger)
+    by_medium = classify_by_medium(answers.groups, ledger.rules)
+    if not by_medium.disk:
+        return total, None
+    if not by_medium.flash:
+        return None, total
+    return _grow_storage_demand("flash", by_medium.flash, answers, ledger), _grow_storage_demand(
+        "disk", by_medium.disk, answers, ledger
+    )
 
 
-def _stored(medium: str, groups: tuple[GuestGroup, ...], answers: Answers, ledger: Ledger) -> Stored:
-    guests = guests_of(groups)
-    size = _grow("disk_bytes", guests.disk_bytes, answers, ledger, medium)
-    iops = None if guests.iops is None else _grow("iops", guests.iops, answers, ledger, medium)
-    return Stored(size, iops, write_share(guests, ledger.rules), guests.most_disk_bytes)
+def _grow_storage_demand(
+    medium: str, groups: tuple[GuestGroup, ...], answers: Answers, ledger: Ledger
+) -> StorageDemand:
+    guests = summarise_guests(groups)
+    size = _record_grown_total("disk_bytes", guests.disk_bytes, answers, ledger, medium)
+    iops = None if guests.iops is None else _record_grown_total("iops", guests.iops, answers, ledger, medium)
+    return StorageDemand(size, iops, average_write_share(guests, ledger.rules), guests.max_disk_bytes)
 
 
 _TITLES = {
@@ -243,52 +256,58 @@ _TITLES = {
 }
 
 
-_PARTS = {
+_MEDIUM_TITLES = {
     "flash": Text("{figure}: flash required"),
     "disk": Text("{figure}: hard disks sufficient"),
 }
 
 
-def _grow(name: str, today: int, answers: Answers, ledger: Ledger, medium: str | None = None) -> int:
+def _record_grown_total(name: str, today: int, answers: Answers, ledger: Ledger, medium: str | None = None) -> int:
     title, unit = _TITLES[name]
-    growth, years = given(answers.growth, "share", "growth"), given(answers.years, "years", "years")
+    growth, years = traced_input(answers.growth, "share", "growth"), traced_input(answers.years, "years", "years")
     inputs = {"today": (today, unit), "growth": growth, "years": years}
     if medium is None:
-        return ledger.figure(f"demand.{name}", title, _SUM, unit, inputs)
-    return ledger.figure(f"demand.{medium}.{name}", _PARTS[medium].filled(figure=title), _SUM, unit, inputs)
+        return ledger.record_figure(f"demand.{name}", title, _GROWN_TOTAL_FORMULA, unit, inputs)
+    return ledger.record_figure(
+        f"demand.{medium}.{name}", _MEDIUM_TITLES[medium].filled(figure=title), _GROWN_TOTAL_FORMULA, unit, inputs
+    )
 
 
-def _density(answers: Answers, ledger: Ledger) -> Fraction:
+def _effective_vcpus_per_core(answers: Answers, ledger: Ledger) -> Fraction:
     """Return the vCPUs per core: as planned, or from the measured load of groups without their own ratio."""
     if answers.reserve_percent is None:
         return answers.vcpus_per_core
     groups = [group for group in answers.groups if group.vcpus_per_core is None]
-    measured = measured_use(groups)
+    measured = total_measured_use(groups)
     if measured is None or not measured.vcpus_busy:
         return answers.vcpus_per_core
     vcpus = sum(group.count * group.vcpus for group in groups)
     inputs = {
         "vcpus": (vcpus, "vcpus"),
         "busy": (measured.vcpus_busy, "cores"),
-        "reserve": (share(answers.reserve_percent), "share"),
+        "reserve": (percent_to_share(answers.reserve_percent), "share"),
         "others": (vcpus - measured.vcpus, "vcpus"),
         "ratio": (answers.vcpus_per_core, "vcpus/core"),
     }
     title = Text("vCPUs per core, by measured usage")
-    return ledger.exact("demand.vcpus_per_core", title, DENSITY, "vcpus/core", inputs, most="measured.vcpus_per_core")
+    return ledger.record_fraction(
+        "demand.vcpus_per_core", title, VCPUS_PER_CORE_FORMULA, "vcpus/core", inputs, most="measured.vcpus_per_core"
+    )
 
 
-def restarted(group: GuestGroup, answers: Answers) -> bool:
+def is_restarted_by_ha(group: GuestGroup, answers: Answers) -> bool:
     """Return whether HA restarts the guests of a group."""
     return answers.ha and (answers.ha_unset and group.migratable if group.ha is None else group.ha)
 
 
-def _together(every: Iterable[Alike], answers: Answers) -> list[tuple[bool, list[Alike]]]:
+def _merge_by_effective_ha(
+    guests: Iterable[IdenticalGuests], answers: Answers
+) -> list[tuple[bool, list[IdenticalGuests]]]:
     """Merge identical guests by their effective HA setting, whether set per group or project-wide."""
-    found: dict[tuple[object, ...], tuple[bool, list[Alike]]] = {}
-    for alike in every:
-        group = alike.first
-        ha = restarted(group, answers)
+    by_key: dict[tuple[object, ...], tuple[bool, list[IdenticalGuests]]] = {}
+    for identical in guests:
+        group = identical.first_group
+        ha = is_restarted_by_ha(group, answers)
         key = (
             group.vcpus,
             group.vcpus_per_core,
@@ -298,22 +317,24 @@ def _together(every: Iterable[Alike], answers: Answers) -> list[tuple[bool, list
             group.migratable,
             group.apart,
         )
-        found.setdefault(key, (ha, []))[1].append(alike)
-    return list(found.values())
+        by_key.setdefault(key, (ha, []))[1].append(identical)
+    return list(by_key.values())
 
 
-def _class(same: list[Alike], number: int, amount: Fraction, density: Fraction, *, ha: bool) -> GuestClass:
-    group = same[0].first
+def _build_guest_class(
+    members: list[IdenticalGuests], number: int, grown_count: Fraction, vcpus_per_core: Fraction, *, ha: bool
+) -> GuestClass:
+    group = members[0].first_group
     return GuestClass(
         name=group.name,
         vcpus=group.vcpus,
         memory_bytes=group.memory,
-        amount=amount,
+        grown_count=grown_count,
         ha=ha,
         container=group.kind == "container",
         apart=group.apart,
-        members=0 if group.apart is None else number,
+        apart_count=0 if group.apart is None else number,
         migratable=group.migratable,
-        names=tuple(name for alike in same for name in alike.names),
-        weight=Fraction(1) if group.vcpus_per_core is None else density / group.vcpus_per_core,
+        names=tuple(name for identical in members for name in identical.names),
+        vcpu_weight=Fraction(1) if group.vcpus_per_core is None else vcpus_per_core / group.vcpus_per_core,
     )

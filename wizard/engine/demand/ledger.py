@@ -7,23 +7,34 @@ from fractions import Fraction
 from typing import Any
 
 from wizard.checkpoint import checkpoint
-from wizard.engine.demand.formula import Amount, Formula, formula_of
-from wizard.model.calculation import Calculation, ExactFigure, Given, WholeFigure, known, plain, units, values
+from wizard.engine.demand.formula import BoundFormula, Formula, compile_formula
+from wizard.model.calculation import (
+    Calculation,
+    ExactFigure,
+    FormulaInputs,
+    WholeFigure,
+    input_units,
+    input_values,
+    with_provenance,
+    without_provenance,
+)
 from wizard.model.rulebook import Rulebook
 from wizard.model.text import Text
 
 
-def calculated(
-    key: str, title: Text, formula: str | Formula, unit: str, given: Given, rules: tuple[str, ...] = ()
+def build_calculation(
+    key: str, title: Text, formula: str | Formula, unit: str, given: FormulaInputs, rules: tuple[str, ...] = ()
 ) -> Calculation:
     """Evaluate a formula and return the result with its derivation; see :meth:`Ledger.record_figure`."""
     checkpoint()
-    inputs = values(given)
-    read = formula_of(formula) if isinstance(formula, str) else formula
-    result = plain(read.of(inputs))  # a single-input formula returns that input, so drop its provenance
+    inputs = input_values(given)
+    compiled = compile_formula(formula) if isinstance(formula, str) else formula
+    result = without_provenance(
+        compiled.evaluate(inputs)
+    )  # a single-input formula returns that input, so drop its provenance
     if isinstance(result, Fraction) and result.denominator == 1:
         result = int(result)
-    return Calculation(key, title, read.text, inputs, result, unit, rules, units(given))
+    return Calculation(key, title, compiled.text, inputs, result, unit, rules, input_units(given))
 
 
 class Ledger:
@@ -33,13 +44,13 @@ class Ledger:
         self.rules = rules
         self.calculations: list[Calculation] = []
 
-    def figure(
+    def record_figure(
         self,
         key: str,
         title: Text,
         formula: str | Formula,
         unit: str,
-        given: Given | None = None,
+        given: FormulaInputs | None = None,
         /,
         **rule_ids: str,
     ) -> WholeFigure:
@@ -56,7 +67,7 @@ class Ledger:
         unit
             Unit of the result.
         given
-            Inputs by their name in the formula; see :data:`~wizard.model.calculation.Given`.
+            Inputs by their name in the formula; see :data:`~wizard.model.calculation.FormulaInputs`.
         **rule_ids
             Inputs that come from the rulebook: formula name to rule id.
 
@@ -65,46 +76,46 @@ class Ledger:
         WholeFigure
             The result, carrying its unit and provenance.
         """
-        found: WholeFigure = self._calculated(key, title, formula, unit, given, rule_ids).figure
-        return found
+        result: WholeFigure = self._record(key, title, formula, unit, given, rule_ids).figure
+        return result
 
-    def exact(
+    def record_fraction(
         self,
         key: str,
         title: Text,
         formula: str | Formula,
         unit: str,
-        given: Given | None = None,
+        given: FormulaInputs | None = None,
         /,
         **rule_ids: str,
     ) -> ExactFigure:
         """Compute a fraction and record its calculation; see :meth:`record_figure`."""
-        made = self._calculated(key, title, formula, unit, given, rule_ids)
-        found: ExactFigure = known(Fraction(made.figure), unit, key)
-        return found
+        calculation = self._record(key, title, formula, unit, given, rule_ids)
+        result: ExactFigure = with_provenance(Fraction(calculation.figure), unit, key)
+        return result
 
-    def _calculated(
+    def _record(
         self,
         key: str,
         title: Text,
         formula: str | Formula,
         unit: str,
-        given: Given | None,
+        given: FormulaInputs | None,
         rule_ids: Mapping[str, str],
     ) -> Calculation:
-        every = dict(given or {})
+        inputs = dict(given or {})
         for name, rule in rule_ids.items():
-            every[name] = self.rules.measured(rule)
-        made = calculated(key, title, formula, unit, every, tuple(rule_ids.values()))
-        self.calculations.append(made)
-        return made
+            inputs[name] = self.rules.measured(rule)
+        calculation = build_calculation(key, title, formula, unit, inputs, tuple(rule_ids.values()))
+        self.calculations.append(calculation)
+        return calculation
 
-    def amount(self, key: str, title: Text, amount: Amount, unit: str) -> Any:
+    def record_amount(self, key: str, title: Text, bound_formula: BoundFormula, unit: str) -> Any:
         """Evaluate a bound formula that the search also uses, and record it; see :meth:`record_figure`."""
-        return self._calculated(key, title, amount.formula, unit, amount.given, amount.rules).figure
+        return self._record(key, title, bound_formula.formula, unit, bound_formula.given, bound_formula.rules).figure
 
-    def add(self, calculations: Iterable[Calculation]) -> dict[str, WholeFigure]:
+    def add_calculations(self, calculations: Iterable[Calculation]) -> dict[str, WholeFigure]:
         """Append calculations performed elsewhere, and return their results by key."""
-        made = tuple(calculations)
-        self.calculations.extend(made)
-        return {one.key: one.figure for one in made}
+        added = tuple(calculations)
+        self.calculations.extend(added)
+        return {calculation.key: calculation.figure for calculation in added}

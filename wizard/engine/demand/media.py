@@ -5,51 +5,52 @@ from __future__ import annotations
 from dataclasses import dataclass
 from fractions import Fraction
 
-from wizard.engine.demand.guests import Guests
-from wizard.engine.demand.remembered import Remembered
+from wizard.engine.demand.guests import GuestSummary
+from wizard.engine.demand.remembered import EqualityCache
 from wizard.model.project import GuestGroup
 from wizard.model.rulebook import Rulebook
-from wizard.model.units import share
+from wizard.model.units import percent_to_share
 
 
 @dataclass(frozen=True, slots=True)
-class Media:
+class GroupsByMedium:
     """Guest groups by storage medium. ``assumed`` are the ``disk`` groups that did not specify one."""
 
     flash: tuple[GuestGroup, ...]
     disk: tuple[GuestGroup, ...]
     assumed: tuple[GuestGroup, ...]
-    unsaid: bool
+    any_unspecified: bool
     """Whether any group leaves the medium unspecified."""
 
 
-_REMEMBERED = Remembered[tuple[tuple[GuestGroup, ...], int, int], Media](maxsize=8)
+_MEDIUM_CACHE = EqualityCache[tuple[tuple[GuestGroup, ...], int, int], GroupsByMedium](maxsize=8)
 
 
-def media(groups: tuple[GuestGroup, ...], rules: Rulebook) -> Media:
+def classify_by_medium(groups: tuple[GuestGroup, ...], rules: Rulebook) -> GroupsByMedium:
     """Split groups by medium; flash is for those that request it, or are unspecified and small or busy."""
-    large, busy = rules.whole("storage.disk_from"), rules.whole("storage.disk_iops")
-    return _REMEMBERED.answer((groups, large, busy), lambda: _sorted(groups, large, busy))
+    min_bytes, max_iops = rules.whole("storage.disk_from"), rules.whole("storage.disk_iops")
+    return _MEDIUM_CACHE.get_or_compute((groups, min_bytes, max_iops), lambda: _classify(groups, min_bytes, max_iops))
 
 
-def _sorted(groups: tuple[GuestGroup, ...], large: int, busy: int) -> Media:
+def _classify(groups: tuple[GuestGroup, ...], min_bytes: int, max_iops: int) -> GroupsByMedium:
     assumed = tuple(
-        group for group in groups if group.storage is None and group.disk >= large and (group.iops or 0) <= busy
+        group for group in groups if group.storage is None and group.disk >= min_bytes and (group.iops or 0) <= max_iops
     )
-    unsaid = any(group.storage is None for group in groups)
+    any_unspecified = any(group.storage is None for group in groups)
     if not assumed and all(group.storage != "disk" for group in groups):
-        return Media(groups, (), (), unsaid)
-    slow = {id(group) for group in (*assumed, *(group for group in groups if group.storage == "disk"))}
-    flash = tuple(group for group in groups if id(group) not in slow)
-    return Media(flash, tuple(group for group in groups if id(group) in slow), assumed, unsaid)
+        return GroupsByMedium(groups, (), (), any_unspecified)
+    disk_ids = {id(group) for group in (*assumed, *(group for group in groups if group.storage == "disk"))}
+    flash = tuple(group for group in groups if id(group) not in disk_ids)
+    return GroupsByMedium(flash, tuple(group for group in groups if id(group) in disk_ids), assumed, any_unspecified)
 
 
-def write_share(guests: Guests, rules: Rulebook) -> Fraction:
+def average_write_share(guests: GuestSummary, rules: Rulebook) -> Fraction:
     """Return the share of writes in all stated IOPS, using the default for groups that specify none."""
-    usual, stated = share(rules("default.write_percent")), guests.operations
+    default, stated = percent_to_share(rules("default.write_percent")), guests.iops_by_write_percent
     if not stated:
-        return usual
-    written = sum(
-        (number * (usual if percent is None else share(percent)) for percent, number in stated.items()), Fraction(0)
+        return default
+    write_iops = sum(
+        (iops * (default if percent is None else percent_to_share(percent)) for percent, iops in stated.items()),
+        Fraction(0),
     )
-    return written / sum(stated.values())
+    return write_iops / sum(stated.values())

@@ -12,7 +12,7 @@ K = TypeVar("K")
 V = TypeVar("V")
 
 
-class Remembered(Generic[K, V]):
+class EqualityCache(Generic[K, V]):
     """A small cache of the most recent results of a pure function.
 
     Keys are compared rather than hashed: they are large, and equal keys mostly consist of identical objects.
@@ -20,13 +20,13 @@ class Remembered(Generic[K, V]):
 
     def __init__(self, *, maxsize: int) -> None:
         self._maxsize = maxsize
-        self._known: tuple[tuple[K, V], ...] = ()
+        self._entries: tuple[tuple[K, V], ...] = ()
 
-    def answer(self, question: K, work_out: Callable[[], V]) -> V:
+    def get_or_compute(self, key: K, compute: Callable[[], V]) -> V:
         """Return the cached value, or compute it and evict the oldest entry if the cache is full."""
-        for known, value in self._known:  # never mutated in place: two threads may read at once
-            if known == question:
+        for cached_key, value in self._entries:  # never mutated in place: two threads may read at once
+            if cached_key == key:
                 return value
-        value = work_out()
-        self._known = ((question, value), *self._known[: self._maxsize - 1])
+        value = compute()
+        self._entries = ((key, value), *self._entries[: self._maxsize - 1])
         return value

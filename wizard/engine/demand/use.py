@@ -9,24 +9,26 @@ from __future__ import annotations
 from fractions import Fraction
 
 from wizard.engine.demand.formula import Formula
-from wizard.engine.demand.remembered import Remembered
+from wizard.engine.demand.remembered import EqualityCache
 from wizard.model.project import GuestGroup
-from wizard.model.units import count
+from wizard.model.units import ceil_exact
 
-DENSITY = Formula("min(most, vcpus / (busy * (1 + reserve) + others / ratio))")
+VCPUS_PER_CORE_FORMULA = Formula("min(most, vcpus / (busy * (1 + reserve) + others / ratio))")
 """vCPUs per core, where ``busy`` is the cores in use and ``others`` the unmeasured vCPUs."""
 
 
-_REMEMBERED = Remembered[tuple[tuple[GuestGroup, ...], Fraction], tuple[GuestGroup, ...]](maxsize=8)
+_RESIZED_CACHE = EqualityCache[tuple[tuple[GuestGroup, ...], Fraction], tuple[GuestGroup, ...]](maxsize=8)
 
 
-def by_use(groups: tuple[GuestGroup, ...], reserve: Fraction) -> tuple[GuestGroup, ...]:
+def size_by_usage(groups: tuple[GuestGroup, ...], reserve: Fraction) -> tuple[GuestGroup, ...]:
     """Return the groups with their used memory plus a reserve; unmeasured groups keep their allocation."""
-    return _REMEMBERED.answer((groups, reserve), lambda: tuple(_sized(group, reserve) for group in groups))
+    return _RESIZED_CACHE.get_or_compute(
+        (groups, reserve), lambda: tuple(_resize_group(group, reserve) for group in groups)
+    )
 
 
-def _sized(group: GuestGroup, reserve: Fraction) -> GuestGroup:
+def _resize_group(group: GuestGroup, reserve: Fraction) -> GuestGroup:
     if group.measured is None or group.measured.memory is None:
         return group
-    needed = count(group.measured.memory * (1 + reserve))
+    needed = ceil_exact(group.measured.memory * (1 + reserve))
     return group if needed >= group.memory else group.model_copy(update={"memory": needed})

@@ -15,25 +15,27 @@ from collections import Counter
 from fractions import Fraction
 from typing import NamedTuple
 
-from wizard.engine.capacity.bounds import exact_bound
-from wizard.engine.capacity.ceph_terms import heal_osd_rule
-from wizard.engine.demand.formula import Amount, Formula
-from wizard.engine.drill.plant import Keys, Plant
-from wizard.engine.storage.rebuild import DRIVES, LINKS, NETWORK
-from wizard.model.units import BITS_PER_BYTE, GB, SECONDS_PER_MINUTE, whole
+from wizard.engine.capacity.bounds import exact_capacity_bound
+from wizard.engine.capacity.ceph_terms import osd_recovery_rule_id
+from wizard.engine.demand.formula import BoundFormula, Formula
+from wizard.engine.drill.plant import ClusterModel, DeviceKeys
+from wizard.engine.storage.rebuild import CEPH_NETWORK, DRIVE_RATE_FORMULA, LINK_RATE_FORMULA
+from wizard.model.units import BITS_PER_BYTE, GB, SECONDS_PER_MINUTE, floor_exact
 
-_FILL = Formula("data / ((1 - reserve) * balance * space)")
-_FILL_AS_BEFORE = Formula("data / space")
-_REFILL = Formula(f"ceil((waits + lost * max(data / ({DRIVES.text}), everything / ({LINKS.text}))) / minute)")
+_FILL_AFTER_RECOVERY = Formula("data / ((1 - reserve) * balance * space)")
+_FILL_UNCHANGED = Formula("data / space")
+_RECOVERY_MINUTES = Formula(
+    f"ceil((waits + lost * max(data / ({DRIVE_RATE_FORMULA.text}), everything / ({LINK_RATE_FORMULA.text}))) / minute)"
+)
 
 
-class Held(NamedTuple):
+class PoolState(NamedTuple):
     """The state of one pool after a failure."""
 
     pool: int
     copies: int
     min_size: int
-    dead: Keys
+    failed_hosts: DeviceKeys
     """Nodes, or the storage system, whose local pool has lost too many drives."""
     osds: tuple[tuple[int, ...], ...] = ()
     """Number of surviving OSDs, by failure domain (site or rack) and host."""
@@ -46,121 +48,133 @@ class Held(NamedTuple):
         return self.copies >= self.min_size and not self.site_missing
 
 
-def held(plant: Plant, failed: Keys, there: Keys) -> list[Held]:
+def pool_states(model: ClusterModel, failed: DeviceKeys, available: DeviceKeys) -> list[PoolState]:
     """Return the state of each pool, given the failed drives and the available nodes or storage system."""
-    if not plant.design.drive_groups:
-        return [Held(0, len(there), 1, frozenset())]
-    lost: list[dict[str, set[int]]] = [{} for _ in plant.design.drive_groups]
-    for holder, pool, place in (plant.drives[key] for key in failed if key in plant.drives):
-        lost[pool].setdefault(holder, set()).add(place)
-    return [(_ceph if plant.ceph else _local)(plant, pool, places, there) for pool, places in enumerate(lost)]
+    if not model.design.drive_groups:
+        return [PoolState(0, len(available), 1, frozenset())]
+    lost: list[dict[str, set[int]]] = [{} for _ in model.design.drive_groups]
+    for host, pool, slot in (model.drives[key] for key in failed if key in model.drives):
+        lost[pool].setdefault(host, set()).add(slot)
+    return [
+        (_ceph_pool_state if model.uses_ceph else _local_pool_state)(model, pool, lost_slots, available)
+        for pool, lost_slots in enumerate(lost)
+    ]
 
 
-def _local(plant: Plant, pool: int, lost: dict[str, set[int]], there: Keys) -> Held:
-    drives = plant.design.drive_groups[pool]
+def _local_pool_state(model: ClusterModel, pool: int, lost: dict[str, set[int]], available: DeviceKeys) -> PoolState:
+    drives = model.design.drive_groups[pool]
 
-    def dies(places: set[int]) -> bool:
-        groups = Counter(min(place // drives.width, drives.groups) for place in places)
-        behind = groups.pop(drives.groups, 0)
-        return 0 < drives.specials == behind or max(groups.values(), default=0) > drives.tolerated
+    def pool_fails(slots: set[int]) -> bool:
+        lost_per_group = Counter(min(slot // drives.width, drives.groups) for slot in slots)
+        lost_specials = lost_per_group.pop(drives.groups, 0)
+        return 0 < drives.specials == lost_specials or max(lost_per_group.values(), default=0) > drives.tolerated
 
-    dead = frozenset(holder for holder, places in lost.items() if dies(places))
-    missing = (1 if plant.store else len(plant.nodes)) - len(there - dead)
-    return Held(pool, max(0, plant.design.storage.copies - missing), 1, dead)
+    failed_hosts = frozenset(host for host, slots in lost.items() if pool_fails(slots))
+    missing = (1 if model.external_storage else len(model.nodes)) - len(available - failed_hosts)
+    return PoolState(pool, max(0, model.design.storage.copies - missing), 1, failed_hosts)
 
 
-def _ceph(plant: Plant, pool: int, lost: dict[str, set[int]], there: Keys) -> Held:
-    drives, kept = plant.design.drive_groups[pool], _kept(plant)
-    every = drives.groups * drives.width
+def _ceph_pool_state(model: ClusterModel, pool: int, lost: dict[str, set[int]], available: DeviceKeys) -> PoolState:
+    drives, domain_copies = model.design.drive_groups[pool], _copies_per_domain(model)
+    osds_per_node = drives.groups * drives.width
 
-    def left(node: str) -> int:
+    def surviving_osds(node: str) -> int:
         if node not in lost:
-            return every
+            return osds_per_node
         # An OSD also fails when the flash drive that holds its database fails.
-        return sum(not {place, every + place // drives.width} & lost[node] for place in range(every))
+        return sum(not {slot, osds_per_node + slot // drives.width} & lost[node] for slot in range(osds_per_node))
 
-    osds = tuple(tuple(left(node) if node in there else 0 for node in domain) for domain in plant.domains)
-    copies = [max(0, kept - sum(host < every for host in domain)) for domain in osds]
-    stretched = len(plant.sites) > 1
-    if stretched and any(there.isdisjoint(domain) for domain in plant.domains):  # degraded stretch mode
-        return Held(pool, sum(copies), 1, frozenset(), osds)
-    return Held(pool, sum(copies), plant.design.storage.min_size or 1, frozenset(), osds, stretched and not all(copies))
+    osds = tuple(
+        tuple(surviving_osds(node) if node in available else 0 for node in domain) for domain in model.failure_domains
+    )
+    copies = [max(0, domain_copies - sum(host_osds < osds_per_node for host_osds in domain)) for domain in osds]
+    stretched = len(model.sites) > 1
+    if stretched and any(available.isdisjoint(domain) for domain in model.failure_domains):  # degraded stretch mode
+        return PoolState(pool, sum(copies), 1, frozenset(), osds)
+    return PoolState(
+        pool, sum(copies), model.design.storage.min_size or 1, frozenset(), osds, stretched and not all(copies)
+    )
 
 
-def _kept(plant: Plant) -> int:
-    return plant.design.storage.copies // len(plant.domains)
+def _copies_per_domain(model: ClusterModel) -> int:
+    return model.design.storage.copies // len(model.failure_domains)
 
 
-def _each(plant: Plant, one: Held) -> int:
-    drives = plant.design.drive_groups[one.pool]
+def _osds_per_node(model: ClusterModel, state: PoolState) -> int:
+    drives = model.design.drive_groups[state.pool]
     return drives.groups * drives.width
 
 
-def placeable(plant: Plant, one: Held) -> int:
+def placeable_copies(model: ClusterModel, state: PoolState) -> int:
     """Return the number of copies that the surviving hosts can hold."""
-    return sum(min(_kept(plant), sum(map(bool, domain))) for domain in one.osds)
+    return sum(min(_copies_per_domain(model), sum(map(bool, domain))) for domain in state.osds)
 
 
-def reactivates(plant: Plant, one: Held) -> bool:
+def recovers_automatically(model: ClusterModel, state: PoolState) -> bool:
     """Return whether Ceph rebuilds enough copies by itself for an inactive pool to become active."""
-    if one.site_missing and not all(map(any, one.osds)):
+    if state.site_missing and not all(map(any, state.osds)):
         return False
-    return placeable(plant, one) >= one.min_size and refill(plant, one) is not None
+    return placeable_copies(model, state) >= state.min_size and recovery_time(model, state) is not None
 
 
-def fill(plant: Plant, one: Held) -> Amount:
+def pool_fill(model: ClusterModel, state: PoolState) -> BoundFormula:
     """Return a surviving pool's fill at the planning horizon; for Ceph, the fullest OSD's after recovery."""
-    storage = (plant.design.storage.pools or (plant.design.storage,))[one.pool]
+    storage = (model.design.storage.pools or (model.design.storage,))[state.pool]
     data = {"data": (int(storage.needed_bytes), "bytes")}
-    if not plant.ceph:
-        return Amount(_FILL_AS_BEFORE, data | {"space": (int(storage.nominal_bytes), "bytes")})
-    kept, size = _kept(plant), plant.design.drive_groups[one.pool].bytes
-    hosts = [[host * size for host in domain if host] for domain in one.osds if any(domain)]
-    bound = min(exact_bound(domain, min(kept, len(domain))) for domain in hosts)
-    shares = []
-    if any(0 < host < _each(plant, one) for domain in one.osds for host in domain):
-        shares.append(heal_osd_rule(len(one.osds[0]) == kept, True))
-    if any(any(domain) and not all(domain) and len(domain) > kept for domain in one.osds):
-        shares.append("ceph.heal.host_equal")
-    balance = min(shares, key=plant.rules, default="ceph.balance.equal")
-    given = data | {"space": (whole(bound), "bytes")}
-    return Amount(_FILL, given, reserve="ceph.capacity.bluestore_reserve", balance=balance)
+    if not model.uses_ceph:
+        return BoundFormula(_FILL_UNCHANGED, data | {"space": (int(storage.nominal_bytes), "bytes")})
+    domain_copies, osd_bytes = _copies_per_domain(model), model.design.drive_groups[state.pool].bytes
+    hosts = [[host * osd_bytes for host in domain if host] for domain in state.osds if any(domain)]
+    bound = min(exact_capacity_bound(domain, min(domain_copies, len(domain))) for domain in hosts)
+    balance_rules = []
+    if any(0 < host < _osds_per_node(model, state) for domain in state.osds for host in domain):
+        balance_rules.append(osd_recovery_rule_id(len(state.osds[0]) == domain_copies, True))
+    if any(any(domain) and not all(domain) and len(domain) > domain_copies for domain in state.osds):
+        balance_rules.append("ceph.heal.host_equal")
+    balance = min(balance_rules, key=model.rules, default="ceph.balance.equal")
+    inputs = data | {"space": (floor_exact(bound), "bytes")}
+    return BoundFormula(_FILL_AFTER_RECOVERY, inputs, reserve="ceph.capacity.bluestore_reserve", balance=balance)
 
 
-def refill(plant: Plant, one: Held) -> Amount | None:
+def recovery_time(model: ClusterModel, state: PoolState) -> BoundFormula | None:
     """Return Ceph's automatic recovery time [minutes], or None if it cannot rebuild any copy."""
-    rules = plant.rules
-    if not 0 < one.copies < placeable(plant, one):
+    rules = model.rules
+    if not 0 < state.copies < placeable_copies(model, state):
         return None
     # Ceph checks the ratio before marking each OSD out, so the last OSD may take it below the limit.
-    staying = Fraction(sum(map(sum, one.osds)) + 1, _each(plant, one) * len(plant.nodes))
-    if staying < rules("ceph.heal.min_in_ratio") or fill(plant, one).value(rules) > rules("ceph.full.backfillfull"):
+    in_ratio = Fraction(sum(map(sum, state.osds)) + 1, _osds_per_node(model, state) * len(model.nodes))
+    if in_ratio < rules("ceph.heal.min_in_ratio") or pool_fill(model, state).value(rules) > rules(
+        "ceph.full.backfillfull"
+    ):
         return None
-    return max((_refill(plant, one, domain) for domain in one.osds if any(domain)), key=lambda time: time.value(rules))
+    return max(
+        (_domain_recovery_time(model, state, domain) for domain in state.osds if any(domain)),
+        key=lambda time: time.value(rules),
+    )
 
 
-def _refill(plant: Plant, one: Held, domain: tuple[int, ...]) -> Amount:
-    design, each = plant.design, _each(plant, one)
+def _domain_recovery_time(model: ClusterModel, state: PoolState, domain: tuple[int, ...]) -> BoundFormula:
+    design, osds_per_node = model.design, _osds_per_node(model, state)
     hosts = [host for host in domain if host]
-    lost, receivers, osds = each * len(domain) - sum(hosts), len(hosts), max(hosts)
-    if len(domain) == _kept(plant):  # without a spare host, a drive's copies are rebuilt on the same host
-        lost, receivers, osds = each - min(hosts), 1, min(hosts)
-    given = {
-        "lost": (Fraction(lost * design.storage.copies, each * len(plant.nodes)), "share"),
-        "data": (int(design.storage.pools[one.pool].needed_bytes), "bytes"),
+    lost, receivers, osds = osds_per_node * len(domain) - sum(hosts), len(hosts), max(hosts)
+    if len(domain) == _copies_per_domain(model):  # without a spare host, a drive's copies are rebuilt on the same host
+        lost, receivers, osds = osds_per_node - min(hosts), 1, min(hosts)
+    inputs = {
+        "lost": (Fraction(lost * design.storage.copies, osds_per_node * len(model.nodes)), "share"),
+        "data": (int(design.storage.pools[state.pool].needed_bytes), "bytes"),
         "everything": (int(design.storage.needed_bytes), "bytes"),
         "receivers": (receivers, "nodes"),
         "osds": (osds, "drives"),
-        "gbps": (next(network.gbps for network in design.networks if network.name == NETWORK), "gbps"),
+        "gbps": (next(network.gbps for network in design.networks if network.name == CEPH_NETWORK), "gbps"),
         "gb": (GB, ""),
         "bits": (BITS_PER_BYTE, ""),
         "minute": (SECONDS_PER_MINUTE, "s"),
     }
-    return Amount(
-        _REFILL,
-        given,
+    return BoundFormula(
+        _RECOVERY_MINUTES,
+        inputs,
         waits="ceph.recovery_out_s",
-        rate=f"ceph.recovery_rate_{design.drive_groups[one.pool].kind}",
+        rate=f"ceph.recovery_rate_{design.drive_groups[state.pool].kind}",
         link_share="ceph.recovery_link_share",
         client_share="ceph.recovery_client_share",
     )

@@ -9,20 +9,26 @@ from itertools import combinations
 from typing import Any
 
 from wizard.engine.demand.ledger import Ledger
-from wizard.engine.drill.copies import refill
-from wizard.engine.drill.odds import COMMON, DOWN, YEAR, any_of, more_than
-from wizard.engine.drill.outcome import Cluster
-from wizard.engine.drill.words import sentences
-from wizard.model.calculation import Given
+from wizard.engine.drill.copies import recovery_time
+from wizard.engine.drill.odds import (
+    COMMON_CAUSE,
+    MINUTES_PER_YEAR,
+    UNAVAILABILITY,
+    any_down_formula,
+    excess_failures_formula,
+)
+from wizard.engine.drill.outcome import ClusterSimulator
+from wizard.engine.drill.words import join_sentences
+from wizard.model.calculation import FormulaInputs
 from wizard.model.failures import Cause, Downtime, Minutes
-from wizard.model.names import PLACES, POOLS
+from wizard.model.names import ENDPOINT_LABELS, POOL_LABELS
 from wizard.model.rulebook import RuleKind
 from wizard.model.text import Text
 from wizard.model.units import SECONDS_PER_MINUTE
 
-_YEAR = {"year": (YEAR, "minutes")}
-_STOPS = "downtime.node_failures"
-_LEFT_OUT = (
+_YEAR_INPUT = {"year": (MINUTES_PER_YEAR, "minutes")}
+_NODE_FAILURE_RULE = "downtime.node_failures"
+_EXCLUDED_CAUSES = (
     Text("Updates and planned maintenance"),
     Text("Operator errors and attacks"),
     Text("Application and guest operating system faults"),
@@ -32,144 +38,166 @@ _LEFT_OUT = (
 )
 
 
-class _Model:
+class _DowntimeModel:
     """The causes of downtime of one cluster, each in minutes per year."""
 
-    def __init__(self, cluster: Cluster) -> None:
-        self.cluster, self.plant = cluster, cluster.plant
-        self.ledger = Ledger(self.plant.rules)
+    def __init__(self, simulator: ClusterSimulator) -> None:
+        self.simulator, self.model = simulator, simulator.model
+        self.ledger = Ledger(self.model.rules)
         self.causes: dict[str, Cause] = {}
 
-    def down(self, name: str, part: Text, rate: str, minutes: int | None = None) -> Any:
-        """Return the share of time a part is down; an outage lasts ``minutes``, by default the repair time."""
+    def unavailability(self, name: str, part: Text, rate_rule: str, minutes: int | None = None) -> Any:
+        """Return the share of time a part is down; an outage lasts ``total_minutes``, by default the repair time."""
         key, title = f"downtime.{name}_down", Text("{part}: share of time out of service", part=part)
         if minutes is None:
-            return self.ledger.exact(key, title, DOWN, "share", _YEAR, failures=rate, repair="recovery.repair_minutes")
-        return self.ledger.exact(
-            key, title, DOWN, "share", _YEAR | {"repair": (int(minutes), "minutes")}, failures=rate
+            return self.ledger.record_fraction(
+                key, title, UNAVAILABILITY, "share", _YEAR_INPUT, failures=rate_rule, repair="recovery.repair_minutes"
+            )
+        return self.ledger.record_fraction(
+            key, title, UNAVAILABILITY, "share", _YEAR_INPUT | {"repair": (int(minutes), "minutes")}, failures=rate_rule
         )
 
-    def cause(self, name: str, title: Text, share: str, given: Given, /, **rules: str) -> None:
-        minutes = self.ledger.exact(
-            f"downtime.{name}", title, f"year * {share}", "minutes", {**_YEAR, **given}, **rules
+    def add_cause(self, name: str, title: Text, share: str, inputs: FormulaInputs, /, **rules: str) -> None:
+        minutes = self.ledger.record_fraction(
+            f"downtime.{name}", title, f"year * {share}", "minutes", {**_YEAR_INPUT, **inputs}, **rules
         )
         self.causes[name] = Cause(title, minutes)
 
-    def hit(self, *keys: str) -> Fraction:
+    def stopped_share(self, *keys: str) -> Fraction:
         """Return the share of guests that a failure stops; if the cluster has HA, only HA guests count."""
-        down, homes = self.cluster.after(frozenset(keys)).fates.down, self.cluster.seating.homes
-        stopped = sum(len(lot.names) for _, lot in down if lot.ha == self.plant.restarts)
+        down, by_node = self.simulator.simulate(frozenset(keys)).failover.down, self.simulator.placement.batches_by_node
+        stopped = sum(len(batch.names) for _, batch in down if batch.ha == self.model.has_ha)
         if not stopped:
             return Fraction(0)
-        every = sum(len(lot.names) for lots in homes.values() for lot in lots if lot.ha == self.plant.restarts)
-        return Fraction(stopped, every)
+        total = sum(
+            len(batch.names) for batches in by_node.values() for batch in batches if batch.ha == self.model.has_ha
+        )
+        return Fraction(stopped, total)
 
-    def nodes(self) -> None:
-        plant = self.plant
-        down = self.down("node", Text("Node"), _STOPS, None if plant.restarts else plant.design.recovery.rto_minutes)
-        if plant.restarts:
-            self.cause(
+    def add_node_failures(self) -> None:
+        model = self.model
+        down = self.unavailability(
+            "node", Text("Node"), _NODE_FAILURE_RULE, None if model.has_ha else model.design.recovery.rto_minutes
+        )
+        if model.has_ha:
+            self.add_cause(
                 "restart",
                 Text("Restart after its node fails"),
                 "min(1, max(0, failures * (release + master + boot) / minute / year))",
                 {"minute": (SECONDS_PER_MINUTE, "s")},
-                failures=_STOPS,
+                failures=_NODE_FAILURE_RULE,
                 release="recovery.release_s",
                 master="recovery.master_s",
                 boot="downtime.boot_s",
             )
             title = Text("Common-cause failure of all nodes")
-            self.cause("common", title, COMMON, {"down": down}, common="downtime.common_share")
-            self._several(down)
+            self.add_cause("common", title, COMMON_CAUSE, {"down": down}, common="downtime.common_share")
+            self._add_multi_node_failures(down)
         else:
-            self.cause("node", Text("Waiting for its node to be repaired"), "down", {"down": down})
-        if plant.store and plant.frail_store:
-            self.cause("storage", PLACES[plant.store], "down", {"down": down})
-        elif plant.store:  # its controllers are modelled like nodes
-            self.cause("storage", PLACES[plant.store], COMMON, {"down": down}, common="downtime.common_share")
+            self.add_cause("node", Text("Waiting for its node to be repaired"), "down", {"down": down})
+        if model.external_storage and model.storage_lacks_redundancy:
+            self.add_cause("storage", ENDPOINT_LABELS[model.external_storage], "down", {"down": down})
+        elif model.external_storage:  # its controllers are modelled like nodes
+            self.add_cause(
+                "storage",
+                ENDPOINT_LABELS[model.external_storage],
+                COMMON_CAUSE,
+                {"down": down},
+                common="downtime.common_share",
+            )
 
-    def _several(self, down: Any) -> None:
-        plant, traffic = self.plant, self.plant.design.traffic
-        nodes = [node for across in zip(*plant.domains, strict=True) for node in across]
-        if plant.witness and self.hit(nodes[0], plant.witness):
-            share = f"down * {more_than(0, len(nodes))}"
-            self.cause("witness", Text("One node while the witness is down"), share, {"down": down})
-        rebuild = traffic.rebuild_minutes if plant.ceph and traffic else None
-        if rebuild is not None and rebuild < plant.rules("recovery.repair_minutes"):
+    def _add_multi_node_failures(self, down: Any) -> None:
+        model, traffic = self.model, self.model.design.traffic
+        nodes = [node for one_per_domain in zip(*model.failure_domains, strict=True) for node in one_per_domain]
+        if model.witness and self.stopped_share(nodes[0], model.witness):
+            share = f"down * {excess_failures_formula(0, len(nodes))}"
+            self.add_cause("witness", Text("One node while the witness is down"), share, {"down": down})
+        rebuild = traffic.rebuild_minutes if model.uses_ceph and traffic else None
+        if rebuild is not None and rebuild < model.rules("recovery.repair_minutes"):
             # Once a failed node's copies are rebuilt, only its monitor is still missing.
-            monitors = plant.design.quorum.monitors or 0
-            self.cause(
+            monitors = model.design.quorum.monitors or 0
+            self.add_cause(
                 "monitors",
                 Text("Majority of Ceph monitors at once"),
-                more_than(monitors // 2, monitors),
+                excess_failures_formula(monitors // 2, monitors),
                 {"down": down},
             )
-            down = self.down("copies", Text("Replicas on a node"), _STOPS, rebuild)
-        fatal = next((n for n in range(1, len(nodes)) if self.hit(*nodes[:n])), len(nodes))
-        given = {"down": down, "hit": (self.hit(*nodes[:fatal]), "share")}
-        self.cause("nodes", Text("Several nodes at once"), f"hit * {more_than(fatal - 1, len(nodes))}", given)
-        if len(plant.sites) > 1:
-            self._several_at_one_site(down)
+            down = self.unavailability("copies", Text("Replicas on a node"), _NODE_FAILURE_RULE, rebuild)
+        fatal_count = next((n for n in range(1, len(nodes)) if self.stopped_share(*nodes[:n])), len(nodes))
+        inputs = {"down": down, "hit": (self.stopped_share(*nodes[:fatal_count]), "share")}
+        self.add_cause(
+            "nodes",
+            Text("Several nodes at once"),
+            f"hit * {excess_failures_formula(fatal_count - 1, len(nodes))}",
+            inputs,
+        )
+        if len(model.sites) > 1:
+            self._add_same_site_failures(down)
 
-    def _several_at_one_site(self, down: Any) -> None:
+    def _add_same_site_failures(self, down: Any) -> None:
         """Add the stretch-mode outage in which the nodes with a site's copies fail, but not the whole site."""
-        plant = self.plant
-        site, copies = plant.domains[0], plant.design.storage.copies // len(plant.sites)
-        if hit := self.hit(*site[:copies]):
-            given = {"down": down, "hit": (hit, "share"), "sites": (len(plant.sites), "")}
-            share = f"min(1, sites * hit * {more_than(copies - 1, len(site))})"
-            self.cause("site_nodes", Text("Several nodes at one site at once"), share, given)
+        model = self.model
+        site, copies = model.failure_domains[0], model.design.storage.copies // len(model.sites)
+        if stopped := self.stopped_share(*site[:copies]):
+            inputs = {"down": down, "hit": (stopped, "share"), "sites": (len(model.sites), "")}
+            share = f"min(1, sites * hit * {excess_failures_formula(copies - 1, len(site))})"
+            self.add_cause("site_nodes", Text("Several nodes at one site at once"), share, inputs)
 
-    def switches(self) -> None:
-        alone = {key: self.hit(key) for key in self.plant.switches}
-        pairs = sum(self.hit(*both) for both in combinations((key for key in alone if not alone[key]), 2))
-        down = self.down("switch", Text("Switch"), "downtime.switch_failures")
-        given = {"down": down, "single": (sum(alone.values()), ""), "pairs": (pairs, "")}
-        self.cause("switches", Text("Switches"), "min(1, single * down + pairs * down ** 2)", given)
+    def add_switch_failures(self) -> None:
+        single_impact = {key: self.stopped_share(key) for key in self.model.switches}
+        pair_impact = sum(
+            self.stopped_share(*keys)
+            for keys in combinations((key for key in single_impact if not single_impact[key]), 2)
+        )
+        down = self.unavailability("switch", Text("Switch"), "downtime.switch_failures")
+        inputs = {"down": down, "single": (sum(single_impact.values()), ""), "pairs": (pair_impact, "")}
+        self.add_cause("switches", Text("Switches"), "min(1, single * down + pairs * down ** 2)", inputs)
 
-    def drives(self) -> None:
-        plant, storage = self.plant, self.plant.design.storage
-        for pool, drives in enumerate(plant.design.drive_groups):
+    def add_drive_failures(self) -> None:
+        model, storage = self.model, self.model.design.storage
+        for pool, drives in enumerate(model.design.drive_groups):
             name, title = storage.pools[pool].medium, Text("More drives than the pool tolerates")
             if len(storage.pools) > 1:
-                title = Text("{pool}: {limit}", pool=POOLS[name], limit=title)
-            groups, share = drives.groups, more_than(drives.tolerated, drives.width)
-            minutes = plant.design.recovery.rto_minutes if len(plant.nodes) == 1 else None
-            if plant.ceph:
-                first = next(key for key, at in plant.drives.items() if at[1] == pool)
-                time = refill(plant, self.cluster.after(frozenset([first])).pools[pool])
-                minutes = None if time is None else time.value(plant.rules)
-                groups = len(plant.sites)  # in stretch mode each site has to keep a copy
+                title = Text("{pool}: {limit}", pool=POOL_LABELS[name], limit=title)
+            groups, share = drives.groups, excess_failures_formula(drives.tolerated, drives.width)
+            minutes = model.design.recovery.rto_minutes if len(model.nodes) == 1 else None
+            if model.uses_ceph:
+                first_drive = next(key for key, location in model.drives.items() if location[1] == pool)
+                time = recovery_time(model, self.simulator.simulate(frozenset([first_drive])).pools[pool])
+                minutes = None if time is None else time.value(model.rules)
+                groups = len(model.sites)  # in stretch mode each site has to keep a copy
                 spare = min(storage.copies - (storage.min_size or 1), storage.copies // groups - 1)
-                share = more_than(spare, len(plant.nodes) // groups * drives.groups * drives.width)
-            rate = "downtime.disk_failures" if drives.kind == "hdd" else "downtime.flash_failures"
-            given = {"down": self.down(name, Text("Drive"), rate, minutes), "groups": (groups, "")}
-            self.cause(name, title, f"min(1, groups * {share})", given)
+                share = excess_failures_formula(spare, len(model.nodes) // groups * drives.groups * drives.width)
+            rate_rule = "downtime.disk_failures" if drives.kind == "hdd" else "downtime.flash_failures"
+            inputs = {"down": self.unavailability(name, Text("Drive"), rate_rule, minutes), "groups": (groups, "")}
+            self.add_cause(name, title, f"min(1, groups * {share})", inputs)
 
-    def minutes(self) -> Minutes:
+    def total_minutes(self) -> Minutes:
         """Return the combined downtime; its range comes from the least certain input of the largest cause."""
-        given = {name: (one.minutes, "minutes") for name, one in self.causes.items()}
-        formula = f"round(year * {any_of(f'{name} / year' for name in given)})"
+        cause_inputs = {name: (cause.minutes, "minutes") for name, cause in self.causes.items()}
+        formula = f"round(year * {any_down_formula(f'{name} / year' for name in cause_inputs)})"
         title = Text("Downtime in minutes per year, typical")
-        typical = self.ledger.figure("downtime.typical", title, formula, "minutes", {**_YEAR, **given})
-        vague = "common" if self.plant.restarts else "node"
-        unsure = [one.minutes for name, one in self.causes.items() if name in (vague, "storage")]
-        inputs: Given = {**_YEAR, "typical": typical, "unsure": (unsure, "minutes")}
+        typical = self.ledger.record_figure(
+            "downtime.typical", title, formula, "minutes", {**_YEAR_INPUT, **cause_inputs}
+        )
+        dominant = "common" if self.model.has_ha else "node"
+        uncertain_minutes = [cause.minutes for name, cause in self.causes.items() if name in (dominant, "storage")]
+        inputs: FormulaInputs = {**_YEAR_INPUT, "typical": typical, "unsure": (uncertain_minutes, "minutes")}
 
-        def end(name: str, title: Text, formula: str) -> int:
-            rule = f"downtime.{vague}_{name}"
-            return self.ledger.figure(f"downtime.{name}", title, formula, "minutes", inputs, factor=rule)
+        def range_bound(name: str, title: Text, formula: str) -> int:
+            rule = f"downtime.{dominant}_{name}"
+            return self.ledger.record_figure(f"downtime.{name}", title, formula, "minutes", inputs, factor=rule)
 
         low = "max(0, floor(typical - sum(unsure) * max(0, 1 - factor)))"
         high = "min(year, ceil(typical + sum(unsure) * max(0, factor - 1)))"
         return Minutes(
-            end("low", Text("Downtime in minutes per year, low"), low),
+            range_bound("low", Text("Downtime in minutes per year, low"), low),
             typical,
-            end("high", Text("Downtime in minutes per year, high"), high),
+            range_bound("high", Text("Downtime in minutes per year, high"), high),
         )
 
 
-def downtime(cluster: Cluster) -> Downtime:
+def estimate_downtime(simulator: ClusterSimulator) -> Downtime:
     """Return the expected downtime of a guest in one cluster; if the cluster has HA, of an HA guest.
 
     Notes
@@ -177,40 +205,42 @@ def downtime(cluster: Cluster) -> Downtime:
     Independent failures alone would give every cluster a minute or two. Common-cause failures of all nodes (the beta
     factor of IEC 61508) dominate, and adding nodes does not reduce them.
     """
-    model, plant = _Model(cluster), cluster.plant
-    model.nodes()
-    model.switches()
-    model.drives()
-    minutes = model.minutes()
+    estimate, model = _DowntimeModel(simulator), simulator.model
+    estimate.add_node_failures()
+    estimate.add_switch_failures()
+    estimate.add_drive_failures()
+    minutes = estimate.total_minutes()
     text = Text(
         "A VM can expect about {low} to {high} min of downtime per year, typically {typical} min. This is a modelled "
         "long-term average, not a guarantee: a single outage can last much longer."
     )
-    said = [text.filled(low=minutes.low, high=minutes.high, typical=minutes.typical)]
-    if plant.restarts:
-        said.append(Text("More nodes barely reduce it; they provide headroom for maintenance."))
-    if plant.restarts and plant.demand.waiting_guests:
-        said.append(Text("It does not apply to VMs without HA, which stay down until their node is repaired."))
-    calculations = tuple(model.ledger.calculations)
-    used = dict.fromkeys(rule for one in calculations for rule in one.rules)
+    texts = [text.filled(low=minutes.low, high=minutes.high, typical=minutes.typical)]
+    if model.has_ha:
+        texts.append(Text("More nodes barely reduce it; they provide headroom for maintenance."))
+    if model.has_ha and model.demand.non_ha_guests:
+        texts.append(Text("It does not apply to VMs without HA, which stay down until their node is repaired."))
+    calculations = tuple(estimate.ledger.calculations)
+    used_rules = dict.fromkeys(rule for calculation in calculations for rule in calculation.rules)
     return Downtime(
         minutes_per_year=minutes,
-        text=sentences(said),
-        causes=tuple(sorted(model.causes.values(), key=lambda one: one.minutes, reverse=True)),
-        left_out=_LEFT_OUT,
+        text=join_sentences(texts),
+        causes=tuple(sorted(estimate.causes.values(), key=lambda cause: cause.minutes, reverse=True)),
+        left_out=_EXCLUDED_CAUSES,
         parameters=tuple(
-            rule for rule in {**used, "recovery.repair_minutes": None} if plant.rules[rule].kind is RuleKind.PRACTICE
+            rule
+            for rule in {**used_rules, "recovery.repair_minutes": None}
+            if model.rules[rule].kind is RuleKind.PRACTICE
         ),
         calculations=calculations,
     )
 
 
-def of_fleet(sites: Mapping[str | None, Downtime]) -> Downtime:
+def fleet_downtime(sites: Mapping[str | None, Downtime]) -> Downtime:
     """Return the downtime of the worst site, with a sentence that names the best site."""
-    typical = {name: one.minutes_per_year.typical for name, one in sites.items()}
+    typical = {name: estimate.minutes_per_year.typical for name, estimate in sites.items()}
     worst, best = max(typical, key=typical.__getitem__), min(typical, key=typical.__getitem__)
     if worst == best:
         return sites[worst]
     text = Text("This is for the weakest site, {worst}; at the best site, {best}, it is typically {typical} min.")
-    said = sites[worst].text, text.filled(worst=worst, best=best, typical=typical[best])
-    return replace(sites[worst], text=sentences(said))
+    texts = sites[worst].text, text.filled(worst=worst, best=best, typical=typical[best])
+    return replace(sites[worst], text=join_sentences(texts))

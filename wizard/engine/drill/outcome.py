@@ -7,50 +7,58 @@ from dataclasses import dataclass
 from functools import cached_property, lru_cache
 
 from wizard.checkpoint import checkpoint
-from wizard.engine.compute.placement import Crowd, Places
-from wizard.engine.drill.copies import Held, held, reactivates
-from wizard.engine.drill.guests import Fates, Seating
-from wizard.engine.drill.plant import Keys, Plant, pair
-from wizard.engine.drill.reach import Reach, Wires
-from wizard.model.failures import STATES, State, What
+from wizard.engine.compute.placement import GuestSet, PlacementCache
+from wizard.engine.drill.copies import PoolState, pool_states, recovers_automatically
+from wizard.engine.drill.guests import FailoverResult, GuestPlacement
+from wizard.engine.drill.plant import ClusterModel, DeviceKeys, pair_keys
+from wizard.engine.drill.reach import ClusterNetworks, Connectivity
+from wizard.model.failures import SERVICE_STATE_LABELS, DeviceKind, ServiceState
 
 
 @dataclass(frozen=True, slots=True)
-class Outcome:
+class FailureOutcome:
     """The state of a cluster after a failure."""
 
-    failed: Keys
-    off: Keys
-    reach: Reach
-    lost: Keys
+    failed: DeviceKeys
+    off: DeviceKeys
+    connectivity: Connectivity
+    lost: DeviceKeys
     """Nodes that are off, or have fenced themselves."""
-    pools: list[Held]
-    watched: bool
+    pools: list[PoolState]
+    monitor_quorum: bool
     """Whether the Ceph monitors have a quorum; true without Ceph."""
-    writes: bool
-    waits: bool
+    writable: bool
+    awaits_recovery: bool
     """Whether guests are paused only until Ceph has rebuilt the copies."""
-    fates: Fates
-    state: State
-    cramped: bool
+    failover: FailoverResult
+    state: ServiceState
+    lacks_capacity: bool
     """Whether the surviving nodes are too few for the guests at the planning horizon."""
     may_split: bool
     """Whether both sites run without their link, so that Corosync and Ceph may choose different sites."""
 
     @property
-    def harmful(self) -> bool:
+    def causes_outage(self) -> bool:
         """Whether guests suffer more than a restart."""
-        return self.state == "stops" or self.waits
+        return self.state == "stops" or self.awaits_recovery
 
     @property
-    def gravity(self) -> tuple[int, ...]:
+    def severity(self) -> tuple[int, ...]:
         """Sort key that is higher for worse outcomes."""
-        down, moved = (sum(len(lot.names) for _, lot in lots) for lots in (self.fates.down, self.fates.moved))
-        copies = min(one.copies for one in self.pools)
-        return list(STATES).index(self.state), -copies, -self.reach.monitors, down + moved, len(self.off)
+        down, moved = (
+            sum(len(batch.names) for _, batch in batches) for batches in (self.failover.down, self.failover.moved)
+        )
+        copies = min(pool.copies for pool in self.pools)
+        return (
+            list(SERVICE_STATE_LABELS).index(self.state),
+            -copies,
+            -self.connectivity.monitors,
+            down + moved,
+            len(self.off),
+        )
 
 
-class Cluster:
+class ClusterSimulator:
     """Simulator of failures in one cluster.
 
     References
@@ -60,103 +68,143 @@ class Cluster:
     they are.
     """
 
-    def __init__(self, plant: Plant) -> None:
-        self.plant = plant
-        self.seating = Seating(plant)
-        self._wires = Wires(plant)
-        self._fates = lru_cache(maxsize=128)(self.seating.fates)
-        self.after = lru_cache(maxsize=256)(self._after)
+    def __init__(self, model: ClusterModel) -> None:
+        self.model = model
+        self.placement = GuestPlacement(model)
+        self._networks = ClusterNetworks(model)
+        self._simulate_failover = lru_cache(maxsize=128)(self.placement.simulate_failover)
+        self.simulate = lru_cache(maxsize=256)(self._simulate)
 
-    def _after(self, failed: Keys) -> Outcome:
+    def _simulate(self, failed: DeviceKeys) -> FailureOutcome:
         checkpoint()
-        plant, off = self.plant, self.plant.off(failed)
-        reach, nodes = self._wires.reach(off), frozenset(plant.nodes)
-        lost = nodes - reach.members if plant.demand.surviving_guests else nodes & off
-        pools = held(plant, failed, frozenset([plant.store]) - off if plant.store else reach.storage)
-        watched = not plant.ceph or 2 * reach.monitors > (plant.design.quorum.monitors or 0)
-        working = (reach.users & reach.storage) - lost if watched else frozenset()
-        blocked = [one for one in pools if not one.active] if plant.ceph or plant.store else []
-        fates = self._fates(lost, tuple(frozenset() if one in blocked else working - one.dead for one in pools))
-        waits = (
-            bool(blocked and fates.down)
-            and all(reactivates(plant, one) for one in blocked)
-            and _state(self._fates(lost, (working,) * len(pools))) != "stops"
+        model, off = self.model, self.model.propagate_failure(failed)
+        connectivity, nodes = self._networks.connectivity(off), frozenset(model.nodes)
+        lost = nodes - connectivity.quorate_nodes if model.demand.surviving_guests else nodes & off
+        pools = pool_states(
+            model,
+            failed,
+            frozenset([model.external_storage]) - off if model.external_storage else connectivity.storage_connected,
         )
-        writes = watched and not blocked and bool(reach.storage) and not any(one.dead - lost for one in pools)
-        may_split = "site-link" in failed and len(plant.sites) > 1 and writes and off.isdisjoint(nodes)
-        state = _state(fates, waits=waits, may_split=may_split)
-        cramped = bool(fates.moved) and self._cramped(len(lost))
-        return Outcome(failed, off, reach, lost, pools, watched, writes, waits, fates, state, cramped, may_split)
+        monitor_quorum = not model.uses_ceph or 2 * connectivity.monitors > (model.design.quorum.monitors or 0)
+        working = (
+            (connectivity.client_reachable & connectivity.storage_connected) - lost if monitor_quorum else frozenset()
+        )
+        blocked = [pool for pool in pools if not pool.active] if model.uses_ceph or model.external_storage else []
+        failover = self._simulate_failover(
+            lost, tuple(frozenset() if pool in blocked else working - pool.failed_hosts for pool in pools)
+        )
+        awaits_recovery = (
+            bool(blocked and failover.down)
+            and all(recovers_automatically(model, pool) for pool in blocked)
+            and _classify_state(self._simulate_failover(lost, (working,) * len(pools))) != "stops"
+        )
+        writable = (
+            monitor_quorum
+            and not blocked
+            and bool(connectivity.storage_connected)
+            and not any(pool.failed_hosts - lost for pool in pools)
+        )
+        may_split = "site-link" in failed and len(model.sites) > 1 and writable and off.isdisjoint(nodes)
+        state = _classify_state(failover, awaits_recovery=awaits_recovery, may_split=may_split)
+        lacks_capacity = bool(failover.moved) and self._lacks_capacity(len(lost))
+        return FailureOutcome(
+            failed,
+            off,
+            connectivity,
+            lost,
+            pools,
+            monitor_quorum,
+            writable,
+            awaits_recovery,
+            failover,
+            state,
+            lacks_capacity,
+            may_split,
+        )
 
     @cached_property
-    def _places(self) -> Places:
-        crowd = Crowd.of(one for one in self.plant.demand.classes if one.ha)
-        return Places(crowd, self.plant.rules.whole("placement.steps"))
+    def _placement_search(self) -> PlacementCache:
+        guests = GuestSet.from_classes(guest_class for guest_class in self.model.demand.classes if guest_class.ha)
+        return PlacementCache(guests, self.model.rules.whole("placement.steps"))
 
-    def _cramped(self, lost: int) -> bool:
+    def _lacks_capacity(self, lost: int) -> bool:
         """Return whether HA guests no longer fit when more nodes are lost than the design tolerates."""
-        compute, demand, nodes = self.plant.design.compute, self.plant.demand, len(self.plant.nodes)
+        compute, demand, nodes = self.model.design.compute, self.model.demand, len(self.model.nodes)
         if lost <= compute.failures_tolerated:
             return False
         memory, cores = compute.memory_available_bytes // nodes, compute.cores_available // nodes
-        left, vcpus = nodes - lost, cores * demand.vcpus_per_core
-        if left * memory < demand.surviving_memory_bytes or left * vcpus < demand.surviving_vcpus:
+        survivors, vcpus = nodes - lost, cores * demand.vcpus_per_core
+        if survivors * memory < demand.surviving_memory_bytes or survivors * vcpus < demand.surviving_vcpus:
             return True
-        return self._places.unplaced(left, memory, vcpus) is not None
+        return self._placement_search.find_unplaced(survivors, memory, vcpus) is not None
 
-    def must_hold(self, now: Outcome) -> list[What]:
+    def critical_device_kinds(self, outcome: FailureOutcome) -> list[DeviceKind]:
         """Return the device kinds for which one more failure would be harmful."""
-        stale = not self.plant.ceph and not now.reach.replicating
+        stale_replicas = not self.model.uses_ceph and not outcome.connectivity.replicating
 
-        def harms(key: str) -> bool:
-            then = self.after(now.failed | {key})
-            return then.harmful or (then.lost != now.lost and (then.cramped or stale))
+        def is_critical(key: str) -> bool:
+            next_outcome = self.simulate(outcome.failed | {key})
+            return next_outcome.causes_outage or (
+                next_outcome.lost != outcome.lost and (next_outcome.lacks_capacity or stale_replicas)
+            )
 
-        return [what for what, keys in self._next(now) if any(harms(key) for key in keys if key not in now.off)]
+        return [
+            kind
+            for kind, keys in self._next_failure_candidates(outcome)
+            if any(is_critical(key) for key in keys if key not in outcome.off)
+        ]
 
-    def _next(self, now: Outcome) -> Iterator[tuple[What, list[str]]]:
-        plant, nodes = self.plant, self.telling(now)
-        yield "node", list(plant.nodes) if now.lost or not self._plans else nodes
-        groups, hit = plant.design.drive_groups, {plant.drives[key][0] for key in now.failed if key in plant.drives}
+    def _next_failure_candidates(self, outcome: FailureOutcome) -> Iterator[tuple[DeviceKind, list[str]]]:
+        model, nodes = self.model, self.representative_nodes(outcome)
+        yield "node", list(model.nodes) if outcome.lost or not self._all_nodes_have_ha_guests else nodes
+        groups, degraded_hosts = (
+            model.design.drive_groups,
+            {model.drives[key][0] for key in outcome.failed if key in model.drives},
+        )
         drives = {
-            (holder, pool, place if holder in hit and not plant.ceph else place < groups[pool].width): key
-            for key, (holder, pool, place) in plant.drives.items()
-            if key not in now.off and (holder in nodes or plant.store)
+            (host, pool, slot if host in degraded_hosts and not model.uses_ceph else slot < groups[pool].width): key
+            for key, (host, pool, slot) in model.drives.items()
+            if key not in outcome.off and (host in nodes or model.external_storage)
         }
         yield "drive", list(drives.values())
-        yield "switch", list(plant.switches)
-        ends = {*nodes, *plant.switches, *pair(f"{plant.store}/"), plant.witness}
-        yield "link", [one.key for one in plant.cables if one.start in ends or one.end in nodes]
-        for what in ("witness", "power-feed", "site-link"):
-            yield what, [key for key, one in plant.devices.items() if one.what == what and not key.startswith("rack")]
+        yield "switch", list(model.switches)
+        ends = {*nodes, *model.switches, *pair_keys(f"{model.external_storage}/"), model.witness}
+        yield "link", [cable.key for cable in model.cables if cable.start in ends or cable.end in nodes]
+        for kind in ("witness", "power-feed", "site-link"):
+            yield (
+                kind,
+                [key for key, device in model.devices.items() if device.what == kind and not key.startswith("rack")],
+            )
 
     @property
-    def _plans(self) -> bool:
+    def _all_nodes_have_ha_guests(self) -> bool:
         """Whether every node runs HA guests, which makes the nodes interchangeable."""
-        return all(any(lot.ha for lot in lots) for lots in self.seating.homes.values())
+        return all(any(batch.ha for batch in batches) for batches in self.placement.batches_by_node.values())
 
-    def telling(self, now: Outcome) -> list[str]:
+    def representative_nodes(self, outcome: FailureOutcome) -> list[str]:
         """Return one surviving node of each equivalence class, plus all that have lost a drive or cable."""
-        plant = self.plant
-        touched = {plant.drives[key][0] for key in now.failed if key in plant.drives}
-        plugged: dict[str, list[str]] = {}
-        for one in plant.cables:
-            plugged.setdefault(one.start, []).append(one.end)
-            if one.key in now.failed:
-                touched |= {one.start, one.end}
-        sorts = {
-            node if node in touched else (place, node in plant.monitors, *plugged[node]): node
-            for place, domain in enumerate(plant.domains)
-            for node in sorted(domain, key=self.seating.numbers.__getitem__, reverse=True)[::-1]
-            if node not in now.off
+        model = self.model
+        degraded = {model.drives[key][0] for key in outcome.failed if key in model.drives}
+        peers: dict[str, list[str]] = {}
+        for cable in model.cables:
+            peers.setdefault(cable.start, []).append(cable.end)
+            if cable.key in outcome.failed:
+                degraded |= {cable.start, cable.end}
+        representatives = {
+            node if node in degraded else (domain_index, node in model.monitor_nodes, *peers[node]): node
+            for domain_index, domain in enumerate(model.failure_domains)
+            for node in sorted(domain, key=self.placement.guest_counts.__getitem__, reverse=True)[::-1]
+            if node not in outcome.off
         }
-        return [node for node in plant.nodes if node in sorts.values()]
+        return [node for node in model.nodes if node in representatives.values()]
 
 
-def _state(fates: Fates, *, waits: bool = False, may_split: bool = False) -> State:
-    if not fates.down and not fates.moved:
+def _classify_state(
+    failover: FailoverResult, *, awaits_recovery: bool = False, may_split: bool = False
+) -> ServiceState:
+    if not failover.down and not failover.moved:
         return "manual" if may_split else "runs"
-    as_planned = fates.moved and all(why in ("planned", "gives-way") for why, _ in fates.down)
-    if not waits and not as_planned:
+    as_planned = failover.moved and all(reason in ("planned", "gives-way") for reason, _ in failover.down)
+    if not awaits_recovery and not as_planned:
         return "stops"
-    return "manual" if may_split or fates.tight or fates.number_down("gives-way") else "returns"
+    return "manual" if may_split or failover.needs_migration or failover.count_down("gives-way") else "returns"

@@ -7,242 +7,288 @@ from dataclasses import dataclass, replace
 from fractions import Fraction
 from functools import cached_property
 
-from wizard.engine.compute.cores import GUEST_CORES, reserved_threads
+from wizard.engine.compute.cores import GUEST_CORES_FORMULA, reserved_threads
 from wizard.engine.compute.memory import reserved_memory
-from wizard.engine.compute.placement import Crowd, place_on
+from wizard.engine.compute.placement import GuestSet, place_on_unequal_nodes
 from wizard.engine.demand.context import Context
-from wizard.engine.demand.formula import Amount, Formula
+from wizard.engine.demand.formula import BoundFormula, Formula
 from wizard.engine.demand.horizon import Demand
-from wizard.engine.existing.drives import STAND_INS, local_pool, pool_holds, sizes
-from wizard.engine.storage.iops import ceph_seconds
-from wizard.engine.storage.options import media_of, of_medium
+from wizard.engine.existing.drives import PLACEHOLDER_DRIVES, drive_sizes, local_pool_bytes, pool_usable_bytes
+from wizard.engine.storage.iops import ceph_seconds_per_io
+from wizard.engine.storage.options import context_for_medium, demand_by_medium
 from wizard.engine.topologies.kind import Fabric, NetworkNeed, Shape, StorageKind
 from wizard.model.assessment import Reason
-from wizard.model.existing import Missing
-from wizard.model.names import NETWORKS
+from wizard.model.existing import Shortfall
+from wizard.model.names import NETWORK_LABELS
 from wizard.model.project import Existing, Server
 from wizard.model.text import Text
-from wizard.model.units import whole
+from wizard.model.units import floor_exact
 
 CORES_NEEDED = Formula("ceil(vcpus / ratio)")
 
 
 @dataclass(frozen=True)
-class Cluster:
+class ExistingCluster:
     """Servers arranged in a shape, with their external storage, switches and third vote."""
 
     shape: Shape
     servers: tuple[Server, ...]
     context: Context
-    outside: int | None
+    external_bytes: int | None
     """Capacity of the external storage [bytes]; None if the storage in use is not described."""
     switch_gbps: Fraction | None
-    third_vote: bool
+    has_third_vote: bool
     existing: Existing
     """The project's description of the servers as they run today."""
-    rebuild: bool
+    needs_rebuild: bool
     """Whether the shape's topology differs from the one running today."""
 
-    def reserved(self, server: Server) -> tuple[Amount, Amount]:
+    def host_reservation(self, server: Server) -> tuple[BoundFormula, BoundFormula]:
         """Return the threads and memory that a server reserves for the host."""
         storage = self.shape.storage
-        own = {medium: found for medium in STAND_INS if (found := sizes(server, medium))}
-        every = [size for found in own.values() for size in found]
-        pools = sum(local_pool(storage, server, medium, self.context)[0] for medium in own)
+        sizes_by_medium = {
+            medium: medium_sizes for medium in PLACEHOLDER_DRIVES if (medium_sizes := drive_sizes(server, medium))
+        }
+        all_sizes = [size for medium_sizes in sizes_by_medium.values() for size in medium_sizes]
+        pool_bytes = sum(local_pool_bytes(storage, server, medium, self.context)[0] for medium in sizes_by_medium)
         return (
-            reserved_threads(storage, [(STAND_INS[medium], len(found)) for medium, found in own.items()]),
-            reserved_memory(storage, len(every), sum(every), pools, server.memory),
+            reserved_threads(
+                storage,
+                [(PLACEHOLDER_DRIVES[medium], len(medium_sizes)) for medium, medium_sizes in sizes_by_medium.items()],
+            ),
+            reserved_memory(storage, len(all_sizes), sum(all_sizes), pool_bytes, server.memory),
         )
 
-    def room(self, server: Server) -> tuple[int, int]:
+    def node_capacity(self, server: Server) -> tuple[int, int]:
         """Return the cores and memory [bytes] of one server that are available to guests."""
-        busy, memory = (one.value(self.context.rules) for one in self.reserved(server))
-        cores = GUEST_CORES(threads=threads(server), cores=server.cores * (server.core_share or 1), reserved=busy)
-        return max(0, cores), max(0, server.memory - memory)
+        host_threads, host_memory = (amount.value(self.context.rules) for amount in self.host_reservation(server))
+        cores = GUEST_CORES_FORMULA(
+            threads=server_threads(server), cores=server.cores * (server.core_share or 1), reserved=host_threads
+        )
+        return max(0, cores), max(0, server.memory - host_memory)
 
     @cached_property
-    def rooms(self) -> tuple[tuple[int, int], ...]:
+    def node_capacities(self) -> tuple[tuple[int, int], ...]:
         """Cores and memory available to guests, per node."""
-        return tuple(room for one in self.servers for room in [self.room(one)] * one.count)
+        return tuple(capacity for server in self.servers for capacity in [self.node_capacity(server)] * server.count)
 
     @cached_property
-    def _places(self) -> list[str | None]:
-        return [one.site for one in self.servers for _ in range(one.count)]
+    def _node_sites(self) -> list[str | None]:
+        return [server.site for server in self.servers for _ in range(server.count)]
 
-    def left(self, amounts: Sequence[int], failures: int) -> list[int]:
+    def surviving_amounts(self, amounts: Sequence[int], failures: int) -> list[int]:
         """Return the amounts of the nodes that survive the worst failure: of the largest nodes, or of a site."""
         if failures and self.shape.sites > 1:
-            return min(([amounts[n] for n in site] for site in self._sites()), key=sum)
+            return min(([amounts[n] for n in site] for site in self._node_indices_by_site()), key=sum)
         return sorted(amounts)[: len(amounts) - failures]
 
-    def _sites(self) -> list[list[int]]:
-        return [[n for n, at in enumerate(self._places) if at == site] for site in dict.fromkeys(self._places)]
+    def _node_indices_by_site(self) -> list[list[int]]:
+        return [
+            [n for n, node_site in enumerate(self._node_sites) if node_site == site]
+            for site in dict.fromkeys(self._node_sites)
+        ]
 
     @cached_property
-    def cases(self) -> dict[int, tuple[int, int]]:
+    def required_capacity(self) -> dict[int, tuple[int, int]]:
         """The required cores and memory, by number of failed nodes."""
-        asked = self.context.demand
-        found = {0: (asked.counted_vcpus, asked.memory_bytes)}
-        if self.shape.failures and asked.surviving_guests:
-            found[self.shape.failures] = (asked.surviving_vcpus, asked.surviving_memory_bytes)
-        return {n: (CORES_NEEDED(vcpus=vcpus, ratio=asked.vcpus_per_core), size) for n, (vcpus, size) in found.items()}
+        demand = self.context.demand
+        required = {0: (demand.weighted_vcpus, demand.memory_bytes)}
+        if self.shape.failures and demand.surviving_guests:
+            required[self.shape.failures] = (demand.surviving_vcpus, demand.surviving_memory_bytes)
+        return {
+            n: (CORES_NEEDED(vcpus=vcpus, ratio=demand.vcpus_per_core), size) for n, (vcpus, size) in required.items()
+        }
 
-    def short(self, amounts: Sequence[int], which: int) -> int:
+    def shortfall(self, amounts: Sequence[int], resource_index: int) -> int:
         """Return the worst-case shortfall in cores (index 0) or memory bytes (1), given per-node amounts."""
-        return max(0, *(needed[which] - sum(self.left(amounts, n)) for n, needed in self.cases.items()))
+        return max(
+            0,
+            *(
+                needed[resource_index] - sum(self.surviving_amounts(amounts, n))
+                for n, needed in self.required_capacity.items()
+            ),
+        )
 
     @cached_property
-    def pools(self) -> tuple[int, int] | None:
+    def pool_capacities(self) -> tuple[int, int] | None:
         """The capacity of the flash pool and of the hard disk pool [bytes], if known."""
-        if self.outside is None:
+        if self.external_bytes is None:
             return None
         if self.shape.storage is StorageKind.EXTERNAL:
-            return self.outside, 0
-        flash, disk = (pool_holds(self.shape, self.servers, medium, self.context) for medium in STAND_INS)
+            return self.external_bytes, 0
+        flash, disk = (
+            pool_usable_bytes(self.shape, self.servers, medium, self.context) for medium in PLACEHOLDER_DRIVES
+        )
         return flash, disk
 
     @property
-    def missing(self) -> Missing:
+    def total_shortfall(self) -> Shortfall:
         """The shortfall in total cores, memory and storage."""
-        cores, memory = zip(*self.rooms, strict=True)
-        space = 0 if self.pools is None else space_short(*self.pools, self.context.demand)
-        return Missing(self.short(cores, 0), self.short(memory, 1), space)
+        cores, memory = zip(*self.node_capacities, strict=True)
+        space = 0 if self.pool_capacities is None else storage_shortfall(*self.pool_capacities, self.context.demand)
+        return Shortfall(self.shortfall(cores, 0), self.shortfall(memory, 1), space)
 
-    def against(self) -> Iterator[Reason]:
+    def violations(self) -> Iterator[Reason]:
         """Yield the reasons why the servers cannot run the guests; expensive checks come last."""
-        missing, reason = self.missing, self.context.reason
-        for rule, words in lacking(missing):
-            yield reason(rule, Text("Short of {what}.", what=words))
-        starved = sum(not cores or not memory for cores, memory in self.rooms)
-        if starved and self.shape.storage is StorageKind.CEPH:
-            text = Text("On {n:server|servers}, the host and its drives alone use all cores or all memory.", n=starved)
+        missing, reason = self.total_shortfall, self.context.reason
+        for rule, amount in describe_shortfall(missing):
+            yield reason(rule, Text("Short of {what}.", what=amount))
+        exhausted = sum(not cores or not memory for cores, memory in self.node_capacities)
+        if exhausted and self.shape.storage is StorageKind.CEPH:
+            text = Text(
+                "On {n:server|servers}, the host and its drives alone use all cores or all memory.", n=exhausted
+            )
             yield reason("host.memory", text)
-        yield from self._network()
-        if self.needs_vote and not self.third_vote:
+        yield from self._network_violations()
+        if self.needs_third_vote and not self.has_third_vote:
             text = Text(
                 "After the planned failure, only half of the votes remain: a third vote outside the cluster is "
                 "required."
             )
             yield reason("cluster.nodes_minimum", text)
         if not missing.usable_bytes:
-            yield from self.unserved()
+            yield from self.storage_violations()
         if not missing.cores and not missing.memory_bytes:
-            yield from self._unplaced()
+            yield from self._placement_violations()
 
     @property
-    def enough(self) -> bool:
+    def is_sufficient(self) -> bool:
         """Whether the servers meet all requirements."""
-        return next(self.against(), None) is None
+        return next(self.violations(), None) is None
 
     @property
-    def needs_vote(self) -> bool:
+    def needs_third_vote(self) -> bool:
         """Whether the nodes alone would lose quorum in the planned failure."""
         return 2 * self.shape.survivors <= self.shape.nodes
 
     @cached_property
-    def backbone(self) -> NetworkNeed | None:
+    def storage_network(self) -> NetworkNeed | None:
         """The Ceph or replication network, at the documented minimum speed."""
-        need = next((one for one in self.shape.networks if one.name in ("ceph", "replication")), None)
+        need = next((network for network in self.shape.networks if network.name in ("ceph", "replication")), None)
         return need and replace(need, gbps=min(need.gbps, self.context.rules.whole("network.ceph_gbps_minimum")))
 
-    def ports_short(self, server: Server) -> int:
+    def missing_ports(self, server: Server) -> int:
         """Return how many fast ports a server is known to lack; direct cabling must leave one for guests."""
-        need = self.backbone
+        need = self.storage_network
         if need is None or not server.ports:
             return 0
-        fast = sum(one.count for one in server.ports if one.gbps >= need.gbps)
-        spare = sum(one.count for one in server.ports) - (need.fabric is not Fabric.PAIR)
+        fast = sum(ports.count for ports in server.ports if ports.gbps >= need.gbps)
+        spare = sum(ports.count for ports in server.ports) - (need.fabric is not Fabric.PAIR)
         return max(0, need.links - min(fast, spare))
 
-    def _network(self) -> Iterator[Reason]:
-        need = self.backbone
+    def _network_violations(self) -> Iterator[Reason]:
+        need = self.storage_network
         if need is None:
             return
-        if slow := sum(one.count for one in self.servers if self.ports_short(one)):
+        if lacking_ports := sum(server.count for server in self.servers if self.missing_ports(server)):
             text = Text(
                 "{network} needs {links} × {gbps} Gbit/s per node; {n:server has|servers have} too few such ports."
             )
             yield self.context.reason(
                 "network.ceph_gbps_minimum",
-                text.filled(network=NETWORKS[need.name], links=need.links, gbps=need.gbps, n=slow),
+                text.filled(network=NETWORK_LABELS[need.name], links=need.links, gbps=need.gbps, n=lacking_ports),
             )
         if need.fabric is Fabric.PAIR and (self.switch_gbps or need.gbps) < need.gbps:
             text = Text("{network} needs {gbps} Gbit/s; the switches provide {there:number}.")
             yield self.context.reason(
                 "network.ceph_gbps_minimum",
-                text.filled(network=NETWORKS[need.name], gbps=need.gbps, there=self.switch_gbps),
+                text.filled(network=NETWORK_LABELS[need.name], gbps=need.gbps, there=self.switch_gbps),
             )
 
-    def unserved(self) -> Iterator[Reason]:
+    def storage_violations(self) -> Iterator[Reason]:
         """Yield storage problems other than total capacity: a guest too large for a node, or slow OSDs."""
-        if self.shape.storage is StorageKind.ZFS and self.pools is not None:
-            largest, roomy = self.context.demand.largest_disk_bytes, 0
-            for one in self.servers:
-                if sum(local_pool(StorageKind.ZFS, one, medium, self.context)[1] for medium in STAND_INS) >= largest:
-                    roomy += one.count
-            if roomy < self.shape.copies:
+        if self.shape.storage is StorageKind.ZFS and self.pool_capacities is not None:
+            largest, large_enough = self.context.demand.largest_disk_bytes, 0
+            for server in self.servers:
+                if (
+                    sum(
+                        local_pool_bytes(StorageKind.ZFS, server, medium, self.context)[1]
+                        for medium in PLACEHOLDER_DRIVES
+                    )
+                    >= largest
+                ):
+                    large_enough += server.count
+            if large_enough < self.shape.copies:
                 text = Text("The largest VM needs {size:size} on each of {n:server|servers}.")
                 yield self.context.reason("existing.storage", text.filled(size=largest, n=self.shape.copies))
-        for medium, stored in media_of(self.context).items() if self.shape.storage is StorageKind.CEPH else ():
-            osds = {kind: sum(one.count * len(sizes(one, kind)) for one in self.servers) for kind in STAND_INS}
+        for medium, medium_demand in (
+            demand_by_medium(self.context).items() if self.shape.storage is StorageKind.CEPH else ()
+        ):
+            osds = {
+                kind: sum(server.count * len(drive_sizes(server, kind)) for server in self.servers)
+                for kind in PLACEHOLDER_DRIVES
+            }
             kind = medium if osds[medium] else "flash"
-            if stored.iops and osds[kind]:
-                each = ceph_seconds(
-                    replace(self.shape, nodes=1), STAND_INS[kind], osds[kind], of_medium(medium, self.context)
+            if medium_demand.iops and osds[kind]:
+                seconds_per_io = ceph_seconds_per_io(
+                    replace(self.shape, nodes=1),
+                    PLACEHOLDER_DRIVES[kind],
+                    osds[kind],
+                    context_for_medium(medium, self.context),
                 )
-                if (done := whole(1 / each.value(self.context.rules))) < stored.iops:
+                if (iops := floor_exact(1 / seconds_per_io.value(self.context.rules))) < medium_demand.iops:
                     text = Text("The drives are sized for {done} IOPS; the VMs need {needed}.")
-                    yield self.context.reason("ceph.iops_read_thread", text.filled(done=done, needed=stored.iops))
+                    yield self.context.reason(
+                        "ceph.iops_read_thread", text.filled(done=iops, needed=medium_demand.iops)
+                    )
 
-    def _unplaced(self) -> Iterator[Reason]:
-        asked, steps = self.context.demand, self.context.rules.whole("placement.steps")
-        for failures in self.cases:
-            classes = [one for one in asked.classes if one.ha or not failures]
-            widest = max(one.vcpus for one in classes)
-            most = max(self.left([threads(one) for one in self.servers for _ in range(one.count)], failures))
-            if widest > most:
+    def _placement_violations(self) -> Iterator[Reason]:
+        demand, steps = self.context.demand, self.context.rules.whole("placement.steps")
+        for failures in self.required_capacity:
+            classes = [guest_class for guest_class in demand.classes if guest_class.ha or not failures]
+            widest = max(guest_class.vcpus for guest_class in classes)
+            max_threads = max(
+                self.surviving_amounts(
+                    [server_threads(server) for server in self.servers for _ in range(server.count)], failures
+                )
+            )
+            if widest > max_threads:
                 text = Text("A VM has {n:vCPU|vCPUs}; the largest remaining server for it has {most:thread|threads}.")
-                yield self.context.reason("host.threads", text.filled(n=widest, most=most))
+                yield self.context.reason("host.threads", text.filled(n=widest, most=max_threads))
                 return
-            crowd = Crowd.of(classes)
-            for rooms in self._survivors(failures):
-                nodes = tuple((memory, cores * asked.vcpus_per_core) for cores, memory in rooms)
-                if (guest := place_on(crowd, nodes, steps)) is not None:
+            guests = GuestSet.from_classes(classes)
+            for capacities in self._survivor_sets(failures):
+                nodes = tuple((memory, cores * demand.vcpus_per_core) for cores, memory in capacities)
+                if (guest := place_on_unequal_nodes(guests, nodes, steps)) is not None:
                     text = Text(
                         "Total capacity is sufficient, but a VM cannot be split: with {n:server|servers}, a "
                         "{size:size} VM does not fit."
                     )
-                    yield self.context.reason("placement.steps", text.filled(n=len(rooms), size=guest.memory_bytes))
+                    yield self.context.reason(
+                        "placement.steps", text.filled(n=len(capacities), size=guest.memory_bytes)
+                    )
                     return
 
-    def _survivors(self, failures: int) -> list[tuple[tuple[int, int], ...]]:
+    def _survivor_sets(self, failures: int) -> list[tuple[tuple[int, int], ...]]:
         """Return the possible sets of surviving nodes, skipping losses milder than that of a larger node."""
         if failures and self.shape.sites > 1:
-            return [tuple(self.rooms[n] for n in site) for site in self._sites()]
-        found = {tuple(sorted(self.rooms))}
+            return [tuple(self.node_capacities[n] for n in site) for site in self._node_indices_by_site()]
+        survivor_sets = {tuple(sorted(self.node_capacities))}
         for _ in range(failures):
-            found = {
-                rooms[:n] + rooms[n + 1 :]
-                for rooms in found
-                for n, (_, memory) in enumerate(rooms)
-                if all(memory > other for _, other in rooms[n + 1 :])
+            survivor_sets = {
+                capacities[:n] + capacities[n + 1 :]
+                for capacities in survivor_sets
+                for n, (_, memory) in enumerate(capacities)
+                if all(memory > other for _, other in capacities[n + 1 :])
             }
-            if len(found) > len(self.rooms):  # too many to try: use their element-wise minimum
-                found = {tuple((min(c for c, _ in nth), min(m for _, m in nth)) for nth in zip(*found, strict=True))}
-        return sorted(found)
+            if len(survivor_sets) > len(self.node_capacities):  # too many to try: use their element-wise minimum
+                survivor_sets = {
+                    tuple((min(c for c, _ in nth), min(m for _, m in nth)) for nth in zip(*survivor_sets, strict=True))
+                }
+        return sorted(survivor_sets)
 
 
-def threads(server: Server) -> int:
+def server_threads(server: Server) -> int:
     """Return the threads of a server, assuming one per core if unspecified."""
     return max(server.threads or 0, server.cores)
 
 
-def space_short(flash: int, disk: int, asked: Demand) -> int:
+def storage_shortfall(flash: int, disk: int, demand: Demand) -> int:
     """Return the bytes the two pools lack; flash takes any data, hard disks only data suited to them."""
-    return max(0, asked.disk_bytes - flash - disk, (asked.flash.disk_bytes if asked.flash else 0) - flash)
+    return max(0, demand.disk_bytes - flash - disk, (demand.flash.disk_bytes if demand.flash else 0) - flash)
 
 
-def lacking(missing: Missing) -> Iterator[tuple[str, Text]]:
+def describe_shortfall(missing: Shortfall) -> Iterator[tuple[str, Text]]:
     """Yield the rule ID and a description of each resource that is short."""
     if missing.cores:
         yield "default.vcpus_per_core", Text("{n:core|cores}", n=missing.cores)

@@ -7,16 +7,18 @@ from collections.abc import Iterable, Iterator, Sequence
 
 from wizard.engine.demand.context import Context
 from wizard.model.findings import Finding
-from wizard.model.hardware import CPU_TYPE, Hardware
+from wizard.model.hardware import CPU_TYPE_PREFIX, Hardware
 from wizard.model.judgement import Level
-from wizard.model.names import joined
+from wizard.model.names import join_texts
 from wizard.model.project import Existing, Server, Topology
 from wizard.model.text import Text
 
-_CEPH = (Topology.HCI_CEPH, Topology.HCI_CEPH_MESH, Topology.STRETCH_CEPH)
+_CEPH_TOPOLOGIES = (Topology.HCI_CEPH, Topology.HCI_CEPH_MESH, Topology.STRETCH_CEPH)
 
 
-def meeting(existing: Existing, added: Sequence[Server], hardware: Hardware, context: Context) -> Iterator[Finding]:
+def check_compatibility(
+    existing: Existing, added: Sequence[Server], hardware: Hardware, context: Context
+) -> Iterator[Finding]:
     """Yield findings on the retained servers, alone or combined with new nodes.
 
     Parameters
@@ -28,54 +30,54 @@ def meeting(existing: Existing, added: Sequence[Server], hardware: Hardware, con
     """
     if not existing.servers:
         return
-    yield from _looked_up(existing.servers, hardware, context)
-    yield from _processors(existing.servers, added, hardware, context)
-    yield from _versions(existing, added, context)
-    yield from _age(existing.servers, hardware, context)
-    yield from _support(existing.servers, context)
+    yield from _check_looked_up_values(existing.servers, hardware, context)
+    yield from _check_processors(existing.servers, added, hardware, context)
+    yield from _check_versions(existing, added, context)
+    yield from _check_age(existing.servers, hardware, context)
+    yield from _check_support(existing.servers, context)
 
 
-def _names(servers: Iterable[Server]) -> Text:
+def _join_server_names(servers: Iterable[Server]) -> Text:
     names = (
-        Text("{name}", name=one.name) if one.name else Text("Servers with {n:core|cores}", n=one.cores)
-        for one in servers
+        Text("{name}", name=server.name) if server.name else Text("Servers with {n:core|cores}", n=server.cores)
+        for server in servers
     )
-    return joined(dict.fromkeys(names))
+    return join_texts(dict.fromkeys(names))
 
 
-def _looked_up(servers: Sequence[Server], hardware: Hardware, context: Context) -> Iterator[Finding]:
-    alike: dict[Text, list[Server]] = {}
+def _check_looked_up_values(servers: Sequence[Server], hardware: Hardware, context: Context) -> Iterator[Finding]:
+    servers_by_assumption: dict[Text, list[Server]] = {}
     for server in servers:
-        whole = hardware.completed(server)
+        completed = hardware.completed(server)
         free, size = hardware.free_memory(server) or (None, None)
-        words = {
-            "sockets": Text("{n:processor|processors}", n=whole.sockets),
-            "threads": Text("{n:thread|threads}", n=whole.threads),
-            "memory_type": Text("{name}", name=whole.memory_type),
+        descriptions = {
+            "sockets": Text("{n:processor|processors}", n=completed.sockets),
+            "threads": Text("{n:thread|threads}", n=completed.threads),
+            "memory_type": Text("{name}", name=completed.memory_type),
             "free_memory_slots": Text(
                 "{n:free memory slot|free memory slots} if {size:size} modules are fitted", n=free, size=size
             ),
-            "free_pcie_slots": Text("{n:free PCIe slot|free PCIe slots}", n=whole.free_pcie_slots),
-            "year": Text("built in {year} or later", year=str(whole.year)),
+            "free_pcie_slots": Text("{n:free PCIe slot|free PCIe slots}", n=completed.free_pcie_slots),
+            "year": Text("built in {year} or later", year=str(completed.year)),
         }
-        if filled := [text for name, text in words.items() if getattr(server, name) != getattr(whole, name)]:
-            alike.setdefault(joined(filled), []).append(server)
-    for what, whose in alike.items():
+        if filled := [text for name, text in descriptions.items() if getattr(server, name) != getattr(completed, name)]:
+            servers_by_assumption.setdefault(join_texts(filled), []).append(server)
+    for assumption, affected in servers_by_assumption.items():
         text = Text(
             "Assumed for {name}, based on its model or processor: {what}. Check this before ordering parts.",
-            name=_names(whose),
-            what=what,
+            name=_join_server_names(affected),
+            what=assumption,
         )
         yield context.finding(Level.ADVICE, "meeting.looked_up", text)
 
 
-def _processors(
+def _check_processors(
     kept: Sequence[Server], added: Sequence[Server], hardware: Hardware, context: Context
 ) -> Iterator[Finding]:
-    every, rules = (*kept, *added), context.rules
-    found = dict.fromkeys(map(hardware.generation, every))
-    known = sorted(filter(None, found), key=lambda one: one.year)
-    if len(set(map(hardware.vendor, every)) - {None}) > rules("meeting.vendors"):
+    servers, rules = (*kept, *added), context.rules
+    generations = dict.fromkeys(map(hardware.generation, servers))
+    known = sorted(filter(None, generations), key=lambda generation: generation.year)
+    if len(set(map(hardware.vendor, servers)) - {None}) > rules("meeting.vendors"):
         text = Text(
             "The cluster mixes AMD and Intel processors: live migration between them is not reliable. Shut VMs down "
             "to migrate them."
@@ -91,61 +93,67 @@ def _processors(
         text = Text(
             "The cluster mixes processor generations ({names}): set the VMs’ CPU type to {type} instead of host so "
             "that every node can run them. The change requires a restart of each VM.",
-            names=", ".join(one.name for one in known),
-            type=min(one.cpu_type for one in known),
+            names=", ".join(generation.name for generation in known),
+            type=min(generation.cpu_type for generation in known),
         )
         yield context.finding(Level.ADVICE, "meeting.generations", text)
-    least = f"{CPU_TYPE}{rules('meeting.cpu_level')}"
-    if old := [one.name for one in known if one.cpu_type < least]:
+    minimum_type = f"{CPU_TYPE_PREFIX}{rules('meeting.cpu_level')}"
+    if outdated := [generation.name for generation in known if generation.cpu_type < minimum_type]:
         text = Text(
             "Processors without {type} ({names}): systems that require it, such as Red Hat Enterprise Linux 10, do "
             "not boot on them.",
-            type=least,
-            names=", ".join(old),
+            type=minimum_type,
+            names=", ".join(outdated),
         )
         yield context.finding(Level.WARNING, "meeting.cpu_level", text)
 
 
-def _versions(existing: Existing, added: Sequence[Server], context: Context) -> Iterator[Finding]:
-    major, new = re.search(r"\d\d?", existing.version or ""), context.rules.whole("meeting.version")
-    if major and int(major[0]) < new:
+def _check_versions(existing: Existing, added: Sequence[Server], context: Context) -> Iterator[Finding]:
+    major, current = re.search(r"\d\d?", existing.version or ""), context.rules.whole("meeting.version")
+    if major and int(major[0]) < current:
         text = Text(
             "Proxmox VE {old} no longer receives updates: upgrade the servers to version {new}, one major version at "
             "a time, before any node joins.",
             old=major[0],
-            new=new,
+            new=current,
         )
         yield context.finding(Level.WARNING, "meeting.version", text)
-        if existing.topology in _CEPH:
+        if existing.topology in _CEPH_TOPOLOGIES:
             ceph = context.rules.whole("meeting.ceph_version")
-            text = Text("Ceph must be at version {ceph} before the upgrade to Proxmox VE {new}.", ceph=ceph, new=new)
+            text = Text(
+                "Ceph must be at version {ceph} before the upgrade to Proxmox VE {new}.", ceph=ceph, new=current
+            )
             yield context.finding(Level.ADVICE, "meeting.ceph_version", text)
     elif added and (major or existing.topology):
         text = Text("All nodes must run the same versions: update the existing servers before a new node joins.")
         yield context.finding(Level.ADVICE, "meeting.version", text)
 
 
-def _age(servers: Sequence[Server], hardware: Hardware, context: Context) -> Iterator[Finding]:
-    end, most = context.on.year + context.answers.years, context.rules("meeting.age_years")
-    if old := [(one, end - year) for one in servers if (year := hardware.completed(one).year) and end - year > most]:
+def _check_age(servers: Sequence[Server], hardware: Hardware, context: Context) -> Iterator[Finding]:
+    end_year, max_age = context.on.year + context.answers.years, context.rules("meeting.age_years")
+    if old := [
+        (server, end_year - year)
+        for server in servers
+        if (year := hardware.completed(server).year) and end_year - year > max_age
+    ]:
         text = Text(
             "{names}: up to {age:year|years} old at the end of the planning period. Beyond {most:year|years}, support "
             "and spare parts are hard to get.",
-            names=_names(one for one, _ in old),
+            names=_join_server_names(server for server, _ in old),
             age=max(age for _, age in old),
-            most=most,
+            most=max_age,
         )
         yield context.finding(Level.WARNING, "meeting.age_years", text)
 
 
-def _support(servers: Sequence[Server], context: Context) -> Iterator[Finding]:
-    on = context.on
-    for day in sorted({one.support_until for one in servers if one.support_until}):
-        names = _names(one for one in servers if one.support_until == day)
-        if day < on:
+def _check_support(servers: Sequence[Server], context: Context) -> Iterator[Finding]:
+    today = context.on
+    for day in sorted({server.support_until for server in servers if server.support_until}):
+        names = _join_server_names(server for server in servers if server.support_until == day)
+        if day < today:
             text = Text("{names}: support ended on {day}. Renew it or stock spare parts.", names=names, day=day)
             yield context.finding(Level.WARNING, "meeting.age_years", text)
-        elif (day.year - context.answers.years, day.month, day.day) < (on.year, on.month, on.day):
+        elif (day.year - context.answers.years, day.month, day.day) < (today.year, today.month, today.day):
             text = Text(
                 "{names}: support ends on {day}, within the planning period. Ask for the price of a renewal.",
                 names=names,

@@ -5,90 +5,92 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, replace
 
-from wizard.engine.existing.cluster import Cluster, threads
+from wizard.engine.existing.cluster import ExistingCluster, server_threads
 from wizard.engine.topologies.kind import Fabric, StorageKind
-from wizard.engine.topologies.requirements import store
+from wizard.engine.topologies.requirements import best_existing_storage
 from wizard.model.assessment import Finding, Level
-from wizard.model.names import TOPOLOGIES, joined
+from wizard.model.names import TOPOLOGY_LABELS, join_texts
 from wizard.model.project import Topology
 from wizard.model.text import Text
-from wizard.model.units import share
+from wizard.model.units import percent_to_share
 
-_STORAGE = Text("the storage is sufficient")
+_STORAGE_CLAUSE = Text("the storage is sufficient")
 
 
 @dataclass(frozen=True, slots=True)
-class Condition:
+class VerdictCondition:
     """A clause that follows “Yes, if”, with an explanatory warning where the clause is not enough."""
 
     clause: Text
     warning: Finding | None = None
 
 
-def conditions(cluster: Cluster) -> Iterator[Condition]:
+def verdict_conditions(cluster: ExistingCluster) -> Iterator[VerdictCondition]:
     """Yield the conditions assumed when assessing the servers."""
-    yield from _topology(cluster)
-    yield from _storage(cluster)
-    yield from _drives(cluster)
-    yield from _ceph_pools(cluster)
-    yield from _network(cluster)
-    yield from _processors(cluster)
+    yield from _topology_conditions(cluster)
+    yield from _storage_conditions(cluster)
+    yield from _drive_conditions(cluster)
+    yield from _ceph_pool_conditions(cluster)
+    yield from _network_conditions(cluster)
+    yield from _processor_conditions(cluster)
 
 
-def qualified(answer: Text, clusters: Iterable[Cluster]) -> Text:
+def qualify_answer(answer: Text, clusters: Iterable[ExistingCluster]) -> Text:
     """Append the conditions of all clusters to a positive answer."""
-    clauses = list(dict.fromkeys(one.clause for cluster in clusters for one in conditions(cluster)))
+    clauses = list(dict.fromkeys(condition.clause for cluster in clusters for condition in verdict_conditions(cluster)))
     if len(clauses) > 1:
-        clauses = [Text("{first} and {last}", first=joined(clauses[:-1]), last=clauses[-1])]
+        clauses = [Text("{first} and {last}", first=join_texts(clauses[:-1]), last=clauses[-1])]
     return Text("{yes}, if {conditions}", yes=answer, conditions=clauses[0]) if clauses else answer
 
 
-def _topology(cluster: Cluster) -> Iterator[Condition]:
+def _topology_conditions(cluster: ExistingCluster) -> Iterator[VerdictCondition]:
     existing, shape = cluster.existing, cluster.shape
     if existing.topology in (None, Topology.FLEET):
-        yield Condition(Text("the topology is “{name}”", name=TOPOLOGIES[shape.topology]))
+        yield VerdictCondition(Text("the topology is “{name}”", name=TOPOLOGY_LABELS[shape.topology]))
     elif existing.replication == "assumed" and shape.storage is StorageKind.ZFS and shape.nodes > 1:
         text = Text(
             "The VMs are assumed to be replicated, so two replicas in the ZFS pools are counted once. Without "
             "replication, no VM survives the failure of its node, and the VMs contain up to twice as much data."
         )
-        yield Condition(Text("the VMs are replicated"), _warning(cluster, "existing.storage", text))
+        yield VerdictCondition(Text("the VMs are replicated"), _build_warning(cluster, "existing.storage", text))
 
 
-def _storage(cluster: Cluster) -> Iterator[Condition]:
+def _storage_conditions(cluster: ExistingCluster) -> Iterator[VerdictCondition]:
     context, shape = cluster.context, cluster.shape
-    if cluster.pools is None:
+    if cluster.pool_capacities is None:
         text = Text(
             "No drives or storage system specified: the verdict applies if every server can access {size:size} of "
             "storage for all VMs.",
             size=context.demand.disk_bytes,
         )
-        yield Condition(_STORAGE, _warning(cluster, "existing.storage", text))
-    if (fill := share(cluster.existing.storage_fill_percent or 0)) > context.rules("existing.fill_warning"):
+        yield VerdictCondition(_STORAGE_CLAUSE, _build_warning(cluster, "existing.storage", text))
+    if (fill := percent_to_share(cluster.existing.storage_fill_percent or 0)) > context.rules("existing.fill_warning"):
         text = Text("The fullest storage is currently {fill:percent} full.", fill=fill)
-        yield Condition(_STORAGE, _warning(cluster, "existing.fill_warning", text))
+        yield VerdictCondition(_STORAGE_CLAUSE, _build_warning(cluster, "existing.fill_warning", text))
     if context.demand.iops and shape.storage is not StorageKind.CEPH and shape.array is None:
         text = Text("It is not known whether the storage delivers {n} IOPS: measure it.")
-        yield Condition(_STORAGE, _warning(cluster, "existing.storage", text.filled(n=context.demand.iops)))
-    kept = store(context) if shape.storage is StorageKind.EXTERNAL else None
-    if kept is not None and kept.redundant is None and context.answers.ha:
-        yield Condition(Text("the storage system is redundant"))
+        yield VerdictCondition(
+            _STORAGE_CLAUSE, _build_warning(cluster, "existing.storage", text.filled(n=context.demand.iops))
+        )
+    system = best_existing_storage(context) if shape.storage is StorageKind.EXTERNAL else None
+    if system is not None and system.redundant is None and context.answers.ha:
+        yield VerdictCondition(Text("the storage system is redundant"))
 
 
-def _drives(cluster: Cluster) -> Iterator[Condition]:
+def _drive_conditions(cluster: ExistingCluster) -> Iterator[VerdictCondition]:
     if cluster.shape.storage is StorageKind.EXTERNAL:
         return
-    drives = [drive for one in cluster.servers for drive in one.drives]
+    drives = [drive for server in cluster.servers for drive in server.drives]
     clause = Text("the drives are as assumed")
     if any(drive.assumed for drive in drives):
         text = Text("The drives are unknown: each local storage is assumed to be a two-drive mirror. Enter the drives.")
-        yield Condition(clause, _warning(cluster, "existing.storage", text))
+        yield VerdictCondition(clause, _build_warning(cluster, "existing.storage", text))
     if any(drive.kind is None for drive in drives):
         text = Text("Drives of unspecified type are counted as flash.")
-        yield Condition(clause, _warning(cluster, "existing.storage", text))
+        yield VerdictCondition(clause, _build_warning(cluster, "existing.storage", text))
 
 
-def _ceph_pools(cluster: Cluster) -> Iterator[Condition]:
+def _ceph_pool_conditions(cluster: ExistingCluster) -> Iterator[VerdictCondition]:
     """Yield a condition for each pool whose size or min_size differs from the assessed values."""
     planned = {"size": cluster.shape.copies, "least": cluster.context.rules.whole("ceph.min_size")}
     for pool in cluster.existing.ceph_pools if cluster.shape.storage is StorageKind.CEPH else ():
@@ -102,32 +104,37 @@ def _ceph_pools(cluster: Cluster) -> Iterator[Condition]:
         elif pool.size - cluster.shape.host_failures < pool.min_size:
             text = Text("{pool} In the planned failure, the VMs on this pool stop.", pool=text)
         clause = Text("the Ceph pools are set to size {size} and min_size {least}").filled(**planned)
-        yield Condition(clause, _warning(cluster, "ceph.min_size", text))
+        yield VerdictCondition(clause, _build_warning(cluster, "ceph.min_size", text))
 
 
-def _network(cluster: Cluster) -> Iterator[Condition]:
-    need = cluster.backbone
+def _network_conditions(cluster: ExistingCluster) -> Iterator[VerdictCondition]:
+    need = cluster.storage_network
     if need is None:
         return
     clause = Text("the network runs at {gbps} Gbit/s", gbps=need.gbps)
-    if any(not one.ports for one in cluster.servers):
+    if any(not server.ports for server in cluster.servers):
         text = Text("The network ports are unknown: the verdict applies if each server has {links} × {gbps} Gbit/s.")
         text = text.filled(links=need.links, gbps=need.gbps)
-        yield Condition(clause, _warning(cluster, "network.ceph_gbps_minimum", text))
+        yield VerdictCondition(clause, _build_warning(cluster, "network.ceph_gbps_minimum", text))
     if need.fabric is Fabric.PAIR and cluster.switch_gbps is None:
-        yield Condition(clause)
+        yield VerdictCondition(clause)
 
 
-def _processors(cluster: Cluster) -> Iterator[Condition]:
+def _processor_conditions(cluster: ExistingCluster) -> Iterator[VerdictCondition]:
     """Yield a condition if unknown processors without SMT would fall short with efficiency cores."""
-    least = min((cpu.core_share for cpu in cluster.context.catalogue.cpus), default=1)
+    min_core_share = min((cpu.core_share for cpu in cluster.context.catalogue.cpus), default=1)
     servers = tuple(
-        one.model_copy(update={"core_share": least}) if one.core_share is None and threads(one) == one.cores else one
-        for one in cluster.servers
+        server.model_copy(update={"core_share": min_core_share})
+        if server.core_share is None and server_threads(server) == server.cores
+        else server
+        for server in cluster.servers
     )
-    if servers != cluster.servers and replace(cluster, servers=servers).missing.cores > cluster.missing.cores:
-        yield Condition(Text("the processors have no efficiency cores"))
+    if (
+        servers != cluster.servers
+        and replace(cluster, servers=servers).total_shortfall.cores > cluster.total_shortfall.cores
+    ):
+        yield VerdictCondition(Text("the processors have no efficiency cores"))
 
 
-def _warning(cluster: Cluster, rule: str, text: Text) -> Finding:
+def _build_warning(cluster: ExistingCluster, rule: str, text: Text) -> Finding:
     return cluster.context.finding(Level.WARNING, rule, text)

@@ -7,100 +7,121 @@ from collections import Counter
 from collections.abc import Sequence
 from dataclasses import replace
 
-from wizard.engine.bill import Item
-from wizard.engine.choice.platforms import NEVER, Variant
-from wizard.engine.compute.cores import GUEST_CORES
+from wizard.engine.bill import BillItem
+from wizard.engine.choice.platforms import INFEASIBLE_CENTS, PlatformVariant
+from wizard.engine.compute.cores import GUEST_CORES_FORMULA
 from wizard.engine.compute.memory import MemorySet
-from wizard.engine.existing.plan import Plan
-from wizard.engine.storage.bays import boot_mirror, controller_of
-from wizard.engine.storage.pools import bay_of
+from wizard.engine.existing.plan import ExtensionPlan
+from wizard.engine.storage.bays import cheapest_boot_mirror, cheapest_controller
+from wizard.engine.storage.pools import bay_kind_of
 from wizard.engine.topologies.kind import StorageKind
 from wizard.model.assessment import DriveSet, NodeSet
 from wizard.model.catalogue import Adapter, Cpu, Drive
-from wizard.model.names import called
+from wizard.model.names import short_part_name
 from wizard.model.text import Text
-from wizard.model.units import GIB, count
+from wizard.model.units import GIB, ceil_exact
 
 
-def with_nodes(plan: Plan, variants: Sequence[Variant], limit: int) -> Plan | None:
+def configure_new_nodes(plan: ExtensionPlan, variants: Sequence[PlatformVariant], limit: int) -> ExtensionPlan | None:
     """Choose chassis, processors and memory for the new nodes; None if nothing suffices below ``limit`` cents."""
-    asked = plan.cluster.context.demand
-    cores = _least(plan, 0, range(1, plan.cluster.cases[0][0] + 1))
-    memory = _least(plan, 1, range(GIB, asked.memory_bytes + GIB + 1, GIB))
+    demand = plan.cluster.context.demand
+    cores = _minimum_per_new_node(plan, 0, range(1, plan.cluster.required_capacity[0][0] + 1))
+    memory = _minimum_per_new_node(plan, 1, range(GIB, demand.memory_bytes + GIB + 1, GIB))
     if cores is None or memory is None:
         return None
     # Guests are indivisible. If the totals suffice but placement fails, try the next larger node and one with spare
     # capacity.
-    wide, large = count(asked.widest_vcpus / asked.vcpus_per_core), asked.largest_memory_bytes
-    least = _cheapest(plan, variants, cores, 0, memory)
-    if least is None or least.cents >= limit:
-        return None
-    if least.cluster.enough:
-        return least
-    has_cores, has_memory = least.cluster.rooms[-1]
-    larger = (
-        _cheapest(plan, variants, *processor, size)
-        for processor in ((cores, 0), (max(has_cores + 1, wide), asked.largest_vcpus))
-        for size in (memory, max(has_memory + 1, large), has_memory + 2 * large)
+    guest_cores, guest_memory = (
+        ceil_exact(demand.largest_weighted_vcpus / demand.vcpus_per_core),
+        demand.largest_memory_bytes,
     )
-    by_price = {one.cents: one for one in larger if one is not None and least.cents < one.cents < limit}
-    return next((by_price[cents] for cents in sorted(by_price) if by_price[cents].cluster.enough), None)
+    smallest = _cheapest_node_configuration(plan, variants, cores, 0, memory)
+    if smallest is None or smallest.cents >= limit:
+        return None
+    if smallest.cluster.is_sufficient:
+        return smallest
+    node_cores, node_memory = smallest.cluster.node_capacities[-1]
+    larger = (
+        _cheapest_node_configuration(plan, variants, *processor, size)
+        for processor in ((cores, 0), (max(node_cores + 1, guest_cores), demand.largest_vcpus))
+        for size in (memory, max(node_memory + 1, guest_memory), node_memory + 2 * guest_memory)
+    )
+    by_price = {
+        option.cents: option for option in larger if option is not None and smallest.cents < option.cents < limit
+    }
+    return next((by_price[cents] for cents in sorted(by_price) if by_price[cents].cluster.is_sufficient), None)
 
 
-def _least(plan: Plan, which: int, amounts: range) -> int | None:
-    cluster, added = plan.cluster, plan.added
-    old = [room[which] for room in cluster.rooms[:-added]]
-    place = bisect_left(amounts, True, key=lambda each: not cluster.short(old + [each] * added, which))
-    return amounts[place] if place < len(amounts) else None
+def _minimum_per_new_node(plan: ExtensionPlan, resource_index: int, amounts: range) -> int | None:
+    cluster, added = plan.cluster, plan.new_node_count
+    existing_amounts = [capacity[resource_index] for capacity in cluster.node_capacities[:-added]]
+    index = bisect_left(
+        amounts, True, key=lambda amount: not cluster.shortfall(existing_amounts + [amount] * added, resource_index)
+    )
+    return amounts[index] if index < len(amounts) else None
 
 
-def with_system(plan: Plan, variants: Sequence[Variant]) -> tuple[Plan, list[Variant]]:
+def add_boot_drives_and_controller(
+    plan: ExtensionPlan, variants: Sequence[PlatformVariant]
+) -> tuple[ExtensionPlan, list[PlatformVariant]]:
     """Add boot drives and a controller to the new nodes; return the plan and the platforms that fit it."""
     catalogue = plan.cluster.context.catalogue
-    drives = [(part, n) for part, n in plan.inside if isinstance(part, Drive)]
-    cards = [part for part, n in plan.inside if isinstance(part, Adapter) for _ in range(n)]
-    items = [Item("nodes", *boot_mirror(catalogue), Text("Mirrored boot drives, separate from VM data"))]
-    if (controller := controller_of(plan.cluster.shape.storage, drives, catalogue)) is not None:
-        items.append(Item("nodes", controller, 1, Text("Connects the drives")))
-    slots, either = len(cards) + (controller is not None), sum("ocp" in card.slots for card in cards)
-    bays = Counter(bay_of(drive) for drive, n in drives for _ in range(n))
-    return plan.built(*items), [
-        one for one in variants if one.holds(bays) and slots <= one.pcie_slots + min(either, one.ocp_slots)
+    drives = [(part, n) for part, n in plan.new_node_parts if isinstance(part, Drive)]
+    cards = [part for part, n in plan.new_node_parts if isinstance(part, Adapter) for _ in range(n)]
+    items = [BillItem("nodes", *cheapest_boot_mirror(catalogue), Text("Mirrored boot drives, separate from VM data"))]
+    if (controller := cheapest_controller(plan.cluster.shape.storage, drives, catalogue)) is not None:
+        items.append(BillItem("nodes", controller, 1, Text("Connects the drives")))
+    slots, ocp_capable = len(cards) + (controller is not None), sum("ocp" in card.slots for card in cards)
+    bays = Counter(bay_kind_of(drive) for drive, n in drives for _ in range(n))
+    return plan.install_in_new(*items), [
+        variant
+        for variant in variants
+        if variant.has_bays_for(bays) and slots <= variant.pcie_slots + min(ocp_capable, variant.ocp_slots)
     ]
 
 
-def _cheapest(plan: Plan, variants: Sequence[Variant], cores: int, threads: int, memory: int) -> Plan | None:
+def _cheapest_node_configuration(
+    plan: ExtensionPlan, variants: Sequence[PlatformVariant], cores: int, threads: int, memory: int
+) -> ExtensionPlan | None:
     cluster = plan.cluster
     # ZFS reserves more on a node with more memory.
-    roomy = plan.new[0].model_copy(update={"memory": 2 * memory})
-    busy, kept = (one.value(cluster.context.rules) for one in cluster.reserved(roomy))
-    best, least = None, NEVER
+    oversized = plan.new_servers[0].model_copy(update={"memory": 2 * memory})
+    host_threads, host_memory = (amount.value(cluster.context.rules) for amount in cluster.host_reservation(oversized))
+    best, best_cents = None, INFEASIBLE_CENTS
     for variant in variants:
-        if variant.cents_with(cores, memory + kept) >= least:
+        if variant.min_cents_for(cores, memory + host_memory) >= best_cents:
             continue
-        kit, n = next(one for one in variant.memories if one.bytes >= memory + kept), variant.sockets
-        fitting = (
+        kit, sockets = (
+            next(memory_set for memory_set in variant.memories if memory_set.bytes >= memory + host_memory),
+            variant.sockets,
+        )
+        suitable_cpus = (
             cpu
             for cpu in variant.cpus
-            if cpu.core_share == 1 and n * cpu.threads >= threads and n * cpu.maximum_memory >= kit.bytes
-            if GUEST_CORES(threads=n * cpu.threads, cores=n * cpu.cores, reserved=busy) >= cores
+            if cpu.core_share == 1 and sockets * cpu.threads >= threads and sockets * cpu.maximum_memory >= kit.bytes
+            if GUEST_CORES_FORMULA(threads=sockets * cpu.threads, cores=sockets * cpu.cores, reserved=host_threads)
+            >= cores
         )
-        if (cpu := next(fitting, None)) is not None and (cents := variant.cents + n * cpu.cents + kit.cents) < least:
-            best, least = (variant, cpu, kit), cents
-    return None if best is None else _made_of(plan, *best)
+        if (cpu := next(suitable_cpus, None)) is not None and (
+            cents := variant.cents + sockets * cpu.cents + kit.cents
+        ) < best_cents:
+            best, best_cents = (variant, cpu, kit), cents
+    return None if best is None else _apply_node_configuration(plan, *best)
 
 
-def _made_of(plan: Plan, variant: Variant, cpu: Cpu, kit: MemorySet) -> Plan:
-    platform, sockets, why = variant.platform, variant.sockets, Text("New nodes: {n}", n=plan.added)
+def _apply_node_configuration(plan: ExtensionPlan, variant: PlatformVariant, cpu: Cpu, kit: MemorySet) -> ExtensionPlan:
+    platform, sockets, purpose = variant.platform, variant.sockets, Text("New nodes: {n}", n=plan.new_node_count)
     use = {StorageKind.CEPH: "osd", StorageKind.RAID: "raid"}.get(plan.cluster.shape.storage, "zfs")
     drives = tuple(
-        DriveSet(part.id, called(part), use, n, part.bytes) for part, n in plan.inside if isinstance(part, Drive)
+        DriveSet(part.id, short_part_name(part), use, n, part.bytes)
+        for part, n in plan.new_node_parts
+        if isinstance(part, Drive)
     )
-    made = plan.built(
-        Item("nodes", platform, 1, why),
-        Item("nodes", cpu, sockets, why),
-        Item("nodes", kit.module, kit.count, why),
-        Item("subscriptions", variant.subscription, 1, why, "year"),
+    configured = plan.install_in_new(
+        BillItem("nodes", platform, 1, purpose),
+        BillItem("nodes", cpu, sockets, purpose),
+        BillItem("nodes", kit.module, kit.count, purpose),
+        BillItem("subscriptions", variant.subscription, 1, purpose, "year"),
         name=platform.name,
         cpu=cpu.name,
         sockets=sockets,
@@ -109,15 +130,15 @@ def _made_of(plan: Plan, variant: Variant, cpu: Cpu, kit: MemorySet) -> Plan:
         memory=kit.bytes,
         memory_type=kit.module.type,
         free_memory_slots=platform.dimm_slots * sockets // platform.sockets - kit.count,
-        free_bays=sum(bay.count for bay in platform.bays) - sum(one.count for one in drives),
+        free_bays=sum(bay.count for bay in platform.bays) - sum(drive_set.count for drive_set in drives),
         year=plan.cluster.context.on.year,
     )
-    boot, boots = boot_mirror(plan.cluster.context.catalogue)
-    drives = (DriveSet(boot.id, called(boot), "boot", boots, boot.bytes), *drives)
-    modules = f"{kit.count} × {called(kit.module)}"
+    boot, boot_count = cheapest_boot_mirror(plan.cluster.context.catalogue)
+    drives = (DriveSet(boot.id, short_part_name(boot), "boot", boot_count, boot.bytes), *drives)
+    modules = f"{kit.count} × {short_part_name(kit.module)}"
     parts = (
         platform.id,
-        called(platform),
+        short_part_name(platform),
         cpu.id,
         cpu.name,
         sockets,
@@ -127,5 +148,5 @@ def _made_of(plan: Plan, variant: Variant, cpu: Cpu, kit: MemorySet) -> Plan:
         drives,
         (),
     )
-    nodes = (*(NodeSet(one.site, "compute", one.count, *parts) for one in made.new), *plan.nodes)
-    return replace(made, items=(*made.items[len(plan.items) :], *plan.items), nodes=nodes)
+    nodes = (*(NodeSet(server.site, "compute", server.count, *parts) for server in configured.new_servers), *plan.nodes)
+    return replace(configured, items=(*configured.items[len(plan.items) :], *plan.items), nodes=nodes)

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from wizard.model.names import TOPOLOGIES
+from wizard.model.names import TOPOLOGY_LABELS
 from wizard.model.project import Existing, Topology
 from wizard.model.text import Text
 
@@ -16,14 +16,14 @@ _FAMILIES = (
 
 def is_rebuild(existing: Existing, topology: Topology, *, adds_nodes: bool) -> bool:
     """Return whether a topology needs more than adding or retiring nodes; False if today's is unknown."""
-    runs = existing.topology
+    current = existing.topology
     if not existing.servers:
         return False
     if _is_unreplicated(existing):
         return True
-    if runs in (None, Topology.FLEET, topology):
+    if current in (None, Topology.FLEET, topology):
         return False
-    return not ((adds_nodes or existing.retire) and any({runs, topology} <= family for family in _FAMILIES))
+    return not ((adds_nodes or existing.retire) and any({current, topology} <= family for family in _FAMILIES))
 
 
 def rebuild_reason(existing: Existing, topology: Topology) -> Text:
@@ -31,8 +31,8 @@ def rebuild_reason(existing: Existing, topology: Topology) -> Text:
     if existing.topology is None or _is_unreplicated(existing):
         today = Text("The VMs are on local storage without replicas: currently no VM survives the failure of its node.")
     else:
-        today = Text("The current topology is “{name}”.", name=TOPOLOGIES[existing.topology])
-    return Text("{today} The figures assume conversion to “{name}”.", today=today, name=TOPOLOGIES[topology])
+        today = Text("The current topology is “{name}”.", name=TOPOLOGY_LABELS[existing.topology])
+    return Text("{today} The figures assume conversion to “{name}”.", today=today, name=TOPOLOGY_LABELS[topology])
 
 
 def _is_unreplicated(existing: Existing) -> bool:

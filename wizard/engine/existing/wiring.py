@@ -6,48 +6,50 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from fractions import Fraction
 
-from wizard.engine.bill import Item
-from wizard.engine.existing.plan import Plan
+from wizard.engine.bill import BillItem
+from wizard.engine.existing.plan import ExtensionPlan
 from wizard.engine.topologies.kind import Fabric, NetworkNeed
 from wizard.model.catalogue import Adapter, Catalogue
-from wizard.model.names import NETWORKS, named
+from wizard.model.names import NETWORK_LABELS, join_labels
 from wizard.model.project import ServerPorts
 from wizard.model.text import Text
-from wizard.model.units import whole
+from wizard.model.units import floor_exact
 
 
-def wired(plan: Plan) -> Plan | None:
+def add_cabling(plan: ExtensionPlan) -> ExtensionPlan | None:
     """Return the plan with the ports its topology needs, or None if slots or parts are lacking."""
     cluster = plan.cluster
-    needs = [_as_fast_as_today(need, plan) for need in cluster.shape.networks]
-    made: Plan | None = plan
-    if cluster.backbone is not None or cluster.shape.array is not None:
-        data = next(need for need in needs if need.name in ("ceph", "replication", "storage"))
-        made = _in_old_nodes(plan, data)
-        made = made and made.buying(*_switches(plan, data))
-    if made is None or not plan.new:
-        return made and _switched(made)
-    return _in_new_nodes(_switched(made), needs)
+    needs = [_match_existing_speed(need, plan) for need in cluster.shape.networks]
+    cabled: ExtensionPlan | None = plan
+    if cluster.storage_network is not None or cluster.shape.array is not None:
+        storage_network = next(need for need in needs if need.name in ("ceph", "replication", "storage"))
+        cabled = _add_ports_to_kept(plan, storage_network)
+        cabled = cabled and cabled.with_items(*_switch_items(plan, storage_network))
+    if cabled is None or not plan.new_servers:
+        return cabled and _apply_new_switches(cabled)
+    return _add_ports_to_new(_apply_new_switches(cabled), needs)
 
 
-def _switched(plan: Plan) -> Plan:
-    bought = any(one.part in plan.cluster.context.catalogue.switches for one in plan.items)
-    return replace(plan, cluster=replace(plan.cluster, switch_gbps=None)) if bought else plan
+def _apply_new_switches(plan: ExtensionPlan) -> ExtensionPlan:
+    buys_switches = any(item.part in plan.cluster.context.catalogue.switches for item in plan.items)
+    return replace(plan, cluster=replace(plan.cluster, switch_gbps=None)) if buys_switches else plan
 
 
-def _as_fast_as_today(need: NetworkNeed, plan: Plan) -> NetworkNeed:
+def _match_existing_speed(need: NetworkNeed, plan: ExtensionPlan) -> NetworkNeed:
     """Limit a network to the slowest server's fastest ports, but not below the required minimum."""
-    best = [whole(max(port.gbps for port in one.ports)) for one in plan.old if one.ports]
-    if not best or need.medium != "ethernet" or need.connector is not None:
+    top_speeds = [floor_exact(max(port.gbps for port in server.ports)) for server in plan.kept_servers if server.ports]
+    if not top_speeds or need.medium != "ethernet" or need.connector is not None:
         return need
-    backbone = plan.cluster.backbone
-    least = backbone.gbps if backbone is not None and backbone.name == need.name else 1
-    return replace(need, gbps=max(least, min(need.gbps, *best)))
+    backbone = plan.cluster.storage_network
+    min_gbps = backbone.gbps if backbone is not None and backbone.name == need.name else 1
+    return replace(need, gbps=max(min_gbps, min(need.gbps, *top_speeds)))
 
 
-def _cards(need: NetworkNeed, links: int, names: Text, catalogue: Catalogue) -> tuple[Item, Item, ServerPorts] | None:
+def _cheapest_cards(
+    need: NetworkNeed, links: int, network_names: Text, catalogue: Catalogue
+) -> tuple[BillItem, BillItem, ServerPorts] | None:
     """Return the cheapest cards for ``links`` ports of one node, their cables, and the ports they add."""
-    found = (
+    options = (
         (card, -(-links // card.ports.count), cable)
         for card in catalogue.adapters
         if "pcie" in card.slots and card.ports.medium == need.medium and card.ports.gbps >= need.gbps
@@ -55,68 +57,82 @@ def _cards(need: NetworkNeed, links: int, names: Text, catalogue: Catalogue) -> 
         for cable in catalogue.cables
         if cable.connector == card.ports.connector and cable.gbps >= card.ports.gbps
     )
-    best = min(found, key=lambda one: one[0].cents * one[1] + one[2].cents * links, default=None)
+    best = min(options, key=lambda option: option[0].cents * option[1] + option[2].cents * links, default=None)
     if best is None:
         return None
-    card, number, cable = best
+    card, card_count, cable = best
     return (
-        Item("nodes", card, number, Text("Ports for: {networks}", networks=names)),
-        Item("network", cable, links, Text("Cables for: {networks}", networks=names)),
-        ServerPorts(count=number * card.ports.count, gbps=Fraction(card.ports.gbps)),
+        BillItem("nodes", card, card_count, Text("Ports for: {networks}", networks=network_names)),
+        BillItem("network", cable, links, Text("Cables for: {networks}", networks=network_names)),
+        ServerPorts(count=card_count * card.ports.count, gbps=Fraction(card.ports.gbps)),
     )
 
 
-def _in_old_nodes(plan: Plan, need: NetworkNeed) -> Plan | None:
+def _add_ports_to_kept(plan: ExtensionPlan, need: NetworkNeed) -> ExtensionPlan | None:
     cluster = plan.cluster
-    for number, server in enumerate(plan.old):
-        if links := need.links if cluster.shape.array is not None else cluster.ports_short(server):
-            found = _cards(need, links, NETWORKS[need.name], cluster.context.catalogue)
-            if found is None or found[0].quantity > plan.free(number, "free_pcie_slots"):
+    for index, server in enumerate(plan.kept_servers):
+        if links := need.links if cluster.shape.array is not None else cluster.missing_ports(server):
+            selection = _cheapest_cards(need, links, NETWORK_LABELS[need.name], cluster.context.catalogue)
+            if selection is None or selection[0].quantity > plan.free_slots(index, "free_pcie_slots"):
                 return None
-            cards, cables, ports = found
-            known = (*server.ports, ports) if server.ports and need.medium == "ethernet" else server.ports
+            cards, cables, ports = selection
+            all_ports = (*server.ports, ports) if server.ports and need.medium == "ethernet" else server.ports
             ends = 2 if need.fabric in (Fabric.MESH, Fabric.DIRECT) else 1
-            plan = plan.fitted(number, "free_pcie_slots", cards, ports=known)
-            plan = plan.buying(replace(cables, quantity=-(-links * server.count // ends)))
+            plan = plan.install_in_kept(index, "free_pcie_slots", cards, ports=all_ports)
+            plan = plan.with_items(replace(cables, quantity=-(-links * server.count // ends)))
     return plan
 
 
-def _in_new_nodes(plan: Plan, needs: Sequence[NetworkNeed]) -> Plan | None:
-    alike: dict[object, list[NetworkNeed]] = {}
+def _add_ports_to_new(plan: ExtensionPlan, needs: Sequence[NetworkNeed]) -> ExtensionPlan | None:
+    needs_by_port_type: dict[object, list[NetworkNeed]] = {}
     for need in needs:
-        alike.setdefault((need.medium, need.gbps, need.connector), []).append(need)
-    for some in alike.values():
-        names = named(NETWORKS, *(one.name for one in some))
-        found = _cards(some[0], sum(one.links for one in some), names, plan.cluster.context.catalogue)
-        if found is None:
+        needs_by_port_type.setdefault((need.medium, need.gbps, need.connector), []).append(need)
+    for group in needs_by_port_type.values():
+        names = join_labels(NETWORK_LABELS, *(network.name for network in group))
+        selection = _cheapest_cards(
+            group[0], sum(network.links for network in group), names, plan.cluster.context.catalogue
+        )
+        if selection is None:
             return None
-        cards, cables, ports = found
-        plan = plan.built(cards, cables, ports=(*plan.new[0].ports, *[ports] * (some[0].medium == "ethernet")))
+        cards, cables, ports = selection
+        plan = plan.install_in_new(
+            cards, cables, ports=(*plan.new_servers[0].ports, *[ports] * (group[0].medium == "ethernet"))
+        )
     return plan
 
 
-def _switches(plan: Plan, need: NetworkNeed) -> Iterator[Item]:
+def _switch_items(plan: ExtensionPlan, need: NetworkNeed) -> Iterator[BillItem]:
     """Yield a switch pair for each site whose switches are too slow; if unspecified, judge by its servers."""
     cluster, context = plan.cluster, plan.cluster.context
-    found = _cards(need, need.links, NETWORKS[need.name], context.catalogue)
-    if need.fabric is not Fabric.PAIR or found is None:
+    selection = _cheapest_cards(need, need.links, NETWORK_LABELS[need.name], context.catalogue)
+    if need.fabric is not Fabric.PAIR or selection is None:
         return
-    (card, cable, _), least = found, (cluster.backbone or need).gbps
+    (card, cable, _), min_gbps = selection, (cluster.storage_network or need).gbps
     assert isinstance(card.part, Adapter)
-    peers = context.rules.whole("network.peer_links")
-    ports = cluster.shape.nodes // cluster.shape.sites + peers + context.rules.whole("network.array_ports_per_switch")
-    fitting = [
-        one
-        for one in context.catalogue.switches
-        if one.mlag and any(own.connector == card.part.ports.connector and own.count >= ports for own in one.ports)
+    peer_links = context.rules.whole("network.peer_links")
+    ports = (
+        cluster.shape.nodes // cluster.shape.sites + peer_links + context.rules.whole("network.array_ports_per_switch")
+    )
+    suitable = [
+        switch
+        for switch in context.catalogue.switches
+        if switch.mlag
+        and any(
+            port_group.connector == card.part.ports.connector and port_group.count >= ports
+            for port_group in switch.ports
+        )
     ]
-    for site in dict.fromkeys(one.site for one in cluster.servers):
-        speeds = [max((own.gbps for own in one.ports), default=Fraction(least)) for one in plan.old if one.site == site]
-        if fitting and (not speeds or (cluster.switch_gbps or max(speeds)) < least):
-            yield Item(
+    for site in dict.fromkeys(server.site for server in cluster.servers):
+        speeds = [
+            max((port_group.gbps for port_group in server.ports), default=Fraction(min_gbps))
+            for server in plan.kept_servers
+            if server.site == site
+        ]
+        if suitable and (not speeds or (cluster.switch_gbps or max(speeds)) < min_gbps):
+            yield BillItem(
                 "network",
-                min(fitting, key=lambda one: one.cents),
+                min(suitable, key=lambda switch: switch.cents),
                 context.rules.whole("network.switches"),
-                card.because,
+                card.purpose,
             )
-            yield replace(cable, quantity=peers)
+            yield replace(cable, quantity=peer_links)

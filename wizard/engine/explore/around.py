@@ -5,29 +5,29 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator, Sequence
 from datetime import date
 
-from wizard.engine.choice.ranking import Total, parts_alone
-from wizard.engine.demand.defaults import resolve
-from wizard.engine.demand.ledger import calculated
-from wizard.engine.explore.relaxation import relaxations, smallest_that_fits
-from wizard.engine.explore.sensitivity import sensitivities
-from wizard.engine.explore.trials import Trials, figures
-from wizard.engine.explore.variants import economy, growth
+from wizard.engine.choice.ranking import TotalPriceFunction, design_net_total
+from wizard.engine.demand.defaults import resolve_answers
+from wizard.engine.demand.ledger import build_calculation
+from wizard.engine.explore.relaxation import find_relaxations, first_affordable_relaxation
+from wizard.engine.explore.sensitivity import compute_sensitivities
+from wizard.engine.explore.trials import TrialRunner, summarise_design
+from wizard.engine.explore.variants import economy_variant, growth_variant
 from wizard.model.assessment import Assessment
 from wizard.model.calculation import Calculation, DecimalFigure
 from wizard.model.catalogue import Catalogue
-from wizard.model.exploration import Exploration, Figures, Relaxation, Variant
+from wizard.model.exploration import DesignSummary, Exploration, Relaxation, Variant
 from wizard.model.project import Project
 from wizard.model.rulebook import Rulebook
 
 
-def explore(
+def explore_alternatives(
     project: Project,
     catalogue: Catalogue,
     rulebook: Rulebook,
     on: date,
     assessment: Assessment,
-    tell: Callable[[], None] = lambda: None,
-    total: Total = parts_alone,
+    on_trial: Callable[[], None] = lambda: None,
+    total: TotalPriceFunction = design_net_total,
 ) -> Exploration:
     """Explore alternatives to a project: variants, relaxed requirements and price sensitivities.
 
@@ -37,7 +37,7 @@ def explore(
         The inputs of ``assessment``.
     assessment
         Its recommended design is the baseline of all comparisons.
-    tell
+    on_trial
         Progress callback, called before every trial.
     total
         Returns the offer price of a design, including discounts and custom items.
@@ -52,34 +52,40 @@ def explore(
     This takes about thirty assessments, so it runs only on request.
     """
     rules = rulebook.with_changes(project.rules)
-    trials = Trials(project, resolve(project, rules), catalogue, rules, rulebook, on, assessment.best, tell, total)
-    relaxed = relaxations(trials)
-    own = figures(trials.best, total)
-    lasts = None if own is None else trials.lasts(own, trials.answers.growth, trials.answers.years)
-    variants = (economy(relaxed, trials), growth(trials))
+    trials = TrialRunner(
+        project, resolve_answers(project, rules), catalogue, rules, rulebook, on, assessment.best, on_trial, total
+    )
+    relaxed = find_relaxations(trials)
+    baseline = summarise_design(trials.best, total)
+    runway = None if baseline is None else trials.runway_years(baseline, trials.answers.growth, trials.answers.years)
+    variants = (economy_variant(relaxed, trials), growth_variant(trials))
     return Exploration(
-        recommended=own,
-        lasts_years=lasts,
-        lasts_until=trials.until(lasts),
-        variants=tuple(one for one in variants if one is not None),
-        relaxation=smallest_that_fits(relaxed, trials),
+        recommended=baseline,
+        lasts_years=runway,
+        lasts_until=trials.date_after_years(runway),
+        variants=tuple(variant for variant in variants if variant is not None),
+        relaxation=first_affordable_relaxation(relaxed, trials),
         relaxations=relaxed,
         share=rules("choice.sensitivity_share"),
-        sensitivities=sensitivities(trials),
-        at_cost=bool(trials.at_cost),
-        calculations=tuple(_calculations(own, variants, relaxed, assessment.currency)),
+        sensitivities=compute_sensitivities(trials),
+        at_cost=bool(trials.topologies_at_cost),
+        calculations=tuple(_price_difference_calculations(baseline, variants, relaxed, assessment.currency)),
     )
 
 
-def _calculations(
-    own: Figures | None, variants: Sequence[Variant | None], relaxed: Sequence[Relaxation], currency: str
+def _price_difference_calculations(
+    baseline: DesignSummary | None, variants: Sequence[Variant | None], relaxed: Sequence[Relaxation], currency: str
 ) -> Iterator[Calculation]:
     """Yield the calculation of each alternative's price difference from the recommended design."""
-    others = [
-        *((one.title, one.figures, one.difference and one.difference.total_net) for one in variants if one is not None),
-        *((one.text, one.figures, one.difference_net) for one in relaxed),
+    alternatives = [
+        *(
+            (variant.title, variant.figures, variant.difference and variant.difference.total_net)
+            for variant in variants
+            if variant is not None
+        ),
+        *((relaxation.text, relaxation.figures, relaxation.difference_net) for relaxation in relaxed),
     ]
-    for title, found, more in others:
-        if own is not None and found is not None and isinstance(more, DecimalFigure):
-            inputs = {"then": (found.total_net, currency), "now": (own.total_net, currency)}
-            yield calculated(more.key, title, "then - now", currency, inputs)
+    for title, summary, difference in alternatives:
+        if baseline is not None and summary is not None and isinstance(difference, DecimalFigure):
+            inputs = {"then": (summary.total_net, currency), "now": (baseline.total_net, currency)}
+            yield build_calculation(difference.key, title, "then - now", currency, inputs)

@@ -9,14 +9,14 @@ from wizard.engine.demand.context import Context
 from wizard.engine.demand.ledger import Ledger
 from wizard.model.assessment import BillLine, Finding, Level, SiteDesign
 from wizard.model.catalogue import QuorumHost, Subscription
-from wizard.model.names import listed
+from wizard.model.names import abbreviate_names
 from wizard.model.text import Text
 from wizard.model.units import GB
 
 
-def between_sites(
+def check_fleet(
     sites: tuple[SiteDesign, ...],
-    idle: Iterable[str],
+    idle_sites: Iterable[str],
     host: QuorumHost | None,
     lines: tuple[BillLine, ...],
     context: Context,
@@ -28,7 +28,7 @@ def between_sites(
     ----------
     sites
         The design of each site.
-    idle
+    idle_sites
         Names of the sites without guests.
     host
         The QDevice host shared by all clusters, if the bill has one.
@@ -54,15 +54,15 @@ def between_sites(
             disk=rules("fleet.manager_disk") / GB,
         ),
     )
-    for name in idle:
+    for name in idle_sites:
         text = Text("{site} has no VMs, so no VM nodes are planned there.", site=name)
         yield context.finding(Level.WARNING, "cluster.nodes_minimum", text)
     if host is not None:
-        yield _shared_qdevice(sum(site.design.quorum.qdevice for site in sites), context)
-    yield _enterprise(lines, context, ledger)
+        yield _check_shared_qdevice(sum(site.design.quorum.qdevice for site in sites), context)
+    yield _check_enterprise_repository(lines, context, ledger)
 
 
-def _shared_qdevice(clusters: int, context: Context) -> Finding:
+def _check_shared_qdevice(clusters: int, context: Context) -> Finding:
     text = Text(
         "One machine serves as the QDevice for all clusters (sites using it: {n}). Every node must be able to reach "
         "it on TCP port {port}, it must not be one of the nodes, and the clusters need unique names. Ideally, place "
@@ -73,26 +73,28 @@ def _shared_qdevice(clusters: int, context: Context) -> Finding:
     return context.finding(Level.ADVICE, "cluster.qdevice_port", text)
 
 
-def _enterprise(lines: tuple[BillLine, ...], context: Context, ledger: Ledger) -> Finding:
+def _check_enterprise_repository(lines: tuple[BillLine, ...], context: Context, ledger: Ledger) -> Finding:
     """Report whether the bill's subscriptions include Datacenter Manager's enterprise repository."""
     parts = context.catalogue.parts
-    keys = [(parts[line.part], line.quantity) for line in lines]
-    held = sum(
-        number
-        for part, number in keys
+    quantities = [(parts[line.part], line.quantity) for line in lines]
+    qualifying = sum(
+        quantity
+        for part, quantity in quantities
         if isinstance(part, Subscription) and part.product in ("pve", "pbs") and part.level != "community"
     )
-    nodes = sum(number for part, number in keys if isinstance(part, Subscription) and part.product in ("pve", "pbs"))
-    share = ledger.exact(
+    nodes = sum(
+        quantity for part, quantity in quantities if isinstance(part, Subscription) and part.product in ("pve", "pbs")
+    )
+    share = ledger.record_fraction(
         "fleet.enterprise_share",
         Text("Nodes with a Basic or higher subscription"),
         "held / nodes",
         "share",
-        {"held": (held, "nodes"), "nodes": (nodes, "nodes")},
+        {"held": (qualifying, "nodes"), "nodes": (nodes, "nodes")},
     )
-    least = context.rules("fleet.enterprise_share")
-    values = {"held": held, "nodes": nodes, "share": share, "least": least}
-    if share >= least:
+    min_share = context.rules("fleet.enterprise_share")
+    values = {"held": qualifying, "nodes": nodes, "share": share, "least": min_share}
+    if share >= min_share:
         text = Text(
             "Basic or higher on {held} of {nodes:node|nodes} ({share:percent}): the Datacenter Manager enterprise "
             "repository is included (from {least:percent}).",
@@ -107,16 +109,16 @@ def _enterprise(lines: tuple[BillLine, ...], context: Context, ledger: Ledger) -
     return context.finding(Level.WARNING, "fleet.enterprise_share", text)
 
 
-def at_sites(sites: tuple[SiteDesign, ...], host: QuorumHost | None) -> Iterator[Finding]:
+def merge_site_findings(sites: tuple[SiteDesign, ...], host: QuorumHost | None) -> Iterator[Finding]:
     """Yield each distinct site finding once, with the sites it applies to."""
-    concerned: dict[Finding, list[str]] = {}
-    for one in sites:
-        for finding in one.design.findings:
+    sites_by_finding: dict[Finding, list[str]] = {}
+    for site in sites:
+        for finding in site.design.findings:
             # A shared QDevice host is reported once for the fleet, not at every site.
             if host is None or finding.rule != "cluster.qdevice_port":
-                concerned.setdefault(finding, []).append(one.site)
-    for finding, names in concerned.items():
+                sites_by_finding.setdefault(finding, []).append(site.site)
+    for finding, names in sites_by_finding.items():
         text = Text("At each of the {n:site|sites}: {text}", n=len(names), text=finding.text)
         if len(names) < len(sites) or len(names) == 1:
-            text = Text("{sites}: {text}", sites=listed(names), text=finding.text)
+            text = Text("{sites}: {text}", sites=abbreviate_names(names), text=finding.text)
         yield replace(finding, text=text)

@@ -8,31 +8,31 @@ from dataclasses import dataclass, fields, replace
 from typing import TypeVar
 
 from wizard.engine import bill as billing
-from wizard.engine.backup.design import backup_design, meeting_gbps
-from wizard.engine.backup.extras import BackupPlan, quorum_host
-from wizard.engine.backup.findings import backup_findings
-from wizard.engine.backup.offsite import line_mbps
-from wizard.engine.checks import by_gravity
-from wizard.engine.choice.ranking import judge, rank
-from wizard.engine.choice.workshop import Workshop
-from wizard.engine.companion_products import companion_findings, companion_items
+from wizard.engine.backup.design import backup_link_gbps, build_backup_design
+from wizard.engine.backup.extras import BackupPlan, choose_quorum_host
+from wizard.engine.backup.findings import check_backup
+from wizard.engine.backup.offsite import offsite_link_mbps
+from wizard.engine.checks import sort_by_severity
+from wizard.engine.choice.ranking import judge_topology, rank_by_price
+from wizard.engine.choice.workshop import SearchCache
+from wizard.engine.companion_products import check_companion_products, companion_items
 from wizard.engine.compute.figures import ALL_PLACED, HA_PLACED
-from wizard.engine.compute.moving import moving
+from wizard.engine.compute.moving import check_migration_obstacles
 from wizard.engine.demand.answers import Answers
 from wizard.engine.demand.context import Context
-from wizard.engine.demand.horizon import demand
+from wizard.engine.demand.horizon import project_demand
 from wizard.engine.demand.ledger import Ledger
-from wizard.engine.design import backup_nodes, quorum_nodes
-from wizard.engine.fleet.findings import at_sites, between_sites
-from wizard.engine.network.links import links
-from wizard.engine.network.patching import backup_runs, numbered, quorum_runs
-from wizard.engine.network.plugs import plug_findings
-from wizard.engine.power import power
-from wizard.engine.pricing import price
-from wizard.engine.sizing import Sized, anew, expanded
-from wizard.engine.stages import Stage, becomes, in_stages, stages
-from wizard.engine.topologies import ALL
-from wizard.engine.topologies.stretch import against as against_stretch
+from wizard.engine.design import backup_node_sets, qdevice_node_sets
+from wizard.engine.fleet.findings import check_fleet, merge_site_findings
+from wizard.engine.network.links import diagram_links
+from wizard.engine.network.patching import backup_cable_runs, qdevice_cable_runs, renumber_runs
+from wizard.engine.network.plugs import check_cable_runs
+from wizard.engine.power import estimate_power
+from wizard.engine.pricing import total_bill
+from wizard.engine.sizing import SizedTopology, size_expansion, size_new_cluster
+from wizard.engine.stages import ExpansionStage, expansion_topologies, is_staged, plan_stages
+from wizard.engine.topologies import TOPOLOGY_SPECS
+from wizard.engine.topologies.stretch import stretch_exclusions as against_stretch
 from wizard.model.assessment import (
     BillLine,
     Compute,
@@ -45,16 +45,16 @@ from wizard.model.assessment import (
     Storage,
     Verdict,
 )
-from wizard.model.calculation import at_site
+from wizard.model.calculation import with_site_prefix
 from wizard.model.catalogue import QuorumHost
 from wizard.model.project import GuestGroup, Site, Topology
 from wizard.model.text import Text
 
-_Told = TypeVar("_Told", Quorum, Recovery)
+_SiteRecord = TypeVar("_SiteRecord", Quorum, Recovery)
 
 
 @dataclass(frozen=True, slots=True)
-class _Sized:
+class _SizedSite:
     site: Site
     judged: JudgedTopology
 
@@ -63,7 +63,7 @@ class _Sized:
         """The design, with its nodes assigned to the site."""
         if self.judged.design is None:
             raise ValueError(f"{self.site.name} has no design")
-        nodes = tuple(replace(one, site=self.site.name) for one in self.judged.design.nodes)
+        nodes = tuple(replace(node_set, site=self.site.name) for node_set in self.judged.design.nodes)
         return replace(self.judged.design, nodes=nodes)
 
 
@@ -72,31 +72,37 @@ def size_fleet(context: Context, backup: BackupPlan | None) -> JudgedTopology:
 
     Guests without a site are assigned to headquarters, the first data site.
     """
-    staged = context.answers.pinned is Topology.FLEET and in_stages(context.rules)
-    planned = _against(context) or (stages(context) if staged else [Stage(context, backup)])
+    staged = context.answers.pinned is Topology.FLEET and is_staged(context.rules)
+    planned = _fleet_exclusion_reason(context) or (
+        plan_stages(context) if staged else [ExpansionStage(context, backup)]
+    )
     if isinstance(planned, Reason):
         return JudgedTopology(Topology.FLEET, Verdict.EXCLUDED, (planned,), None)
-    sized: list[_Sized] = []
-    known: dict[object, JudgedTopology] = {}
+    sized_sites: list[_SizedSite] = []
+    by_workload: dict[object, JudgedTopology] = {}
     for site, groups in guests_by_site(context.answers):
         if not groups:
             continue
-        alike = (groups_alike(groups), site is context.answers.headquarters)
-        if alike not in known:
-            first, *later = (_at_site(stage, site, groups) for stage in planned)
-            found = _size_site(first)
+        key = (normalise_groups(groups), site is context.answers.headquarters)
+        if key not in by_workload:
+            first, *later = (_site_stage(stage, site, groups) for stage in planned)
+            result = _size_site(first)
             for stage in later:
-                found = expanded(found, becomes(found.judged.id), stage)
-            known[alike] = found.judged
-        if known[alike].design is None:
-            return replace(known[alike], id=Topology.FLEET, reasons=_named(site, known[alike].reasons))
-        sized.append(_Sized(site, known[alike]))
-    candidates = sum(one.candidates for one in known.values())
-    judged = judge(Topology.FLEET, _combine(sized, context, _backup_of(planned[-1])), candidates)
-    return _by_hand(judged, context) if context.answers.survive_site_loss else judged
+                result = size_expansion(result, expansion_topologies(result.judged.id), stage)
+            by_workload[key] = result.judged
+        if by_workload[key].design is None:
+            return replace(
+                by_workload[key], id=Topology.FLEET, reasons=_prefix_with_site(site, by_workload[key].reasons)
+            )
+        sized_sites.append(_SizedSite(site, by_workload[key]))
+    candidates = sum(topology.candidates for topology in by_workload.values())
+    judged = judge_topology(
+        Topology.FLEET, _combine_site_designs(sized_sites, context, _fleet_backup_plan(planned[-1])), candidates
+    )
+    return _exclude_for_manual_failover(judged, context) if context.answers.survive_site_loss else judged
 
 
-def _by_hand(judged: JudgedTopology, context: Context) -> JudgedTopology:
+def _exclude_for_manual_failover(judged: JudgedTopology, context: Context) -> JudgedTopology:
     """Exclude a fleet that must survive a site loss, because its failover is manual; the design is kept."""
     reason = context.reason(
         "cluster.stretch_nodes_per_site",
@@ -105,23 +111,23 @@ def _by_hand(judged: JudgedTopology, context: Context) -> JudgedTopology:
     return replace(judged, verdict=Verdict.EXCLUDED, reasons=(*judged.reasons, reason))
 
 
-def _backup_of(stage: Stage) -> BackupPlan | None:
+def _fleet_backup_plan(stage: ExpansionStage) -> BackupPlan | None:
     """Return the stage's backup plan with the number of backup locations that the fleet needs."""
     backup, answers = stage.backup, stage.context.answers
     if backup is None:
         return None
     # Branches already back up to headquarters, which is the single location that all sites copy to.
-    places = 1 if answers.offsite == "many-to-one" else backup.places
+    locations = 1 if answers.offsite == "many-to-one" else backup.locations
     # To restore at the other site, that site needs its own backup with room for everything.
-    return replace(backup, places=max(2, places) if answers.survive_site_loss else places)
+    return replace(backup, locations=max(2, locations) if answers.survive_site_loss else locations)
 
 
-def groups_alike(groups: tuple[GuestGroup, ...]) -> tuple[GuestGroup, ...]:
+def normalise_groups(groups: tuple[GuestGroup, ...]) -> tuple[GuestGroup, ...]:
     """Strip the name and site from groups, so that sites with equal workloads can share a design."""
     return tuple(group.model_copy(update={"site": None, "name": ""}) for group in groups)
 
 
-def _against(context: Context) -> Reason | None:
+def _fleet_exclusion_reason(context: Context) -> Reason | None:
     answers = context.answers
     sites = len(answers.sites)
     if sites < 2:
@@ -151,24 +157,24 @@ def guests_by_site(answers: Answers) -> list[tuple[Site, tuple[GuestGroup, ...]]
     guests.
     """
     headquarters = answers.headquarters
-    found = []
+    assignments = []
     for site in answers.sites:
-        own = tuple(
+        site_groups = tuple(
             group
             for group in answers.groups
             if group.site == site.name or (group.site is None and site is headquarters)
         )
-        everything = answers.survive_site_loss and site.role == "data"
-        found.append((site, answers.groups if everything else own))
-    return found
+        runs_all = answers.survive_site_loss and site.role == "data"
+        assignments.append((site, answers.groups if runs_all else site_groups))
+    return assignments
 
 
-def site_context(site: Site, groups: tuple[GuestGroup, ...], context: Context) -> Context:
+def build_site_context(site: Site, groups: tuple[GuestGroup, ...], context: Context) -> Context:
     """Return the sizing context of one site. Only headquarters has the existing storage."""
     answers = context.answers
     at_headquarters = site is answers.headquarters
-    own = replace(
-        answers.of_site(Site.model_construct(name="", role=site.role), groups),
+    site_answers = replace(
+        answers.for_site(Site.model_construct(name="", role=site.role), groups),
         storage=answers.storage if at_headquarters else (),
         # One QDevice host serves all clusters and appears in the bill once.
         quorum_host=True,
@@ -177,97 +183,116 @@ def site_context(site: Site, groups: tuple[GuestGroup, ...], context: Context) -
         air_gapped=False,
         mail_gateways=0,
     )
-    return replace(context, answers=own, demand=demand(own, Ledger(context.rules)) if groups else context.demand)
+    return replace(
+        context,
+        answers=site_answers,
+        demand=project_demand(site_answers, Ledger(context.rules)) if groups else context.demand,
+    )
 
 
-def _at_site(stage: Stage, site: Site, groups: tuple[GuestGroup, ...]) -> Stage:
+def _site_stage(stage: ExpansionStage, site: Site, groups: tuple[GuestGroup, ...]) -> ExpansionStage:
     """Return the stage for one site; it restores from the backup servers at headquarters, billed only once."""
-    context, plan = stage.context, _backup_of(stage)
+    context, plan = stage.context, _fleet_backup_plan(stage)
     if plan is not None:
         remote = site is not context.answers.headquarters
-        plan = replace(plan, elsewhere=True, remote=remote, line_mbps=line_mbps("many-to-one", context))
-    return replace(stage, context=site_context(site, groups, context), backup=plan)
+        plan = replace(plan, billed_elsewhere=True, remote=remote, link_mbps=offsite_link_mbps("many-to-one", context))
+    return replace(stage, context=build_site_context(site, groups, context), backup=plan)
 
 
-def _size_site(stage: Stage) -> Sized:
+def _size_site(stage: ExpansionStage) -> SizedTopology:
     """Return the cheapest topology of one site, or the first exclusion reason of each topology."""
-    workshop = Workshop(stage.context)
-    found = {kind.id: anew(kind, workshop, stage.backup) for kind in ALL}
-    judged = rank(one.judged for one in found.values())
-    best = min((one for one in judged if one.design is not None), key=lambda one: one.rank or 0, default=None)
+    cache = SearchCache(stage.context)
+    results = {kind.id: size_new_cluster(kind, cache, stage.backup) for kind in TOPOLOGY_SPECS}
+    judged = rank_by_price(result.judged for result in results.values())
+    best = min(
+        (topology for topology in judged if topology.design is not None),
+        key=lambda topology: topology.rank or 0,
+        default=None,
+    )
     if best is not None:
-        return Sized(replace(best, candidates=sum(one.candidates for one in judged)), found[best.id].candidate)
-    reasons = tuple(reason for one in judged for reason in one.reasons[:1])
-    return Sized(JudgedTopology(Topology.FLEET, Verdict.EXCLUDED, reasons, None))
+        return SizedTopology(
+            replace(best, candidates=sum(topology.candidates for topology in judged)), results[best.id].candidate
+        )
+    reasons = tuple(reason for topology in judged for reason in topology.reasons[:1])
+    return SizedTopology(JudgedTopology(Topology.FLEET, Verdict.EXCLUDED, reasons, None))
 
 
-def _named(site: Site, reasons: tuple[Reason, ...]) -> tuple[Reason, ...]:
+def _prefix_with_site(site: Site, reasons: tuple[Reason, ...]) -> tuple[Reason, ...]:
     return tuple(
         Reason(reason.rule, Text("{site}: {reason}", site=site.name, reason=reason.text), reason.source)
         for reason in reasons
     )
 
 
-def _combine(sized: list[_Sized], context: Context, backup: BackupPlan | None) -> Design:
+def _combine_site_designs(sized_sites: list[_SizedSite], context: Context, backup: BackupPlan | None) -> Design:
     ledger = Ledger(context.rules)
-    designs = [one.design for one in sized]
-    per_site = tuple(SiteDesign(one.site.name, one.judged.id, one.design) for one in sized)
+    designs = [site.design for site in sized_sites]
+    per_site = tuple(SiteDesign(site.site.name, site.judged.id, site.design) for site in sized_sites)
     # One QDevice host for all clusters, if any cluster needs one and the customer has no suitable machine.
-    host = quorum_host(context) if any(design.quorum.qdevice for design in designs) else None
-    lines = _bill(designs, host, context, backup)
-    gbps = min(meeting_gbps({one.name: one.gbps for one in design.networks}, context) for design in designs)
-    laid = (run for design in designs for run in design.cabling)
-    kept = None if backup is None else backup_design(backup, context, ledger, gbps, fleet=True)
-    servers = () if backup is None else backup_nodes(backup, _backup_sites(context.answers))
-    runs = numbered([*(quorum_runs(context) if host else ()), *(backup_runs(backup, context, laid) if backup else ())])
+    host = choose_quorum_host(context) if any(design.quorum.qdevice for design in designs) else None
+    lines = _merge_site_bills(designs, host, context, backup)
+    gbps = min(
+        backup_link_gbps({network.name: network.gbps for network in design.networks}, context) for design in designs
+    )
+    site_runs = (run for design in designs for run in design.cabling)
+    backup_result = None if backup is None else build_backup_design(backup, context, ledger, gbps, is_fleet=True)
+    servers = () if backup is None else backup_node_sets(backup, _backup_sites(context.answers))
+    runs = renumber_runs(
+        [
+            *(qdevice_cable_runs(context) if host else ()),
+            *(backup_cable_runs(backup, context, site_runs) if backup else ()),
+        ]
+    )
     idle = [site.name for site, groups in guests_by_site(context.answers) if not groups]
     return Design(
-        nodes=(*(node for design in designs for node in design.nodes), *quorum_nodes(host), *servers),
+        nodes=(*(node for design in designs for node in design.nodes), *qdevice_node_sets(host), *servers),
         compute=_sum_compute(designs, ledger),
         storage=_sum_storage(designs, ledger),
-        quorum=_said_of(1, designs[0].quorum),
+        quorum=_with_site_provenance(1, designs[0].quorum),
         networks=designs[0].networks,
-        ports_per_node=max(at_site(design.ports_per_node, number) for number, design in enumerate(designs, start=1)),
-        backup=kept,
-        recovery=_recovery(designs),
-        power=power(lines, context.catalogue, ledger),
-        price=price(lines, context.catalogue.currency, context.answers.subscription_years, ledger),
+        ports_per_node=max(
+            with_site_prefix(design.ports_per_node, number) for number, design in enumerate(designs, start=1)
+        ),
+        backup=backup_result,
+        recovery=_worst_recovery(designs),
+        power=estimate_power(lines, context.catalogue, ledger),
+        price=total_bill(lines, context.catalogue.currency, context.answers.subscription_years, ledger),
         bill=lines,
-        findings=by_gravity(
+        findings=sort_by_severity(
             (
-                *between_sites(per_site, idle, host, lines, context, ledger),
-                *backup_findings(backup, kept, 0, context),
-                *companion_findings(context),
-                *moving(context),
-                *plug_findings(runs, servers, context),
-                *at_sites(per_site, host),
+                *check_fleet(per_site, idle, host, lines, context, ledger),
+                *check_backup(backup, backup_result, 0, context),
+                *check_companion_products(context),
+                *check_migration_obstacles(context),
+                *check_cable_runs(runs, servers, context),
+                *merge_site_findings(per_site, host),
             )
         ),
         cabling=runs,
         calculations=(
             *ledger.calculations,
             *(
-                one.renamed(f"{number}.{{}}".format)
+                calculation.renamed(f"{number}.{{}}".format)
                 for number, design in enumerate(designs, start=1)
-                for one in design.calculations
+                for calculation in design.calculations
             ),
         ),
-        links=links(runs),
+        links=diagram_links(runs),
         per_site=per_site,
     )
 
 
-def _bill(
+def _merge_site_bills(
     designs: list[Design], host: QuorumHost | None, context: Context, backup: BackupPlan | None
 ) -> tuple[BillLine, ...]:
     """Merge the bills of all sites; equal parts with the same purpose become one line."""
-    alike = Counter((line.group, line.part, line.per, line.because) for design in designs for line in design.bill)
+    site_counts = Counter((line.group, line.part, line.per, line.because) for design in designs for line in design.bill)
     items = [
-        billing.Item(
+        billing.BillItem(
             line.group,
             context.catalogue.parts[line.part],
             line.quantity,
-            _because(line, alike[line.group, line.part, line.per, line.because]),
+            _fleet_line_purpose(line, site_counts[line.group, line.part, line.per, line.because]),
             line.per,
         )
         for design in designs
@@ -278,10 +303,10 @@ def _bill(
     if backup is not None and backup.server is not None:
         items += billing.backup_items(backup, context)
     items += companion_items(context)
-    return billing.bill(items, context)
+    return billing.build_bill(items, context)
 
 
-def _because(line: BillLine, sites: int) -> Text:
+def _fleet_line_purpose(line: BillLine, sites: int) -> Text:
     """Return the purpose of a bill line, prefixed with the number of sites that need it."""
     if sites == 1:
         return Text("At one site: {because}", because=line.because)
@@ -298,44 +323,48 @@ def _backup_sites(answers: Answers) -> list[str | None]:
 
 
 def _sum_compute(designs: list[Design], ledger: Ledger) -> Compute:
-    def total(name: str, title: Text, counted: Callable[[Compute], bool] = lambda _: True) -> int:
+    def record_total(name: str, title: Text, include: Callable[[Compute], bool] = lambda _: True) -> int:
         values = [
-            at_site(getattr(design.compute, name), number) if counted(design.compute) else 0
+            with_site_prefix(getattr(design.compute, name), number) if include(design.compute) else 0
             for number, design in enumerate(designs, start=1)
         ]
         unit = "bytes" if name.endswith("_bytes") else "cores"
-        return ledger.figure(f"compute.{name}", title, "sum(sites)", unit, {"sites": (values, unit)})
+        return ledger.record_figure(f"compute.{name}", title, "sum(sites)", unit, {"sites": (values, unit)})
 
-    def left(name: str, title: Text) -> int:
+    def record_total_after_failure(name: str, title: Text) -> int:
         # Available and required capacity are compared, so sites that plan for no failure count in neither.
-        return total(name, title, lambda compute: compute.plans_failure)
+        return record_total(name, title, lambda compute: compute.plans_failure)
 
     return Compute(
         failures_tolerated=min(design.compute.failures_tolerated for design in designs),
-        cores_needed=total("cores_needed", Text("Cores required by all VMs")),
-        cores_available=total("cores_available", Text("Cores for VMs")),
-        cores_after_failure=left(
+        cores_needed=record_total("cores_needed", Text("Cores required by all VMs")),
+        cores_available=record_total("cores_available", Text("Cores for VMs")),
+        cores_after_failure=record_total_after_failure(
             "cores_after_failure", Text("Cores after the planned failure, at sites with a failover reserve")
         ),
-        memory_needed_bytes=total("memory_needed_bytes", Text("Memory required by all VMs")),
-        memory_available_bytes=total("memory_available_bytes", Text("Memory for VMs")),
-        memory_after_failure_bytes=left(
+        memory_needed_bytes=record_total("memory_needed_bytes", Text("Memory required by all VMs")),
+        memory_available_bytes=record_total("memory_available_bytes", Text("Memory for VMs")),
+        memory_after_failure_bytes=record_total_after_failure(
             "memory_after_failure_bytes", Text("Memory after the planned failure, at sites with a failover reserve")
         ),
-        cores_needed_after_failure=left("cores_needed_after_failure", Text("Cores required by the surviving VMs")),
-        memory_needed_after_failure_bytes=left(
+        cores_needed_after_failure=record_total_after_failure(
+            "cores_needed_after_failure", Text("Cores required by the surviving VMs")
+        ),
+        memory_needed_after_failure_bytes=record_total_after_failure(
             "memory_needed_after_failure_bytes", Text("Memory required by the surviving VMs")
         ),
         placement_after_failure=(
-            HA_PLACED if any(one.compute.placement_after_failure == HA_PLACED for one in designs) else ALL_PLACED
+            HA_PLACED if any(design.compute.placement_after_failure == HA_PLACED for design in designs) else ALL_PLACED
         ),
     )
 
 
 def _sum_storage(designs: list[Design], ledger: Ledger) -> Storage:
-    def total(name: str, title: Text) -> int:
-        values = [at_site(getattr(design.storage, name), number) for number, design in enumerate(designs, start=1)]
-        return ledger.figure(f"storage.{name}", title, "sum(sites)", "bytes", {"sites": (values, "bytes")})
+    def record_total(name: str, title: Text) -> int:
+        values = [
+            with_site_prefix(getattr(design.storage, name), number) for number, design in enumerate(designs, start=1)
+        ]
+        return ledger.record_figure(f"storage.{name}", title, "sum(sites)", "bytes", {"sites": (values, "bytes")})
 
     kinds = sorted({design.storage.kind for design in designs})
     return Storage(
@@ -343,26 +372,28 @@ def _sum_storage(designs: list[Design], ledger: Ledger) -> Storage:
         copies=min(design.storage.copies for design in designs),
         min_size=None,
         layout=f"{len(designs)} ×",
-        raw_bytes=total("raw_bytes", Text("Raw capacity of all nodes")),
-        nominal_bytes=total("nominal_bytes", Text("Raw capacity divided by the replica count")),
-        usable_bytes=total("usable_bytes", Text("Usable capacity for VM data")),
-        needed_bytes=total("needed_bytes", Text("VM data to be stored")),
+        raw_bytes=record_total("raw_bytes", Text("Raw capacity of all nodes")),
+        nominal_bytes=record_total("nominal_bytes", Text("Raw capacity divided by the replica count")),
+        usable_bytes=record_total("usable_bytes", Text("Usable capacity for VM data")),
+        needed_bytes=record_total("needed_bytes", Text("VM data to be stored")),
         limited_by=Text("each site has its own storage"),
     )
 
 
-def _said_of(number: int, told: _Told) -> _Told:
+def _with_site_provenance(number: int, record: _SiteRecord) -> _SiteRecord:
     """Return a site's record with the site number prefixed to the calculation key of each figure."""
-    return replace(told, **{field.name: at_site(getattr(told, field.name), number) for field in fields(told)})
+    return replace(
+        record, **{field.name: with_site_prefix(getattr(record, field.name), number) for field in fields(record)}
+    )
 
 
-def _recovery(designs: list[Design]) -> Recovery:
+def _worst_recovery(designs: list[Design]) -> Recovery:
     """Return the worst recovery of any site; a value unknown at one site is unknown for the fleet."""
-    sites = [_said_of(number, design.recovery) for number, design in enumerate(designs, start=1)]
-    losses = [one.rpo_minutes for one in sites]
-    times = [one.rto_minutes for one in sites]
-    known_losses = [one for one in losses if one is not None]
-    known_times = [one for one in times if one is not None]
+    sites = [_with_site_provenance(number, design.recovery) for number, design in enumerate(designs, start=1)]
+    losses = [site.rpo_minutes for site in sites]
+    times = [site.rto_minutes for site in sites]
+    known_losses = [loss for loss in losses if loss is not None]
+    known_times = [time for time in times if time is not None]
     return Recovery(
         max(known_losses) if len(known_losses) == len(losses) else None,
         max(known_times) if len(known_times) == len(times) else None,

@@ -9,52 +9,59 @@ from itertools import combinations_with_replacement, product
 from typing import NamedTuple, Self, get_args
 
 from wizard.engine.demand.context import Context
-from wizard.engine.network.switching import PortClass, Purchase, Racks, Stack, cable_for, covered
+from wizard.engine.network.switching import (
+    NetworkPurchase,
+    PortClass,
+    SwitchPlanner,
+    SwitchStack,
+    cheapest_cable,
+    uses_existing_switches,
+)
 from wizard.engine.topologies.kind import Fabric, NetworkNeed, Shape
 from wizard.model.catalogue import Adapter, Cable, Catalogue, Connector
 from wizard.model.text import Text
-from wizard.model.units import whole
+from wizard.model.units import floor_exact
 
-BMC = "bmc"
+BMC_NETWORK = "bmc"
 """Network of the remote management ports: one per mainboard, connected if there is a management switch."""
-PEER = "peer"
+PEER_NETWORK = "peer"
 """Network of the cables between switches."""
-UPLINK = "uplink"
+UPLINK_NETWORK = "uplink"
 """Network of the cables from new switches to existing equipment."""
 
 
-class _Slots(NamedTuple):
+class _SlotUsage(NamedTuple):
     """The slots that a set of cards occupies."""
 
     only_pcie: int
     only_ocp: int
-    either: int
+    total: int
     """Number of all cards, including those limited to one slot type."""
 
     @classmethod
-    def of(cls, cards: tuple[Adapter, ...]) -> Self:
+    def from_cards(cls, cards: tuple[Adapter, ...]) -> Self:
         return cls(
             sum(card.slots == ("pcie",) for card in cards), sum(card.slots == ("ocp",) for card in cards), len(cards)
         )
 
-    def within(self, other: _Slots) -> bool:
+    def fits_within(self, other: _SlotUsage) -> bool:
         """Return whether these cards fit wherever the other set does."""
-        return self.only_pcie <= other.only_pcie and self.only_ocp <= other.only_ocp and self.either <= other.either
+        return self.only_pcie <= other.only_pcie and self.only_ocp <= other.only_ocp and self.total <= other.total
 
 
 @dataclass(frozen=True, slots=True)
-class Cards:
+class NetworkCards:
     """Network cards of one node. ``owners`` names each card's dedicated network, or is empty for that card."""
 
     adapters: tuple[Adapter, ...]
     owners: tuple[str, ...]
     cents: int
     lanes: int
-    slots: _Slots
+    slots: _SlotUsage
 
-    def fit(self, pcie: int, ocp: int) -> bool:
+    def fit_in_slots(self, pcie: int, ocp: int) -> bool:
         """Return whether the cards fit in these free slots."""
-        return self.slots.within(_Slots(pcie, ocp, pcie + ocp))
+        return self.slots.fits_within(_SlotUsage(pcie, ocp, pcie + ocp))
 
 
 @dataclass(frozen=True, slots=True)
@@ -76,28 +83,28 @@ class Cabling:
     """
 
     ports: tuple[tuple[NetworkNeed, PortClass], ...]
-    cards: Cards
-    stacks: tuple[Stack, ...]
-    cables: tuple[Purchase, ...]
+    cards: NetworkCards
+    stacks: tuple[SwitchStack, ...]
+    cables: tuple[NetworkPurchase, ...]
     cents: int
 
     @property
-    def switches(self) -> tuple[Purchase, ...]:
+    def switches(self) -> tuple[NetworkPurchase, ...]:
         """Switches of all sites, by part and the networks they serve."""
         return tuple(stack.purchase for stack in self.stacks)
 
-    def names(self, stack: Stack) -> tuple[str, ...]:
+    def switch_names(self, stack: SwitchStack) -> tuple[str, ...]:
         """Return the names of a stack's switches: part id and a number that runs over all sites."""
-        before = self.stacks[: self.stacks.index(stack)]
-        first = 1 + sum(one.switches for one in before if one.switch.id == stack.switch.id)
-        return tuple(f"{stack.switch.id}-{number}" for number in range(first, first + stack.switches))
+        earlier = self.stacks[: self.stacks.index(stack)]
+        first = 1 + sum(other.switch_count for other in earlier if other.switch.id == stack.switch.id)
+        return tuple(f"{stack.switch.id}-{number}" for number in range(first, first + stack.switch_count))
 
-    def stack_of(self, network: str) -> Stack | None:
+    def stack_for(self, network: str) -> SwitchStack | None:
         """Return the new switches of a network, if it has any."""
         return next((stack for stack in self.stacks if network in stack.networks), None)
 
 
-class Wiring:
+class CablingPlanner:
     """Finds and caches the cheapest cabling of a shape for any number of free slots.
 
     Parameters
@@ -108,21 +115,28 @@ class Wiring:
         Speed of the existing switches.
     catalogue
         Parts.
-    card_sets, racks
+    card_sets, switch_planner
         The catalogue's cards and switches.
     """
 
     def __init__(
-        self, shape: Shape, existing_gbps: int, catalogue: Catalogue, card_sets: CardSets, racks: Racks
+        self,
+        shape: Shape,
+        existing_gbps: int,
+        catalogue: Catalogue,
+        card_sets: CardSetCache,
+        switch_planner: SwitchPlanner,
     ) -> None:
         self._shape = shape
         self._existing_gbps = existing_gbps
-        self._racks = racks
-        self._options = [(ports, card_sets.sets(ports)) for ports in _assignments(shape, existing_gbps, catalogue)]
-        self._bought: dict[int, _Bought | None] = {}
-        self._known: dict[tuple[int, int], Cabling | None] = {}
+        self._switch_planner = switch_planner
+        self._options = [
+            (ports, card_sets.sets_for(ports)) for ports in _port_assignments(shape, existing_gbps, catalogue)
+        ]
+        self._shared_parts: dict[int, _SharedParts | None] = {}
+        self._cache: dict[tuple[int, int], Cabling | None] = {}
 
-    def cheapest(self, pcie: int, ocp: int) -> Cabling | None:
+    def cheapest_cabling(self, pcie: int, ocp: int) -> Cabling | None:
         """Return the cheapest cards, switches and cables for nodes with these free slots.
 
         Returns
@@ -130,71 +144,77 @@ class Wiring:
         Cabling or None
             None if no cards fit into the slots, or no switch has enough ports.
         """
-        if (pcie, ocp) not in self._known:
-            self._known[pcie, ocp] = self._search(pcie, ocp)
-        return self._known[pcie, ocp]
+        if (pcie, ocp) not in self._cache:
+            self._cache[pcie, ocp] = self._find_cheapest(pcie, ocp)
+        return self._cache[pcie, ocp]
 
-    def _search(self, pcie: int, ocp: int) -> Cabling | None:
+    def _find_cheapest(self, pcie: int, ocp: int) -> Cabling | None:
         best: Cabling | None = None
-        for number, (ports, sets) in enumerate(self._options):
-            cards = next((one for one in sets if one.fit(pcie, ocp)), None)
+        for index, (ports, card_options) in enumerate(self._options):
+            cards = next((option for option in card_options if option.fit_in_slots(pcie, ocp)), None)
             if cards is None or (best is not None and self._shape.nodes * cards.cents >= best.cents):
                 continue
-            if number not in self._bought:
-                self._bought[number] = _buy(self._shape, ports, self._existing_gbps, self._racks)
-            bought = self._bought[number]
-            if bought is None:
+            if index not in self._shared_parts:
+                self._shared_parts[index] = _select_shared_parts(
+                    self._shape, ports, self._existing_gbps, self._switch_planner
+                )
+            shared = self._shared_parts[index]
+            if shared is None:
                 continue
-            cents = self._shape.nodes * cards.cents + bought.cents
+            cents = self._shape.nodes * cards.cents + shared.cents
             if best is None or cents < best.cents:
-                best = Cabling(ports, cards, bought.stacks, bought.cables, cents)
+                best = Cabling(ports, cards, shared.stacks, shared.cables, cents)
         return best
 
 
-def cablings_with(sold: Cabling, shape: Shape, pcie: int, ocp: int, context: Context) -> Iterator[Cabling]:
+def cablings_reusing(sold: Cabling, shape: Shape, pcie: int, ocp: int, context: Context) -> Iterator[Cabling]:
     """Yield the cablings of a shape that fit these slots and reuse all sold cards and switches."""
-    catalogue, existing = context.catalogue, whole(context.answers.switch_gbps)
-    racks = Racks(catalogue, context.rules, sold.stacks)
-    had = Counter(card.id for card in sold.cards.adapters)
-    kinds = {kind for _, kind in sold.ports}
-    for ports in _assignments(shape, existing, catalogue):
-        bought = _buy(shape, ports, existing, racks) if kinds <= {kind for _, kind in ports} else None
-        if bought is None or _switches(sold.stacks) - _switches(bought.stacks):
+    catalogue, existing_gbps = context.catalogue, floor_exact(context.answers.switch_gbps)
+    switch_planner = SwitchPlanner(catalogue, context.rules, sold.stacks)
+    sold_cards = Counter(card.id for card in sold.cards.adapters)
+    sold_kinds = {kind for _, kind in sold.ports}
+    for ports in _port_assignments(shape, existing_gbps, catalogue):
+        shared = (
+            _select_shared_parts(shape, ports, existing_gbps, switch_planner)
+            if sold_kinds <= {kind for _, kind in ports}
+            else None
+        )
+        if shared is None or _count_switches(sold.stacks) - _count_switches(shared.stacks):
             continue
-        for cards in _card_sets(_wanted(ports), pcie + ocp, catalogue.adapters):
-            if cards.fit(pcie, ocp) and had <= Counter(card.id for card in cards.adapters):
-                yield Cabling(ports, cards, bought.stacks, bought.cables, shape.nodes * cards.cents + bought.cents)
+        for cards in _enumerate_card_sets(_count_required_ports(ports), pcie + ocp, catalogue.adapters):
+            if cards.fit_in_slots(pcie, ocp) and sold_cards <= Counter(card.id for card in cards.adapters):
+                yield Cabling(ports, cards, shared.stacks, shared.cables, shape.nodes * cards.cents + shared.cents)
 
 
-def _switches(stacks: tuple[Stack, ...]) -> Counter[str]:
-    return Counter(stack.switch.id for stack in stacks for _ in range(stack.switches))
+def _count_switches(stacks: tuple[SwitchStack, ...]) -> Counter[str]:
+    return Counter(stack.switch.id for stack in stacks for _ in range(stack.switch_count))
 
 
-def _assignments(
+def _port_assignments(
     shape: Shape, existing_gbps: int, catalogue: Catalogue
 ) -> Iterator[tuple[tuple[NetworkNeed, PortClass], ...]]:
     """Yield every assignment of a sufficiently fast, compatible port type to each network."""
-    choices = [_classes(need, existing_gbps, catalogue) for need in shape.networks]
+    choices = [_suitable_port_classes(need, existing_gbps, catalogue) for need in shape.networks]
     for chosen in product(*choices):
         yield tuple(zip(shape.networks, chosen, strict=True))
 
 
-def _classes(need: NetworkNeed, existing_gbps: int, catalogue: Catalogue) -> list[PortClass]:
-    found = set()
+def _suitable_port_classes(need: NetworkNeed, existing_gbps: int, catalogue: Catalogue) -> list[PortClass]:
+    port_types = set()
     for adapter in catalogue.adapters:
         ports = adapter.ports
         if ports.medium != need.medium or ports.gbps < need.gbps or need.connector not in (None, ports.connector):
             continue
-        if _plugs(need, ports.connector, existing_gbps, catalogue, ports.gbps):
-            found.add((ports.gbps, ports.connector))
-    by_speed = sorted(found, key=lambda one: (one[0], get_args(Connector).index(one[1])))
+        if _is_port_compatible(need, ports.connector, existing_gbps, catalogue, ports.gbps):
+            port_types.add((ports.gbps, ports.connector))
+    by_speed = sorted(port_types, key=lambda port_type: (port_type[0], get_args(Connector).index(port_type[1])))
     # At most twice the required speed can pay off, by sharing a card or a switch with another network.
-    fastest = sorted({gbps for gbps, _ in by_speed})[:2]
-    return [PortClass(gbps, connector) for gbps, connector in by_speed if gbps in fastest]
+    speeds = sorted({gbps for gbps, _ in by_speed})[:2]
+    return [PortClass(gbps, connector) for gbps, connector in by_speed if gbps in speeds]
 
 
-def _plugs(need: NetworkNeed, connector: str, existing_gbps: int, catalogue: Catalogue, gbps: int) -> bool:
-    if need.servers and gbps != need.gbps:
+def _is_port_compatible(need: NetworkNeed, connector: str, existing_gbps: int, catalogue: Catalogue, gbps: int) -> bool:
+    if need.backup_servers and gbps != need.gbps:
         return False
     match need.fabric:
         case Fabric.LAN:
@@ -204,7 +224,7 @@ def _plugs(need: NetworkNeed, connector: str, existing_gbps: int, catalogue: Cat
         case Fabric.MANAGEMENT:
             return connector == "RJ45"
         case Fabric.PAIR:
-            return covered(need, gbps, existing_gbps) or any(
+            return uses_existing_switches(need, gbps, existing_gbps) or any(
                 ports.connector == connector and ports.gbps == gbps
                 for switch in catalogue.switches
                 for ports in switch.ports
@@ -213,91 +233,101 @@ def _plugs(need: NetworkNeed, connector: str, existing_gbps: int, catalogue: Cat
 
 
 @dataclass(frozen=True, slots=True)
-class _Bought:
+class _SharedParts:
     """The switches and cables of a shape, which do not depend on the cards."""
 
-    stacks: tuple[Stack, ...]
-    cables: tuple[Purchase, ...]
+    stacks: tuple[SwitchStack, ...]
+    cables: tuple[NetworkPurchase, ...]
     cents: int
 
 
-def _buy(
-    shape: Shape, ports: tuple[tuple[NetworkNeed, PortClass], ...], existing_gbps: int, racks: Racks
-) -> _Bought | None:
-    stacks = racks.stacks(shape, ports, existing_gbps)
-    cables = None if stacks is None else _cables(shape, ports, stacks, racks)
+def _select_shared_parts(
+    shape: Shape, ports: tuple[tuple[NetworkNeed, PortClass], ...], existing_gbps: int, switch_planner: SwitchPlanner
+) -> _SharedParts | None:
+    stacks = switch_planner.select_stacks(shape, ports, existing_gbps)
+    cables = None if stacks is None else _select_cables(shape, ports, stacks, switch_planner)
     if stacks is None or cables is None:
         return None
-    cents = sum(stack.switches * stack.switch.cents for stack in stacks) + sum(one.cents for one in cables)
-    return _Bought(stacks, cables, cents)
+    cents = sum(stack.switch_count * stack.switch.cents for stack in stacks) + sum(cable.cents for cable in cables)
+    return _SharedParts(stacks, cables, cents)
 
 
-class CardSets:
+class CardSetCache:
     """Cache of the card sets that provide a node's ports, which many shapes share."""
 
     def __init__(self, catalogue: Catalogue) -> None:
         self.adapters = catalogue.adapters
-        self.slots = max((one.pcie_slots + one.ocp_slots for one in catalogue.platforms), default=0)
-        self._known: dict[tuple[object, ...], tuple[Cards, ...]] = {}
+        self.slots = max((platform.pcie_slots + platform.ocp_slots for platform in catalogue.platforms), default=0)
+        self._cache: dict[tuple[object, ...], tuple[NetworkCards, ...]] = {}
 
-    def sets(self, ports: tuple[tuple[NetworkNeed, PortClass], ...]) -> tuple[Cards, ...]:
+    def sets_for(self, ports: tuple[tuple[NetworkNeed, PortClass], ...]) -> tuple[NetworkCards, ...]:
         """Return the card sets that provide all ports: the cheapest, then those that fit where it does not."""
-        wanted = _wanted(ports)
+        required = _count_required_ports(ports)
         # Not sorted: the cards follow the order of the ports, which must not depend on an earlier project.
-        key = tuple((kind.gbps, kind.connector, owner, links) for (kind, owner), links in wanted.items())
-        if key not in self._known:
-            self._known[key] = tuple(self._search(wanted))
-        return self._known[key]
+        key = tuple((kind.gbps, kind.connector, owner, links) for (kind, owner), links in required.items())
+        if key not in self._cache:
+            self._cache[key] = tuple(self._undominated_sets(required))
+        return self._cache[key]
 
-    def _search(self, wanted: dict[tuple[PortClass, str], int]) -> Iterator[Cards]:
-        kept: list[_Slots] = []
-        for cards in sorted(_card_sets(wanted, self.slots, self.adapters), key=lambda one: one.cents):
-            if not any(other.within(cards.slots) for other in kept):
+    def _undominated_sets(self, required: dict[tuple[PortClass, str], int]) -> Iterator[NetworkCards]:
+        kept: list[_SlotUsage] = []
+        for cards in sorted(_enumerate_card_sets(required, self.slots, self.adapters), key=lambda option: option.cents):
+            if not any(other.fits_within(cards.slots) for other in kept):
                 kept.append(cards.slots)
                 yield cards
 
 
-def _wanted(ports: tuple[tuple[NetworkNeed, PortClass], ...]) -> dict[tuple[PortClass, str], int]:
+def _count_required_ports(ports: tuple[tuple[NetworkNeed, PortClass], ...]) -> dict[tuple[PortClass, str], int]:
     """Return a node's port counts by port type and by network with dedicated cards."""
-    wanted: dict[tuple[PortClass, str], int] = {}
+    required: dict[tuple[PortClass, str], int] = {}
     for need, kind in ports:
-        owner = need.name if need.own_cards else ""
-        wanted[kind, owner] = wanted.get((kind, owner), 0) + need.links
-    return wanted
+        owner = need.name if need.dedicated_cards else ""
+        required[kind, owner] = required.get((kind, owner), 0) + need.links
+    return required
 
 
-def _card_sets(wanted: dict[tuple[PortClass, str], int], slots: int, adapters: tuple[Adapter, ...]) -> Iterator[Cards]:
-    groups = [list(_sets(kind, links, bool(owner), slots, adapters)) for (kind, owner), links in wanted.items()]
+def _enumerate_card_sets(
+    required: dict[tuple[PortClass, str], int], slots: int, adapters: tuple[Adapter, ...]
+) -> Iterator[NetworkCards]:
+    groups = [
+        list(_card_combinations(kind, links, bool(owner), slots, adapters)) for (kind, owner), links in required.items()
+    ]
     for chosen in product(*groups):
         cards = tuple(card for group in chosen for card in group)
-        owners = tuple(owner for (_, owner), group in zip(wanted, chosen, strict=True) for _ in group)
-        yield Cards(cards, owners, sum(one.cents for one in cards), sum(one.lanes for one in cards), _Slots.of(cards))
+        owners = tuple(owner for (_, owner), group in zip(required, chosen, strict=True) for _ in group)
+        yield NetworkCards(
+            cards,
+            owners,
+            sum(card.cents for card in cards),
+            sum(card.lanes for card in cards),
+            _SlotUsage.from_cards(cards),
+        )
 
 
-def _sets(
-    kind: PortClass, number: int, each_its_own: bool, slots: int, adapters: tuple[Adapter, ...]
+def _card_combinations(
+    kind: PortClass, port_count: int, card_per_port: bool, slots: int, adapters: tuple[Adapter, ...]
 ) -> Iterator[tuple[Adapter, ...]]:
     """Yield card sets with ``port_count`` ports of a type; with ``card_per_port``, one card for each."""
-    same = [
+    matching = [
         adapter for adapter in adapters if (adapter.ports.gbps, adapter.ports.connector) == (kind.gbps, kind.connector)
     ]
-    if each_its_own:
-        yield from combinations_with_replacement(same, number)
+    if card_per_port:
+        yield from combinations_with_replacement(matching, port_count)
         return
     for size in range(1, slots + 1):
-        found = False
-        for cards in combinations_with_replacement(same, size):
-            if sum(card.ports.count for card in cards) >= number:
-                found = True
+        any_sufficient = False
+        for cards in combinations_with_replacement(matching, size):
+            if sum(card.ports.count for card in cards) >= port_count:
+                any_sufficient = True
                 yield cards
-        if found and size * min((card.ports.count for card in same), default=1) >= number:
+        if any_sufficient and size * min((card.ports.count for card in matching), default=1) >= port_count:
             return
 
 
 ACTIVE_BACKUP = Text("active-backup bond across both switches: LACP across both would require MLAG")
 
 
-def redundancy(need: NetworkNeed, network: Cabling) -> Text:
+def describe_redundancy(need: NetworkNeed, network: Cabling) -> Text:
     """Return how a network survives a lost cable or switch, with the switches that were chosen.
 
     References
@@ -305,65 +335,71 @@ def redundancy(need: NetworkNeed, network: Cabling) -> Text:
     IEEE 802.3ad: a bond over two switches needs both to act as one partner. Proxmox VE Administration Guide, Network
     Configuration, Linux Bond: where the switch supports LACP it is recommended, otherwise active-backup.
     """
-    stack = network.stack_of(need.name)
-    if need.fabric is Fabric.PAIR and not need.own_cards and stack is not None and not stack.bonds:
+    stack = network.stack_for(need.name)
+    if need.fabric is Fabric.PAIR and not need.dedicated_cards and stack is not None and not stack.supports_mlag:
         return ACTIVE_BACKUP
     return need.redundancy
 
 
-def _cables(
-    shape: Shape, ports: tuple[tuple[NetworkNeed, PortClass], ...], bought: tuple[Stack, ...], racks: Racks
-) -> tuple[Purchase, ...] | None:
+def _select_cables(
+    shape: Shape,
+    ports: tuple[tuple[NetworkNeed, PortClass], ...],
+    stacks: tuple[SwitchStack, ...],
+    switch_planner: SwitchPlanner,
+) -> tuple[NetworkPurchase, ...] | None:
     """Return the cables by part: for every port, for remote management, and between the switches."""
     counts: dict[str, dict[str, int]] = {}
     prices: dict[str, int] = {}
-    for kind, network, number in _cable_needs(shape, ports, bought, racks):
-        cable = racks.cable(kind)
+    for kind, network, number in _required_cables(shape, ports, stacks, switch_planner):
+        cable = switch_planner.cable_for_port(kind)
         if cable is None:
             return None
         prices[cable.id] = cable.cents
         networks = counts.setdefault(cable.id, {})
         networks[network] = networks.get(network, 0) + number
     return tuple(
-        Purchase(part, sum(networks.values()), tuple(networks), sum(networks.values()) * prices[part])
+        NetworkPurchase(part, sum(networks.values()), tuple(networks), sum(networks.values()) * prices[part])
         for part, networks in counts.items()
     )
 
 
-def _cable_needs(
-    shape: Shape, ports: tuple[tuple[NetworkNeed, PortClass], ...], bought: tuple[Stack, ...], racks: Racks
+def _required_cables(
+    shape: Shape,
+    ports: tuple[tuple[NetworkNeed, PortClass], ...],
+    stacks: tuple[SwitchStack, ...],
+    switch_planner: SwitchPlanner,
 ) -> Iterator[tuple[PortClass, str, int]]:
     for need, kind in ports:
         ends = shape.nodes * need.links
         # A cable between two nodes uses a node port at both ends.
         yield kind, need.name, ends // 2 if need.fabric in (Fabric.DIRECT, Fabric.MESH) else ends
-        if array_on_lan(need, bought):
-            yield kind, need.name, need.links * racks.outside["array"]
-    for stack in bought:
+        if is_array_on_lan(need, stacks):
+            yield kind, need.name, need.links * switch_planner.uplink_ports["array"]
+    for stack in stacks:
         if stack.fabric is Fabric.MANAGEMENT:
-            yield stack.kind, BMC, shape.nodes
-        if stack.peer is not None and stack.joints:
-            yield stack.peer, PEER, stack.sites * stack.joints
-        for place, number in stack.outside:
-            yield stack.kind, outside_network(place), stack.switches * number
+            yield stack.kind, BMC_NETWORK, shape.nodes
+        if stack.peer_port is not None and stack.inter_switch_cables:
+            yield stack.peer_port, PEER_NETWORK, stack.sites * stack.inter_switch_cables
+        for target, number in stack.uplinks:
+            yield stack.kind, uplink_network_name(target), stack.switch_count * number
 
 
-def array_on_lan(need: NetworkNeed, bought: tuple[Stack, ...]) -> bool:
+def is_array_on_lan(need: NetworkNeed, stacks: tuple[SwitchStack, ...]) -> bool:
     """Return whether a new storage system is reached over the customer's switches and needs cables to them."""
-    switched = need.connector is not None and need.fabric is Fabric.PAIR and "array" in need.leads_to
-    return switched and not any(need.name in stack.networks for stack in bought)
+    switched = need.connector is not None and need.fabric is Fabric.PAIR and "array" in need.uplink_targets
+    return switched and not any(need.name in stack.networks for stack in stacks)
 
 
-def outside_network(place: str) -> str:
+def uplink_network_name(target: str) -> str:
     """Return the network of the cables from a new switch to ``target``: storage or uplink."""
-    return "storage" if place in ("array", "pool") else UPLINK
+    return "storage" if target in ("array", "pool") else UPLINK_NETWORK
 
 
-def quorum_port(context: Context) -> PortClass:
+def qdevice_port(context: Context) -> PortClass:
     """Return the port type of the QDevice host, which reaches the nodes over the customer's network."""
     return PortClass(context.rules.whole("network.corosync_gbps"), "RJ45")
 
 
-def quorum_cable(context: Context) -> Cable | None:
+def qdevice_cable(context: Context) -> Cable | None:
     """Return the cable for the QDevice host."""
-    return cable_for(quorum_port(context), context.catalogue)
+    return cheapest_cable(qdevice_port(context), context.catalogue)

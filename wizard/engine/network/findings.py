@@ -7,17 +7,17 @@ from typing import TYPE_CHECKING
 
 from wizard.engine.candidate import Candidate
 from wizard.engine.demand.context import Context
-from wizard.engine.network.switching import Stack
+from wizard.engine.network.switching import SwitchStack
 from wizard.model.assessment import Finding, Level
-from wizard.model.names import called
+from wizard.model.names import short_part_name
 from wizard.model.text import Text
 from wizard.model.units import BITS_PER_BYTE, GB
 
 if TYPE_CHECKING:
-    from wizard.engine.backup.extras import Extras
+    from wizard.engine.backup.extras import AuxiliaryMachines
 
 
-def corosync(candidate: Candidate, extras: Extras, context: Context) -> Iterator[Finding]:
+def check_corosync_link(candidate: Candidate, extras: AuxiliaryMachines, context: Context) -> Iterator[Finding]:
     """Advise on fast failure detection for the second Corosync link."""
     if candidate.shape.nodes == 1:
         return
@@ -29,81 +29,81 @@ def corosync(candidate: Candidate, extras: Extras, context: Context) -> Iterator
     yield context.finding(Level.ADVICE, "network.lacp_fast_s", text)
 
 
-def slow_production(candidate: Candidate, extras: Extras, context: Context) -> Iterator[Finding]:
+def check_production_speed(candidate: Candidate, extras: AuxiliaryMachines, context: Context) -> Iterator[Finding]:
     """Warn if the existing switches limit many VMs to less than the default speed, and suggest a fix."""
     rules, shape = context.rules, candidate.shape
     gbps = next(need.gbps for need in shape.networks if need.name == "production")
-    guests, usual = sum(group.count for group in context.answers.groups), rules("network.production_gbps")
-    if gbps < usual and guests > shape.nodes * gbps * rules("network.guests_per_gbps"):
+    guests, default_gbps = sum(group.count for group in context.answers.groups), rules("network.production_gbps")
+    if gbps < default_gbps and guests > shape.nodes * gbps * rules("network.guests_per_gbps"):
         text = Text(
             "{n:VM reaches|VMs reach} the network over ports of only {gbps} Gbit/s, the assumed speed of the existing "
             "switches. This is too slow for so many VMs. If the switches support {usual} Gbit/s, specify this and the "
             "nodes will get matching cards. If not, switches of that speed should also be purchased.",
             n=guests,
             gbps=gbps,
-            usual=usual,
+            usual=default_gbps,
         )
         yield context.finding(Level.WARNING, "network.guests_per_gbps", text)
 
 
-def uplinks(candidate: Candidate, extras: Extras, context: Context) -> Iterator[Finding]:
+def check_uplinks(candidate: Candidate, extras: AuxiliaryMachines, context: Context) -> Iterator[Finding]:
     """Report the ports that new switches need on other equipment."""
     for stack in candidate.network.stacks:
-        for place, number in stack.outside:
-            if place == "lan":
+        for target, number in stack.uplinks:
+            if target == "lan":
                 continue  # reported with the other ports that the existing network must have free
-            rule = "network.array_ports_per_switch" if place == "array" else "network.uplinks_per_switch"
+            rule = "network.array_ports_per_switch" if target == "array" else "network.uplinks_per_switch"
             if candidate.array is None:
-                yield context.finding(Level.ADVICE, rule, _outside(stack, place, number))
-            if place != "site":
-                yield from _narrow(stack, place, rule, context)
+                yield context.finding(Level.ADVICE, rule, _describe_uplinks(stack, target, number))
+            if target != "site":
+                yield from _check_storage_uplink(stack, target, rule, context)
 
 
-def _narrow(stack: Stack, place: str, rule: str, context: Context) -> Iterator[Finding]:
+def _check_storage_uplink(stack: SwitchStack, target: str, rule: str, context: Context) -> Iterator[Finding]:
     """Warn if the new switches' ports to the storage cannot carry the guests' I/O."""
     rules = context.rules
     load = (context.demand.iops or 0) * rules("network.operation_bytes") * BITS_PER_BYTE / GB
-    needed, ports = load / rules("network.link_share"), stack.gbps_to(place)
-    if needed > ports:
+    needed, port_gbps = load / rules("network.link_share"), stack.uplink_gbps(target)
+    if needed > port_gbps:
         text = Text(
             "The storage system ports on the new switches carry {ports} Gbit/s in total, but VM I/O needs "
             "{needed:number} Gbit/s: use more of the free ports.",
-            ports=ports,
+            ports=port_gbps,
             needed=needed,
         )
         yield context.finding(Level.WARNING, rule, text)
 
 
-def _outside(stack: Stack, place: str, number: int) -> Text:
-    switch, kind = Text("{name:part}", name=called(stack.switch)), stack.kind
-    count = stack.switches * number
-    if place == "array":
+def _describe_uplinks(stack: SwitchStack, target: str, per_switch: int) -> Text:
+    switch, kind = Text("{name:part}", name=short_part_name(stack.switch)), stack.kind
+    count = stack.switch_count * per_switch
+    if target == "array":
         return Text(
             "Cables from the new switches to the existing storage: {n}, at {gbps} Gbit/s with {connector} ({switches} "
             "× {switch}). Check the distance and that matching ports are free.",
             n=count,
-            switches=stack.switches,
+            switches=stack.switch_count,
             switch=switch,
             gbps=kind.gbps,
             connector=kind.connector,
         )
-    if place == "pool":
+    if target == "pool":
         return Text(
             "Uplinks from the new switches to the existing Ceph cluster’s network: {n}, at {gbps} Gbit/s with "
             "{connector} ({switches} × {switch}), {total} Gbit/s in total. All nodes share them: measure the load.",
             n=count,
-            switches=stack.switches,
+            switches=stack.switch_count,
             switch=switch,
             gbps=kind.gbps,
             connector=kind.connector,
-            total=stack.gbps_to(place),
+            total=stack.uplink_gbps(target),
         )
     return Text(
         "Inter-site ports on the new switches: {n}, at {gbps} Gbit/s with {connector} ({switches} × {switch}). The "
         "included cables reach the link’s on-site equipment; transceivers for the distance to the other site are not "
         "included.",
         n=count,
-        switches=stack.switches,
+        switches=stack.switch_count,
         switch=switch,
         gbps=kind.gbps,
         connector=kind.connector,

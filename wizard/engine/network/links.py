@@ -10,7 +10,7 @@ from wizard.model.cabling import CableRun, DiagramLink
 _QDEVICE = "qdevice"
 
 
-def links(runs: Sequence[CableRun], qdevice: bool = False) -> tuple[DiagramLink, ...]:
+def diagram_links(runs: Sequence[CableRun], qdevice: bool = False) -> tuple[DiagramLink, ...]:
     """Return the number of cables between each pair of devices, by network.
 
     Nodes are named ``node-1`` …, new switches by part id and number, existing equipment ``lan`` and ``array``, and the
@@ -18,7 +18,7 @@ def links(runs: Sequence[CableRun], qdevice: bool = False) -> tuple[DiagramLink,
     has no cable on the bill.
     """
     counts = Counter(((run.start.device, run.end.device), run.network, run.gbps) for run in runs)
-    found = [DiagramLink(ends, network, count, gbps) for (ends, network, gbps), count in counts.items()]
-    if qdevice and not any(_QDEVICE in link.ends for link in found):
-        found.append(DiagramLink((_QDEVICE, "lan"), _QDEVICE, 1, 1))
-    return tuple(found)
+    result = [DiagramLink(ends, network, count, gbps) for (ends, network, gbps), count in counts.items()]
+    if qdevice and not any(_QDEVICE in link.ends for link in result):
+        result.append(DiagramLink((_QDEVICE, "lan"), _QDEVICE, 1, 1))
+    return tuple(result)

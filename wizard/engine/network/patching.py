@@ -12,60 +12,60 @@ from typing import TYPE_CHECKING
 
 from wizard.engine.candidate import Candidate
 from wizard.engine.demand.context import Context
-from wizard.engine.demand.remembered import Remembered
+from wizard.engine.demand.remembered import EqualityCache
 from wizard.engine.network.cabling import (
-    BMC,
-    PEER,
+    BMC_NETWORK,
+    PEER_NETWORK,
     Cabling,
-    Cards,
-    array_on_lan,
-    outside_network,
-    quorum_cable,
-    quorum_port,
+    NetworkCards,
+    is_array_on_lan,
+    qdevice_cable,
+    qdevice_port,
+    uplink_network_name,
 )
-from wizard.engine.network.switching import PortClass, Stack, cable_for
+from wizard.engine.network.switching import PortClass, SwitchStack, cheapest_cable
 from wizard.engine.topologies.kind import Fabric, NetworkNeed, Shape
 from wizard.engine.topologies.pairs import tie_breaker_site
 from wizard.model.cabling import CableRun, PortEnd
 from wizard.model.catalogue import Catalogue
-from wizard.model.names import called
+from wizard.model.names import short_part_name
 from wizard.model.text import Text
-from wizard.model.units import whole
+from wizard.model.units import floor_exact
 
 if TYPE_CHECKING:
-    from wizard.engine.backup.extras import BackupPlan, Extras
+    from wizard.engine.backup.extras import AuxiliaryMachines, BackupPlan
 
-_CUSTOMERS = {Fabric.ARRAY: "array"}
+_EXISTING_DEVICES = {Fabric.ARRAY: "array"}
 
 
-class _Node:
+class _NodePortAllocator:
     """Allocates the ports of one node's cards, each once."""
 
-    def __init__(self, device: str, cards: Cards) -> None:
+    def __init__(self, device: str, cards: NetworkCards) -> None:
         self.device = device
         self.adapters = cards.adapters
         self.owners = cards.owners
         self.used = [0] * len(cards.adapters)
 
-    def port(self, kind: PortClass, need: NetworkNeed) -> PortEnd:
+    def allocate(self, kind: PortClass, need: NetworkNeed) -> PortEnd:
         """Allocate the next port of a type, on the network's card with the most free ports."""
-        owner = need.name if need.own_cards else ""
+        owner = need.name if need.dedicated_cards else ""
         fitting = [
-            place
-            for place, card in enumerate(self.adapters)
-            if (card.ports.gbps, card.ports.connector, self.owners[place]) == (kind.gbps, kind.connector, owner)
+            index
+            for index, card in enumerate(self.adapters)
+            if (card.ports.gbps, card.ports.connector, self.owners[index]) == (kind.gbps, kind.connector, owner)
         ]
-        place = max(fitting, key=lambda place: (self.adapters[place].ports.count - self.used[place], -place))
-        self.used[place] += 1
-        if self.used[place] > self.adapters[place].ports.count:
+        index = max(fitting, key=lambda index: (self.adapters[index].ports.count - self.used[index], -index))
+        self.used[index] += 1
+        if self.used[index] > self.adapters[index].ports.count:
             raise ValueError(f"{self.device} has no port of {kind.gbps} Gbit/s left")
-        return PortEnd(self.device, place + 1, self.used[place])
+        return PortEnd(self.device, index + 1, self.used[index])
 
 
-class _Switch:
+class _SwitchPortAllocator:
     """Allocates a switch's ports by type: ascending for nodes, descending for inter-switch links."""
 
-    def __init__(self, device: str, stack: Stack) -> None:
+    def __init__(self, device: str, stack: SwitchStack) -> None:
         self.device = device
         self.free: dict[PortClass, list[int]] = {}
         number = 1
@@ -74,20 +74,22 @@ class _Switch:
             self.free.setdefault(kind, []).extend(range(number, number + ports.count))
             number += ports.count
 
-    def port(self, kind: PortClass) -> PortEnd:
+    def allocate_first(self, kind: PortClass) -> PortEnd:
         """Allocate the first free port of a type."""
         return PortEnd(self.device, None, self.free[kind].pop(0))
 
-    def last(self, kind: PortClass) -> PortEnd:
+    def allocate_last(self, kind: PortClass) -> PortEnd:
         """Allocate the last free port of a type."""
         return PortEnd(self.device, None, self.free[kind].pop())
 
 
-_REMEMBERED = Remembered[tuple[Shape, Cabling, tuple[str | None, ...], Catalogue], tuple[CableRun, ...]](maxsize=8)
+_CLUSTER_RUNS_CACHE = EqualityCache[tuple[Shape, Cabling, tuple[str | None, ...], Catalogue], tuple[CableRun, ...]](
+    maxsize=8
+)
 """Cache of the nodes' cable runs, which most project edits leave unchanged."""
 
 
-def cable_runs(candidate: Candidate, extras: Extras, context: Context) -> tuple[CableRun, ...]:
+def build_cable_runs(candidate: Candidate, extras: AuxiliaryMachines, context: Context) -> tuple[CableRun, ...]:
     """Return the cabling of a design: nodes by number, then tie-breaker and backup servers.
 
     Raises
@@ -96,180 +98,221 @@ def cable_runs(candidate: Candidate, extras: Extras, context: Context) -> tuple[
         If a card or a switch has fewer ports than the design requires.
     """
     sites = tuple(site.name or None for site in context.answers.sites)
-    asked = candidate.shape, candidate.network, sites, context.catalogue
-    runs = list(_REMEMBERED.answer(asked, lambda: numbered(_cluster(*asked))))
+    key = candidate.shape, candidate.network, sites, context.catalogue
+    runs = list(_CLUSTER_RUNS_CACHE.get_or_compute(key, lambda: renumber_runs(_cluster_runs(*key))))
     runs += _array_runs(candidate.network, sites[0], context)
     if candidate.shape.tie_breaker and extras.tie_breaker is not None:
-        place = tie_breaker_site(context)
-        name = None if place is None else place.name or None
-        runs += _alone("tie-breaker", extras.tie_breaker.network, name, context)
+        witness_site = tie_breaker_site(context)
+        name = None if witness_site is None else witness_site.name or None
+        runs += _standalone_runs("tie-breaker", extras.tie_breaker.network, name, context)
     if candidate.shape.qdevice and extras.quorum_host is not None:
-        runs += quorum_runs(context)
+        runs += qdevice_cable_runs(context)
     if extras.backup is not None:
-        runs += tuple(_beside_nodes(extras.backup, candidate.network, runs, context))
-    if extras.own_backup is not None:
-        runs += backup_runs(extras.own_backup, context, runs)
-    return numbered(runs)
+        runs += tuple(_backup_network_runs(extras.backup, candidate.network, runs, context))
+    if extras.billed_backup is not None:
+        runs += backup_cable_runs(extras.billed_backup, context, runs)
+    return renumber_runs(runs)
 
 
-def numbered(runs: Iterable[CableRun]) -> tuple[CableRun, ...]:
+def renumber_runs(runs: Iterable[CableRun]) -> tuple[CableRun, ...]:
     """Return the cable runs numbered from one."""
     return tuple(
         run if run.number == number else replace(run, number=number) for number, run in enumerate(runs, start=1)
     )
 
 
-def quorum_runs(context: Context) -> Iterator[CableRun]:
+def qdevice_cable_runs(context: Context) -> Iterator[CableRun]:
     """Yield the cable run of a new QDevice host, if the catalogue has a suitable cable."""
-    if quorum_cable(context) is not None:
-        yield _run(
-            "qdevice", quorum_port(context), PortEnd("qdevice", port=1), PortEnd("lan", path=1), None, context.catalogue
+    if qdevice_cable(context) is not None:
+        yield _build_run(
+            "qdevice",
+            qdevice_port(context),
+            PortEnd("qdevice", port=1),
+            PortEnd("lan", path=1),
+            None,
+            context.catalogue,
         )
 
 
-def backup_runs(plan: BackupPlan, context: Context, laid: Iterable[CableRun]) -> list[CableRun]:
+def backup_cable_runs(plan: BackupPlan, context: Context, existing_runs: Iterable[CableRun]) -> list[CableRun]:
     """Return the cable runs to the customer's switches for the backup servers not yet cabled."""
     if plan.server is None:
         return []
-    done = {run.start.device for run in laid} if context.answers.backup.own_network else ()
-    left = ((device, site) for device, _, site in _servers(plan, context) if device not in done)
-    return [run for device, site in left for run in _alone(device, plan.server.network, site, context)]
+    cabled = {run.start.device for run in existing_runs} if context.answers.backup.own_network else ()
+    uncabled = ((device, site) for device, _, site in _backup_server_devices(plan, context) if device not in cabled)
+    return [run for device, site in uncabled for run in _standalone_runs(device, plan.server.network, site, context)]
 
 
-def _servers(plan: BackupPlan, context: Context) -> Iterator[tuple[str, int, str | None]]:
+def _backup_server_devices(plan: BackupPlan, context: Context) -> Iterator[tuple[str, int, str | None]]:
     """Yield each backup server's name on the bill, with the index and name of its site."""
     sites = [site.name or None for site in context.answers.sites]
-    for number in range(plan.servers):
-        place = number // plan.each
-        device = "backup" if plan.servers == 1 else f"backup-{number + 1}"
-        yield device, place, sites[place] if place < len(sites) else None
+    for number in range(plan.server_count):
+        site_index = number // plan.servers_per_location
+        device = "backup" if plan.server_count == 1 else f"backup-{number + 1}"
+        yield device, site_index, sites[site_index] if site_index < len(sites) else None
 
 
-def _beside_nodes(plan: BackupPlan, network: Cabling, laid: Sequence[CableRun], context: Context) -> Iterator[CableRun]:
+def _backup_network_runs(
+    plan: BackupPlan, network: Cabling, existing_runs: Sequence[CableRun], context: Context
+) -> Iterator[CableRun]:
     """Yield the cable runs of the backup servers at sites with new switches for a backup network."""
-    stack = network.stack_of("backup")
+    stack = network.stack_for("backup")
     if stack is None or plan.server is None:
         return
-    rack, taken = _Rack(stack, network.names(stack)), {end for run in laid for end in (run.start, run.end)}
+    allocator, used_ports = (
+        _StackPortAllocator(stack, network.switch_names(stack)),
+        {end for run in existing_runs for end in (run.start, run.end)},
+    )
     ((need, kind),) = plan.server.network.ports
-    for device, place, site in _servers(plan, context):
-        server = _Node(device, plan.server.network.cards)
-        for link in range(need.links if place < stack.sites else 0):
-            switch = rack.at(place, 0)[link % stack.width]
-            while (end := switch.port(kind)) in taken:
+    for device, site_index, site in _backup_server_devices(plan, context):
+        server = _NodePortAllocator(device, plan.server.network.cards)
+        for link in range(need.links if site_index < stack.sites else 0):
+            switch = allocator.switch_set(site_index, 0)[link % stack.width]
+            while (end := switch.allocate_first(kind)) in used_ports:
                 continue
-            yield _run(need.name, kind, server.port(kind, need), end, site, context.catalogue)
+            yield _build_run(need.name, kind, server.allocate(kind, need), end, site, context.catalogue)
 
 
 def _array_runs(network: Cabling, site: str | None, context: Context) -> Iterator[CableRun]:
     """Yield the cables from each controller of a new storage system to each of the customer's switches."""
     controllers = context.rules.whole("network.array_ports_per_switch")
     for need, kind in network.ports:
-        for number in range(need.links * controllers) if array_on_lan(need, network.stacks) else ():
+        for number in range(need.links * controllers) if is_array_on_lan(need, network.stacks) else ():
             ends = PortEnd("array", path=number + 1), PortEnd("lan", path=1 + number % need.links)
-            yield _run(need.name, kind, *ends, site, context.catalogue)
+            yield _build_run(need.name, kind, *ends, site, context.catalogue)
 
 
-def _alone(device: str, network: Cabling, site: str | None, context: Context) -> Iterator[CableRun]:
+def _standalone_runs(device: str, network: Cabling, site: str | None, context: Context) -> Iterator[CableRun]:
     """Yield the cable runs of a machine that is connected to the customer's switches."""
-    node = _Node(device, network.cards)
+    node = _NodePortAllocator(device, network.cards)
     for need, kind in network.ports:
         for link in range(need.links):
-            run = _run(need.name, kind, node.port(kind, need), PortEnd("lan", path=link + 1), site, context.catalogue)
+            run = _build_run(
+                need.name, kind, node.allocate(kind, need), PortEnd("lan", path=link + 1), site, context.catalogue
+            )
             # Copper ports negotiate down, so the customer's existing ports are fast enough.
-            there = max(1, whole(context.answers.switch_gbps))
-            yield replace(run, gbps=min(run.gbps, there)) if kind.connector == "RJ45" else run
+            existing_gbps = max(1, floor_exact(context.answers.switch_gbps))
+            yield replace(run, gbps=min(run.gbps, existing_gbps)) if kind.connector == "RJ45" else run
 
 
-def _cluster(shape: Shape, network: Cabling, sites: Sequence[str | None], catalogue: Catalogue) -> Iterator[CableRun]:
-    nodes = [_Node(f"node-{number}", network.cards) for number in range(1, shape.nodes + 1)]
+def _cluster_runs(
+    shape: Shape, network: Cabling, sites: Sequence[str | None], catalogue: Catalogue
+) -> Iterator[CableRun]:
+    nodes = [_NodePortAllocator(f"node-{number}", network.cards) for number in range(1, shape.nodes + 1)]
     per_site = shape.nodes // shape.sites
-    racks = {stack.networks: _Rack(stack, network.names(stack)) for stack in network.stacks}
-    for place, node in enumerate(nodes):
-        at, inside = divmod(place, per_site)
+    allocators = {stack.networks: _StackPortAllocator(stack, network.switch_names(stack)) for stack in network.stacks}
+    for node_index, node in enumerate(nodes):
+        site, position = divmod(node_index, per_site)
         for need, kind in network.ports:
-            stack = network.stack_of(need.name)
+            stack = network.stack_for(need.name)
             for link in range(need.links):
                 if need.fabric in (Fabric.DIRECT, Fabric.MESH):
-                    end = _other_end(place, link, need, kind, nodes)
+                    end = _peer_node_port(node_index, link, need, kind, nodes)
                 elif stack is not None:
-                    end = racks[stack.networks].port(at, inside, kind)
+                    end = allocators[stack.networks].allocate(site, position, kind)
                 else:
-                    end = PortEnd(_CUSTOMERS.get(need.fabric, "lan"), path=link + 1)
+                    end = PortEnd(_EXISTING_DEVICES.get(need.fabric, "lan"), path=link + 1)
                 if end is not None:
-                    yield _run(need.name, kind, node.port(kind, need), end, sites[at], catalogue)
+                    yield _build_run(need.name, kind, node.allocate(kind, need), end, sites[site], catalogue)
         for stack in network.stacks:
             if stack.fabric is Fabric.MANAGEMENT:
-                board = PortEnd(node.device)
-                yield _run(
-                    BMC, stack.kind, board, racks[stack.networks].port(at, inside, stack.kind), sites[at], catalogue
+                bmc_port = PortEnd(node.device)
+                yield _build_run(
+                    BMC_NETWORK,
+                    stack.kind,
+                    bmc_port,
+                    allocators[stack.networks].allocate(site, position, stack.kind),
+                    sites[site],
+                    catalogue,
                 )
     for stack in network.stacks:
-        yield from _joints(racks[stack.networks], sites, catalogue)
-        yield from _outside(racks[stack.networks], sites, catalogue)
+        yield from _inter_switch_runs(allocators[stack.networks], sites, catalogue)
+        yield from _uplink_runs(allocators[stack.networks], sites, catalogue)
 
 
-def _other_end(place: int, link: int, need: NetworkNeed, kind: PortClass, nodes: list[_Node]) -> PortEnd | None:
+def _peer_node_port(
+    node_index: int, link: int, need: NetworkNeed, kind: PortClass, nodes: list[_NodePortAllocator]
+) -> PortEnd | None:
     """Return the other node's port of a direct cable; None if that node lists the cable itself."""
     if need.fabric is Fabric.DIRECT:
-        return nodes[-1].port(kind, need) if place == 0 else None
-    others = [number for number in range(len(nodes)) if number != place]
-    return nodes[others[link]].port(kind, need) if others[link] > place else None
+        return nodes[-1].allocate(kind, need) if node_index == 0 else None
+    others = [number for number in range(len(nodes)) if number != node_index]
+    return nodes[others[link]].allocate(kind, need) if others[link] > node_index else None
 
 
-class _Rack:
+class _StackPortAllocator:
     """Allocates the switch ports of one stack at all sites to the nodes' links."""
 
-    def __init__(self, stack: Stack, names: tuple[str, ...]) -> None:
+    def __init__(self, stack: SwitchStack, names: tuple[str, ...]) -> None:
         self.stack = stack
-        self.switches = [_Switch(name, stack) for name in names]
-        self.links: dict[tuple[int, int], int] = {}
+        self.switches = [_SwitchPortAllocator(name, stack) for name in names]
+        self.link_counts: dict[tuple[int, int], int] = {}
 
-    def at(self, site: int, number: int) -> list[_Switch]:
+    def switch_set(self, site: int, set_index: int) -> list[_SwitchPortAllocator]:
         """Return one set of switches of a site."""
-        first = (site * self.stack.sets + number) * self.stack.width
+        first = (site * self.stack.sets + set_index) * self.stack.width
         return self.switches[first : first + self.stack.width]
 
-    def port(self, site: int, inside: int, kind: PortClass) -> PortEnd:
+    def allocate(self, site: int, position: int, kind: PortClass) -> PortEnd:
         """Allocate the port for a node's next link, alternating between the switches of its set."""
-        link = self.links.get((site, inside), 0)
-        self.links[site, inside] = link + 1
-        mine = self.at(site, inside // self.stack.nodes_per_set)
-        return mine[link % self.stack.width].port(kind)
+        link = self.link_counts.get((site, position), 0)
+        self.link_counts[site, position] = link + 1
+        switches = self.switch_set(site, position // self.stack.nodes_per_set)
+        return switches[link % self.stack.width].allocate_first(kind)
 
 
-def _joints(rack: _Rack, sites: Sequence[str | None], catalogue: Catalogue) -> Iterator[CableRun]:
+def _inter_switch_runs(
+    allocator: _StackPortAllocator, sites: Sequence[str | None], catalogue: Catalogue
+) -> Iterator[CableRun]:
     """Yield the cables between the switches of a pair, and from pair to pair."""
-    stack, peer = rack.stack, rack.stack.peer
+    stack, peer = allocator.stack, allocator.stack.peer_port
     if peer is None:
         return
     for site in range(stack.sites):
-        for number in range(stack.sets):
-            mine = rack.at(site, number)
-            for _ in range(stack.peers):
-                yield _run(PEER, peer, mine[0].last(peer), mine[-1].last(peer), sites[site], catalogue)
-            if number:
-                for before, switch in zip(rack.at(site, number - 1), mine, strict=True):
-                    yield _run(PEER, peer, before.last(peer), switch.last(peer), sites[site], catalogue)
+        for set_index in range(stack.sets):
+            switches = allocator.switch_set(site, set_index)
+            for _ in range(stack.peer_links):
+                yield _build_run(
+                    PEER_NETWORK,
+                    peer,
+                    switches[0].allocate_last(peer),
+                    switches[-1].allocate_last(peer),
+                    sites[site],
+                    catalogue,
+                )
+            if set_index:
+                for previous, switch in zip(allocator.switch_set(site, set_index - 1), switches, strict=True):
+                    yield _build_run(
+                        PEER_NETWORK,
+                        peer,
+                        previous.allocate_last(peer),
+                        switch.allocate_last(peer),
+                        sites[site],
+                        catalogue,
+                    )
 
 
-def _outside(rack: _Rack, sites: Sequence[str | None], catalogue: Catalogue) -> Iterator[CableRun]:
+def _uplink_runs(
+    allocator: _StackPortAllocator, sites: Sequence[str | None], catalogue: Catalogue
+) -> Iterator[CableRun]:
     """Yield the cable runs from the new switches to existing equipment."""
-    stack = rack.stack
-    for place, number in stack.outside:
-        for count, switch in enumerate(rack.switches):
-            site = sites[count // (stack.sets * stack.width)]
-            for port in range(number):
+    stack = allocator.stack
+    for target, per_switch in stack.uplinks:
+        for index, switch in enumerate(allocator.switches):
+            site = sites[index // (stack.sets * stack.width)]
+            for port in range(per_switch):
                 # Each storage switch connects to every array controller; an uplink connects to the switch on its own
                 # side.
-                end = PortEnd(place, path=1 + (port if place == "array" else count % stack.width))
-                yield _run(outside_network(place), stack.kind, switch.port(stack.kind), end, site, catalogue)
+                end = PortEnd(target, path=1 + (port if target == "array" else index % stack.width))
+                yield _build_run(
+                    uplink_network_name(target), stack.kind, switch.allocate_first(stack.kind), end, site, catalogue
+                )
 
 
-def _run(
+def _build_run(
     network: str, kind: PortClass, start: PortEnd, end: PortEnd, site: str | None, catalogue: Catalogue
 ) -> CableRun:
-    cable = cable_for(kind, catalogue)
+    cable = cheapest_cable(kind, catalogue)
     if cable is None:
         raise ValueError(f"no cable carries {kind.gbps} Gbit/s")
-    return CableRun(0, network, kind.gbps, cable.id, Text("{name:part}", name=called(cable)), start, end, site)
+    return CableRun(0, network, kind.gbps, cable.id, Text("{name:part}", name=short_part_name(cable)), start, end, site)

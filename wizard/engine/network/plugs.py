@@ -6,15 +6,15 @@ from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
 
 from wizard.engine.demand.context import Context
-from wizard.engine.network.cabling import BMC
+from wizard.engine.network.cabling import BMC_NETWORK
 from wizard.model.assessment import Finding, Level, NodeSet
 from wizard.model.cabling import CableRun
 from wizard.model.catalogue import Cable
-from wizard.model.names import NETWORKS, named
+from wizard.model.names import NETWORK_LABELS, join_labels
 from wizard.model.text import Text
 
 
-def plug_findings(runs: Sequence[CableRun], machines: Iterable[NodeSet], context: Context) -> tuple[Finding, ...]:
+def check_cable_runs(runs: Sequence[CableRun], machines: Iterable[NodeSet], context: Context) -> tuple[Finding, ...]:
     """Report the ports needed on the customer's network, and bonds that depend on a single card.
 
     Parameters
@@ -25,80 +25,80 @@ def plug_findings(runs: Sequence[CableRun], machines: Iterable[NodeSet], context
         The machines of the design, with their ports.
     """
     return (
-        *_free_ports(runs, context),
-        *_management_ports(runs, machines, context),
-        *_single_card(runs, context),
+        *_check_lan_ports(runs, context),
+        *_check_bmc_ports(runs, machines, context),
+        *_check_single_card_networks(runs, context),
     )
 
 
-def _free_ports(runs: Sequence[CableRun], context: Context) -> Iterator[Finding]:
-    wanted = _ends((run for run in runs if run.end.device == "lan"), context)
-    if not wanted:
+def _check_lan_ports(runs: Sequence[CableRun], context: Context) -> Iterator[Finding]:
+    required = _count_port_types((run for run in runs if run.end.device == "lan"), context)
+    if not required:
         return
-    text = Text("These ports must be free in the existing network: {ports}.", ports=_listed(wanted))
-    stated = context.answers.switch_gbps
-    if stated < max(gbps for gbps, _ in wanted):
+    text = Text("These ports must be free in the existing network: {ports}.", ports=_format_port_counts(required))
+    existing_gbps = context.answers.switch_gbps
+    if existing_gbps < max(gbps for gbps, _ in required):
         text = Text(
             "{told} That network is assumed to run at {stated} Gbit/s. RJ45 ports adapt to this speed; other types "
             "need a faster port or a matching transceiver there.",
             told=text,
-            stated=stated,
+            stated=existing_gbps,
         )
         yield context.finding(Level.WARNING, "network.uplinks_per_switch", text)
     else:
         yield context.finding(Level.ADVICE, "network.uplinks_per_switch", text)
 
 
-def array_ports(runs: Sequence[CableRun], context: Context) -> Iterator[Finding]:
+def check_existing_array_ports(runs: Sequence[CableRun], context: Context) -> Iterator[Finding]:
     """Report the ports needed on existing storage that the nodes reach without new switches."""
-    straight = (run for run in runs if run.end.device == "array" and run.start.device.startswith("node-"))
-    if wanted := _ends(straight, context):
+    direct_runs = (run for run in runs if run.end.device == "array" and run.start.device.startswith("node-"))
+    if required := _count_port_types(direct_runs, context):
         text = Text(
             "These ports must be free on the existing storage or its switches: {ports}.",
-            ports=_listed(wanted),
+            ports=_format_port_counts(required),
         )
         yield context.finding(Level.ADVICE, "network.storage_links", text)
 
 
-def _ends(runs: Iterable[CableRun], context: Context) -> Counter[tuple[int, str]]:
+def _count_port_types(runs: Iterable[CableRun], context: Context) -> Counter[tuple[int, str]]:
     """Count cables by speed [Gbit/s] and connector."""
     parts = ((run.gbps, context.catalogue.parts[run.part]) for run in runs)
     return Counter((gbps, part.connector) for gbps, part in parts if isinstance(part, Cable))
 
 
-def _listed(wanted: Counter[tuple[int, str]]) -> Text:
+def _format_port_counts(counts: Counter[tuple[int, str]]) -> Text:
     kinds = {
-        str(place): Text("{n} × {gbps} Gbit/s {connector}", n=number, gbps=gbps, connector=connector)
-        for place, ((gbps, connector), number) in enumerate(sorted(wanted.items(), reverse=True))
+        str(index): Text("{n} × {gbps} Gbit/s {connector}", n=number, gbps=gbps, connector=connector)
+        for index, ((gbps, connector), number) in enumerate(sorted(counts.items(), reverse=True))
     }
-    return named(kinds, *kinds)
+    return join_labels(kinds, *kinds)
 
 
-def _management_ports(runs: Sequence[CableRun], machines: Iterable[NodeSet], context: Context) -> Iterator[Finding]:
-    boards = sum(one.count for one in machines if one.role != "qdevice")
-    left = boards - sum(run.network == BMC for run in runs)
-    if left > 0:
+def _check_bmc_ports(runs: Sequence[CableRun], machines: Iterable[NodeSet], context: Context) -> Iterator[Finding]:
+    bmc_ports = sum(node_set.count for node_set in machines if node_set.role != "qdevice")
+    uncabled = bmc_ports - sum(run.network == BMC_NETWORK for run in runs)
+    if uncabled > 0:
         text = Text(
             "{n:remote management port (BMC)|remote management ports (BMC)} must be connected to the existing network "
             "(1 Gbit/s); cables for this are not included.",
-            n=left,
+            n=uncabled,
         )
         yield context.finding(Level.ADVICE, "network.management_switches", text)
 
 
-def _single_card(runs: Sequence[CableRun], context: Context) -> Iterator[Finding]:
+def _check_single_card_networks(runs: Sequence[CableRun], context: Context) -> Iterator[Finding]:
     """Report networks whose ports are all on one card, so that a card failure takes down the whole bond."""
-    used: dict[str, list[int | None]] = {}
+    cards_by_network: dict[str, list[int | None]] = {}
     for run in runs:
         for end in (run.start, run.end):
             if end.device == "node-1" and end.card is not None:
-                used.setdefault(run.network, []).append(end.card)
-    alone = [name for name, cards in used.items() if len(cards) > 1 and len(set(cards)) == 1]
-    if alone and any("node-2" in (run.start.device, run.end.device) for run in runs):
+                cards_by_network.setdefault(run.network, []).append(end.card)
+    on_one_card = [name for name, cards in cards_by_network.items() if len(cards) > 1 and len(set(cards)) == 1]
+    if on_one_card and any("node-2" in (run.start.device, run.end.device) for run in runs):
         text = Text(
             "Networks with all their ports on a single card in a node: {networks}. If that card fails, the node loses "
             "these networks. HA responds only if the node also loses quorum; otherwise, VMs cut off from users or "
             "disks need manual intervention.",
-            networks=named(NETWORKS, *alone),
+            networks=join_labels(NETWORK_LABELS, *on_one_card),
         )
         yield context.finding(Level.ADVICE, "default.node_failures", text)

@@ -19,7 +19,7 @@ class PortClass:
 
 
 @dataclass(frozen=True, slots=True)
-class Purchase:
+class NetworkPurchase:
     """A quantity of one part and the networks it serves."""
 
     part: str
@@ -29,7 +29,7 @@ class Purchase:
 
 
 @dataclass(frozen=True, slots=True)
-class Stack:
+class SwitchStack:
     """Identical switches that provide one port type to the nodes of each site.
 
     Parameters
@@ -40,9 +40,9 @@ class Stack:
         Pairs (or single switches) per site; more than one if a single set has too few ports.
     nodes_per_set
         Number of nodes connected to one set.
-    peer, peers
+    peer_port, peer_links
         Type and number of the ports that connect the two switches of a pair.
-    joints
+    inter_switch_cables
         Inter-switch cables per site: within each pair, and between the pairs.
     """
 
@@ -54,71 +54,71 @@ class Stack:
     sets: int
     sites: int
     nodes_per_set: int
-    peer: PortClass | None
-    peers: int
-    joint_cents: int
-    outside: tuple[tuple[str, int], ...]
+    peer_port: PortClass | None
+    peer_links: int
+    peer_cable_cents: int
+    uplinks: tuple[tuple[str, int], ...]
     """Number of uplink ports per switch, by destination."""
 
     @property
-    def switches(self) -> int:
+    def switch_count(self) -> int:
         """Number of switches at all sites."""
         return self.sites * self.sets * self.width
 
     @property
-    def purchase(self) -> Purchase:
+    def purchase(self) -> NetworkPurchase:
         """The switches as a purchase for the bill."""
-        return Purchase(self.switch.id, self.switches, self.networks, self.switches * self.switch.cents)
+        return NetworkPurchase(self.switch.id, self.switch_count, self.networks, self.switch_count * self.switch.cents)
 
     @property
-    def joints(self) -> int:
+    def inter_switch_cables(self) -> int:
         """Number of cables between the switches of one site."""
-        return self.sets * self.peers + (self.sets - 1) * self.width
+        return self.sets * self.peer_links + (self.sets - 1) * self.width
 
-    def gbps_to(self, place: str) -> int:
+    def uplink_gbps(self, target: str) -> int:
         """Return the total bandwidth of one site's uplinks to ``target`` [Gbit/s]."""
-        return self.sets * self.width * self.kind.gbps * sum(number for name, number in self.outside if name == place)
+        return self.sets * self.width * self.kind.gbps * sum(number for name, number in self.uplinks if name == target)
 
     @property
     def cents(self) -> int:
         """Price of the switches and of the cables that join them [cents]."""
-        return self.switches * self.switch.cents + self.sites * self.joints * self.joint_cents
+        return self.switch_count * self.switch.cents + self.sites * self.inter_switch_cables * self.peer_cable_cents
 
     @property
-    def bonds(self) -> bool:
+    def supports_mlag(self) -> bool:
         """Whether both switches of a pair act as one partner of an LACP bond."""
         return self.switch.mlag
 
 
-def covered(need: NetworkNeed, gbps: int, existing_gbps: int) -> bool:
+def uses_existing_switches(need: NetworkNeed, gbps: int, existing_gbps: int) -> bool:
     """Return whether a network's ports of this speed connect to the customer's own switches."""
     return need.gbps <= gbps <= existing_gbps
 
 
-class Racks:
+class SwitchPlanner:
     """Selects the switches for a node count, and caches them because many shapes and port choices repeat."""
 
-    def __init__(self, catalogue: Catalogue, rules: Rulebook, sold: tuple[Stack, ...] = ()) -> None:
-        self._sold = {(one.fabric, one.kind): (one.switch,) for one in sold}
+    def __init__(self, catalogue: Catalogue, rules: Rulebook, sold: tuple[SwitchStack, ...] = ()) -> None:
+        self._sold = {(stack.fabric, stack.kind): (stack.switch,) for stack in sold}
         self.catalogue = catalogue
         self.widths = (
             (Fabric.PAIR, rules.whole("network.switches")),
             (Fabric.MANAGEMENT, rules.whole("network.management_switches")),
         )
-        self.peers = rules.whole("network.peer_links")
+        self.peer_links = rules.whole("network.peer_links")
         uplinks = rules.whole("network.uplinks_per_switch")
-        self.outside = {
+        self.uplink_ports = {
             "lan": uplinks,
             "site": uplinks,
             "pool": uplinks,
             "array": rules.whole("network.array_ports_per_switch"),
         }
-        self._known: dict[tuple[object, ...], Stack | None] = {}
-        self._cables: dict[PortClass, Cable | None] = {}
+        self._stack_cache: dict[tuple[object, ...], SwitchStack | None] = {}
+        self._cable_cache: dict[PortClass, Cable | None] = {}
 
-    def stacks(
+    def select_stacks(
         self, shape: Shape, ports: tuple[tuple[NetworkNeed, PortClass], ...], existing_gbps: int
-    ) -> tuple[Stack, ...] | None:
+    ) -> tuple[SwitchStack, ...] | None:
         """Return the switches: a pair per port type, and one switch for Corosync and the BMC ports.
 
         Returns
@@ -126,28 +126,28 @@ class Racks:
         tuple of SwitchStack or None
             None if no switch of the catalogue has the ports.
         """
-        found: list[Stack] = []
+        selected: list[SwitchStack] = []
         for fabric, width in self.widths:
             groups: dict[PortClass, list[NetworkNeed]] = {}
             for need, kind in ports:
-                if need.fabric is fabric and not covered(need, kind.gbps, existing_gbps):
+                if need.fabric is fabric and not uses_existing_switches(need, kind.gbps, existing_gbps):
                     groups.setdefault(kind, []).append(need)
             for kind, needs in groups.items():
-                stack = self._cheapest(shape, fabric, kind, needs, width)
+                stack = self._cheapest_stack(shape, fabric, kind, needs, width)
                 if stack is None:
                     return None
-                found.append(stack)
-        return tuple(found)
+                selected.append(stack)
+        return tuple(selected)
 
-    def cable(self, kind: PortClass) -> Cable | None:
+    def cable_for_port(self, kind: PortClass) -> Cable | None:
         """Return the cheapest cable that fits a port type and supports its speed, cached."""
-        if kind not in self._cables:
-            self._cables[kind] = cable_for(kind, self.catalogue)
-        return self._cables[kind]
+        if kind not in self._cable_cache:
+            self._cable_cache[kind] = cheapest_cable(kind, self.catalogue)
+        return self._cable_cache[kind]
 
-    def _cheapest(
+    def _cheapest_stack(
         self, shape: Shape, fabric: Fabric, kind: PortClass, needs: list[NetworkNeed], width: int
-    ) -> Stack | None:
+    ) -> SwitchStack | None:
         """Return the stack with the fewest switch sets, and of these the cheapest.
 
         Cables between pairs would be a bottleneck, so a larger switch is preferred to a second pair.
@@ -155,51 +155,55 @@ class Racks:
         # A single management switch also connects each node's BMC port.
         links = sum(need.links for need in needs) + (fabric is Fabric.MANAGEMENT)
         names = tuple(need.name for need in needs)
-        places = dict.fromkeys(place for need in needs for place in need.leads_to)
-        outside = tuple((place, self.outside[place]) for place in places)
-        servers = sum(need.servers * -(-need.links // width) for need in needs)
-        key = (shape.nodes, shape.sites, fabric, kind, names, links, outside, servers)
-        if key not in self._known:
-            each = -(-links // width)
-            ways = (
+        targets = dict.fromkeys(target for need in needs for target in need.uplink_targets)
+        uplinks = tuple((target, self.uplink_ports[target]) for target in targets)
+        servers = sum(need.backup_servers * -(-need.links // width) for need in needs)
+        key = (shape.nodes, shape.sites, fabric, kind, names, links, uplinks, servers)
+        if key not in self._stack_cache:
+            ports_per_node = -(-links // width)
+            options = (
                 stack
                 for switch in self._sold.get((fabric, kind), self.catalogue.switches)
-                if switch.role == "ethernet" and _offered(switch, kind)
-                for stack in self._ways(shape, fabric, kind, names, width, each, servers, outside, switch)
+                if switch.role == "ethernet" and _count_ports(switch, kind)
+                for stack in self._stack_options(
+                    shape, fabric, kind, names, width, ports_per_node, servers, uplinks, switch
+                )
             )
-            self._known[key] = min(ways, key=lambda one: (one.sets, one.cents, not one.bonds), default=None)
-        return self._known[key]
+            self._stack_cache[key] = min(
+                options, key=lambda stack: (stack.sets, stack.cents, not stack.supports_mlag), default=None
+            )
+        return self._stack_cache[key]
 
-    def _ways(
+    def _stack_options(
         self,
         shape: Shape,
         fabric: Fabric,
         kind: PortClass,
         names: tuple[str, ...],
         width: int,
-        each: int,
-        servers: int,
-        outside: tuple[tuple[str, int], ...],
+        ports_per_node: int,
+        server_ports: int,
+        uplinks: tuple[tuple[str, int], ...],
         switch: Switch,
-    ) -> Iterator[Stack]:
+    ) -> Iterator[SwitchStack]:
         """Yield the stacks of one switch model, with peer links on the nodes' port type or on a faster one."""
         per_site = shape.nodes // shape.sites
-        peers = self.peers if width > 1 else 0
-        free = _offered(switch, kind) - servers - sum(number for _, number in outside)
-        for joint in dict.fromkeys(PortClass(one.gbps, one.connector) for one in switch.ports):
-            cable = self.cable(joint)
-            if cable is None or joint.gbps < kind.gbps:
+        peer_links = self.peer_links if width > 1 else 0
+        free = _count_ports(switch, kind) - server_ports - sum(number for _, number in uplinks)
+        for peer_port in dict.fromkeys(PortClass(ports.gbps, ports.connector) for ports in switch.ports):
+            cable = self.cable_for_port(peer_port)
+            if cable is None or peer_port.gbps < kind.gbps:
                 continue
             # With several pairs, each switch has one cable to the previous pair and one to the next.
             for neighbours in (0, 2):
-                taken = peers + neighbours
-                room = free - (taken if joint == kind else 0)
-                if room < each or _offered(switch, joint) < taken:
+                peer_ports = peer_links + neighbours
+                node_ports = free - (peer_ports if peer_port == kind else 0)
+                if node_ports < ports_per_node or _count_ports(switch, peer_port) < peer_ports:
                     continue
-                nodes_per_set = room // each
+                nodes_per_set = node_ports // ports_per_node
                 sets = -(-per_site // nodes_per_set)
                 if (sets > 1) == (neighbours > 0):
-                    yield Stack(
+                    yield SwitchStack(
                         switch,
                         fabric,
                         kind,
@@ -208,18 +212,18 @@ class Racks:
                         sets,
                         shape.sites,
                         nodes_per_set,
-                        joint if taken else None,
-                        peers,
+                        peer_port if peer_ports else None,
+                        peer_links,
                         cable.cents,
-                        outside,
+                        uplinks,
                     )
 
 
-def _offered(switch: Switch, kind: PortClass) -> int:
+def _count_ports(switch: Switch, kind: PortClass) -> int:
     return sum(ports.count for ports in switch.ports if (ports.gbps, ports.connector) == (kind.gbps, kind.connector))
 
 
-def cable_for(kind: PortClass, catalogue: Catalogue) -> Cable | None:
+def cheapest_cable(kind: PortClass, catalogue: Catalogue) -> Cable | None:
     """Return the cheapest cable that fits a port type and supports its speed."""
-    same = [cable for cable in catalogue.cables if cable.connector == kind.connector and cable.gbps >= kind.gbps]
-    return min(same, key=lambda cable: (cable.cents, cable.id), default=None)
+    matching = [cable for cable in catalogue.cables if cable.connector == kind.connector and cable.gbps >= kind.gbps]
+    return min(matching, key=lambda cable: (cable.cents, cable.id), default=None)

@@ -9,35 +9,35 @@ from typing import Any
 from wizard.engine.candidate import Candidate
 from wizard.engine.compute.cores import osd_kind
 from wizard.engine.demand.context import Context
-from wizard.engine.demand.horizon import memory_of
+from wizard.engine.demand.horizon import total_guest_memory
 from wizard.engine.demand.ledger import Ledger
 from wizard.engine.storage import rebuild
-from wizard.engine.storage.options import of_medium
-from wizard.engine.storage.pools import Pool
+from wizard.engine.storage.options import context_for_medium
+from wizard.engine.storage.pools import DrivePool
 from wizard.engine.topologies.kind import Fabric, NetworkNeed, Shape, StorageKind
-from wizard.engine.topologies.pairs import link_between
-from wizard.engine.topologies.requirements import store
+from wizard.engine.topologies.pairs import inter_site_link
+from wizard.engine.topologies.requirements import best_existing_storage
 from wizard.model.assessment import Finding, Level, Traffic
 from wizard.model.calculation import ExactFigure, WholeFigure
-from wizard.model.names import called
+from wizard.model.names import short_part_name
 from wizard.model.text import Text
 from wizard.model.units import BITS_PER_BYTE, GB, HOURS_PER_DAY, SECONDS_PER_HOUR, SECONDS_PER_MINUTE
 
-EVACUATION = "ceil(memory * bits / (gbps * gb * link_share) / minute)"
-REBUILD = "ceil((waits + data / rate) / minute)"
-RESYNC = "ceil(data * bits / (gbps * gb * link_share) / minute)"
-WRITES = "nodes * ports * gbps * gb / bits / ((nodes - 1) / nodes + copies - 1)"
-CROSSING = "{path} * gb / bits / (copies / sites)"
-SITE_LOAD = (
+EVACUATION_FORMULA = "ceil(memory * bits / (gbps * gb * link_share) / minute)"
+REBUILD_FORMULA = "ceil((waits + data / rate) / minute)"
+RESYNC_FORMULA = "ceil(data * bits / (gbps * gb * link_share) / minute)"
+WRITE_LIMIT_FORMULA = "nodes * ports * gbps * gb / bits / ((nodes - 1) / nodes + copies - 1)"
+SITE_WRITE_LIMIT_TEMPLATE = "{path} * gb / bits / (copies / sites)"
+SITE_LOAD_FORMULA = (
     "(max(iops * write_share * io, change * peak / day) * copies / sites"
     " + iops * (1 - write_share) * io * (1 - 1 / sites)) * bits / gb"
 )
 
-_REPLICATION = "replication"
+_REPLICATION_NETWORK = "replication"
 """The network that carries replication and, if it exists, live migration."""
 
 
-def traffic(candidate: Candidate, context: Context, ledger: Ledger) -> Traffic | None:
+def calculate_traffic(candidate: Candidate, context: Context, ledger: Ledger) -> Traffic | None:
     """Return the network load of the planned events in a cluster; None for a single node.
 
     Notes
@@ -51,51 +51,57 @@ def traffic(candidate: Candidate, context: Context, ledger: Ledger) -> Traffic |
     """
     if candidate.shape.nodes == 1:
         return None
-    found = _evacuation(candidate, context, ledger)
+    figures = _evacuation_figures(candidate, context, ledger)
     match candidate.shape.storage:
         case StorageKind.CEPH:
-            found |= _ceph(candidate, context, ledger)
+            figures |= _ceph_figures(candidate, context, ledger)
         case StorageKind.ZFS:
-            found |= _resync(candidate, context, ledger)
+            figures |= _resync_figures(candidate, context, ledger)
         case _:
-            found["text"] = Text("The data is on shared storage: nothing has to be copied after a node failure.")
+            figures["text"] = Text("The data is on shared storage: nothing has to be copied after a node failure.")
     if candidate.shape.sites > 1:
-        found |= _between_sites(candidate, context, ledger)
-    return Traffic(**found)
+        figures |= _site_link_figures(candidate, context, ledger)
+    return Traffic(**figures)
 
 
-_OVER_A_PORT = {"gb": (GB, ""), "bits": (BITS_PER_BYTE, ""), "minute": (SECONDS_PER_MINUTE, "s")}
+_TRANSFER_TIME_UNITS = {"gb": (GB, ""), "bits": (BITS_PER_BYTE, ""), "minute": (SECONDS_PER_MINUTE, "s")}
 """Constants that convert bytes and port speed to minutes."""
 
 
-def _evacuation(candidate: Candidate, context: Context, ledger: Ledger) -> dict[str, Any]:
+def _evacuation_figures(candidate: Candidate, context: Context, ledger: Ledger) -> dict[str, Any]:
     need, gbps = max(
-        ((need, kind.gbps) for need, kind in candidate.network.ports if need.medium == "ethernet" and _moves(need)),
-        key=lambda one: (one[1], one[0].name == _REPLICATION),
+        (
+            (need, kind.gbps)
+            for need, kind in candidate.network.ports
+            if need.medium == "ethernet" and _allows_migration(need)
+        ),
+        key=lambda port: (port[1], port[0].name == _REPLICATION_NETWORK),
     )
-    moving = memory_of(one for one in context.demand.classes if one.migratable and not one.container)
-    kept = store(context) if candidate.shape.storage is StorageKind.EXTERNAL else None
-    if kept is not None and kept.live_migration is False:
-        moving = Fraction(0)
-    size = ledger.figure(
+    migrated_memory = total_guest_memory(
+        guest for guest in context.demand.classes if guest.migratable and not guest.container
+    )
+    existing = best_existing_storage(context) if candidate.shape.storage is StorageKind.EXTERNAL else None
+    if existing is not None and existing.live_migration is False:
+        migrated_memory = Fraction(0)
+    size = ledger.record_figure(
         "traffic.evacuation_bytes",
         Text("VM memory to live-migrate from one node"),
         "ceil(memory / nodes)",
         "bytes",
-        {"memory": (moving, "bytes"), "nodes": (candidate.shape.nodes, "nodes")},
+        {"memory": (migrated_memory, "bytes"), "nodes": (candidate.shape.nodes, "nodes")},
     )
-    ledger.figure(
+    ledger.record_figure(
         "traffic.evacuation_gbps", Text("Port used for live migration"), "gbps", "gbps", {"gbps": (gbps, "gbps")}
     )
-    minutes = ledger.figure(
+    minutes = ledger.record_figure(
         "traffic.evacuation_minutes",
         Text("Minimum node evacuation time"),
-        EVACUATION,
+        EVACUATION_FORMULA,
         "minutes",
         {
             "memory": size,
             "gbps": (gbps, "gbps"),
-            **_OVER_A_PORT,
+            **_TRANSFER_TIME_UNITS,
         },
         link_share="network.link_share",
     )
@@ -107,31 +113,31 @@ def _evacuation(candidate: Candidate, context: Context, ledger: Ledger) -> dict[
     }
 
 
-def _moves(need: NetworkNeed) -> bool:
+def _allows_migration(need: NetworkNeed) -> bool:
     """Return whether live migration may use a network; single-purpose networks and array paths are excluded."""
     return need.name not in ("corosync", "backup", "management") and need.fabric is not Fabric.ARRAY
 
 
-def _ceph(candidate: Candidate, context: Context, ledger: Ledger) -> dict[str, Any]:
+def _ceph_figures(candidate: Candidate, context: Context, ledger: Ledger) -> dict[str, Any]:
     shape = candidate.shape
-    gbps = ceph_gbps(candidate)
-    found: dict[str, Any] = {"write_limit_bytes_per_second": _write_limit(candidate, gbps, context, ledger)}
-    if not rebuild.heals(shape):
+    gbps = ceph_port_gbps(candidate)
+    figures: dict[str, Any] = {"write_limit_bytes_per_second": _record_write_limit(candidate, gbps, context, ledger)}
+    if not rebuild.can_self_heal(shape):
         text = Text(
             "A failed node’s replicas are not rebuilt elsewhere, because every other node at its site already has "
             "one. They are rebuilt once the node is repaired."
         )
-        return found | {"text": text}
-    return found | _rebuild(candidate, gbps, context, ledger)
+        return figures | {"text": text}
+    return figures | _rebuild_figures(candidate, gbps, context, ledger)
 
 
-def _write_limit(candidate: Candidate, gbps: int, context: Context, ledger: Ledger) -> int:
+def _record_write_limit(candidate: Candidate, gbps: int, context: Context, ledger: Ledger) -> int:
     """Return the maximum total client write rate [bytes/s]; remote copies also cross the site link."""
     shape = candidate.shape
     ports = next(
         need.links if need.fabric is Fabric.MESH else 1
         for need, _ in candidate.network.ports
-        if need.name == rebuild.NETWORK
+        if need.name == rebuild.CEPH_NETWORK
     )
     inputs = {
         "nodes": (shape.nodes, "nodes"),
@@ -141,65 +147,69 @@ def _write_limit(candidate: Candidate, gbps: int, context: Context, ledger: Ledg
         "gb": (GB, ""),
         "bits": (BITS_PER_BYTE, ""),
     }
-    across = _across(candidate, context)
-    if not across:
+    site_limits = _inter_site_limits(candidate, context)
+    if not site_limits:
         title = Text("Maximum combined VM write rate, limited by ports and replicas")
-        return ledger.figure("traffic.write_limit_bytes_per_second", title, f"floor({WRITES})", "bytes/s", inputs)
+        return ledger.record_figure(
+            "traffic.write_limit_bytes_per_second", title, f"floor({WRITE_LIMIT_FORMULA})", "bytes/s", inputs
+        )
     title = Text("Maximum combined VM write rate, limited by ports, replicas and the inter-site link")
-    crossing = CROSSING.format(path=next(iter(across)) if len(across) == 1 else f"min({', '.join(across)})")
-    return ledger.figure(
+    crossing = SITE_WRITE_LIMIT_TEMPLATE.format(
+        path=next(iter(site_limits)) if len(site_limits) == 1 else f"min({', '.join(site_limits)})"
+    )
+    return ledger.record_figure(
         "traffic.write_limit_bytes_per_second",
         title,
-        f"floor(min({WRITES}, {crossing}))",
+        f"floor(min({WRITE_LIMIT_FORMULA}, {crossing}))",
         "bytes/s",
-        {**inputs, **{name: (gbps, "gbps") for name, gbps in across.items()}, "sites": (shape.sites, "sites")},
+        {**inputs, **{name: (gbps, "gbps") for name, gbps in site_limits.items()}, "sites": (shape.sites, "sites")},
     )
 
 
-def _across(candidate: Candidate, context: Context) -> dict[str, Fraction | int]:
+def _inter_site_limits(candidate: Candidate, context: Context) -> dict[str, Fraction | int]:
     """Return the known limits on Ceph traffic between the sites: the link and the switch ports [Gbit/s]."""
     if candidate.shape.sites == 1:
         return {}
-    link, stack = link_between(context), candidate.network.stack_of(rebuild.NETWORK)
-    found: dict[str, Fraction | int] = {}
+    link, stack = inter_site_link(context), candidate.network.stack_for(rebuild.CEPH_NETWORK)
+    limits: dict[str, Fraction | int] = {}
     if link is not None and link.gbps is not None:
-        found["line"] = link.gbps
+        limits["line"] = link.gbps
     if stack is not None:
-        found["site_ports"] = stack.gbps_to("site")
-    return found
+        limits["site_ports"] = stack.uplink_gbps("site")
+    return limits
 
 
-def ceph_gbps(candidate: Candidate) -> int:
+def ceph_port_gbps(candidate: Candidate) -> int:
     """Return the speed of Ceph's ports."""
-    return next(kind.gbps for need, kind in candidate.network.ports if need.name == rebuild.NETWORK)
+    return next(kind.gbps for need, kind in candidate.network.ports if need.name == rebuild.CEPH_NETWORK)
 
 
-def _rebuild(candidate: Candidate, gbps: int, context: Context, ledger: Ledger) -> dict[str, Any]:
+def _rebuild_figures(candidate: Candidate, gbps: int, context: Context, ledger: Ledger) -> dict[str, Any]:
     shape, pools = candidate.shape, candidate.storage.pools
-    size = ledger.amount(
+    size = ledger.record_amount(
         "traffic.rebuild_bytes", Text("Data on a failed node"), rebuild.lost_bytes(shape, context), "bytes"
     )
-    links = ledger.amount(
+    link_limit = ledger.record_amount(
         "traffic.rebuild_link_rate",
         Text("Rebuild rate over the ports of all receiving nodes, alongside client traffic"),
-        rebuild.link_rate(shape, gbps),
+        rebuild.link_recovery_rate(shape, gbps),
         "bytes/s",
     )
-    drives = _drive_rate(shape, pools, size, context, ledger)
-    minutes = ledger.figure(
+    drive_limit = _record_drive_rate(shape, pools, size, context, ledger)
+    minutes = ledger.record_figure(
         "traffic.rebuild_minutes",
         Text("Time to rebuild a failed node’s replicas"),
-        REBUILD,
+        REBUILD_FORMULA,
         "minutes",
         {
             "data": size,
-            "rate": (min(Fraction(links), Fraction(drives)), "bytes/s"),
+            "rate": (min(Fraction(link_limit), Fraction(drive_limit)), "bytes/s"),
             "minute": (SECONDS_PER_MINUTE, "s"),
         },
         waits="ceph.recovery_out_s",
     )
-    load, share = _rebuild_load(links, drives, rebuild.receivers(shape), gbps, ledger)
-    limit = Text("the ports") if links <= drives else Text("the drives")
+    load, share = _record_rebuild_load(link_limit, drive_limit, rebuild.receiving_nodes(shape), gbps, ledger)
+    limit = Text("the ports") if link_limit <= drive_limit else Text("the drives")
     return {
         "rebuild_bytes": size,
         "rebuild_minutes": minutes,
@@ -209,33 +219,39 @@ def _rebuild(candidate: Candidate, gbps: int, context: Context, ledger: Ledger) 
     }
 
 
-def _drive_rate(shape: Shape, pools: Sequence[Pool], size: int, context: Context, ledger: Ledger) -> Any:
+def _record_drive_rate(shape: Shape, pools: Sequence[DrivePool], size: int, context: Context, ledger: Ledger) -> Any:
     """Return the rate at which the drives absorb a lost node's data, with the pools rebuilding in parallel."""
     title = Text("Rebuild rate of the drives in all receiving nodes")
-    rates = [rebuild.drive_rate(shape, pool.drives, osd_kind(pool.drive)) for pool in pools]
+    rates = [rebuild.drive_recovery_rate(shape, pool.drives, osd_kind(pool.drive)) for pool in pools]
     if len(pools) == 1:
-        return ledger.amount("traffic.rebuild_drive_rate", title, rates[0], "bytes/s")
-    lost = (rebuild.lost_bytes(shape, of_medium(pool.medium, context)) for pool in pools)
+        return ledger.record_amount("traffic.rebuild_drive_rate", title, rates[0], "bytes/s")
+    lost = (rebuild.lost_bytes(shape, context_for_medium(pool.medium, context)) for pool in pools)
     seconds = [
         Fraction(data.value(context.rules)) / Fraction(rate.value(context.rules))
         for data, rate in zip(lost, rates, strict=True)
     ]
-    given = {"data": (size, "bytes"), "seconds": (seconds, "s")}
-    return ledger.figure("traffic.rebuild_drive_rate", title, "floor(data / max(seconds))", "bytes/s", given)
+    inputs = {"data": (size, "bytes"), "seconds": (seconds, "s")}
+    return ledger.record_figure("traffic.rebuild_drive_rate", title, "floor(data / max(seconds))", "bytes/s", inputs)
 
 
-def _rebuild_load(
-    links: WholeFigure, drives: WholeFigure, takers: int, gbps: int, ledger: Ledger
+def _record_rebuild_load(
+    link_limit: WholeFigure, drive_limit: WholeFigure, receiver_count: int, gbps: int, ledger: Ledger
 ) -> tuple[ExactFigure, ExactFigure]:
     """Return the rebuild's load on each receiving node's port, in Gbit/s and as a share."""
-    load = ledger.exact(
+    load = ledger.record_fraction(
         "traffic.rebuild_gbps",
         Text("Rebuild load on each receiving node’s port"),
         "min(links, drives) / receivers * bits / gb",
         "gbps",
-        {"links": links, "drives": drives, "receivers": (takers, "nodes"), "bits": (BITS_PER_BYTE, ""), "gb": (GB, "")},
+        {
+            "links": link_limit,
+            "drives": drive_limit,
+            "receivers": (receiver_count, "nodes"),
+            "bits": (BITS_PER_BYTE, ""),
+            "gb": (GB, ""),
+        },
     )
-    share = ledger.exact(
+    share = ledger.record_fraction(
         "traffic.rebuild_link_share",
         Text("The same as a share of the port"),
         "load / gbps",
@@ -245,32 +261,32 @@ def _rebuild_load(
     return load, share
 
 
-def _resync(candidate: Candidate, context: Context, ledger: Ledger) -> dict[str, Any]:
+def _resync_figures(candidate: Candidate, context: Context, ledger: Ledger) -> dict[str, Any]:
     shape = candidate.shape
-    gbps = next(kind.gbps for need, kind in candidate.network.ports if need.name == _REPLICATION)
-    size = ledger.amount(
+    gbps = next(kind.gbps for need, kind in candidate.network.ports if need.name == _REPLICATION_NETWORK)
+    size = ledger.record_amount(
         "traffic.rebuild_bytes", Text("Data on a failed node"), rebuild.lost_bytes(shape, context), "bytes"
     )
-    minutes = ledger.figure(
+    minutes = ledger.record_figure(
         "traffic.rebuild_minutes",
         Text("Time to resync a repaired node’s replicas"),
-        RESYNC,
+        RESYNC_FORMULA,
         "minutes",
         {
             "data": size,
             "gbps": (gbps, "gbps"),
-            **_OVER_A_PORT,
+            **_TRANSFER_TIME_UNITS,
         },
         link_share="replication.link_share",
     )
-    share = ledger.exact(
+    share = ledger.record_fraction(
         "traffic.rebuild_link_share",
         Text("Share of the port used by replication"),
         "share",
         "share",
         share="replication.link_share",
     )
-    load = ledger.exact(
+    load = ledger.record_fraction(
         "traffic.rebuild_gbps",
         Text("Replication load on the repaired node’s port"),
         "gbps * share",
@@ -286,7 +302,7 @@ def _resync(candidate: Candidate, context: Context, ledger: Ledger) -> dict[str,
     }
 
 
-def _between_sites(candidate: Candidate, context: Context, ledger: Ledger) -> dict[str, Any]:
+def _site_link_figures(candidate: Candidate, context: Context, ledger: Ledger) -> dict[str, Any]:
     """Return the load of the guests on the link between the sites.
 
     Each write crosses the link once per copy kept at the other site. Reads are served from any site, so with two sites
@@ -297,10 +313,10 @@ def _between_sites(candidate: Candidate, context: Context, ledger: Ledger) -> di
     Ceph, "Two-site stretch clusters" (ceph.io): half of the reads are remote unless they are localised.
     """
     shape, demand = candidate.shape, context.demand
-    load = ledger.exact(
+    load = ledger.record_fraction(
         "traffic.site_load_gbps",
         Text("VM read and write load on the inter-site link"),
-        SITE_LOAD,
+        SITE_LOAD_FORMULA,
         "gbps",
         {
             "iops": (demand.iops or 0, "iops"),
@@ -315,7 +331,7 @@ def _between_sites(candidate: Candidate, context: Context, ledger: Ledger) -> di
         io="network.operation_bytes",
         peak="replication.peak",
     )
-    needed = ledger.exact(
+    needed = ledger.record_fraction(
         "traffic.site_gbps_needed",
         Text("Required inter-site bandwidth"),
         "max(load / link_share, least)",
@@ -324,23 +340,23 @@ def _between_sites(candidate: Candidate, context: Context, ledger: Ledger) -> di
         link_share="network.link_share",
         least="network.ceph_gbps_minimum",
     )
-    link = link_between(context)
+    link = inter_site_link(context)
     stated = None if link is None else link.gbps
     if stated is not None:
-        ledger.figure(
+        ledger.record_figure(
             "traffic.site_gbps", Text("Specified inter-site bandwidth"), "gbps", "gbps", {"gbps": (stated, "gbps")}
         )
     return {"site_load_gbps": load, "site_gbps_needed": needed, "site_gbps": stated}
 
 
-def traffic_findings(candidate: Candidate, figures: Traffic | None, context: Context) -> tuple[Finding, ...]:
+def check_traffic(candidate: Candidate, figures: Traffic | None, context: Context) -> tuple[Finding, ...]:
     """Return the findings for a cluster's traffic figures."""
-    return () if figures is None else tuple(_findings(candidate, figures, context))
+    return () if figures is None else tuple(_check_cluster_traffic(candidate, figures, context))
 
 
-def _findings(candidate: Candidate, figures: Traffic, context: Context) -> Iterator[Finding]:
+def _check_cluster_traffic(candidate: Candidate, figures: Traffic, context: Context) -> Iterator[Finding]:
     if figures.evacuation_bytes:
-        yield _emptied(candidate, figures, context)
+        yield _evacuation_finding(candidate, figures, context)
     else:
         text = Text("All VMs are tied to their node: they are shut down during node maintenance.")
         yield context.finding(Level.WARNING, "cluster.local_resources", text)
@@ -351,11 +367,11 @@ def _findings(candidate: Candidate, figures: Traffic, context: Context) -> Itera
         )
         yield context.finding(Level.ADVICE, "ceph.recovery_link_share", text)
     if figures.site_gbps_needed is not None:
-        yield from _site_link(candidate, figures, context)
-    yield from _switches(candidate, context)
+        yield from _check_site_link(candidate, figures, context)
+    yield from _check_switch_stacks(candidate, context)
 
 
-def _emptied(candidate: Candidate, figures: Traffic, context: Context) -> Finding:
+def _evacuation_finding(candidate: Candidate, figures: Traffic, context: Context) -> Finding:
     text = Text(
         "Evacuating a node by live migration takes at least {minutes:minute|minutes} at {gbps} Gbit/s.",
         minutes=figures.evacuation_minutes,
@@ -368,14 +384,14 @@ def _emptied(candidate: Candidate, figures: Traffic, context: Context) -> Findin
     return context.finding(Level.ADVICE, "network.link_share", text)
 
 
-def _site_link(candidate: Candidate, figures: Traffic, context: Context) -> Iterator[Finding]:
+def _check_site_link(candidate: Candidate, figures: Traffic, context: Context) -> Iterator[Finding]:
     needed, stated = figures.site_gbps_needed, figures.site_gbps
-    ports = _across(candidate, context).get("site_ports")
-    if needed is not None and ports is not None and ports < needed:
+    port_gbps = _inter_site_limits(candidate, context).get("site_ports")
+    if needed is not None and port_gbps is not None and port_gbps < needed:
         text = Text(
             "The inter-site ports on the new switches carry {ports} Gbit/s in total, but {needed:number} Gbit/s is "
             "required: use more of the free ports.",
-            ports=ports,
+            ports=port_gbps,
             needed=needed,
         )
         yield context.finding(Level.WARNING, "network.uplinks_per_switch", text)
@@ -394,12 +410,12 @@ def _site_link(candidate: Candidate, figures: Traffic, context: Context) -> Iter
         yield context.finding(Level.WARNING, "network.ceph_gbps_minimum", text)
 
 
-def _switches(candidate: Candidate, context: Context) -> Iterator[Finding]:
+def _check_switch_stacks(candidate: Candidate, context: Context) -> Iterator[Finding]:
     for stack in candidate.network.stacks:
-        if stack.width > 1 and not stack.bonds:
+        if stack.width > 1 and not stack.supports_mlag:
             text = Text(
                 "{switch} does not support MLAG: the bonds are active-backup, not LACP.",
-                switch=Text("{name:part}", name=called(stack.switch)),
+                switch=Text("{name:part}", name=short_part_name(stack.switch)),
             )
             yield context.finding(Level.ADVICE, "network.switches", text)
         if stack.sets > 1 and stack.width > 1:

@@ -10,31 +10,31 @@ from itertools import product
 
 from wizard.engine.capacity import external
 from wizard.engine.demand.context import Context
-from wizard.engine.storage.options import media_of, of_medium
-from wizard.engine.storage.pools import Asked, Medium, Pool, raid_pools
+from wizard.engine.storage.options import context_for_medium, demand_by_medium
+from wizard.engine.storage.pools import DrivePool, PoolRequest, StorageMedium, raid_pools
 from wizard.engine.topologies import networks
 from wizard.engine.topologies.kind import Shape, StorageKind
-from wizard.engine.topologies.requirements import collect, not_kept, store
+from wizard.engine.topologies.requirements import best_existing_storage, collect_reasons, unused_storage_reason
 from wizard.model.assessment import Reason
 from wizard.model.catalogue import Array
 from wizard.model.project import Topology
 from wizard.model.text import Text
-from wizard.model.units import whole
+from wizard.model.units import floor_exact
 
-INSIDE = Shape(Topology.SINGLE_RAID, 1, 1, 0, StorageKind.RAID, 1, ())
+ARRAY_SHAPE = Shape(Topology.SINGLE_RAID, 1, 1, 0, StorageKind.RAID, 1, ())
 """For drive sizing, a storage system is a single machine with hardware RAID."""
 
 
 @dataclass(frozen=True, slots=True)
-class Filled:
+class PopulatedArray:
     """A new storage system with its pools, and ``spares`` spare drives per pool."""
 
     part: Array
-    pools: tuple[Pool, ...]
+    pools: tuple[DrivePool, ...]
     spares: int
 
     @property
-    def drives(self) -> int:
+    def drive_count(self) -> int:
         """Number of occupied bays."""
         return sum(pool.drives + self.spares for pool in self.pools)
 
@@ -44,66 +44,86 @@ class Filled:
         return self.part.cents + sum(pool.cents + self.spares * pool.drive.cents for pool in self.pools)
 
 
-def cheapest_arrays(context: Context) -> tuple[Filled, ...]:
+def cheapest_arrays(context: Context) -> tuple[PopulatedArray, ...]:
     """Return the cheapest sufficient storage system for each combination of protocol and ports."""
-    if store(context) is not None or _unwanted(context) is not None:
+    if best_existing_storage(context) is not None or _new_array_objection(context) is not None:
         return ()
     spares = context.rules.whole("array.spares")
-    ways = cache(partial(_arrangements, context))
-    found = (
-        Filled(part, pools, spares)
+    pool_sets = cache(partial(_array_pool_sets, context))
+    arrays = (
+        PopulatedArray(part, pools, spares)
         for part in context.catalogue.arrays
         if context.answers.array in (None, part.protocol) and (context.demand.iops or 0) <= part.iops
-        for pools in ways(part.family, part.form, part.bays, external.share(part.protocol, context.rules))
+        for pools in pool_sets(
+            part.family, part.form, part.bays, external.shared_usable_share(part.protocol, context.rules)
+        )
     )
-    best: dict[object, Filled] = {}
-    for one in sorted(found, key=lambda one: (one.cents, one.drives)):
-        if one.drives <= one.part.bays:
-            best.setdefault((one.part.protocol, one.part.ports), one)
+    best: dict[object, PopulatedArray] = {}
+    for array in sorted(arrays, key=lambda array: (array.cents, array.drive_count)):
+        if array.drive_count <= array.part.bays:
+            best.setdefault((array.part.protocol, array.part.ports), array)
     return tuple(best.values())
 
 
-def _arrangements(context: Context, family: str, form: str, bays: int, share: Fraction) -> list[tuple[Pool, ...]]:
+def _array_pool_sets(
+    context: Context, family: str, form: str, bays: int, share: Fraction
+) -> list[tuple[DrivePool, ...]]:
     """Return pool sets with one pool for all guests or one per medium; large bays accept small drives."""
-    drives = [one for one in context.catalogue.array_drives if one.family == family and one.form in (form, "2.5in")]
+    drives = [
+        drive for drive in context.catalogue.array_drives if drive.family == family and drive.form in (form, "2.5in")
+    ]
 
-    def pools(medium: Medium, own: Context) -> list[Pool]:
-        asked = Asked(INSIDE, own, medium, own.demand.disk_bytes, own.demand.disk_bytes, bays)
-        fitting = filter(asked.takes, drives)
-        return [pool for drive in fitting for pool in raid_pools(asked, drive, lambda size: whole(size * share))]
+    def pools_for(medium: StorageMedium, pool_context: Context) -> list[DrivePool]:
+        request = PoolRequest(
+            ARRAY_SHAPE, pool_context, medium, pool_context.demand.disk_bytes, pool_context.demand.disk_bytes, bays
+        )
+        fitting = filter(request.accepts_drive, drives)
+        return [
+            pool for drive in fitting for pool in raid_pools(request, drive, lambda size: floor_exact(size * share))
+        ]
 
-    media = media_of(context)
-    found = list(product(*(pools(one, of_medium(one, context)) for one in media)))
-    return found + [(pool,) for pool in pools("flash", context)] if len(media) > 1 else found
+    media = demand_by_medium(context)
+    pool_sets = list(product(*(pools_for(medium, context_for_medium(medium, context)) for medium in media)))
+    return pool_sets + [(pool,) for pool in pools_for("flash", context)] if len(media) > 1 else pool_sets
 
 
-def attached(shapes: Iterable[Shape], arrays: Sequence[Filled], context: Context) -> Iterator[Shape]:
+def attach_external_storage(
+    shapes: Iterable[Shape], arrays: Sequence[PopulatedArray], context: Context
+) -> Iterator[Shape]:
     """Yield each shape with a storage network, once for each reachable external storage system.
 
     LUNs need no switches as long as each controller has a port per node. Fibre Channel switches are not planned.
     """
-    kept = store(context)
+    existing = best_existing_storage(context)
     for shape in shapes:
-        if kept is not None:
-            yield replace(shape, networks=(*shape.networks, networks.storage(context, kept, shape.networks[0].fabric)))
-        for part in (one.part for one in arrays):
-            straight = part.protocol in external.BLOCK_KINDS and shape.nodes <= part.ports.count
-            if straight or part.ports.medium == "ethernet":
-                need = networks.array(context, part, straight=straight)
+        if existing is not None:
+            yield replace(
+                shape,
+                networks=(
+                    *shape.networks,
+                    networks.existing_storage_network(context, existing, shape.networks[0].fabric),
+                ),
+            )
+        for part in (array.part for array in arrays):
+            direct = part.protocol in external.BLOCK_KINDS and shape.nodes <= part.ports.count
+            if direct or part.ports.medium == "ethernet":
+                need = networks.new_array_network(context, part, direct=direct)
                 yield replace(shape, networks=(*shape.networks, need), array=part.id)
 
 
-def none_serves(fewest: Shape, context: Context) -> tuple[Reason, ...]:
+def no_external_storage_reasons(smallest_shape: Shape, context: Context) -> tuple[Reason, ...]:
     """Return the reasons why neither existing nor new storage suits the smallest shape of a topology."""
     needed = Text("{size:size}", size=context.demand.disk_bytes)
     if context.demand.iops:
         needed = Text("{size} and {iops} IOPS", size=needed, iops=context.demand.iops)
-    why = _unwanted(context) or Text("No system in the catalogue provides this for {n:node|nodes}.", n=fewest.nodes)
-    text = Text("A new storage system is required for {needed}. {why}", needed=needed, why=why)
-    return collect(not_kept(context), context.reason("external.controllers", text))
+    explanation = _new_array_objection(context) or Text(
+        "No system in the catalogue provides this for {n:node|nodes}.", n=smallest_shape.nodes
+    )
+    text = Text("A new storage system is required for {needed}. {why}", needed=needed, why=explanation)
+    return collect_reasons(unused_storage_reason(context), context.reason("external.controllers", text))
 
 
-def _unwanted(context: Context) -> Text | None:
+def _new_array_objection(context: Context) -> Text | None:
     answers = context.answers
     if answers.array == "none":
         return Text("The project rules out buying one.")

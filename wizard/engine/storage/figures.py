@@ -11,53 +11,60 @@ from wizard.engine.candidate import Candidate
 from wizard.engine.capacity import ceph, external, lvm, zfs
 from wizard.engine.compute.cores import osd_kind
 from wizard.engine.demand.context import Context
-from wizard.engine.demand.formula import Amount
+from wizard.engine.demand.formula import BoundFormula
 from wizard.engine.demand.ledger import Ledger
 from wizard.engine.storage import options as choice
-from wizard.engine.storage.arrays import INSIDE, Filled
-from wizard.engine.storage.hard_disks import remarks
-from wizard.engine.storage.iops import ceph_seconds, local_seconds
-from wizard.engine.storage.pools import Pool
+from wizard.engine.storage.arrays import ARRAY_SHAPE, PopulatedArray
+from wizard.engine.storage.hard_disks import check_hard_disk_pool
+from wizard.engine.storage.iops import ceph_seconds_per_io, local_seconds_per_io
+from wizard.engine.storage.pools import DrivePool
 from wizard.engine.topologies.kind import Shape, StorageKind
-from wizard.engine.topologies.requirements import store
+from wizard.engine.topologies.requirements import best_existing_storage
 from wizard.model.assessment import DriveSet, Finding, Storage, StorageSystem
-from wizard.model.calculation import Calculation, WholeFigure, renamed
+from wizard.model.calculation import Calculation, WholeFigure, rename_provenance
 from wizard.model.failures import DriveGroups
 from wizard.model.layout import CephHost, CephLayout, ReplicatedPool, ZfsLayout
-from wizard.model.names import POOLS, called
+from wizard.model.names import POOL_LABELS, short_part_name
 from wizard.model.rulebook import Rulebook
 from wizard.model.text import Text
 
 
-def storage(candidate: Candidate, context: Context, ledger: Ledger) -> tuple[Storage, tuple[Finding, ...]]:
+def build_storage_figures(
+    candidate: Candidate, context: Context, ledger: Ledger
+) -> tuple[Storage, tuple[Finding, ...]]:
     """Return a design's storage figures, in total and per pool, and the layout's findings."""
     pools = (candidate.array or candidate.storage).pools
     if not pools:
-        return _external(context, ledger, _needed(context, ledger)), ()
+        return _existing_storage_figures(context, ledger, _record_needed_bytes(context, ledger)), ()
     if len(pools) == 1:
-        found, findings = _of_pool(pools[0], candidate, context, ledger)
-        return replace(found, medium="", pools=(found,), layout=_layout_of((found,), candidate)), findings
-    records, remarks = [], []
+        record, findings = _pool_figures(pools[0], candidate, context, ledger)
+        return replace(record, medium="", pools=(record,), layout=_describe_layout((record,), candidate)), findings
+    records, all_findings = [], []
     for pool in pools:
-        own = Ledger(context.rules)
-        found, findings = _of_pool(pool, candidate, choice.of_medium(pool.medium, context), own)
-        name = partial(_in_pool, pool.medium)
-        ledger.add(one.renamed(name) for one in own.calculations)
-        records.append(replace(found, **{each: renamed(getattr(found, each), name) for each in (*_SUMS, "iops")}))
-        remarks += [one for one in findings if one not in remarks]
-    return _together(records, _layout_of(records, candidate), ledger), tuple(remarks)
+        pool_ledger = Ledger(context.rules)
+        record, findings = _pool_figures(pool, candidate, choice.context_for_medium(pool.medium, context), pool_ledger)
+        rename_key = partial(_pool_key, pool.medium)
+        ledger.add_calculations(calculation.renamed(rename_key) for calculation in pool_ledger.calculations)
+        records.append(
+            replace(
+                record,
+                **{field: rename_provenance(getattr(record, field), rename_key) for field in (*_TOTAL_TITLES, "iops")},
+            )
+        )
+        all_findings += [finding for finding in findings if finding not in all_findings]
+    return _sum_pools(records, _describe_layout(records, candidate), ledger), tuple(all_findings)
 
 
-def _layout_of(pools: Sequence[Storage], candidate: Candidate) -> str:
+def _describe_layout(pools: Sequence[Storage], candidate: Candidate) -> str:
     """Return the layout of all pools or, for external storage, its protocol."""
-    return " + ".join(one.layout for one in pools) if candidate.array is None else candidate.array.part.protocol
+    return " + ".join(pool.layout for pool in pools) if candidate.array is None else candidate.array.part.protocol
 
 
-def _in_pool(medium: str, key: str) -> str:
+def _pool_key(medium: str, key: str) -> str:
     return key.replace("storage.", f"storage.{medium}.", 1)
 
 
-_SUMS = {
+_TOTAL_TITLES = {
     "raw_bytes": Text("Raw capacity of all pools"),
     "nominal_bytes": Text("Capacity of all pools, net of redundancy"),
     "usable_bytes": Text("Usable capacity of all pools"),
@@ -65,23 +72,27 @@ _SUMS = {
 }
 
 
-def _together(pools: list[Storage], layout: str, ledger: Ledger) -> Storage:
+def _sum_pools(pools: list[Storage], layout: str, ledger: Ledger) -> Storage:
     """Return the totals of all pools, with the limiting factor of the fullest one."""
     sums = {
-        name: ledger.figure(
-            f"storage.{name}", title, "sum(pools)", "bytes", {"pools": ([getattr(one, name) for one in pools], "bytes")}
+        name: ledger.record_figure(
+            f"storage.{name}",
+            title,
+            "sum(pools)",
+            "bytes",
+            {"pools": ([getattr(pool, name) for pool in pools], "bytes")},
         )
-        for name, title in _SUMS.items()
+        for name, title in _TOTAL_TITLES.items()
     }
-    tightest = max(pools, key=lambda one: Fraction(one.needed_bytes, one.usable_bytes))
+    fullest = max(pools, key=lambda pool: Fraction(pool.needed_bytes, pool.usable_bytes))
     return replace(
-        tightest,
-        limited_by=Text("{pool}: {limit}", pool=POOLS[tightest.medium], limit=tightest.limited_by),
+        fullest,
+        limited_by=Text("{pool}: {limit}", pool=POOL_LABELS[fullest.medium], limit=fullest.limited_by),
         raw_bytes=sums["raw_bytes"],
         nominal_bytes=sums["nominal_bytes"],
         usable_bytes=sums["usable_bytes"],
         needed_bytes=sums["needed_bytes"],
-        copies=min(one.copies for one in pools),
+        copies=min(pool.copies for pool in pools),
         layout=layout,
         iops=None,
         medium="",
@@ -89,8 +100,8 @@ def _together(pools: list[Storage], layout: str, ledger: Ledger) -> Storage:
     )
 
 
-def _needed(context: Context, ledger: Ledger) -> int:
-    return ledger.figure(
+def _record_needed_bytes(context: Context, ledger: Ledger) -> int:
+    return ledger.record_figure(
         "storage.needed_bytes",
         Text("VM data to be stored"),
         "disks",
@@ -99,54 +110,60 @@ def _needed(context: Context, ledger: Ledger) -> int:
     )
 
 
-def _of_pool(pool: Pool, candidate: Candidate, context: Context, ledger: Ledger) -> tuple[Storage, tuple[Finding, ...]]:
-    needed = _needed(context, ledger)
+def _pool_figures(
+    pool: DrivePool, candidate: Candidate, context: Context, ledger: Ledger
+) -> tuple[Storage, tuple[Finding, ...]]:
+    needed = _record_needed_bytes(context, ledger)
     findings: tuple[Finding, ...] = ()
-    shape = candidate.shape if candidate.array is None else INSIDE
+    shape = candidate.shape if candidate.array is None else ARRAY_SHAPE
     match shape.storage:
         case StorageKind.CEPH:
-            found, findings = _ceph(pool, candidate.shape, context, ledger, needed)
+            record, findings = _ceph_figures(pool, candidate.shape, context, ledger, needed)
         case StorageKind.RAID:
-            found = _raid(pool, candidate.array, context, ledger, needed)
+            record = _raid_figures(pool, candidate.array, context, ledger, needed)
         case _:
-            found, findings = _zfs(pool, candidate.shape, context, ledger, needed)
-    iops = _iops(pool, shape, candidate.array, context, ledger)
+            record, findings = _zfs_figures(pool, candidate.shape, context, ledger, needed)
+    iops = _record_iops(pool, shape, candidate.array, context, ledger)
     if pool.medium == "disk":  # this data tolerates the IOPS cost of parity
-        findings = tuple(one for one in findings if one.rule != "zfs.mirror_ways")
-    findings += tuple(remarks(pool, shape.storage, iops, context, ledger))
-    return replace(found, iops=iops, medium=pool.medium), findings
+        findings = tuple(finding for finding in findings if finding.rule != "zfs.mirror_ways")
+    findings += tuple(check_hard_disk_pool(pool, shape.storage, iops, context, ledger))
+    return replace(record, iops=iops, medium=pool.medium), findings
 
 
-def _iops(pool: Pool, shape: Shape, array: Filled | None, context: Context, ledger: Ledger) -> int | None:
+def _record_iops(
+    pool: DrivePool, shape: Shape, array: PopulatedArray | None, context: Context, ledger: Ledger
+) -> int | None:
     """Return the planned IOPS of a pool, if IOPS are required or the pool uses hard disks."""
     if not context.demand.iops and pool.drive.kind != "hdd":
         return None
     if shape.storage is StorageKind.CEPH:
-        seconds: Amount | None = ceph_seconds(shape, pool.drive, pool.drives, context)
+        seconds: BoundFormula | None = ceph_seconds_per_io(shape, pool.drive, pool.drives, context)
     else:
-        seconds = local_seconds(pool.drive, *choice.readers_and_writers(shape, pool, context.rules), context)
+        seconds = local_seconds_per_io(
+            pool.drive, *choice.effective_readers_and_writers(shape, pool, context.rules), context
+        )
     if seconds is None:
         return None
     title, formula = Text("Planned IOPS"), f"floor(1 / ({seconds.formula.text}))"
-    given = dict(seconds.given)
+    inputs = dict(seconds.given)
     if array is not None:
-        formula, given["controller"] = f"min(controller, {formula})", (array.part.iops, "iops")
-    return ledger.figure("storage.iops", title, formula, "iops", given, **seconds.rules)
+        formula, inputs["controller"] = f"min(controller, {formula})", (array.part.iops, "iops")
+    return ledger.record_figure("storage.iops", title, formula, "iops", inputs, **seconds.rules)
 
 
-def ceph_layout(shape: Shape, pool: Pool, rules: Rulebook) -> CephLayout:
+def build_ceph_layout(shape: Shape, pool: DrivePool, rules: Rulebook) -> CephLayout:
     """Return the layout of a hyper-converged design, as the capacity command takes it."""
-    sites = [chr(ord("A") + site) for site in range(shape.domains)]
+    sites = [chr(ord("A") + site) for site in range(shape.failure_domains)]
     hosts = tuple(
         CephHost(
             name=f"node-{node + 1}",
-            site=sites[node % shape.domains] if shape.domains > 1 else None,
+            site=sites[node % shape.failure_domains] if shape.failure_domains > 1 else None,
             # OSDs that share a flash database drive fail together.
             osds=(pool.width * pool.drive.bytes,) * pool.groups,
         )
         for node in range(shape.nodes)
     )
-    per_site = shape.copies // shape.domains if shape.domains > 1 else None
+    per_site = shape.copies // shape.failure_domains if shape.failure_domains > 1 else None
     return CephLayout(
         format="rackwright-layout/1",
         storage="ceph",
@@ -156,43 +173,46 @@ def ceph_layout(shape: Shape, pool: Pool, rules: Rulebook) -> CephLayout:
     )
 
 
-def _ceph(
-    pool: Pool, shape: Shape, context: Context, ledger: Ledger, needed: int
+def _ceph_figures(
+    pool: DrivePool, shape: Shape, context: Context, ledger: Ledger, needed: int
 ) -> tuple[Storage, tuple[Finding, ...]]:
-    held = ceph.capacity(ceph_layout(shape, pool, context.rules), context.rules)
-    found = _added(held.calculations, ledger)
+    pool_capacity = ceph.ceph_capacity(build_ceph_layout(shape, pool, context.rules), context.rules)
+    results = _record_capacity_calculations(pool_capacity.calculations, ledger)
     result = Storage(
         kind="ceph-replicated",
         copies=shape.copies,
         min_size=context.rules.whole("ceph.min_size"),
         layout=f"{shape.nodes} × {pool.drives} OSD",
-        raw_bytes=found["storage.raw_bytes"],
-        nominal_bytes=found["storage.nominal_bytes"],
-        usable_bytes=found["storage.usable_bytes"],
+        raw_bytes=results["storage.raw_bytes"],
+        nominal_bytes=results["storage.nominal_bytes"],
+        usable_bytes=results["storage.usable_bytes"],
         needed_bytes=needed,
-        limited_by=held.limited_by,
+        limited_by=pool_capacity.limited_by,
     )
-    findings = held.findings
+    findings = pool_capacity.findings
     if shape.sites > 1:
         # Recovery of a stretch cluster is reported per site, not per host.
-        findings = tuple(one for one in findings if one.rule != "ceph.capacity.spare_hosts")
+        findings = tuple(finding for finding in findings if finding.rule != "ceph.capacity.spare_hosts")
     return result, findings
 
 
-def _zfs(
-    pool: Pool, shape: Shape, context: Context, ledger: Ledger, needed: int
+def _zfs_figures(
+    pool: DrivePool, shape: Shape, context: Context, ledger: Ledger, needed: int
 ) -> tuple[Storage, tuple[Finding, ...]]:
     rules, single = context.rules, shape.storage is StorageKind.SINGLE
-    held = zfs.capacity(_layout(pool, rules, boots=single), rules)
-    node = ledger.add(one.renamed(lambda key: f"storage.node.{key.split('.')[-1]}") for one in held.calculations)
-    raw = ledger.figure(
+    pool_capacity = zfs.zfs_capacity(_build_zfs_layout(pool, rules, is_boot_drive=single), rules)
+    node_results = ledger.add_calculations(
+        calculation.renamed(lambda key: f"storage.node.{key.split('.')[-1]}")
+        for calculation in pool_capacity.calculations
+    )
+    raw = ledger.record_figure(
         "storage.raw_bytes",
         Text("Raw capacity of all nodes"),
         "nodes * drives * drive",
         "bytes",
         {"nodes": (shape.nodes, "nodes"), "drives": (pool.drives, "drives"), "drive": (pool.drive.bytes, "bytes")},
     )
-    nominal = ledger.figure(
+    nominal = ledger.record_figure(
         "storage.nominal_bytes",
         Text("Raw capacity divided by the replica count"),
         "floor(raw * data / (width * replicas))",
@@ -204,25 +224,27 @@ def _zfs(
             "replicas": (shape.copies, "copies"),
         },
     )
-    usable = ledger.figure(
+    usable = ledger.record_figure(
         "storage.usable_bytes",
         Text("Usable capacity for VM data"),
         "floor(nodes * pool / held)",
         "bytes",
         {
             "nodes": (shape.nodes, "nodes"),
-            "pool": node["storage.node.usable"],
+            "pool": node_results["storage.node.usable"],
             "held": (choice.replica_factor(shape, context), "copies"),
         },
     )
     kind = "single-disk" if single else "zfs"
     arrangement = "1 × single" if single else f"{pool.groups} × {pool.layout} ({pool.width})"
     # A single disk was requested, so its lack of redundancy is a finding of the topology, not of the layout.
-    findings = () if single else held.findings
-    return Storage(kind, shape.copies, None, arrangement, raw, nominal, usable, needed, held.limited_by), findings
+    findings = () if single else pool_capacity.findings
+    return Storage(
+        kind, shape.copies, None, arrangement, raw, nominal, usable, needed, pool_capacity.limited_by
+    ), findings
 
 
-def _layout(pool: Pool, rules: Rulebook, *, boots: bool) -> ZfsLayout:
+def _build_zfs_layout(pool: DrivePool, rules: Rulebook, *, is_boot_drive: bool) -> ZfsLayout:
     """Return the ZFS layout of a node's pool, less the boot reserve if the node also boots from it."""
     return ZfsLayout.model_validate(
         {
@@ -231,22 +253,24 @@ def _layout(pool: Pool, rules: Rulebook, *, boots: bool) -> ZfsLayout:
             "layout": pool.layout,
             "disks": pool.width,
             "vdevs": pool.groups,
-            "disk": pool.drive.bytes - (rules.whole("zfs.boot.reserve") if boots else 0),
+            "disk": pool.drive.bytes - (rules.whole("zfs.boot.reserve") if is_boot_drive else 0),
             "volblocksize_kib": rules.whole("zfs.volblocksize_kib"),
         }
     )
 
 
-def _raid(pool: Pool, array: Filled | None, context: Context, ledger: Ledger, needed: int) -> Storage:
-    rules, data = context.rules, lvm.data_drives(pool.layout, pool.drives, pool.groups)
-    raw = ledger.figure(
+def _raid_figures(
+    pool: DrivePool, array: PopulatedArray | None, context: Context, ledger: Ledger, needed: int
+) -> Storage:
+    rules, data = context.rules, lvm.raid_data_drives(pool.layout, pool.drives, pool.groups)
+    raw = ledger.record_figure(
         "storage.raw_bytes",
         Text("Raw capacity"),
         "drives * drive",
         "bytes",
         {"drives": (pool.drives, "drives"), "drive": (pool.drive.bytes, "bytes")},
     )
-    nominal = ledger.figure(
+    nominal = ledger.record_figure(
         "storage.nominal_bytes",
         Text("RAID set capacity"),
         "data * drive",
@@ -257,59 +281,74 @@ def _raid(pool: Pool, array: Filled | None, context: Context, ledger: Ledger, ne
     if pool.groups > 1:
         layout = f"{pool.layout.upper()} = {pool.groups} × RAID6 ({pool.width})"
     if array is not None:
-        held = external.usable(array.part.protocol, nominal, rules)
-        usable = _added(held.calculations, ledger)["storage.usable_bytes"]
+        array_capacity = external.shared_storage_capacity(array.part.protocol, nominal, rules)
+        usable = _record_capacity_calculations(array_capacity.calculations, ledger)["storage.usable_bytes"]
         return Storage(
-            "external", 1, None, layout, raw, nominal, usable, needed, held.limited_by, array=called(array.part)
+            "external",
+            1,
+            None,
+            layout,
+            raw,
+            nominal,
+            usable,
+            needed,
+            array_capacity.limited_by,
+            array=short_part_name(array.part),
         )
-    found = _added(lvm.data_pool(data * pool.drive.bytes, rules).calculations, ledger)
-    limited = Text("the thin pool is filled to {fill:percent}", fill=rules("lvm.fill_limit"))
-    return Storage("lvm-thin", 1, None, layout, raw, nominal, found["storage.usable_bytes"], needed, limited)
+    results = _record_capacity_calculations(
+        lvm.dedicated_thin_pool(data * pool.drive.bytes, rules).calculations, ledger
+    )
+    limited_by = Text("the thin pool is filled to {fill:percent}", fill=rules("lvm.fill_limit"))
+    return Storage("lvm-thin", 1, None, layout, raw, nominal, results["storage.usable_bytes"], needed, limited_by)
 
 
-def drive_groups(candidate: Candidate) -> tuple[DriveGroups, ...]:
+def redundancy_groups(candidate: Candidate) -> tuple[DriveGroups, ...]:
     """Return the redundancy groups of each pool."""
-    found = []
+    groups = []
     for pool in (candidate.array or candidate.storage).pools:
         width = 2 if pool.layout == "raid10" else pool.width
-        tolerated = lvm.tolerated if pool.layout in lvm.LEVELS else zfs.tolerated
-        spare = 0 if candidate.shape.storage is StorageKind.CEPH else tolerated(pool.layout, width)
+        count_tolerated = lvm.tolerated_raid_failures if pool.layout in lvm.RAID_LEVELS else zfs.tolerated_zfs_failures
+        failures = 0 if candidate.shape.storage is StorageKind.CEPH else count_tolerated(pool.layout, width)
         drive = pool.drive
-        found.append(DriveGroups(pool.drives // width, width, spare, drive.bytes, osd_kind(drive), pool.specials))
-    return tuple(found)
+        groups.append(
+            DriveGroups(pool.drives // width, width, failures, drive.bytes, osd_kind(drive), pool.special_count)
+        )
+    return tuple(groups)
 
 
-def storage_system(array: Filled) -> StorageSystem:
+def build_storage_system(array: PopulatedArray) -> StorageSystem:
     """Return a storage system with its billed drives."""
     drives = (
-        DriveSet(pool.drive.id, called(pool.drive), "raid", pool.drives + array.spares, pool.drive.bytes)
+        DriveSet(pool.drive.id, short_part_name(pool.drive), "raid", pool.drives + array.spares, pool.drive.bytes)
         for pool in array.pools
     )
-    return StorageSystem(array.part.id, called(array.part), tuple(drives))
+    return StorageSystem(array.part.id, short_part_name(array.part), tuple(drives))
 
 
-def _external(context: Context, ledger: Ledger, needed: int) -> Storage:
-    existing = store(context)
+def _existing_storage_figures(context: Context, ledger: Ledger, needed: int) -> Storage:
+    existing = best_existing_storage(context)
     if existing is None:
         raise ValueError("there is no external storage")
-    held = external.usable(existing.kind, existing.usable, context.rules, other_bytes=existing.other_data or 0)
+    existing_capacity = external.shared_storage_capacity(
+        existing.kind, existing.usable, context.rules, other_bytes=existing.other_data or 0
+    )
     raw, nominal = (
-        ledger.figure(key, title, "stated", "bytes", {"stated": (existing.usable, "bytes")})
+        ledger.record_figure(key, title, "stated", "bytes", {"stated": (existing.usable, "bytes")})
         for key, title in (
             ("storage.raw_bytes", Text("Usable capacity as specified")),
             ("storage.nominal_bytes", Text("Nominal size: redundancy already deducted")),
         )
     )
-    usable = _added(held.calculations, ledger)["storage.usable_bytes"]
-    return Storage("external", 1, None, existing.kind, raw, nominal, usable, needed, held.limited_by)
+    usable = _record_capacity_calculations(existing_capacity.calculations, ledger)["storage.usable_bytes"]
+    return Storage("external", 1, None, existing.kind, raw, nominal, usable, needed, existing_capacity.limited_by)
 
 
-def _added(calculations: tuple[Calculation, ...], ledger: Ledger) -> dict[str, WholeFigure]:
+def _record_capacity_calculations(calculations: tuple[Calculation, ...], ledger: Ledger) -> dict[str, WholeFigure]:
     """Record a capacity module's calculations under the keys of the matching design fields."""
     names = {"raw": "raw_bytes", "nominal": "nominal_bytes", "usable": "usable_bytes"}
 
-    def name(key: str) -> str:
+    def design_key(key: str) -> str:
         last = key.split(".")[-1].removesuffix("_bytes")
         return f"storage.{names.get(last, last)}"
 
-    return ledger.add(one.renamed(name) for one in calculations)
+    return ledger.add_calculations(calculation.renamed(design_key) for calculation in calculations)

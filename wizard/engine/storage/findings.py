@@ -9,18 +9,18 @@ from wizard.engine.candidate import Candidate
 from wizard.engine.capacity.external import BLOCK_KINDS
 from wizard.engine.demand.context import Context
 from wizard.engine.topologies.kind import Fabric, StorageKind
-from wizard.engine.topologies.requirements import not_kept, store
+from wizard.engine.topologies.requirements import best_existing_storage, unused_storage_reason
 from wizard.model.assessment import Finding, Level
-from wizard.model.names import POOLS, called, listed
+from wizard.model.names import POOL_LABELS, abbreviate_names, short_part_name
 from wizard.model.project import ExternalStorage
 from wizard.model.text import Text
-from wizard.model.units import MILLISECONDS_PER_SECOND, share, whole
+from wizard.model.units import MILLISECONDS_PER_SECOND, floor_exact, percent_to_share
 
 if TYPE_CHECKING:
-    from wizard.engine.backup.extras import Extras
+    from wizard.engine.backup.extras import AuxiliaryMachines
 
 
-def replication(candidate: Candidate, extras: Extras, context: Context) -> Iterator[Finding]:
+def check_replication(candidate: Candidate, extras: AuxiliaryMachines, context: Context) -> Iterator[Finding]:
     """Warn about data loss with replication, and about binding guests to their replica nodes."""
     if candidate.shape.storage is not StorageKind.ZFS or candidate.shape.nodes == 1:
         return
@@ -31,7 +31,7 @@ def replication(candidate: Candidate, extras: Extras, context: Context) -> Itera
         yield context.finding(Level.WARNING, "replication.two_nodes", text)
 
 
-def ceph(candidate: Candidate, extras: Extras, context: Context) -> Iterator[Finding]:
+def check_osd_count(candidate: Candidate, extras: AuxiliaryMachines, context: Context) -> Iterator[Finding]:
     """Advise on the number of OSDs per node in a small cluster."""
     shape, advised = candidate.shape, context.rules("ceph.osds_advised_three_nodes")
     if shape.storage is not StorageKind.CEPH or shape.sites > 1 or shape.nodes > shape.copies:
@@ -44,54 +44,54 @@ def ceph(candidate: Candidate, extras: Extras, context: Context) -> Iterator[Fin
                 advised=advised,
             )
             if len(candidate.storage.pools) > 1:
-                text = Text("{pool}: {text}", pool=POOLS[pool.medium], text=text)
+                text = Text("{pool}: {text}", pool=POOL_LABELS[pool.medium], text=text)
             yield context.finding(Level.ADVICE, "ceph.osds_advised_three_nodes", text)
 
 
-def system_drives(candidate: Candidate, extras: Extras, context: Context) -> Iterator[Finding]:
+def check_boot_mirror_cache(candidate: Candidate, extras: AuxiliaryMachines, context: Context) -> Iterator[Finding]:
     """Report how much guest memory the ZFS cache of the boot mirror may use."""
     if candidate.shape.storage is StorageKind.ZFS or candidate.storage.boot is None:
         return
     rules = context.rules
-    most = min(rules("host.arc_maximum"), rules("host.arc_share") * candidate.memory.bytes)
+    max_cache = min(rules("host.arc_maximum"), rules("host.arc_share") * candidate.memory.bytes)
     text = Text(
         "ZFS mirrors the boot drives and may use up to {most:size} of memory per node as cache. When VMs need that "
         "memory, it is released only after a delay. Limit the cache (zfs_arc_max): these drives store no VM data.",
-        most=whole(most),
+        most=floor_exact(max_cache),
     )
     yield context.finding(Level.ADVICE, "host.arc_maximum", text)
 
 
-def one_busy_guest(candidate: Candidate, extras: Extras, context: Context) -> Iterator[Finding]:
+def check_ceph_write_latency(candidate: Candidate, extras: AuxiliaryMachines, context: Context) -> Iterator[Finding]:
     """Warn about guests whose write rate exceeds Ceph's serial write rate, which more drives do not raise."""
     if candidate.shape.storage is not StorageKind.CEPH:
         return
-    drives = {pool.drive.kind for pool in candidate.storage.pools if pool.drive.kind != "hdd"}
-    if not drives:
+    drive_kinds = {pool.drive.kind for pool in candidate.storage.pools if pool.drive.kind != "hdd"}
+    if not drive_kinds:
         return
-    latency = context.rules("ceph.write_ms_nvme" if drives == {"nvme"} else "ceph.write_ms_sata")
-    answers, usual = whole(MILLISECONDS_PER_SECOND / latency), context.rules("default.write_percent")
+    latency = context.rules("ceph.write_ms_nvme" if drive_kinds == {"nvme"} else "ceph.write_ms_sata")
+    max_writes, default = floor_exact(MILLISECONDS_PER_SECOND / latency), context.rules("default.write_percent")
     busy = [
         group.name
         for group in context.answers.groups
         # Writes are a subset of all operations, so most guests are ruled out without arithmetic.
         if group.iops
-        and group.iops > answers
-        and group.iops * share(usual if group.write_percent is None else group.write_percent) > answers
+        and group.iops > max_writes
+        and group.iops * percent_to_share(default if group.write_percent is None else group.write_percent) > max_writes
     ]
     if busy:
         text = Text(
             "With writes issued one at a time, Ceph completes about {answers} per second ({latency} ms each). These "
             "VMs write more often: {names}. This works if they write in parallel; a database that waits for each "
             "write will be slower than on local drives. Test before deciding.",
-            answers=answers,
+            answers=max_writes,
             latency=latency,
-            names=listed(list(dict.fromkeys(busy))),
+            names=abbreviate_names(list(dict.fromkeys(busy))),
         )
         yield context.finding(Level.WARNING, "ceph.write_ms_nvme", text)
 
 
-def device_classes(candidate: Candidate, extras: Extras, context: Context) -> Iterator[Finding]:
+def check_device_classes(candidate: Candidate, extras: AuxiliaryMachines, context: Context) -> Iterator[Finding]:
     """Report the CRUSH rules needed for several pools, and hard disks that share a database drive."""
     if candidate.shape.storage is not StorageKind.CEPH:
         return
@@ -112,19 +112,19 @@ def device_classes(candidate: Candidate, extras: Extras, context: Context) -> It
             yield context.finding(Level.ADVICE, "ceph.db_share", text)
 
 
-def trays(candidate: Candidate, extras: Extras, context: Context) -> Iterator[Finding]:
+def check_drive_trays(candidate: Candidate, extras: AuxiliaryMachines, context: Context) -> Iterator[Finding]:
     """Report 2.5in drives that need trays for 3.5in bays."""
-    if not candidate.variant.holds(candidate.storage.bays, trays=False):
+    if not candidate.variant.has_bays_for(candidate.storage.bays, trays=False):
         text = Text(
             "{platform} has too few 2.5in bays, so some drives go in 3.5in bays. Order suitable trays.",
-            platform=Text("{name:part}", name=called(candidate.variant.platform)),
+            platform=Text("{name:part}", name=short_part_name(candidate.variant.platform)),
         )
         yield context.finding(Level.ADVICE, "choice.guest_drives", text)
 
 
-def existing_storage(candidate: Candidate, extras: Extras, context: Context) -> Iterator[Finding]:
+def check_existing_storage(candidate: Candidate, extras: AuxiliaryMachines, context: Context) -> Iterator[Finding]:
     """Report the unknown properties and the limitations of the existing storage."""
-    existing = store(context)
+    existing = best_existing_storage(context)
     if candidate.shape.storage is not StorageKind.EXTERNAL or existing is None:
         return
     if context.demand.iops:
@@ -133,8 +133,8 @@ def existing_storage(candidate: Candidate, extras: Extras, context: Context) -> 
             iops=context.demand.iops,
         )
         yield context.finding(Level.WARNING, "external.controllers", text)
-    yield from on_luns(existing.kind, context)
-    yield from _abilities(existing, context)
+    yield from check_shared_lvm(existing.kind, context)
+    yield from _check_storage_features(existing, context)
     if existing.redundant is False:
         text = Text("The existing storage has no redundant controllers: it is a single point of failure.")
         yield context.finding(Level.WARNING, "external.controllers", text)
@@ -145,7 +145,7 @@ def existing_storage(candidate: Candidate, extras: Extras, context: Context) -> 
         yield context.finding(Level.WARNING, "external.controllers", text)
 
 
-def on_luns(kind: str, context: Context) -> Iterator[Finding]:
+def check_shared_lvm(kind: str, context: Context) -> Iterator[Finding]:
     """Report the limitations of LVM on shared LUNs."""
     if kind in BLOCK_KINDS:
         text = Text(
@@ -155,38 +155,41 @@ def on_luns(kind: str, context: Context) -> Iterator[Finding]:
         yield context.finding(Level.WARNING, "lvm.chain.snapshots", text)
 
 
-def _abilities(existing: ExternalStorage, context: Context) -> Iterator[Finding]:
-    plugin = existing.kind == "plugin"
-    if plugin:
+def _check_storage_features(existing: ExternalStorage, context: Context) -> Iterator[Finding]:
+    is_plugin = existing.kind == "plugin"
+    if is_plugin:
         text = Text(
             "The storage plugin comes from the storage manufacturer, not from Proxmox: have it confirmed for each new "
             "Proxmox VE version. The design assumes Ethernet, with all nodes seeing the same disks."
         )
         yield context.finding(Level.WARNING, "external.plugins", text)
-    for able, what in ((existing.snapshots, Text("snapshots")), (existing.live_migration, Text("live migration"))):
-        if able is False:
-            text = Text("The existing storage does not support {what}.", what=what)
+    for supported, feature in (
+        (existing.snapshots, Text("snapshots")),
+        (existing.live_migration, Text("live migration")),
+    ):
+        if supported is False:
+            text = Text("The existing storage does not support {what}.", what=feature)
             yield context.finding(Level.WARNING, "external.plugins", text)
-        elif plugin and able is None:
-            text = Text("It is not known whether the plugin supports {what}: ask the manufacturer.", what=what)
+        elif is_plugin and supported is None:
+            text = Text("It is not known whether the plugin supports {what}: ask the manufacturer.", what=feature)
             yield context.finding(Level.WARNING, "external.plugins", text)
-        elif plugin:
-            text = Text("The plugin supports {what}, as specified in the project.", what=what)
+        elif is_plugin:
+            text = Text("The plugin supports {what}, as specified in the project.", what=feature)
             yield context.finding(Level.ADVICE, "external.plugins", text)
 
 
-def new_array(candidate: Candidate, extras: Extras, context: Context) -> Iterator[Finding]:
+def check_new_array(candidate: Candidate, extras: AuxiliaryMachines, context: Context) -> Iterator[Finding]:
     """Report a new storage system's redundancy and expansion limits, and why the existing one is unused."""
     if candidate.array is None:
         return
     part = candidate.array.part
-    if (reason := not_kept(context)) is not None:
+    if (reason := unused_storage_reason(context)) is not None:
         yield context.finding(Level.ADVICE, reason.rule, Text("{why} A new one is included.", why=reason.text))
-    yield from on_luns(part.protocol, context)
+    yield from check_shared_lvm(part.protocol, context)
     text = Text(
         "The storage system has two controllers: if one fails, the other takes over after a brief pause. All VMs "
         "depend on this one device, so it needs a support contract. Bays used: {taken} of {bays}.",
-        taken=candidate.array.drives,
+        taken=candidate.array.drive_count,
         bays=part.bays,
     )
     yield context.finding(Level.ADVICE, "external.controllers", text)
@@ -195,9 +198,9 @@ def new_array(candidate: Candidate, extras: Extras, context: Context) -> Iterato
         yield context.finding(Level.ADVICE, "network.storage_links", text)
 
 
-def onboard(candidate: Candidate, extras: Extras, context: Context) -> Iterator[Finding]:
+def check_onboard_sata(candidate: Candidate, extras: AuxiliaryMachines, context: Context) -> Iterator[Finding]:
     """Report SATA drives that are connected to the mainboard instead of a controller card."""
-    if candidate.storage.onboard:
+    if candidate.storage.onboard_drives:
         text = Text(
             "The SATA drives connect to the onboard controller, without a card: order its cables and set it to AHCI."
         )

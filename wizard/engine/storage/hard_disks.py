@@ -8,16 +8,18 @@ from wizard.engine.capacity import lvm, zfs
 from wizard.engine.demand.context import Context
 from wizard.engine.demand.formula import Formula
 from wizard.engine.demand.ledger import Ledger
-from wizard.engine.storage.pools import Pool
+from wizard.engine.storage.pools import DrivePool
 from wizard.engine.topologies.kind import StorageKind
 from wizard.model.assessment import Finding, Level
 from wizard.model.text import Text
 from wizard.model.units import SECONDS_PER_HOUR
 
-REBUILD = Formula("ceil(drive * filled / (rate * hour))")
+REBUILD_HOURS_FORMULA = Formula("ceil(drive * filled / (rate * hour))")
 
 
-def remarks(pool: Pool, kind: StorageKind, iops: int | None, context: Context, ledger: Ledger) -> Iterator[Finding]:
+def check_hard_disk_pool(
+    pool: DrivePool, kind: StorageKind, iops: int | None, context: Context, ledger: Ledger
+) -> Iterator[Finding]:
     """Report the performance and rebuild time of a hard disk pool; yield nothing for flash.
 
     Parameters
@@ -46,32 +48,32 @@ def remarks(pool: Pool, kind: StorageKind, iops: int | None, context: Context, l
     yield context.finding(Level.ADVICE, "storage.disk_latency_ms", text)
     if kind is StorageKind.CEPH:
         return
-    hours = _rebuild_hours(pool, kind, context, ledger)
-    left = _tolerated(pool, kind) - 1
+    hours = _record_rebuild_hours(pool, kind, context, ledger)
+    further_failures = _tolerated_failures(pool, kind) - 1
     text = Text(
         "Rebuilding a failed hard disk ({label}) takes about {hours:hour|hours}; during this time, {left} more can "
         "fail without data loss. Keep a spare disk on site.",
         label=pool.drive.label,
         hours=hours,
-        left=left,
+        left=further_failures,
     )
     yield context.finding(Level.ADVICE, "storage.disk_two_failures", text)
 
 
-def _tolerated(pool: Pool, kind: StorageKind) -> int:
+def _tolerated_failures(pool: DrivePool, kind: StorageKind) -> int:
     if kind is StorageKind.RAID:
-        return lvm.tolerated(pool.layout, pool.drives)
-    return zfs.tolerated(pool.layout, pool.width)
+        return lvm.tolerated_raid_failures(pool.layout, pool.drives)
+    return zfs.tolerated_zfs_failures(pool.layout, pool.width)
 
 
-def _rebuild_hours(pool: Pool, kind: StorageKind, context: Context, ledger: Ledger) -> int:
+def _record_rebuild_hours(pool: DrivePool, kind: StorageKind, context: Context, ledger: Ledger) -> int:
     """Return a drive's rebuild time; RAID copies all of it, ZFS only used space, in fragments with parity."""
-    parity = kind is StorageKind.ZFS and pool.layout != "mirror"
-    given = {"drive": (pool.drive.bytes, "bytes"), "hour": (SECONDS_PER_HOUR, "s")}
-    rules = {"rate": "storage.disk_rebuild_rate_parity" if parity else "storage.disk_rebuild_rate"}
+    has_parity = kind is StorageKind.ZFS and pool.layout != "mirror"
+    inputs = {"drive": (pool.drive.bytes, "bytes"), "hour": (SECONDS_PER_HOUR, "s")}
+    rules = {"rate": "storage.disk_rebuild_rate_parity" if has_parity else "storage.disk_rebuild_rate"}
     if kind is StorageKind.RAID:
-        given["filled"] = (1, "share")
+        inputs["filled"] = (1, "share")
     else:
         rules["filled"] = "zfs.fill_limit"
     title = Text("Time to rebuild a failed hard disk")
-    return ledger.figure("storage.rebuild_hours", title, REBUILD, "hours", given, **rules)
+    return ledger.record_figure("storage.rebuild_hours", title, REBUILD_HOURS_FORMULA, "hours", inputs, **rules)

@@ -7,27 +7,27 @@ from fractions import Fraction
 from wizard.engine.capacity import lvm
 from wizard.engine.compute.cores import osd_kind
 from wizard.engine.demand.context import Context
-from wizard.engine.demand.formula import Amount, Formula
+from wizard.engine.demand.formula import BoundFormula, Formula
 from wizard.engine.topologies.kind import Shape
 from wizard.model.catalogue import Drive
 from wizard.model.rulebook import Rulebook
-from wizard.model.units import count
+from wizard.model.units import ceil_exact
 
-CEPH = Formula(
+CEPH_SECONDS_FORMULA = Formula(
     "(1 - writes) / (nodes * osds * min(read, threads * read_thread)) "
     "+ writes * copies / (nodes * osds * min(write, threads * write_thread))"
 )
-LOCAL = Formula("(1 - writes) / (readers * read * planned) + writes / (writers * write * planned)")
+LOCAL_SECONDS_FORMULA = Formula("(1 - writes) / (readers * read * planned) + writes / (writers * write * planned)")
 
 
-def ceph_seconds(shape: Shape, drive: Drive, osds: int, context: Context) -> Amount:
+def ceph_seconds_per_io(shape: Shape, drive: Drive, osds: int, context: Context) -> BoundFormula:
     """Return the pool time per operation of the read/write mix, with ``osds`` OSDs per node [seconds].
 
     An OSD is limited by both its drive and the threads reserved for it.
     """
     kind = osd_kind(drive)
-    return Amount(
-        CEPH,
+    return BoundFormula(
+        CEPH_SECONDS_FORMULA,
         {
             "writes": (context.demand.write_share, "share"),
             "nodes": (shape.nodes, "nodes"),
@@ -42,7 +42,7 @@ def ceph_seconds(shape: Shape, drive: Drive, osds: int, context: Context) -> Amo
     )
 
 
-def local_seconds(drive: Drive, readers: int, writers: Fraction | int, context: Context) -> Amount | None:
+def local_seconds_per_io(drive: Drive, readers: int, writers: Fraction | int, context: Context) -> BoundFormula | None:
     """Return the local drive time per operation of the mix [seconds]; None if the drive's IOPS are unknown.
 
     Parameters
@@ -52,8 +52,8 @@ def local_seconds(drive: Drive, readers: int, writers: Fraction | int, context: 
     """
     if drive.read_iops is None or drive.write_iops is None:
         return None
-    return Amount(
-        LOCAL,
+    return BoundFormula(
+        LOCAL_SECONDS_FORMULA,
         {
             "writes": (context.demand.write_share, "share"),
             "readers": (readers, "drives"),
@@ -65,16 +65,16 @@ def local_seconds(drive: Drive, readers: int, writers: Fraction | int, context: 
     )
 
 
-def sets_needed(seconds: Amount | None, context: Context) -> int | None:
+def drive_sets_for_iops(seconds: BoundFormula | None, context: Context) -> int | None:
     """Return how many drive sets with this time per operation deliver the required IOPS.
 
     Return None if the drive's IOPS are unknown.
     """
-    return None if seconds is None else count(context.demand.iops * seconds.value(context.rules))
+    return None if seconds is None else ceil_exact(context.demand.iops * seconds.value(context.rules))
 
 
-def raid_writers(level: str, drives: int, rules: Rulebook) -> Fraction:
+def raid_effective_writers(level: str, drives: int, rules: Rulebook) -> Fraction:
     """Return a RAID set's small random write performance, in units of one drive."""
     if level in ("raid6", "raid60"):
         return drives / rules("raid.write_penalty_raid6")
-    return Fraction(lvm.data_drives(level, drives))
+    return Fraction(lvm.raid_data_drives(level, drives))

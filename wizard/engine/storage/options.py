@@ -10,19 +10,19 @@ from itertools import product
 
 from wizard.checkpoint import with_checkpoints
 from wizard.engine.capacity import ceph, lvm
-from wizard.engine.compute.cores import GUEST_CORES, reserved_threads
-from wizard.engine.compute.memory import GUEST_MEMORY, Reserve, reserve
+from wizard.engine.compute.cores import GUEST_CORES_FORMULA, reserved_threads
+from wizard.engine.compute.memory import GUEST_MEMORY_FORMULA, HostMemoryReserve, host_memory_reserve
 from wizard.engine.demand.context import Context
-from wizard.engine.demand.horizon import Stored
-from wizard.engine.storage.bays import boot_of, controller_of, wants_controller
-from wizard.engine.storage.iops import raid_writers
-from wizard.engine.storage.pools import Asked, BayKind, Medium, Pool, pools
+from wizard.engine.demand.horizon import StorageDemand
+from wizard.engine.storage.bays import cheapest_controller, choose_boot_device, needs_controller
+from wizard.engine.storage.iops import raid_effective_writers
+from wizard.engine.storage.pools import BayKind, DrivePool, PoolRequest, StorageMedium, smallest_pools
 from wizard.engine.topologies.kind import Shape, StorageKind
 from wizard.model.catalogue import BootDevice, Controller, Cpu, Drive
 from wizard.model.rulebook import Rulebook
-from wizard.model.units import MB, count, whole
+from wizard.model.units import MB, ceil_exact, floor_exact
 
-NVME_LANES = "network.lanes_per_nvme"
+NVME_LANES_RULE = "network.lanes_per_nvme"
 
 
 @dataclass(frozen=True, slots=True)
@@ -31,111 +31,117 @@ class StorageOption:
 
     Parameters
     ----------
-    pools
+    smallest_pools
         Guest drives of one node, by pool; empty with external storage.
     bays
         Number of drives per node, by the kind of bay that they need.
-    reserve, threads
+    host_memory_reserve, reserved_threads
         Memory and threads reserved for the host.
     cents
         Price of drives, controller and boot drives of one node.
     """
 
-    pools: tuple[Pool, ...]
+    pools: tuple[DrivePool, ...]
     bays: Mapping[BayKind, int]
-    reserve: Reserve
-    threads: int
+    reserve: HostMemoryReserve
+    reserved_threads: int
     controller: Controller | None
     boot: BootDevice | None
-    boots: int
+    boot_count: int
     lanes: int
     cents: int
-    nvme: int
+    nvme_drives: int
     """Number of NVMe drives per node that hold guest data."""
-    onboard: int
+    onboard_drives: int
     """Number of SATA drives connected to the mainboard instead of a controller card."""
 
     @property
-    def hard_disks(self) -> bool:
+    def has_hard_disks(self) -> bool:
         """Whether any pool uses hard disks."""
         return any(pool.drive.kind == "hdd" for pool in self.pools)
 
     @property
-    def usable(self) -> int:
+    def usable_bytes(self) -> int:
         """Usable capacity of all nodes together [bytes]."""
-        return sum(pool.usable for pool in self.pools)
+        return sum(pool.usable_bytes for pool in self.pools)
 
     @property
-    def sums(self) -> tuple[int, int, int]:
+    def drive_totals(self) -> tuple[int, int, int]:
         """The totals that determine the host's memory reserve; see :func:`sum_pool_drives`."""
-        return sums_of(self.pools)
+        return sum_pool_drives(self.pools)
 
     def guest_cores(self, cpu: Cpu, sockets: int) -> int:
         """Return the physical cores that a node with these processors provides to guests."""
-        return int(GUEST_CORES(threads=cpu.threads * sockets, cores=cpu.full_cores * sockets, reserved=self.threads))
+        return int(
+            GUEST_CORES_FORMULA(
+                threads=cpu.threads * sockets, cores=cpu.full_cores * sockets, reserved=self.reserved_threads
+            )
+        )
 
     def guest_memory(self, memory: int) -> int:
         """Return the memory that a node with ``memory`` bytes provides to guests [bytes]."""
-        return int(GUEST_MEMORY(memory=memory, reserved=self.reserve.of(memory)))
+        return int(GUEST_MEMORY_FORMULA(memory=memory, reserved=self.reserve.bytes_for(memory)))
 
 
-def sums_of(chosen: Sequence[Pool]) -> tuple[int, int, int]:
+def sum_pool_drives(node_pools: Sequence[DrivePool]) -> tuple[int, int, int]:
     """Return a node's guest drive count, their raw size and the size of its ZFS pools [bytes]."""
-    raw = sum(pool.drives * pool.drive.bytes for pool in chosen)
-    return sum(pool.drives for pool in chosen), raw, sum(pool.bytes for pool in chosen)
+    raw = sum(pool.drives * pool.drive.bytes for pool in node_pools)
+    return sum(pool.drives for pool in node_pools), raw, sum(pool.zfs_bytes for pool in node_pools)
 
 
-def needed(shape: Shape, context: Context) -> int:
+def required_storage_bytes(shape: Shape, context: Context) -> int:
     """Return the data that all nodes together must hold, including replicas and their snapshots [bytes]."""
     factor = replica_factor(shape, context)
     if factor == 1:
         return context.demand.disk_bytes
     # A guest's disks must fit on a single node, and all nodes are identical.
     largest = Fraction(context.demand.largest_disk_bytes * shape.nodes, shape.copies)
-    return count(max(Fraction(context.demand.disk_bytes), largest) * factor)
+    return ceil_exact(max(Fraction(context.demand.disk_bytes), largest) * factor)
 
 
-def least_raw(shape: Shape, context: Context) -> int:
+def min_raw_bytes(shape: Shape, context: Context) -> int:
     """Return a lower bound on the raw size of all nodes' guest drives [bytes]."""
-    wanted = needed(shape, context)
+    required = required_storage_bytes(shape, context)
     if shape.storage is not StorageKind.CEPH:
-        return wanted
-    share = ceph.usable_share(shape.nodes, shape.copies, shape.domains, context.rules, shape.host_failures)
-    return count(wanted / share) if share else sys.maxsize
+        return required
+    share = ceph.max_usable_share(shape.nodes, shape.copies, shape.failure_domains, context.rules, shape.host_failures)
+    return ceil_exact(required / share) if share else sys.maxsize
 
 
 def replica_factor(shape: Shape, context: Context) -> Fraction:
     """Return the bytes stored per byte of guest data, before drive-level redundancy."""
     if shape.storage is not StorageKind.ZFS or shape.nodes == 1:
         return Fraction(1)
-    held = context.answers.daily_change * context.rules("replication.snapshot_days")
-    return shape.copies * (1 + held)
+    snapshot_share = context.answers.daily_change * context.rules("replication.snapshot_days")
+    return shape.copies * (1 + snapshot_share)
 
 
-def of_medium(medium: Medium, context: Context) -> Context:
+def context_for_medium(medium: StorageMedium, context: Context) -> Context:
     """Return a context whose storage demand covers only the guests on one medium."""
-    stored = media_of(context)[medium]
+    medium_demand = demand_by_medium(context)[medium]
     demand = context.demand
-    if stored.disk_bytes == demand.disk_bytes:
+    if medium_demand.disk_bytes == demand.disk_bytes:
         return context
-    part = replace(
+    pool_demand = replace(
         demand,
-        disk_bytes=stored.disk_bytes,
-        iops=stored.iops,
-        write_share=stored.write_share,
-        largest_disk_bytes=stored.largest_bytes,
+        disk_bytes=medium_demand.disk_bytes,
+        iops=medium_demand.iops,
+        write_share=medium_demand.write_share,
+        largest_disk_bytes=medium_demand.largest_bytes,
     )
-    return replace(context, demand=part)
+    return replace(context, demand=pool_demand)
 
 
-def media_of(context: Context) -> dict[Medium, Stored]:
+def demand_by_medium(context: Context) -> dict[StorageMedium, StorageDemand]:
     """Return the storage demand of each medium in use."""
     demand = context.demand
-    found: tuple[tuple[Medium, Stored | None], ...] = (("flash", demand.flash), ("disk", demand.disk))
-    return {name: one for name, one in found if one is not None}
+    demands: tuple[tuple[StorageMedium, StorageDemand | None], ...] = (("flash", demand.flash), ("disk", demand.disk))
+    return {medium: stored for medium, stored in demands if stored is not None}
 
 
-def options(shape: Shape, context: Context, most: int, limit: int | None = None) -> list[StorageOption]:
+def find_storage_options(
+    shape: Shape, context: Context, max_drives: int, max_cents: int | None = None
+) -> list[StorageOption]:
     """Return the smallest sufficient drive set for each drive model, without dominated options.
 
     Parameters
@@ -144,170 +150,190 @@ def options(shape: Shape, context: Context, most: int, limit: int | None = None)
         Topology and node count.
     context
         Demand, parts and rules.
-    most
+    max_drives
         Largest number of bays of any platform.
-    limit
+    max_cents
         Price limit [cents]; most options above it are skipped without being evaluated.
     """
-    boot = boot_of(shape, context.catalogue)
+    boot = choose_boot_device(shape, context.catalogue)
     if shape.storage is StorageKind.EXTERNAL:
-        return [option_of(shape, context, (), None, boot)]
-    left = sys.maxsize if limit is None or boot is None else limit - boot[0].cents * boot[1]
-    ports = 0 if shape.storage is StorageKind.RAID else max(one.sata_ports for one in context.catalogue.platforms)
-    found = []
-    for chosen in _arrangements(shape, context, most, left):
-        if sum(pool.cents for pool in chosen) > left:
+        return [build_storage_option(shape, context, (), None, boot)]
+    budget = sys.maxsize if max_cents is None or boot is None else max_cents - boot[0].cents * boot[1]
+    max_ports = (
+        0 if shape.storage is StorageKind.RAID else max(platform.sata_ports for platform in context.catalogue.platforms)
+    )
+    feasible = []
+    for node_pools in _pool_combinations(shape, context, max_drives, budget):
+        if sum(pool.cents for pool in node_pools) > budget:
             continue
-        controller = controller_of(shape.storage, [part for pool in chosen for part in pool.parts], context.catalogue)
+        controller = cheapest_controller(
+            shape.storage, [part for pool in node_pools for part in pool.drive_quantities], context.catalogue
+        )
         if controller is not None:
-            found.append(option_of(shape, context, chosen, controller, boot))
-        if _to_connect(shape, chosen) <= ports:
-            found.append(option_of(shape, context, chosen, None, boot))
-    return _undominated(found)
+            feasible.append(build_storage_option(shape, context, node_pools, controller, boot))
+        if _count_drives_needing_ports(shape, node_pools) <= max_ports:
+            feasible.append(build_storage_option(shape, context, node_pools, None, boot))
+    return _undominated_options(feasible)
 
 
-def _to_connect(shape: Shape, chosen: tuple[Pool, ...]) -> int:
+def _count_drives_needing_ports(shape: Shape, node_pools: tuple[DrivePool, ...]) -> int:
     """Return the number of drives per node that need a port on a controller or the mainboard."""
-    return sum(number for pool in chosen for drive, number in pool.parts if wants_controller(shape.storage, drive))
+    return sum(
+        number
+        for pool in node_pools
+        for drive, number in pool.drive_quantities
+        if needs_controller(shape.storage, drive)
+    )
 
 
-def _arrangements(shape: Shape, context: Context, most: int, left: int) -> Iterator[tuple[Pool, ...]]:
+def _pool_combinations(shape: Shape, context: Context, max_drives: int, budget: int) -> Iterator[tuple[DrivePool, ...]]:
     """Yield a node's pool sets: one pool for all guests, and one per medium if both are needed."""
-    media = media_of(context)
+    media = demand_by_medium(context)
     pinned = context.catalogue.parts.get(context.answers.drive or "")
     if "flash" in media and not (isinstance(pinned, Drive) and pinned.kind == "hdd"):
-        yield from ((pool,) for pool in _pools("flash", shape, context, most, left))
+        yield from ((pool,) for pool in _sufficient_pools("flash", shape, context, max_drives, budget))
     if "disk" in media and (len(media) == 1 or (shape.storage is not StorageKind.SINGLE and shape.sites == 1)):
-        parts = [_useful(list(_pools(one, shape, of_medium(one, context), most, left))) for one in media]
-        yield from product(*parts)
+        per_medium = [
+            _undominated_pools(
+                list(_sufficient_pools(medium, shape, context_for_medium(medium, context), max_drives, budget))
+            )
+            for medium in media
+        ]
+        yield from product(*per_medium)
 
 
-def _pools(medium: Medium, shape: Shape, context: Context, most: int, left: int) -> Iterator[Pool]:
+def _sufficient_pools(
+    medium: StorageMedium, shape: Shape, context: Context, max_drives: int, budget: int
+) -> Iterator[DrivePool]:
     """Yield, for each drive model, the pools that hold the context's whole demand."""
-    asked = Asked(shape, context, medium, needed(shape, context), least_raw(shape, context), most)
+    request = PoolRequest(
+        shape, context, medium, required_storage_bytes(shape, context), min_raw_bytes(shape, context), max_drives
+    )
     for drive in with_checkpoints(context.catalogue.drives):
-        if not asked.takes(drive) or not _allowed(drive, medium, context):
+        if not request.accepts_drive(drive) or not _allowed_by_pin(drive, medium, context):
             continue
-        least = asked.least(drive)
-        if least <= most and least * drive.cents <= left:
-            yield from pools(asked, drive)
+        min_drives = request.min_drives(drive)
+        if min_drives <= max_drives and min_drives * drive.cents <= budget:
+            yield from smallest_pools(request, drive)
 
 
-def _allowed(drive: Drive, medium: Medium, context: Context) -> bool:
+def _allowed_by_pin(drive: Drive, medium: StorageMedium, context: Context) -> bool:
     """Return whether the project allows a drive; a pinned drive excludes all others of its medium."""
     if context.answers.drive in (None, drive.id):
         return True
     pinned = context.catalogue.parts.get(context.answers.drive)
-    disk = drive.kind == "hdd"
-    other_kind = isinstance(pinned, Drive) and (pinned.kind == "hdd") != disk
-    return other_kind and disk == (medium == "disk") and len(media_of(context)) > 1
+    is_hdd = drive.kind == "hdd"
+    other_kind = isinstance(pinned, Drive) and (pinned.kind == "hdd") != is_hdd
+    return other_kind and is_hdd == (medium == "disk") and len(demand_by_medium(context)) > 1
 
 
-def option_of(
+def build_storage_option(
     shape: Shape,
     context: Context,
-    chosen: tuple[Pool, ...],
+    node_pools: tuple[DrivePool, ...],
     controller: Controller | None,
     boot: tuple[BootDevice, int] | None,
 ) -> StorageOption:
     """Build a node's storage option from its pools, controller and boot device."""
     bays: dict[BayKind, int] = {}
-    for pool in chosen:
+    for pool in node_pools:
         for bay, number in pool.bays.items():
             bays[bay] = bays.get(bay, 0) + number
     nvme = sum(number for (_, interface), number in bays.items() if interface == "nvme")
-    lanes = (0 if controller is None else controller.lanes) + nvme * context.rules.whole(NVME_LANES)
-    price = sum(pool.cents for pool in chosen)
+    lanes = (0 if controller is None else controller.lanes) + nvme * context.rules.whole(NVME_LANES_RULE)
+    price = sum(pool.cents for pool in node_pools)
     price += (0 if controller is None else controller.cents) + (0 if boot is None else boot[0].cents * boot[1])
     return StorageOption(
-        pools=chosen,
+        pools=node_pools,
         bays=bays,
-        reserve=reserve(shape.storage, *sums_of(chosen), context.rules),
-        threads=reserved_threads(shape.storage, [(pool.drive, pool.drives) for pool in chosen]).value(context.rules),
+        reserve=host_memory_reserve(shape.storage, *sum_pool_drives(node_pools), context.rules),
+        reserved_threads=reserved_threads(shape.storage, [(pool.drive, pool.drives) for pool in node_pools]).value(
+            context.rules
+        ),
         controller=controller,
         boot=None if boot is None else boot[0],
-        boots=0 if boot is None else boot[1],
+        boot_count=0 if boot is None else boot[1],
         lanes=lanes,
         cents=price,
-        nvme=sum(pool.drives for pool in chosen if pool.drive.kind == "nvme"),
-        onboard=_to_connect(shape, chosen) if controller is None else 0,
+        nvme_drives=sum(pool.drives for pool in node_pools if pool.drive.kind == "nvme"),
+        onboard_drives=_count_drives_needing_ports(shape, node_pools) if controller is None else 0,
     )
 
 
-def _undominated(found: list[StorageOption]) -> list[StorageOption]:
+def _undominated_options(candidates: list[StorageOption]) -> list[StorageOption]:
     """Drop options that are no better than a cheaper one in anything the rest of the node depends on."""
     kept: list[StorageOption] = []
-    for one in sorted(found, key=lambda option: (option.cents, sum(option.bays.values()))):
-        if not any(_covers(other, one) for other in kept):
-            kept.append(one)
+    for option in sorted(candidates, key=lambda option: (option.cents, sum(option.bays.values()))):
+        if not any(_dominates(other, option) for other in kept):
+            kept.append(option)
     return kept
 
 
-def _covers(other: StorageOption, one: StorageOption) -> bool:
+def _dominates(other: StorageOption, option: StorageOption) -> bool:
     return (
-        other.cents <= one.cents
-        and _takes_less(other.bays, one.bays)
+        other.cents <= option.cents
+        and _uses_no_more_bays(other.bays, option.bays)
         # Some platforms are only for hard disks.
-        and other.hard_disks == one.hard_disks
-        and other.lanes <= one.lanes
-        and other.nvme <= one.nvme
-        and other.onboard <= one.onboard
-        and (other.controller is None or one.controller is not None)
-        and other.threads <= one.threads
-        and other.reserve.least <= one.reserve.least
+        and other.has_hard_disks == option.has_hard_disks
+        and other.lanes <= option.lanes
+        and other.nvme_drives <= option.nvme_drives
+        and other.onboard_drives <= option.onboard_drives
+        and (other.controller is None or option.controller is not None)
+        and other.reserved_threads <= option.reserved_threads
+        and other.reserve.min_bytes <= option.reserve.min_bytes
     )
 
 
-def _useful(found: list[Pool]) -> list[Pool]:
+def _undominated_pools(candidates: list[DrivePool]) -> list[DrivePool]:
     """Drop pools that are no better than a cheaper one in combination with any other pool.
 
     At equal price and drive count, prefer the pools that need the least memory, then those that hold the most.
     """
-    kept: list[Pool] = []
-    for one in sorted(found, key=lambda pool: (pool.cents, pool.drives, pool.bytes, -pool.usable)):
+    kept: list[DrivePool] = []
+    for pool in sorted(candidates, key=lambda pool: (pool.cents, pool.drives, pool.zfs_bytes, -pool.usable_bytes)):
         if not any(
-            _takes_less(other.bays, one.bays)
-            and other.bytes <= one.bytes
-            and other.drives * other.drive.bytes <= one.drives * one.drive.bytes
-            and (other.drive.kind == "hdd") == (one.drive.kind == "hdd")
+            _uses_no_more_bays(other.bays, pool.bays)
+            and other.zfs_bytes <= pool.zfs_bytes
+            and other.drives * other.drive.bytes <= pool.drives * pool.drive.bytes
+            and (other.drive.kind == "hdd") == (pool.drive.kind == "hdd")
             for other in kept
         ):
-            kept.append(one)
+            kept.append(pool)
     return kept
 
 
-def _takes_less(some: Mapping[BayKind, int], others: Mapping[BayKind, int]) -> bool:
-    return all(number <= others.get(bay, 0) for bay, number in some.items())
+def _uses_no_more_bays(bays: Mapping[BayKind, int], other_bays: Mapping[BayKind, int]) -> bool:
+    return all(number <= other_bays.get(bay, 0) for bay, number in bays.items())
 
 
-def readers_and_writers(shape: Shape, pool: Pool, rules: Rulebook) -> tuple[int, Fraction]:
+def effective_readers_and_writers(shape: Shape, pool: DrivePool, rules: Rulebook) -> tuple[int, Fraction]:
     """Return a local pool's read and write performance over all nodes, in units of one drive."""
     if shape.storage is StorageKind.RAID:
-        return pool.drives, raid_writers(pool.layout, pool.drives, rules)
+        return pool.drives, raid_effective_writers(pool.layout, pool.drives, rules)
     # A parity group reads as fast as one of its drives, a mirror as fast as all of them.
     readers = pool.drives if pool.layout == "mirror" else pool.groups
     return shape.nodes * readers, Fraction(shape.nodes * pool.groups)
 
 
-def write_rate(shape: Shape, option: StorageOption, context: Context) -> int | None:
+def restore_write_rate(shape: Shape, option: StorageOption, context: Context) -> int | None:
     """Return the rate at which all guest data can be rewritten [bytes/s], or None if unknown.
 
     Pools are written in parallel, so the last one to finish determines the rate.
     """
-    rates = [_write_rate(shape, pool, context.rules) for pool in option.pools]
+    rates = [_pool_write_rate(shape, pool, context.rules) for pool in option.pools]
     if len(rates) == 1:
         return rates[0]
-    sizes = [of_medium(pool.medium, context).demand.disk_bytes for pool in option.pools]
+    sizes = [context_for_medium(pool.medium, context).demand.disk_bytes for pool in option.pools]
     seconds = [Fraction(size, rate) for size, rate in zip(sizes, rates, strict=True) if rate]
-    return whole(sum(sizes) / max(seconds)) if seconds and len(seconds) == len(rates) and max(seconds) else None
+    return floor_exact(sum(sizes) / max(seconds)) if seconds and len(seconds) == len(rates) and max(seconds) else None
 
 
-def _write_rate(shape: Shape, pool: Pool, rules: Rulebook) -> int | None:
+def _pool_write_rate(shape: Shape, pool: DrivePool, rules: Rulebook) -> int | None:
     drive = pool.drive
     if drive.write_mb_s is None:
         return None
     if shape.storage is StorageKind.CEPH:
-        return whole(Fraction(shape.nodes * pool.drives * drive.write_mb_s * MB, shape.copies))
+        return floor_exact(Fraction(shape.nodes * pool.drives * drive.write_mb_s * MB, shape.copies))
     if shape.storage is StorageKind.RAID:
-        return lvm.data_drives(pool.layout, pool.drives, pool.groups) * drive.write_mb_s * MB
+        return lvm.raid_data_drives(pool.layout, pool.drives, pool.groups) * drive.write_mb_s * MB
     return shape.nodes * pool.groups * pool.data_drives * drive.write_mb_s * MB

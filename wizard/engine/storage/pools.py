@@ -12,21 +12,26 @@ from wizard.engine.capacity import ceph, lvm, zfs
 from wizard.engine.compute.cores import osd_kind
 from wizard.engine.demand.context import Context
 from wizard.engine.demand.formula import Formula
-from wizard.engine.storage.iops import ceph_seconds, local_seconds, raid_writers, sets_needed
-from wizard.engine.storage.rebuild import fewest_osds
+from wizard.engine.storage.iops import (
+    ceph_seconds_per_io,
+    drive_sets_for_iops,
+    local_seconds_per_io,
+    raid_effective_writers,
+)
+from wizard.engine.storage.rebuild import min_osds_for_rebuild
 from wizard.engine.topologies.kind import Shape, StorageKind
 from wizard.model.catalogue import Catalogue, Drive, DriveForm, Interface
 from wizard.model.rulebook import Rulebook
-from wizard.model.units import count, smallest
+from wizard.model.units import ceil_exact, find_smallest
 
-Medium = Literal["flash", "disk"]
+StorageMedium = Literal["flash", "disk"]
 BayKind = tuple[DriveForm, Interface]
-SPECIAL = Formula("ceil(data * metadata / fill)")
+SPECIAL_DEVICE_FORMULA = Formula("ceil(data * metadata / fill)")
 """Metadata of full volumes, with the same free headroom as the pool [bytes]."""
 
 
 @dataclass(frozen=True, slots=True)
-class Pool:
+class DrivePool:
     """Identical drives of a node that hold the data of some guests.
 
     Parameters
@@ -35,23 +40,23 @@ class Pool:
         ``flash`` for data that needs it; ``disk`` for data that hard disks suffice for, on the cheaper drive type.
     layout
         Layout of one group, such as ``mirror``, ``raidz2``, ``raid10`` or ``osd``.
-    usable
+    usable_bytes
         Usable capacity of this pool on all nodes together [bytes].
-    bytes
+    zfs_bytes
         Size of one node's ZFS pool [bytes]; 0 without ZFS.
-    special, specials
+    special, special_count
         Flash drives for a hard disk pool: a ZFS metadata mirror, or one Ceph database drive per group.
     """
 
-    medium: Medium
+    medium: StorageMedium
     drive: Drive
     drives: int
     layout: str
     groups: int
-    usable: int
-    bytes: int
+    usable_bytes: int
+    zfs_bytes: int
     special: Drive | None = None
-    specials: int = 0
+    special_count: int = 0
 
     @property
     def width(self) -> int:
@@ -61,270 +66,308 @@ class Pool:
     @property
     def data_drives(self) -> int:
         """Capacity of one group of a ZFS pool, in units of one drive."""
-        return 1 if self.layout == "mirror" else self.width - zfs.tolerated(self.layout, self.width)
+        return 1 if self.layout == "mirror" else self.width - zfs.tolerated_zfs_failures(self.layout, self.width)
 
     @property
     def cents(self) -> int:
         """Price of the drives of one node [cents]."""
-        return self.drives * self.drive.cents + (0 if self.special is None else self.specials * self.special.cents)
+        return self.drives * self.drive.cents + (0 if self.special is None else self.special_count * self.special.cents)
 
     @property
-    def parts(self) -> tuple[tuple[Drive, int], ...]:
+    def drive_quantities(self) -> tuple[tuple[Drive, int], ...]:
         """Each drive model with its quantity per node, including special drives."""
-        own = (self.drive, self.drives)
-        return (own,) if self.special is None else (own, (self.special, self.specials))
+        main_drives = (self.drive, self.drives)
+        return (main_drives,) if self.special is None else (main_drives, (self.special, self.special_count))
 
     @property
     def bays(self) -> dict[BayKind, int]:
         """Number of bays occupied per node, by bay kind."""
-        found: dict[BayKind, int] = {}
-        for drive, number in self.parts:
-            found[bay_of(drive)] = found.get(bay_of(drive), 0) + number
-        return found
+        counts: dict[BayKind, int] = {}
+        for drive, number in self.drive_quantities:
+            counts[bay_kind_of(drive)] = counts.get(bay_kind_of(drive), 0) + number
+        return counts
 
-    def grows_to(self, layout: str, groups: int, drives: int) -> bool:
+    def can_expand_to(self, layout: str, groups: int, drives: int) -> bool:
         """Return whether adding drives yields this pool: more identical groups, or RAID capacity expansion."""
         if drives < self.drives:
             return False
         if self.layout == "raid1" or (layout, groups) == (self.layout, self.groups):
-            return groups == self.groups and (drives == self.drives or (not self.bytes and layout != "osd"))
-        alike = layout == self.layout or (self.layout, layout) == ("raid6", "raid60")
-        return alike and drives == groups * self.width
+            return groups == self.groups and (drives == self.drives or (not self.zfs_bytes and layout != "osd"))
+        same_layout = layout == self.layout or (self.layout, layout) == ("raid6", "raid60")
+        return same_layout and drives == groups * self.width
 
 
 @dataclass(frozen=True, slots=True)
-class Asked:
+class PoolRequest:
     """Requirements for a pool: all nodes hold ``required_bytes``, which takes at least ``min_raw_bytes``."""
 
     shape: Shape
     context: Context
-    medium: Medium
-    wanted: int
-    raw: int
-    most: int
-    sold: Pool | None = None
+    medium: StorageMedium
+    required_bytes: int
+    min_raw_bytes: int
+    max_drives: int
+    sold: DrivePool | None = None
     """The sold pool to expand, if any."""
 
     @property
-    def groups(self) -> int:
+    def min_groups(self) -> int:
         """Minimum number of drive groups."""
         return 1 if self.sold is None else self.sold.groups
 
-    def least(self, drive: Drive) -> int:
+    def min_drives(self, drive: Drive) -> int:
         """Return a lower bound on the number of these drives per node."""
-        return -(-self.raw // (self.shape.nodes * drive.bytes))
+        return -(-self.min_raw_bytes // (self.shape.nodes * drive.bytes))
 
-    def takes(self, drive: Drive) -> bool:
+    def accepts_drive(self, drive: Drive) -> bool:
         """Return whether guests may be stored on a drive; flash needs power-loss protection."""
         if drive.kind == "hdd":
             # A single hard disk is unsuitable for a system, and a cluster over two sites is all flash.
             return self.medium == "disk" and self.shape.storage is not StorageKind.SINGLE and self.shape.sites == 1
         return drive.power_loss_protection
 
-    def failures(self, drive: Drive) -> int:
+    def failures_to_tolerate(self, drive: Drive) -> int:
         """Return the drive failures to tolerate per node; at least two for large, slow-to-rebuild hard disks."""
-        rules, asked = self.context.rules, self.context.answers.disk_failures
-        slow = drive.kind == "hdd" and drive.bytes >= rules("storage.disk_two_failures")
-        return max(asked, rules.whole("storage.failures_of_large_disks")) if slow else asked
+        rules, requested = self.context.rules, self.context.answers.disk_failures
+        slow_rebuild = drive.kind == "hdd" and drive.bytes >= rules("storage.disk_two_failures")
+        return max(requested, rules.whole("storage.failures_of_large_disks")) if slow_rebuild else requested
 
 
-def pools(asked: Asked, drive: Drive) -> Iterator[Pool]:
+def smallest_pools(request: PoolRequest, drive: Drive) -> Iterator[DrivePool]:
     """Yield the smallest sufficient pool of a drive model for each layout."""
-    return _POOLS[asked.shape.storage](asked, drive)
+    return _POOL_BUILDERS[request.shape.storage](request, drive)
 
 
-def _single(asked: Asked, drive: Drive) -> Iterator[Pool]:
-    context, rules = asked.context, asked.context.rules
+def _single_disk_pools(request: PoolRequest, drive: Drive) -> Iterator[DrivePool]:
+    context, rules = request.context, request.context.rules
     size = drive.bytes - rules.whole("zfs.boot.reserve")
-    _, pool, _, usable = zfs.usable("mirror", 1, 1, size, rules.whole("zfs.volblocksize_kib"), rules)
-    if usable >= asked.wanted and _fast(drive, 1, 1, context) and asked.most:
-        yield Pool(asked.medium, drive, 1, "mirror", 1, usable, pool)
+    _, pool_bytes, _, usable = zfs.zfs_pool_sizes("mirror", 1, 1, size, rules.whole("zfs.volblocksize_kib"), rules)
+    if usable >= request.required_bytes and _meets_iops(drive, 1, 1, context) and request.max_drives:
+        yield DrivePool(request.medium, drive, 1, "mirror", 1, usable, pool_bytes)
 
 
-def _raid(asked: Asked, drive: Drive) -> Iterator[Pool]:
-    return raid_pools(asked, drive, lambda size: lvm.data_pool(size, asked.context.rules).usable_bytes)
+def _thin_raid_pools(request: PoolRequest, drive: Drive) -> Iterator[DrivePool]:
+    return raid_pools(request, drive, lambda size: lvm.dedicated_thin_pool(size, request.context.rules).usable_bytes)
 
 
-def raid_pools(asked: Asked, drive: Drive, usable: Callable[[int], int]) -> Iterator[Pool]:
+def raid_pools(request: PoolRequest, drive: Drive, usable_of: Callable[[int], int]) -> Iterator[DrivePool]:
     """Yield the smallest RAID set of each level; ``usable_of`` maps its size to guest capacity [bytes]."""
-    context, rules = asked.context, asked.context.rules
-    for level, groups, every in _raid_sets(asked, drive):
-        sold = asked.sold
-        counts = every if sold is None else [number for number in every if sold.grows_to(level, groups, number)]
-        held = partial(_held_by_raid, level, groups, drive, usable)
+    context, rules = request.context, request.context.rules
+    for level, groups, drive_range in _raid_layouts(request, drive):
+        sold = request.sold
+        counts = (
+            drive_range
+            if sold is None
+            else [number for number in drive_range if sold.can_expand_to(level, groups, number)]
+        )
+        capacity_of = partial(_raid_capacity, level, groups, drive, usable_of)
 
-        def serves(
-            place: int, level: str = level, counts: Sequence[int] = counts, held: Callable[[int], int] = held
+        def is_sufficient(
+            index: int,
+            level: str = level,
+            counts: Sequence[int] = counts,
+            capacity_of: Callable[[int], int] = capacity_of,
         ) -> bool:
-            drives = counts[place]
-            return held(drives) >= asked.wanted and _fast(drive, drives, raid_writers(level, drives, rules), context)
+            drives = counts[index]
+            return capacity_of(drives) >= request.required_bytes and _meets_iops(
+                drive, drives, raid_effective_writers(level, drives, rules), context
+            )
 
-        place = smallest(0, len(counts) - 1, serves)
-        if place is not None:
-            yield Pool(asked.medium, drive, counts[place], level, groups, held(counts[place]), 0)
-
-
-def _held_by_raid(level: str, groups: int, drive: Drive, usable: Callable[[int], int], drives: int) -> int:
-    return usable(lvm.data_drives(level, drives, groups) * drive.bytes)
+        index = find_smallest(0, len(counts) - 1, is_sufficient)
+        if index is not None:
+            yield DrivePool(request.medium, drive, counts[index], level, groups, capacity_of(counts[index]), 0)
 
 
-def _fast(drive: Drive, readers: int, writers: Fraction | int, context: Context) -> bool:
+def _raid_capacity(level: str, groups: int, drive: Drive, usable_of: Callable[[int], int], drives: int) -> int:
+    return usable_of(lvm.raid_data_drives(level, drives, groups) * drive.bytes)
+
+
+def _meets_iops(drive: Drive, readers: int, writers: Fraction | int, context: Context) -> bool:
     """Return whether one set of drives delivers the required IOPS."""
-    return not context.demand.iops or sets_needed(local_seconds(drive, readers, writers, context), context) == 1
+    return (
+        not context.demand.iops
+        or drive_sets_for_iops(local_seconds_per_io(drive, readers, writers, context), context) == 1
+    )
 
 
-def _raid_sets(asked: Asked, drive: Drive) -> Iterator[tuple[str, int, range]]:
+def _raid_layouts(request: PoolRequest, drive: Drive) -> Iterator[tuple[str, int, range]]:
     """Yield each RAID level with its group count and the drive counts that survive the required failures.
 
     A set of several drives survives at least one failure. Single parity is not planned: a rebuild that hits an
     unreadable sector loses data, and small writes cost four operations. Large sets of hard disks are split into groups.
     """
-    rules, failures = asked.context.rules, asked.failures(drive)
-    most = min(asked.most, rules.whole("raid.drives_maximum"))
-    mirror = max(lvm.minimum_drives("raid1", rules), failures + 1)
+    rules, failures = request.context.rules, request.failures_to_tolerate(drive)
+    max_drives = min(request.max_drives, rules.whole("raid.drives_maximum"))
+    mirror_width = max(lvm.min_raid_drives("raid1", rules), failures + 1)
     if drive.kind != "hdd" or failures == 1:  # not every controller mirrors three drives; parity costs one disk more
-        yield "raid1", 1, range(mirror, mirror + 1)  # the minimum width only
-    fewest = lvm.minimum_drives("raid6", rules)
-    width = rules.whole("backup.raidz_width_maximum") if drive.kind == "hdd" else most
-    if lvm.tolerated("raid6", fewest) >= failures:
-        yield "raid6", 1, range(fewest, min(most, width) + 1)
-        for groups in range(2, asked.most // fewest + 1) if drive.kind == "hdd" else ():
-            yield "raid60", groups, range(groups * fewest, min(asked.most, groups * width) + 1, groups)
-    if lvm.tolerated("raid10", most) >= failures:
-        yield "raid10", 1, range(lvm.minimum_drives("raid10", rules), most + 1, 2)
+        yield "raid1", 1, range(mirror_width, mirror_width + 1)  # the minimum width only
+    min_raid6 = lvm.min_raid_drives("raid6", rules)
+    max_width = rules.whole("backup.raidz_width_maximum") if drive.kind == "hdd" else max_drives
+    if lvm.tolerated_raid_failures("raid6", min_raid6) >= failures:
+        yield "raid6", 1, range(min_raid6, min(max_drives, max_width) + 1)
+        for groups in range(2, request.max_drives // min_raid6 + 1) if drive.kind == "hdd" else ():
+            yield "raid60", groups, range(groups * min_raid6, min(request.max_drives, groups * max_width) + 1, groups)
+    if lvm.tolerated_raid_failures("raid10", max_drives) >= failures:
+        yield "raid10", 1, range(lvm.min_raid_drives("raid10", rules), max_drives + 1, 2)
 
 
-def _zfs(asked: Asked, drive: Drive) -> Iterator[Pool]:
-    shape, context, rules = asked.shape, asked.context, asked.context.rules
-    per_node = -(-asked.wanted // shape.nodes)
+def _zfs_pools(request: PoolRequest, drive: Drive) -> Iterator[DrivePool]:
+    shape, context, rules = request.shape, request.context, request.context.rules
+    per_node = -(-request.required_bytes // shape.nodes)
     block = rules.whole("zfs.volblocksize_kib")
-    for layout, width in _vdevs(asked, drive):
-        busy: int | None = 0
+    for layout, width in _vdev_layouts(request, drive):
+        groups_for_iops: int | None = 0
         if context.demand.iops:
             # A parity group reads and writes as fast as one of its drives, regardless of its width.
             readers = shape.nodes * (width if layout == "mirror" else 1)
-            busy = sets_needed(local_seconds(drive, readers, shape.nodes, context), context)
-        if busy is None:
+            groups_for_iops = drive_sets_for_iops(local_seconds_per_io(drive, readers, shape.nodes, context), context)
+        if groups_for_iops is None:
             return
         # A group holds less than its raw size, which gives a lower bound to start from.
-        fewest = max(asked.groups, -(-asked.least(drive) // (1 if layout == "mirror" else width)), busy)
+        min_groups = max(
+            request.min_groups, -(-request.min_drives(drive) // (1 if layout == "mirror" else width)), groups_for_iops
+        )
 
-        held = partial(_held_by_zfs, layout, width, drive, rules)
-        groups = smallest(fewest, asked.most // width, partial(_enough, held, per_node))
+        capacity_of = partial(_zfs_capacity, layout, width, drive, rules)
+        groups = find_smallest(min_groups, request.max_drives // width, partial(_has_capacity, capacity_of, per_node))
         if groups is not None:
-            _, pool, _, usable = zfs.usable(layout, width, groups, drive.bytes, block, rules)
-            plain = Pool(asked.medium, drive, width * groups, layout, groups, usable * shape.nodes, pool)
-            yield from _with_special(plain, usable, context)
+            _, pool_bytes, _, usable = zfs.zfs_pool_sizes(layout, width, groups, drive.bytes, block, rules)
+            base_pool = DrivePool(
+                request.medium, drive, width * groups, layout, groups, usable * shape.nodes, pool_bytes
+            )
+            yield from _add_special_mirrors(base_pool, usable, context)
 
 
-def _held_by_zfs(layout: str, width: int, drive: Drive, rules: Rulebook, groups: int) -> int:
-    return zfs.usable(layout, width, groups, drive.bytes, rules.whole("zfs.volblocksize_kib"), rules)[-1]
+def _zfs_capacity(layout: str, width: int, drive: Drive, rules: Rulebook, groups: int) -> int:
+    return zfs.zfs_pool_sizes(layout, width, groups, drive.bytes, rules.whole("zfs.volblocksize_kib"), rules)[-1]
 
 
-def _vdevs(asked: Asked, drive: Drive) -> Iterator[tuple[str, int]]:
+def _vdev_layouts(request: PoolRequest, drive: Drive) -> Iterator[tuple[str, int]]:
     """Yield vdev layouts with their widths; parity only for data that tolerates its low IOPS."""
     # A set of several drives is at least a mirror, even if a restore after a drive failure is acceptable.
-    failures, rules = asked.failures(drive), asked.context.rules
+    failures, rules = request.failures_to_tolerate(drive), request.context.rules
     yield "mirror", max(2, failures + 1)
-    if asked.medium == "disk":
+    if request.medium == "disk":
         parity = max(2, failures)
         for width in range(rules.whole("backup.raidz_width_minimum"), rules.whole("backup.raidz_width_maximum") + 1):
             yield f"raidz{parity}", width
 
 
-def _with_special(pool: Pool, usable: int, context: Context) -> Iterator[Pool]:
+def _add_special_mirrors(pool: DrivePool, usable: int, context: Context) -> Iterator[DrivePool]:
     """Yield a hard disk pool with the cheapest special mirror per bay kind; yield flash pools unchanged."""
     if pool.drive.kind != "hdd":
         yield pool
         return
     rules = context.rules
     block = rules.whole("zfs.volblocksize_kib")
-    needed = SPECIAL(data=usable, metadata=zfs.metadata_share(block, rules), fill=rules("zfs.fill_limit"))
+    needed = SPECIAL_DEVICE_FORMULA(
+        data=usable, metadata=zfs.zvol_metadata_share(block, rules), fill=rules("zfs.fill_limit")
+    )
     # Losing the special mirror loses the pool, so it must survive as many failures.
-    copies = zfs.tolerated(pool.layout, pool.width) + 1
-    for drive in _cheapest_flash(needed, context.catalogue):
-        yield Pool(
-            pool.medium, pool.drive, pool.drives, pool.layout, pool.groups, pool.usable, pool.bytes, drive, copies
+    copies = zfs.tolerated_zfs_failures(pool.layout, pool.width) + 1
+    for drive in _cheapest_flash_drives(needed, context.catalogue):
+        yield DrivePool(
+            pool.medium,
+            pool.drive,
+            pool.drives,
+            pool.layout,
+            pool.groups,
+            pool.usable_bytes,
+            pool.zfs_bytes,
+            drive,
+            copies,
         )
 
 
-def _cheapest_flash(size: int, catalogue: Catalogue) -> Iterable[Drive]:
+def _cheapest_flash_drives(min_bytes: int, catalogue: Catalogue) -> Iterable[Drive]:
     """Return the cheapest flash drive of at least ``min_bytes`` for each bay kind."""
     cheapest: dict[BayKind, Drive] = {}
     for drive in catalogue.drives:
-        if drive.kind != "hdd" and drive.power_loss_protection and drive.bytes >= size:
-            known = cheapest.get(bay_of(drive))
-            if known is None or (drive.cents, drive.id) < (known.cents, known.id):
-                cheapest[bay_of(drive)] = drive
+        if drive.kind != "hdd" and drive.power_loss_protection and drive.bytes >= min_bytes:
+            best = cheapest.get(bay_kind_of(drive))
+            if best is None or (drive.cents, drive.id) < (best.cents, best.id):
+                cheapest[bay_kind_of(drive)] = drive
     return cheapest.values()
 
 
-def bay_of(drive: Drive) -> BayKind:
+def bay_kind_of(drive: Drive) -> BayKind:
     """Return the kind of bay that a drive needs."""
     return drive.form, drive.interface
 
 
-def _ceph(asked: Asked, drive: Drive) -> Iterator[Pool]:
-    shape, context = asked.shape, asked.context
-    in_time = fewest_osds(shape, drive, context)
-    busy: int | None = 0
+def _ceph_pools(request: PoolRequest, drive: Drive) -> Iterator[DrivePool]:
+    shape, context = request.shape, request.context
+    osds_for_rebuild = min_osds_for_rebuild(shape, drive, context)
+    osds_for_iops: int | None = 0
     if context.demand.iops:
-        busy = sets_needed(ceph_seconds(shape, drive, 1, context), context)
-    if in_time is None or busy is None:
+        osds_for_iops = drive_sets_for_iops(ceph_seconds_per_io(shape, drive, 1, context), context)
+    if osds_for_rebuild is None or osds_for_iops is None:
         return
-    for database, disks in _databases(drive, context):
-        fewest = max(asked.groups, fewest_drives(shape, context), -(-max(in_time, asked.least(drive), busy) // disks))
+    for database, disks in _database_drive_options(drive, context):
+        min_groups = max(
+            request.min_groups,
+            min_guest_drives(shape, context),
+            -(-max(osds_for_rebuild, request.min_drives(drive), osds_for_iops) // disks),
+        )
 
         # OSDs that share a database drive fail together, so they count as one OSD for capacity.
-        held = partial(_held_by_ceph, shape, disks * drive.bytes, context.rules)
-        groups = smallest(fewest, asked.most // disks, partial(_enough, held, asked.wanted))
+        capacity_of = partial(_ceph_capacity, shape, disks * drive.bytes, context.rules)
+        groups = find_smallest(
+            min_groups, request.max_drives // disks, partial(_has_capacity, capacity_of, request.required_bytes)
+        )
         if groups is not None:
             specials = 0 if database is None else groups
-            yield Pool(asked.medium, drive, groups * disks, "osd", groups, held(groups), 0, database, specials)
+            yield DrivePool(
+                request.medium, drive, groups * disks, "osd", groups, capacity_of(groups), 0, database, specials
+            )
 
 
-def _held_by_ceph(shape: Shape, size: int, rules: Rulebook, osds: int) -> int:
-    return ceph.homogeneous(shape.nodes, osds, size, shape.copies, shape.domains, rules, shape.host_failures)
+def _ceph_capacity(shape: Shape, size: int, rules: Rulebook, osds: int) -> int:
+    return ceph.homogeneous_usable_bytes(
+        shape.nodes, osds, size, shape.copies, shape.failure_domains, rules, shape.host_failures
+    )
 
 
-def _enough(held: Callable[[int], int], wanted: int, groups: int) -> bool:
-    return held(groups) >= wanted
+def _has_capacity(capacity_of: Callable[[int], int], required_bytes: int, groups: int) -> bool:
+    return capacity_of(groups) >= required_bytes
 
 
-def _databases(drive: Drive, context: Context) -> Iterator[tuple[Drive | None, int]]:
+def _database_drive_options(drive: Drive, context: Context) -> Iterator[tuple[Drive | None, int]]:
     """Yield each flash database drive with the number of hard disks it serves; flash OSDs need none."""
     if drive.kind != "hdd":
         yield None, 1
         return
     rules = context.rules
     for disks in range(1, rules.whole("ceph.db_disks_nvme") + 1):
-        for one in _cheapest_flash(count(disks * drive.bytes * rules("ceph.db_share")), context.catalogue):
-            if disks <= rules(f"ceph.db_disks_{osd_kind(one)}"):
-                yield one, disks
+        for flash_drive in _cheapest_flash_drives(
+            ceil_exact(disks * drive.bytes * rules("ceph.db_share")), context.catalogue
+        ):
+            if disks <= rules(f"ceph.db_disks_{osd_kind(flash_drive)}"):
+                yield flash_drive, disks
 
 
-_POOLS: dict[StorageKind, Callable[[Asked, Drive], Iterator[Pool]]] = {
-    StorageKind.SINGLE: _single,
-    StorageKind.RAID: _raid,
-    StorageKind.ZFS: _zfs,
-    StorageKind.CEPH: _ceph,
+_POOL_BUILDERS: dict[StorageKind, Callable[[PoolRequest, Drive], Iterator[DrivePool]]] = {
+    StorageKind.SINGLE: _single_disk_pools,
+    StorageKind.RAID: _thin_raid_pools,
+    StorageKind.ZFS: _zfs_pools,
+    StorageKind.CEPH: _ceph_pools,
 }
 
 
-def fewest_drives(shape: Shape, context: Context) -> int:
+def min_guest_drives(shape: Shape, context: Context) -> int:
     """Return the minimum number of guest drives per node for a shape, regardless of capacity."""
     if shape.storage is StorageKind.EXTERNAL:
         return 0
     if shape.storage is not StorageKind.CEPH:
         return 1
-    return _fewest_of_ceph(shape.nodes, context.rules)
+    return _min_osds_per_node(shape.nodes, context.rules)
 
 
 @lru_cache(maxsize=1024)
-def _fewest_of_ceph(nodes: int, rules: Rulebook) -> int:
-    return max(count(rules("ceph.osds_minimum") / nodes), count(1 / rules("ceph.osd_share_maximum")))
+def _min_osds_per_node(nodes: int, rules: Rulebook) -> int:
+    return max(ceil_exact(rules("ceph.osds_minimum") / nodes), ceil_exact(1 / rules("ceph.osd_share_maximum")))
 
 
-def most_drives(catalogue: Catalogue) -> int:
+def max_platform_bays(catalogue: Catalogue) -> int:
     """Return the largest number of drive bays of any platform."""
     return max(sum(bay.count for bay in platform.bays) for platform in catalogue.platforms)

@@ -7,33 +7,33 @@ from fractions import Fraction
 
 from wizard.engine.compute.cores import osd_kind
 from wizard.engine.demand.context import Context
-from wizard.engine.demand.formula import Amount, Formula
+from wizard.engine.demand.formula import BoundFormula, Formula
 from wizard.engine.topologies.kind import Shape, StorageKind
 from wizard.model.assessment import Reason
 from wizard.model.catalogue import Drive
 from wizard.model.text import Text
-from wizard.model.units import BITS_PER_BYTE, GB, SECONDS_PER_HOUR, count
+from wizard.model.units import BITS_PER_BYTE, GB, SECONDS_PER_HOUR, ceil_exact
 
-NETWORK = "ceph"
-LOST = Formula("ceil(data * copies / nodes)")
-LINKS = Formula("receivers * link_share * client_share * gbps * gb / bits")
-DRIVES = Formula("receivers * osds * rate")
+CEPH_NETWORK = "ceph"
+LOST_BYTES_FORMULA = Formula("ceil(data * copies / nodes)")
+LINK_RATE_FORMULA = Formula("receivers * link_share * client_share * gbps * gb / bits")
+DRIVE_RATE_FORMULA = Formula("receivers * osds * rate")
 
 
-def heals(shape: Shape) -> bool:
+def can_self_heal(shape: Shape) -> bool:
     """Return whether a lost node's copies can be rebuilt on a node that holds no copy of the same data."""
     return shape.storage is StorageKind.CEPH and shape.nodes > shape.copies
 
 
-def receivers(shape: Shape) -> int:
+def receiving_nodes(shape: Shape) -> int:
     """Return the number of nodes that take over a lost node's copies: the others in its site or rack."""
-    return shape.nodes // shape.domains - 1
+    return shape.nodes // shape.failure_domains - 1
 
 
-def lost_bytes(shape: Shape, context: Context) -> Amount:
+def lost_bytes(shape: Shape, context: Context) -> BoundFormula:
     """Return the data of one node: its share of all copies [bytes]."""
-    return Amount(
-        LOST,
+    return BoundFormula(
+        LOST_BYTES_FORMULA,
         {
             "data": (context.demand.disk_bytes, "bytes"),
             "copies": (shape.copies, "copies"),
@@ -42,84 +42,91 @@ def lost_bytes(shape: Shape, context: Context) -> Amount:
     )
 
 
-def drive_rate(shape: Shape, osds: int, kind: str) -> Amount:
+def drive_recovery_rate(shape: Shape, osds: int, kind: str) -> BoundFormula:
     """Return the recovery write rate of ``osds`` OSDs in each receiving node [bytes/s]."""
-    given = {"receivers": (receivers(shape), "nodes"), "osds": (osds, "drives")}
-    return Amount(DRIVES, given, rate=f"ceph.recovery_rate_{kind}")
+    inputs = {"receivers": (receiving_nodes(shape), "nodes"), "osds": (osds, "drives")}
+    return BoundFormula(DRIVE_RATE_FORMULA, inputs, rate=f"ceph.recovery_rate_{kind}")
 
 
-def link_rate(shape: Shape, gbps: int) -> Amount:
+def link_recovery_rate(shape: Shape, gbps: int) -> BoundFormula:
     """Return the recovery rate over the links of all receiving nodes, alongside client traffic [bytes/s].
 
     One port counts per node; the second port of a bond is for redundancy.
     """
-    return Amount(
-        LINKS,
-        {"receivers": (receivers(shape), "nodes"), "gbps": (gbps, "gbps"), "gb": (GB, ""), "bits": (BITS_PER_BYTE, "")},
+    return BoundFormula(
+        LINK_RATE_FORMULA,
+        {
+            "receivers": (receiving_nodes(shape), "nodes"),
+            "gbps": (gbps, "gbps"),
+            "gb": (GB, ""),
+            "bits": (BITS_PER_BYTE, ""),
+        },
         link_share="ceph.recovery_link_share",
         client_share="ceph.recovery_client_share",
     )
 
 
-def asked_rate(shape: Shape, context: Context) -> Fraction | None:
+def required_rebuild_rate(shape: Shape, context: Context) -> Fraction | None:
     """Return the rate needed to rebuild within the time limit [bytes/s]; None if no rate is enough."""
     hours = context.answers.rebuild_hours
     if hours is None:
         return Fraction(0)
-    left = hours * SECONDS_PER_HOUR - context.rules("ceph.recovery_out_s")
-    return None if left <= 0 or not heals(shape) else lost_bytes(shape, context).value(context.rules) / left
+    seconds = hours * SECONDS_PER_HOUR - context.rules("ceph.recovery_out_s")
+    return (
+        None if seconds <= 0 or not can_self_heal(shape) else lost_bytes(shape, context).value(context.rules) / seconds
+    )
 
 
-def fewest_osds(shape: Shape, drive: Drive, context: Context) -> int | None:
+def min_osds_for_rebuild(shape: Shape, drive: Drive, context: Context) -> int | None:
     """Return the OSDs per node needed to rebuild in time, or None if no number is enough."""
-    rate = asked_rate(shape, context)
+    rate = required_rebuild_rate(shape, context)
     if rate is None:
         return None
-    return count(rate / drive_rate(shape, 1, osd_kind(drive)).value(context.rules)) if rate else 0
+    return ceil_exact(rate / drive_recovery_rate(shape, 1, osd_kind(drive)).value(context.rules)) if rate else 0
 
 
-def in_time(shape: Shape, context: Context) -> Shape | None:
+def with_rebuild_bandwidth(shape: Shape, context: Context) -> Shape | None:
     """Return the shape with the lowest Ceph port speed that rebuilds in time; None if no speed does."""
     if context.answers.rebuild_hours is None or shape.storage is not StorageKind.CEPH:
         return shape
-    rate = asked_rate(shape, context)
+    rate = required_rebuild_rate(shape, context)
     if rate is None:
         return None
-    gbps = count(rate / link_rate(shape, 1).value(context.rules))
-    because = Text(
+    gbps = ceil_exact(rate / link_recovery_rate(shape, 1).value(context.rules))
+    reason = Text(
         "A rebuild within {hours:number} h needs {gbps} Gbit/s.", hours=context.answers.rebuild_hours, gbps=gbps
     )
-    return at_least(shape, gbps, because)
+    return with_min_ceph_speed(shape, gbps, reason)
 
 
-def at_least(shape: Shape, gbps: int, because: Text) -> Shape:
+def with_min_ceph_speed(shape: Shape, gbps: int, reason: Text) -> Shape:
     """Return the shape with Ceph ports of at least ``gbps``, appending ``reason`` if the speed is raised."""
     needs = tuple(
-        replace(need, gbps=gbps, because=Text("{reason} {more}", reason=need.because, more=because))
-        if need.name == NETWORK and need.gbps < gbps
+        replace(need, gbps=gbps, rationale=Text("{reason} {more}", reason=need.rationale, more=reason))
+        if need.name == CEPH_NETWORK and need.gbps < gbps
         else need
         for need in shape.networks
     )
     return replace(shape, networks=needs)
 
 
-def for_many_nvme(shape: Shape, context: Context) -> Shape:
+def with_fast_ceph_ports(shape: Shape, context: Context) -> Shape:
     """Return the shape with faster Ceph ports, for nodes whose NVMe OSDs saturate the default speed."""
     drives, gbps = (context.rules.whole(f"network.ceph_{name}") for name in ("nvme_per_25g", "gbps_many_nvme"))
-    because = Text(
+    reason = Text(
         "More than {drives:NVMe OSD|NVMe OSDs} in a node can saturate a slower port, hence {gbps} Gbit/s.",
         drives=drives,
         gbps=gbps,
     )
-    return at_least(shape, gbps, because)
+    return with_min_ceph_speed(shape, gbps, reason)
 
 
-def many_nvme(osds: int, context: Context) -> bool:
+def needs_fast_ceph_ports(osds: int, context: Context) -> bool:
     """Return whether this many NVMe OSDs per node can saturate ports of the default speed."""
     return osds > context.rules("network.ceph_nvme_per_25g")
 
 
-def never_in_time(shape: Shape, drives: int, context: Context) -> Reason | None:
+def rebuild_time_reason(shape: Shape, drives: int, context: Context) -> Reason | None:
     """Return a reason if the largest shape cannot rebuild within the time limit with any parts.
 
     Parameters
@@ -132,7 +139,7 @@ def never_in_time(shape: Shape, drives: int, context: Context) -> Reason | None:
     hours = context.answers.rebuild_hours
     if hours is None or shape.storage is not StorageKind.CEPH:
         return None
-    if not heals(shape):
+    if not can_self_heal(shape):
         return context.reason(
             "ceph.recovery_out_s",
             Text(
@@ -143,11 +150,18 @@ def never_in_time(shape: Shape, drives: int, context: Context) -> Reason | None:
                 copies=shape.copies,
             ),
         )
-    fastest = max((one.ports.gbps for one in context.catalogue.adapters if one.ports.medium == "ethernet"), default=0)
-    waits = context.rules("ceph.recovery_out_s") / SECONDS_PER_HOUR
-    rate = min(one.value(context.rules) for one in (link_rate(shape, fastest), drive_rate(shape, drives, "nvme")))
-    least = waits + (lost_bytes(shape, context).value(context.rules) / Fraction(rate) / SECONDS_PER_HOUR if rate else 0)
-    if rate and least <= hours:
+    fastest = max(
+        (card.ports.gbps for card in context.catalogue.adapters if card.ports.medium == "ethernet"), default=0
+    )
+    wait_hours = context.rules("ceph.recovery_out_s") / SECONDS_PER_HOUR
+    rate = min(
+        amount.value(context.rules)
+        for amount in (link_recovery_rate(shape, fastest), drive_recovery_rate(shape, drives, "nvme"))
+    )
+    min_hours = wait_hours + (
+        lost_bytes(shape, context).value(context.rules) / Fraction(rate) / SECONDS_PER_HOUR if rate else 0
+    )
+    if rate and min_hours <= hours:
         return None
     return context.reason(
         "ceph.recovery_link_share",
@@ -159,7 +173,7 @@ def never_in_time(shape: Shape, drives: int, context: Context) -> Reason | None:
             gbps=fastest,
             drives=drives,
             nodes=shape.nodes,
-            least=least,
-            waits=waits,
+            least=min_hours,
+            waits=wait_hours,
         ),
     )

@@ -5,19 +5,19 @@ One module per family. ``TOPOLOGY_SPECS`` is the registry: to add a topology, wr
 """
 
 from wizard.engine.topologies.ceph import HCI, MESH
-from wizard.engine.topologies.kind import Kind
+from wizard.engine.topologies.kind import TopologySpec
 from wizard.engine.topologies.replicated import CLUSTER as CLUSTER_REPLICATED
 from wizard.engine.topologies.replicated import TWO_NODES as TWO_NODES_REPLICATED
 from wizard.engine.topologies.shared import CLUSTER as CLUSTER_SHARED
 from wizard.engine.topologies.shared import TWO_NODES as TWO_NODES_SHARED
-from wizard.engine.topologies.single import DISK, EXTERNAL, RAID, ZFS
+from wizard.engine.topologies.single import SINGLE_DISK, SINGLE_EXTERNAL, SINGLE_RAID, SINGLE_ZFS
 from wizard.engine.topologies.stretch import STRETCH
 
-ALL: tuple[Kind, ...] = (
-    DISK,
-    RAID,
-    ZFS,
-    EXTERNAL,
+TOPOLOGY_SPECS: tuple[TopologySpec, ...] = (
+    SINGLE_DISK,
+    SINGLE_RAID,
+    SINGLE_ZFS,
+    SINGLE_EXTERNAL,
     TWO_NODES_REPLICATED,
     TWO_NODES_SHARED,
     CLUSTER_SHARED,
@@ -28,4 +28,4 @@ ALL: tuple[Kind, ...] = (
 )
 """All single-node and single-cluster topologies, in the order of the contract; a fleet consists of these."""
 
-__all__ = ["ALL", "Kind"]
+__all__ = ["TOPOLOGY_SPECS", "TopologySpec"]

@@ -6,15 +6,20 @@ from collections.abc import Iterable
 
 from wizard.engine.demand.context import Context
 from wizard.engine.topologies import networks
-from wizard.engine.topologies.kind import Fabric, Kind, Shape, StorageKind
-from wizard.engine.topologies.quorum import fewest_nodes, wants_qdevice
-from wizard.engine.topologies.requirements import collect, fails_over_in_time, nodes_allowed, one_site
+from wizard.engine.topologies.kind import Fabric, Shape, StorageKind, TopologySpec
+from wizard.engine.topologies.quorum import min_cluster_nodes, needs_qdevice
+from wizard.engine.topologies.requirements import (
+    check_failover_time,
+    check_node_limit,
+    check_single_site,
+    collect_reasons,
+)
 from wizard.model.assessment import Reason
 from wizard.model.project import Topology
 from wizard.model.text import Text
 
 
-def copies(context: Context) -> int:
+def required_ceph_copies(context: Context) -> int:
     """Return the copies that keep a pool writable through the planned failures.
 
     Writes need ``min_size`` copies, and each lost node may take one; lost drives must leave a copy to restore from:
@@ -25,81 +30,83 @@ def copies(context: Context) -> int:
     return max(rules.whole("ceph.copies"), writable, answers.disk_failures + 1)
 
 
-def fewest(context: Context) -> int:
+def min_ceph_nodes(context: Context) -> int:
     """Return the minimum node count: one per copy, and a majority of monitors after the planned failures.
 
     A QDevice votes in Corosync but not among the monitors, so it does not make an even count sufficient.
     """
-    return max(copies(context), 2 * context.answers.node_failures + 1, fewest_nodes(0, context.rules))
+    return max(
+        required_ceph_copies(context), 2 * context.answers.node_failures + 1, min_cluster_nodes(0, context.rules)
+    )
 
 
-def _too_many_copies(context: Context) -> Reason | None:
-    needed, most = copies(context), context.rules.whole("ceph.copies_maximum")
-    if needed <= most:
+def _check_copy_limit(context: Context) -> Reason | None:
+    needed, maximum = required_ceph_copies(context), context.rules.whole("ceph.copies_maximum")
+    if needed <= maximum:
         return None
     return context.reason(
         "ceph.copies_maximum",
         Text(
             "{needed:replica|replicas} would be required to stay writable; a pool keeps at most {most}.",
             needed=needed,
-            most=most,
+            most=maximum,
         ),
     )
 
 
-def _against(context: Context) -> tuple[Reason, ...]:
-    return collect(
-        _too_many_copies(context),
-        nodes_allowed(context, fewest(context)),
-        one_site(context),
-        fails_over_in_time(context),
+def _switched_exclusions(context: Context) -> tuple[Reason, ...]:
+    return collect_reasons(
+        _check_copy_limit(context),
+        check_node_limit(context, min_ceph_nodes(context)),
+        check_single_site(context),
+        check_failover_time(context),
     )
 
 
-def _against_mesh(context: Context) -> tuple[Reason, ...]:
-    most = context.rules.whole("cluster.mesh_nodes_maximum")
-    needed = fewest(context)
+def _mesh_exclusions(context: Context) -> tuple[Reason, ...]:
+    maximum = context.rules.whole("cluster.mesh_nodes_maximum")
+    needed = min_ceph_nodes(context)
     too_many = None
-    if needed > most:
+    if needed > maximum:
         too_many = context.reason(
             "cluster.mesh_nodes_maximum",
             Text(
                 "At least {needed:node is|nodes are} required; a full mesh has at most {most}.",
                 needed=needed,
-                most=most,
+                most=maximum,
             ),
         )
-    return collect(too_many, *_against(context))
+    return collect_reasons(too_many, *_switched_exclusions(context))
 
 
-def _shape(context: Context, topology: Topology, nodes: int) -> Shape:
-    mesh = topology is Topology.HCI_CEPH_MESH
+def _build_shape(context: Context, topology: Topology, nodes: int) -> Shape:
+    is_mesh = topology is Topology.HCI_CEPH_MESH
     return Shape(
         topology,
         nodes=nodes,
         sites=1,
         failures=context.answers.node_failures,
         storage=StorageKind.CEPH,
-        copies=copies(context),
+        copies=required_ceph_copies(context),
         networks=(
-            networks.production(context, Fabric.LAN if mesh else Fabric.PAIR),
-            networks.corosync(context, Fabric.MANAGEMENT),
-            networks.mesh(context, nodes) if mesh else networks.ceph(context),
+            networks.production_network(context, Fabric.LAN if is_mesh else Fabric.PAIR),
+            networks.corosync_network(context, Fabric.MANAGEMENT),
+            networks.mesh_network(context, nodes) if is_mesh else networks.ceph_network(context),
         ),
-        qdevice=wants_qdevice(nodes),
+        qdevice=needs_qdevice(nodes),
     )
 
 
-def _switched(context: Context) -> Iterable[Shape]:
-    for nodes in range(fewest(context), context.answers.nodes_maximum + 1):
-        yield _shape(context, Topology.HCI_CEPH, nodes)
+def _switched_shapes(context: Context) -> Iterable[Shape]:
+    for nodes in range(min_ceph_nodes(context), context.answers.nodes_maximum + 1):
+        yield _build_shape(context, Topology.HCI_CEPH, nodes)
 
 
-def _mesh(context: Context) -> Iterable[Shape]:
-    most = min(context.answers.nodes_maximum, context.rules.whole("cluster.mesh_nodes_maximum"))
-    for nodes in range(fewest(context), most + 1):
-        yield _shape(context, Topology.HCI_CEPH_MESH, nodes)
+def _mesh_shapes(context: Context) -> Iterable[Shape]:
+    max_nodes = min(context.answers.nodes_maximum, context.rules.whole("cluster.mesh_nodes_maximum"))
+    for nodes in range(min_ceph_nodes(context), max_nodes + 1):
+        yield _build_shape(context, Topology.HCI_CEPH_MESH, nodes)
 
 
-HCI = Kind(Topology.HCI_CEPH, _against, _switched)
-MESH = Kind(Topology.HCI_CEPH_MESH, _against_mesh, _mesh)
+HCI = TopologySpec(Topology.HCI_CEPH, _switched_exclusions, _switched_shapes)
+MESH = TopologySpec(Topology.HCI_CEPH_MESH, _mesh_exclusions, _mesh_shapes)

@@ -8,30 +8,30 @@ from typing import TYPE_CHECKING
 from wizard.engine.candidate import Candidate
 from wizard.engine.demand.context import Context
 from wizard.engine.topologies.kind import StorageKind
-from wizard.engine.topologies.pairs import data_pairs, pairs
-from wizard.engine.topologies.quorum import monitors as monitors_of
-from wizard.engine.topologies.quorum import reform_seconds
+from wizard.engine.topologies.pairs import all_site_pairs, data_site_pairs
+from wizard.engine.topologies.quorum import new_membership_seconds
+from wizard.engine.topologies.quorum import required_monitors as monitors_of
 from wizard.model.assessment import Finding, Level
 from wizard.model.project import Topology
 from wizard.model.text import Text
 
 if TYPE_CHECKING:
-    from wizard.engine.backup.extras import Extras
+    from wizard.engine.backup.extras import AuxiliaryMachines
 
 
-def redundancy(candidate: Candidate, extras: Extras, context: Context) -> Iterator[Finding]:
+def check_redundancy(candidate: Candidate, extras: AuxiliaryMachines, context: Context) -> Iterator[Finding]:
     """Warn about a single node, a single drive, or HA without a planned node failure."""
-    backup = context.answers.backup_wanted
+    has_backup = context.answers.backup_wanted
     if candidate.shape.nodes == 1:
         text = Text("There is only one node: if it fails, everything is down until it is repaired.")
-        if backup:
+        if has_backup:
             text = Text(
                 "There is only one node: if it fails, everything is down until it is repaired and the VMs are restored."
             )
         yield context.finding(Level.WARNING, "default.node_failures", text)
     if candidate.shape.storage is StorageKind.SINGLE:
         text = Text("There is only one drive and no backup: if it fails, all data is lost.")
-        if backup:
+        if has_backup:
             text = Text("There is only one drive: if it fails, everything must be restored from backup.")
         yield context.finding(Level.WARNING, "default.disk_failures", text)
     if candidate.shape.nodes > 1 and context.answers.ha and candidate.shape.failures == 0:
@@ -39,7 +39,7 @@ def redundancy(candidate: Candidate, extras: Extras, context: Context) -> Iterat
         yield context.finding(Level.WARNING, "default.node_failures", text)
 
 
-def racks(candidate: Candidate, extras: Extras, context: Context) -> Iterator[Finding]:
+def check_rack_layout(candidate: Candidate, extras: AuxiliaryMachines, context: Context) -> Iterator[Finding]:
     """Report how to distribute the equipment over racks to survive the loss of one."""
     shape = candidate.shape
     if shape.racks == 1:
@@ -59,43 +59,43 @@ def racks(candidate: Candidate, extras: Extras, context: Context) -> Iterator[Fi
         yield context.finding(Level.WARNING, "cluster.racks", text)
 
 
-def empty_sites(candidate: Candidate, extras: Extras, context: Context) -> Iterator[Finding]:
+def check_empty_sites(candidate: Candidate, extras: AuxiliaryMachines, context: Context) -> Iterator[Finding]:
     """Warn about sites that get no compute nodes because they have no guests."""
     for site in context.answers.sites[candidate.shape.sites :]:
         text = Text("{site} has no VMs, so no VM nodes are planned there.", site=site.name)
         yield context.finding(Level.WARNING, "cluster.nodes_minimum", text)
 
 
-def latency(candidate: Candidate, extras: Extras, context: Context) -> Iterator[Finding]:
+def check_site_latency(candidate: Candidate, extras: AuxiliaryMachines, context: Context) -> Iterator[Finding]:
     """Check the round-trip times of a cluster over two sites."""
     if candidate.shape.topology is not Topology.STRETCH_CEPH:
         return
     limit = context.rules("cluster.latency_supported_ms")
-    for pair in data_pairs(context) if candidate.shape.far_tie_breaker else pairs(context):
-        between = {"one": pair.one.name, "other": pair.other.name, "limit": limit}
-        if pair.rtt is None:
+    for pair in data_site_pairs(context) if candidate.shape.far_tie_breaker else all_site_pairs(context):
+        params = {"one": pair.first.name, "other": pair.second.name, "limit": limit}
+        if pair.rtt_ms is None:
             text = Text(
-                "The round-trip time between {one} and {other} is unknown; it must be below {limit} ms.", **between
+                "The round-trip time between {one} and {other} is unknown; it must be below {limit} ms.", **params
             )
             yield context.finding(Level.WARNING, "cluster.latency_supported_ms", text)
-        elif pair.rtt > limit:
+        elif pair.rtt_ms > limit:
             text = Text(
                 "{rtt} ms between {one} and {other} is outside the documented limit of {limit} ms: measure and record "
                 "latency and jitter over several days.",
-                rtt=pair.rtt,
-                **between,
+                rtt=pair.rtt_ms,
+                **params,
             )
             yield context.finding(Level.WARNING, "cluster.latency_supported_ms", text)
 
 
-def mesh(candidate: Candidate, extras: Extras, context: Context) -> Iterator[Finding]:
+def check_mesh_size(candidate: Candidate, extras: AuxiliaryMachines, context: Context) -> Iterator[Finding]:
     """Warn if switches are a better choice than a full mesh."""
     if candidate.shape.topology is not Topology.HCI_CEPH_MESH:
         return
-    most = context.rules("cluster.mesh_nodes_recommended")
-    if candidate.shape.nodes > most:
+    max_nodes = context.rules("cluster.mesh_nodes_recommended")
+    if candidate.shape.nodes > max_nodes:
         text = Text(
-            "A mesh of {n:node|nodes}; switches are recommended above {most}.", n=candidate.shape.nodes, most=most
+            "A mesh of {n:node|nodes}; switches are recommended above {most}.", n=candidate.shape.nodes, most=max_nodes
         )
         yield context.finding(Level.WARNING, "cluster.mesh_nodes_recommended", text)
     if context.answers.growth and context.answers.years:
@@ -103,7 +103,7 @@ def mesh(candidate: Candidate, extras: Extras, context: Context) -> Iterator[Fin
         yield context.finding(Level.WARNING, "cluster.mesh_nodes_recommended", text)
 
 
-def qdevice(candidate: Candidate, extras: Extras, context: Context) -> Iterator[Finding]:
+def check_qdevice_host(candidate: Candidate, extras: AuxiliaryMachines, context: Context) -> Iterator[Finding]:
     """Report the requirements for the QDevice host."""
     if not candidate.shape.qdevice:
         return
@@ -131,29 +131,29 @@ def qdevice(candidate: Candidate, extras: Extras, context: Context) -> Iterator[
         yield context.finding(Level.ADVICE, "cluster.qdevice_port", text)
 
 
-def monitors(candidate: Candidate, extras: Extras, context: Context) -> Iterator[Finding]:
+def check_ceph_monitors(candidate: Candidate, extras: AuxiliaryMachines, context: Context) -> Iterator[Finding]:
     """Report how many monitors Ceph needs for the planned failures."""
     amount, rules = monitors_of(candidate.shape), context.rules
     if amount is None or candidate.shape.tie_breaker:
         return
-    number, usual = amount.value(rules), rules("ceph.monitors")
-    if number > usual:
+    required, default = amount.value(rules), rules("ceph.monitors")
+    if required > default:
         text = Text(
             "Set up {n} Ceph monitors, each on a separate node: with the usual {usual}, {failures:failed node|failed "
             "nodes} could break monitor quorum and stop all VMs.",
-            n=number,
-            usual=usual,
+            n=required,
+            usual=default,
             failures=candidate.shape.host_failures,
         )
         yield context.finding(Level.WARNING, "ceph.monitors", text)
     else:
-        text = Text("Set up {n} Ceph monitors, each on a separate node.", n=number)
+        text = Text("Set up {n} Ceph monitors, each on a separate node.", n=required)
         yield context.finding(Level.ADVICE, "ceph.monitors", text)
     text = Text("Run a Ceph manager alongside each monitor: one is active, the others are on standby.")
     yield context.finding(Level.ADVICE, "host.manager_memory", text)
 
 
-def stretch(candidate: Candidate, extras: Extras, context: Context) -> Iterator[Finding]:
+def check_stretch_cluster(candidate: Candidate, extras: AuxiliaryMachines, context: Context) -> Iterator[Finding]:
     """Report the operational requirements of a cluster over two sites."""
     shape = candidate.shape
     if not shape.tie_breaker:
@@ -173,16 +173,16 @@ def stretch(candidate: Candidate, extras: Extras, context: Context) -> Iterator[
         stretch="ceph mon enable_stretch_mode",
     )
     yield context.finding(Level.ADVICE, "cluster.stretch_monitors", text)
-    heal = context.rules("cluster.stretch_heal_nodes_per_site")
-    if shape.nodes // shape.sites < heal:
+    nodes_to_heal = context.rules("cluster.stretch_heal_nodes_per_site")
+    if shape.nodes // shape.sites < nodes_to_heal:
         text = Text(
             "With {n:node|nodes} per site, a failed node’s replicas cannot be rebuilt within its site; that requires "
             "{heal:node|nodes}.",
             n=shape.nodes // shape.sites,
-            heal=heal,
+            heal=nodes_to_heal,
         )
         yield context.finding(Level.WARNING, "cluster.stretch_heal_nodes_per_site", text)
-    yield _third_place(candidate, context)
+    yield _tie_breaker_finding(candidate, context)
     if context.answers.backup.qdevice:
         text = Text("The backup server cannot provide the third vote here: it would be lost along with its site.")
         yield context.finding(Level.ADVICE, "cluster.qdevice_port", text)
@@ -194,7 +194,7 @@ def stretch(candidate: Candidate, extras: Extras, context: Context) -> Iterator[
     yield context.finding(Level.ADVICE, "cluster.stretch_monitors", text)
 
 
-def _third_place(candidate: Candidate, context: Context) -> Finding:
+def _tie_breaker_finding(candidate: Candidate, context: Context) -> Finding:
     if candidate.shape.far_tie_breaker:
         text = Text(
             "The tie-breaker location is too far away for a cluster node (more than {limit} ms): the machine there "
@@ -210,17 +210,17 @@ def _third_place(candidate: Candidate, context: Context) -> Finding:
     return context.finding(Level.ADVICE, "cluster.tie_breaker_memory", text)
 
 
-def size(candidate: Candidate, extras: Extras, context: Context) -> Iterator[Finding]:
+def check_cluster_size(candidate: Candidate, extras: AuxiliaryMachines, context: Context) -> Iterator[Finding]:
     """Warn if the number of nodes or HA guests requires tuning Corosync or HA."""
-    nodes = candidate.shape.members
+    nodes = candidate.shape.corosync_members
     if nodes > context.rules("cluster.nodes_token_warning"):
         text = Text(
             "{n:node|nodes}: check the Corosync token coefficient, or split into several clusters. After a node "
             "failure, the remaining nodes form the new membership in {now:number} s, or {before:number} s in clusters "
             "created before pve-cluster 9.1.0; the watchdog timeout is {watchdog} s.",
             n=nodes,
-            now=reform_seconds(nodes, "cluster.token_coefficient_s", context.rules),
-            before=reform_seconds(nodes, "cluster.token_coefficient_before_s", context.rules),
+            now=new_membership_seconds(nodes, "cluster.token_coefficient_s", context.rules),
+            before=new_membership_seconds(nodes, "cluster.token_coefficient_before_s", context.rules),
             watchdog=context.rules("cluster.watchdog_s"),
         )
         yield context.finding(Level.WARNING, "cluster.nodes_token_warning", text)

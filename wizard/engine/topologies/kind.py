@@ -8,7 +8,7 @@ from enum import StrEnum
 
 from wizard.engine.demand.context import Context
 from wizard.model.assessment import Reason
-from wizard.model.cabling import Fallback
+from wizard.model.cabling import LinkFallback
 from wizard.model.catalogue import Connector, Medium
 from wizard.model.project import Topology
 from wizard.model.text import Text
@@ -51,19 +51,19 @@ class NetworkNeed:
     fabric: Fabric
     dedicated: bool
     redundancy: Text
-    because: Text
+    rationale: Text
     medium: Medium = "ethernet"
-    leads_to: tuple[str, ...] = ()
+    uplink_targets: tuple[str, ...] = ()
     """Destinations that new switches connect to, other than the nodes.
 
     One of the customer's ``lan``, a storage ``array``, an existing Ceph cluster (``pool``) or the other ``site``.
     """
-    own_cards: bool = False
+    dedicated_cards: bool = False
     """Whether each path has its own card, which no other network uses."""
     connector: Connector | None = None
     """Connector of the other end, if that end is on the bill."""
-    fallback: Fallback = "bond"
-    servers: int = 0
+    fallback: LinkFallback = "bond"
+    backup_servers: int = 0
     """Number of backup servers per site that are connected alongside the nodes, with identical ports."""
 
 
@@ -101,12 +101,12 @@ class Shape:
     rack_failures: int = 0
     """How many of the ``failures`` are planned for only because these nodes share a rack."""
 
-    def network(self, name: str) -> NetworkNeed | None:
+    def find_network(self, name: str) -> NetworkNeed | None:
         """Return the network of this name, if the nodes have it."""
         return next((need for need in self.networks if need.name == name), None)
 
     @property
-    def domains(self) -> int:
+    def failure_domains(self) -> int:
         """Number of sites or multi-node racks, each with an equal share of Ceph's copies."""
         return self.racks if 1 < self.racks < self.nodes else self.sites
 
@@ -116,7 +116,7 @@ class Shape:
         return max(1, self.failures - self.rack_failures) if self.sites == 1 else 1
 
     @property
-    def members(self) -> int:
+    def corosync_members(self) -> int:
         """Number of Corosync members, including a tie-breaker node."""
         return self.nodes + (self.tie_breaker and not self.far_tie_breaker)
 
@@ -127,9 +127,9 @@ class Shape:
 
 
 @dataclass(frozen=True, slots=True)
-class Kind:
+class TopologySpec:
     """A topology with the reasons that exclude it for a project, and its shapes by ascending node count."""
 
     id: Topology
-    against: Callable[[Context], tuple[Reason, ...]]
+    exclusion_reasons: Callable[[Context], tuple[Reason, ...]]
     shapes: Callable[[Context], Iterable[Shape]]

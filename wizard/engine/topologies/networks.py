@@ -5,41 +5,41 @@ from __future__ import annotations
 from wizard.engine.demand.context import Context
 from wizard.engine.topologies.kind import Fabric, NetworkNeed
 from wizard.model.catalogue import Array, Connector, Medium
-from wizard.model.names import STORAGES
+from wizard.model.names import STORAGE_LABELS
 from wizard.model.project import ExternalStorage
 from wizard.model.text import Text
-from wizard.model.units import whole
+from wizard.model.units import floor_exact
 
-_BOND = Text("LACP bond across both switches, which act as one partner (MLAG)")
+_MLAG_BOND = Text("LACP bond across both switches, which act as one partner (MLAG)")
 _LAN_BOND = Text("bond to the existing switches; active-backup unless they act as one LACP partner")
-_STRAIGHT = Text("multipath over two paths, one direct cable to each controller")
-_BY_HAND = Text("manual: if this link fails, replication pauses until it is switched to the production network")
-_PATHS = Text("multipath over two paths through separate switches, not bonded")
+_DIRECT_MULTIPATH = Text("multipath over two paths, one direct cable to each controller")
+_MANUAL_FAILOVER = Text("manual: if this link fails, replication pauses until it is switched to the production network")
+_SWITCHED_MULTIPATH = Text("multipath over two paths through separate switches, not bonded")
 
 
-def production(context: Context, fabric: Fabric) -> NetworkNeed:
+def production_network(context: Context, fabric: Fabric) -> NetworkNeed:
     """Return the guest network: a bonded pair of ports, shared with management unless that is separate."""
     speed = context.rules.whole("network.production_gbps")
     if fabric is Fabric.LAN:
-        speed = max(1, min(speed, whole(context.answers.switch_gbps)))
-    because = Text(
+        speed = max(1, min(speed, floor_exact(context.answers.switch_gbps)))
+    rationale = Text(
         "VMs and management; in a cluster, also the second Corosync link, physically separate from the first."
     )
     if context.answers.management_network:
-        because = Text("VMs; in a cluster, also the second Corosync link, physically separate from the first.")
+        rationale = Text("VMs; in a cluster, also the second Corosync link, physically separate from the first.")
     return NetworkNeed(
         name="production",
         links=context.rules.whole("network.production_links"),
         gbps=speed,
         fabric=fabric,
         dedicated=False,
-        redundancy=_LAN_BOND if fabric is Fabric.LAN else _BOND,
-        because=because,
-        leads_to=("lan",),
+        redundancy=_LAN_BOND if fabric is Fabric.LAN else _MLAG_BOND,
+        rationale=rationale,
+        uplink_targets=("lan",),
     )
 
 
-def corosync(context: Context, fabric: Fabric, leads_to: tuple[str, ...] = ("lan",)) -> NetworkNeed:
+def corosync_network(context: Context, fabric: Fabric, uplink_targets: tuple[str, ...] = ("lan",)) -> NetworkNeed:
     """Return the Corosync network: a dedicated port, so that storage and backup traffic cannot delay it.
 
     In a stretch cluster it also has a dedicated path to the other site.
@@ -51,13 +51,13 @@ def corosync(context: Context, fabric: Fabric, leads_to: tuple[str, ...] = ("lan
         fabric=fabric,
         dedicated=True,
         redundancy=Text("second link over the production network, not a bond"),
-        because=Text("The cluster heartbeat needs low latency, so nothing else may use this link."),
+        rationale=Text("The cluster heartbeat needs low latency, so nothing else may use this link."),
         fallback="second-link",
-        leads_to=leads_to,
+        uplink_targets=uplink_targets,
     )
 
 
-def ceph(context: Context, leads_to: tuple[str, ...] = ()) -> NetworkNeed:
+def ceph_network(context: Context, uplink_targets: tuple[str, ...] = ()) -> NetworkNeed:
     """Return the bonded Ceph network for client and replica traffic; in a stretch cluster it spans sites."""
     return NetworkNeed(
         name="ceph",
@@ -65,13 +65,13 @@ def ceph(context: Context, leads_to: tuple[str, ...] = ()) -> NetworkNeed:
         gbps=context.rules.whole("network.ceph_gbps"),
         fabric=Fabric.PAIR,
         dedicated=True,
-        redundancy=_BOND,
-        because=Text("Every write crosses this network once per replica; a rebuild saturates it."),
-        leads_to=leads_to,
+        redundancy=_MLAG_BOND,
+        rationale=Text("Every write crosses this network once per replica; a rebuild saturates it."),
+        uplink_targets=uplink_targets,
     )
 
 
-def mesh(context: Context, nodes: int) -> NetworkNeed:
+def mesh_network(context: Context, nodes: int) -> NetworkNeed:
     """Return the full-mesh Ceph network, with a cable from each node to every other one."""
     return NetworkNeed(
         name="ceph",
@@ -80,12 +80,12 @@ def mesh(context: Context, nodes: int) -> NetworkNeed:
         fabric=Fabric.MESH,
         dedicated=True,
         redundancy=Text("routed full mesh with fallback: if a cable fails, traffic is routed via a third node"),
-        because=Text("Ceph without switches: one port for each of the other nodes."),
+        rationale=Text("Ceph without switches: one port for each of the other nodes."),
         fallback="routed",
     )
 
 
-def replication(context: Context, fabric: Fabric) -> NetworkNeed:
+def replication_network(context: Context, fabric: Fabric) -> NetworkNeed:
     """Return the dedicated network for replication and live migration."""
     direct = fabric is Fabric.DIRECT
     return NetworkNeed(
@@ -94,13 +94,13 @@ def replication(context: Context, fabric: Fabric) -> NetworkNeed:
         gbps=context.rules.whole("network.replication_gbps"),
         fabric=fabric,
         dedicated=True,
-        redundancy=_BY_HAND if direct else _BOND,
+        redundancy=_MANUAL_FAILOVER if direct else _MLAG_BOND,
         fallback="by-hand" if direct else "bond",
-        because=Text("VM disk replication and live migration, separate from VM traffic."),
+        rationale=Text("VM disk replication and live migration, separate from VM traffic."),
     )
 
 
-def storage(context: Context, store: ExternalStorage, fabric: Fabric) -> NetworkNeed:
+def existing_storage_network(context: Context, store: ExternalStorage, fabric: Fabric) -> NetworkNeed:
     """Return the network to existing storage: multipath for LUNs, a bond for file storage and Ceph.
 
     Fibre Channel and SAS use the storage's existing fabric. The few ports of one or two nodes connect directly to an
@@ -108,45 +108,45 @@ def storage(context: Context, store: ExternalStorage, fabric: Fabric) -> Network
     path over each.
     """
     rules = context.rules
-    block = store.kind in ("fc", "sas", "iscsi")
-    straight = store.kind in ("fc", "sas") or (store.kind in ("iscsi", "ceph") and fabric is Fabric.LAN)
-    speed = {"fc": "network.fc_gbps", "sas": "network.sas_gbps", "ceph": "network.storage_gbps_ceph"}
+    is_block = store.kind in ("fc", "sas", "iscsi")
+    direct = store.kind in ("fc", "sas") or (store.kind in ("iscsi", "ceph") and fabric is Fabric.LAN)
+    speed_rules = {"fc": "network.fc_gbps", "sas": "network.sas_gbps", "ceph": "network.storage_gbps_ceph"}
     media: dict[str, Medium] = {"fc": "fc", "sas": "sas"}
     return NetworkNeed(
         name="storage",
         links=rules.whole("network.storage_links"),
-        gbps=rules.whole(speed.get(store.kind, "network.storage_gbps")),
-        fabric=Fabric.ARRAY if straight else fabric,
+        gbps=rules.whole(speed_rules.get(store.kind, "network.storage_gbps")),
+        fabric=Fabric.ARRAY if direct else fabric,
         dedicated=True,
-        redundancy=_PATHS if block else (_LAN_BOND if fabric is Fabric.LAN else _BOND),
-        because=Text("VM disks are on the existing storage ({kind}).", kind=STORAGES[store.kind]),
+        redundancy=_SWITCHED_MULTIPATH if is_block else (_LAN_BOND if fabric is Fabric.LAN else _MLAG_BOND),
+        rationale=Text("VM disks are on the existing storage ({kind}).", kind=STORAGE_LABELS[store.kind]),
         medium=media.get(store.kind, "ethernet"),
-        leads_to=("pool" if store.kind == "ceph" else "array",),
-        fallback="multipath" if block else "bond",
-        own_cards=store.kind == "iscsi",
+        uplink_targets=("pool" if store.kind == "ceph" else "array",),
+        fallback="multipath" if is_block else "bond",
+        dedicated_cards=store.kind == "iscsi",
     )
 
 
-def array(context: Context, part: Array, *, straight: bool) -> NetworkNeed:
+def new_array_network(context: Context, part: Array, *, direct: bool) -> NetworkNeed:
     """Return the network to a new storage system: direct to its controllers, or through a pair of switches."""
-    switched = _BOND if part.protocol == "nfs" else _PATHS
+    switched_redundancy = _MLAG_BOND if part.protocol == "nfs" else _SWITCHED_MULTIPATH
     return NetworkNeed(
         name="storage",
         links=context.rules.whole("network.storage_links"),
         gbps=part.ports.gbps,
-        fabric=Fabric.ARRAY if straight else Fabric.PAIR,
+        fabric=Fabric.ARRAY if direct else Fabric.PAIR,
         dedicated=True,
-        redundancy=_STRAIGHT if straight else switched,
-        because=Text("VM disks are on the new storage system ({kind}).", kind=STORAGES[part.protocol]),
+        redundancy=_DIRECT_MULTIPATH if direct else switched_redundancy,
+        rationale=Text("VM disks are on the new storage system ({kind}).", kind=STORAGE_LABELS[part.protocol]),
         medium=part.ports.medium,
-        leads_to=("array",),
+        uplink_targets=("array",),
         fallback="bond" if part.protocol == "nfs" else "multipath",
-        own_cards=part.protocol == "iscsi",
+        dedicated_cards=part.protocol == "iscsi",
         connector=part.ports.connector,
     )
 
 
-def management(context: Context) -> tuple[NetworkNeed, ...]:
+def management_networks(context: Context) -> tuple[NetworkNeed, ...]:
     """Return the dedicated network for web interface and SSH on the customer's switches, if requested."""
     if not context.answers.management_network:
         return ()
@@ -157,12 +157,12 @@ def management(context: Context) -> tuple[NetworkNeed, ...]:
         fabric=Fabric.LAN,
         dedicated=True,
         redundancy=Text("active-backup bond to the existing switches, in a dedicated VLAN"),
-        because=Text("The web interface and SSH stay reachable, whatever happens on the VM network."),
+        rationale=Text("The web interface and SSH stay reachable, whatever happens on the VM network."),
     )
     return (need,)
 
 
-def backup(context: Context, gbps: int, connector: Connector, servers: int, sites: int) -> NetworkNeed:
+def backup_network(context: Context, gbps: int, connector: Connector, servers: int, sites: int) -> NetworkNeed:
     """Return the backup network: the backup servers' port type and switches, reached over the uplinks."""
     return NetworkNeed(
         name="backup",
@@ -170,9 +170,9 @@ def backup(context: Context, gbps: int, connector: Connector, servers: int, site
         gbps=gbps,
         fabric=Fabric.PAIR,
         dedicated=True,
-        redundancy=_LAN_BOND if gbps <= context.answers.switch_gbps else _BOND,
-        because=Text("Backups and restores at the backup server’s speed, separate from VM traffic."),
-        leads_to=("lan", "site") if sites > 1 else ("lan",),
+        redundancy=_LAN_BOND if gbps <= context.answers.switch_gbps else _MLAG_BOND,
+        rationale=Text("Backups and restores at the backup server’s speed, separate from VM traffic."),
+        uplink_targets=("lan", "site") if sites > 1 else ("lan",),
         connector=connector,
-        servers=servers,
+        backup_servers=servers,
     )

@@ -12,60 +12,62 @@ from wizard.model.project import Site, SiteLink
 
 
 @dataclass(frozen=True, slots=True)
-class Pair:
+class SitePair:
     """Two sites and the link specified between them, if any."""
 
-    one: Site
-    other: Site
+    first: Site
+    second: Site
     link: SiteLink | None
 
     @property
-    def rtt(self) -> Fraction | None:
+    def rtt_ms(self) -> Fraction | None:
         """Round-trip time [ms], if specified."""
         return None if self.link is None else self.link.rtt_ms
 
 
-def pairs(context: Context) -> tuple[Pair, ...]:
+def all_site_pairs(context: Context) -> tuple[SitePair, ...]:
     """Return all pairs among the data sites and the tie-breaker's site; Corosync needs low latency on each."""
     witness = tie_breaker_site(context)
-    places = (*context.answers.sites, *(() if witness is None else (witness,)))
-    return _pairs(combinations(places, 2), context)
+    sites = (*context.answers.sites, *(() if witness is None else (witness,)))
+    return _attach_links(combinations(sites, 2), context)
 
 
-def _pairs(places: Iterable[tuple[Site, Site]], context: Context) -> tuple[Pair, ...]:
+def _attach_links(site_pairs: Iterable[tuple[Site, Site]], context: Context) -> tuple[SitePair, ...]:
     """Attach its link to each pair of sites, preferring the first link with a known round-trip time."""
-    stated: dict[frozenset[str], SiteLink] = {}
+    links_by_ends: dict[frozenset[str], SiteLink] = {}
     for link in context.answers.links:
-        before = stated.setdefault(frozenset(link.between), link)
-        if before.rtt_ms is None and link.rtt_ms is not None:
-            stated[frozenset(link.between)] = link
-    return tuple(Pair(one, other, stated.get(frozenset((one.name, other.name)))) for one, other in places)
+        earlier = links_by_ends.setdefault(frozenset(link.between), link)
+        if earlier.rtt_ms is None and link.rtt_ms is not None:
+            links_by_ends[frozenset(link.between)] = link
+    return tuple(
+        SitePair(first, second, links_by_ends.get(frozenset((first.name, second.name)))) for first, second in site_pairs
+    )
 
 
 def tie_breaker_site(context: Context) -> Site | None:
     """Return the third location nearest to both sites; one with unknown round-trip times ranks last."""
 
-    def distance(witness: Site) -> tuple[bool, Fraction]:
-        times = [pair.rtt for pair in _pairs(((site, witness) for site in context.answers.sites), context)]
+    def latency_key(witness: Site) -> tuple[bool, Fraction]:
+        times = [pair.rtt_ms for pair in _attach_links(((site, witness) for site in context.answers.sites), context)]
         known = [time for time in times if time is not None]
         return len(known) < len(times), max(known, default=Fraction(0))
 
-    return min(context.answers.witnesses, key=distance, default=None)
+    return min(context.answers.witnesses, key=latency_key, default=None)
 
 
-def data_pairs(context: Context) -> tuple[Pair, ...]:
+def data_site_pairs(context: Context) -> tuple[SitePair, ...]:
     """Return the pairs of sites with guests."""
-    return _pairs(combinations(context.answers.sites, 2), context)
+    return _attach_links(combinations(context.answers.sites, 2), context)
 
 
-def witness_pairs(context: Context) -> tuple[Pair, ...]:
+def witness_site_pairs(context: Context) -> tuple[SitePair, ...]:
     """Return the pairs of each data site with the tie-breaker's site."""
     witness = tie_breaker_site(context)
-    return () if witness is None else _pairs(((site, witness) for site in context.answers.sites), context)
+    return () if witness is None else _attach_links(((site, witness) for site in context.answers.sites), context)
 
 
-def link_between(context: Context) -> SiteLink | None:
+def inter_site_link(context: Context) -> SiteLink | None:
     """Return the link between the two data sites, preferring one with a specified bandwidth."""
     names = {site.name for site in context.answers.sites}
-    stated = [link for link in context.answers.links if set(link.between) == names]
-    return next(iter([*(link for link in stated if link.gbps is not None), *stated]), None)
+    matching = [link for link in context.answers.links if set(link.between) == names]
+    return next(iter([*(link for link in matching if link.gbps is not None), *matching]), None)

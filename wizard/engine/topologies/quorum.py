@@ -4,25 +4,25 @@ from __future__ import annotations
 
 from fractions import Fraction
 
-from wizard.engine.demand.formula import Amount, Formula
+from wizard.engine.demand.formula import BoundFormula, Formula
 from wizard.engine.demand.ledger import Ledger
 from wizard.engine.topologies.kind import Shape, StorageKind
 from wizard.model.assessment import Quorum
 from wizard.model.rulebook import Rulebook
 from wizard.model.text import Text
 
-MONITORS = Formula("max(least, 2 * failures + 1)")
-STRETCH_MONITORS = Formula("monitors")
-REFORM = "factor * (token + max(nodes - 2, 0) * coefficient)"
+MONITORS_FORMULA = Formula("max(least, 2 * failures + 1)")
+STRETCH_MONITORS_FORMULA = Formula("monitors")
+MEMBERSHIP_TIME_FORMULA = "factor * (token + max(nodes - 2, 0) * coefficient)"
 
 
-def reform_seconds(members: int, coefficient: str, rules: Rulebook) -> Fraction:
+def new_membership_seconds(members: int, coefficient_rule: str, rules: Rulebook) -> Fraction:
     """Return the time Corosync needs to form a new membership with the given token coefficient rule [s]."""
-    grown = rules("cluster.token_s") + max(members - 2, 0) * rules(coefficient)
-    return rules("cluster.reform_factor") * grown
+    token_timeout = rules("cluster.token_s") + max(members - 2, 0) * rules(coefficient_rule)
+    return rules("cluster.reform_factor") * token_timeout
 
 
-def wants_qdevice(nodes: int) -> bool:
+def needs_qdevice(nodes: int) -> bool:
     """Return whether a cluster gets a QDevice: only with an even node count, where it adds one vote.
 
     With an odd count it would hold all votes but one and become a single point of failure.
@@ -34,7 +34,7 @@ def wants_qdevice(nodes: int) -> bool:
     return nodes > 1 and nodes % 2 == 0
 
 
-def fewest_nodes(failures: int, rules: Rulebook) -> int:
+def min_cluster_nodes(failures: int, rules: Rulebook) -> int:
     """Return the fewest nodes of a cluster that keep a majority after ``failures``, and at least three.
 
     An even count has a QDevice, so 2·failures nodes are enough.
@@ -42,13 +42,13 @@ def fewest_nodes(failures: int, rules: Rulebook) -> int:
     Examples
     --------
     >>> from wizard.persistence.rulebook import bundled_rulebook
-    >>> [fewest_nodes(failures, bundled_rulebook()) for failures in (0, 1, 2, 3)]
+    >>> [min_cluster_nodes(failures, bundled_rulebook()) for failures in (0, 1, 2, 3)]
     [3, 3, 4, 6]
     """
     return max(rules.whole("cluster.nodes_minimum"), 2 * failures)
 
 
-def monitors(shape: Shape) -> Amount | None:
+def required_monitors(shape: Shape) -> BoundFormula | None:
     """Return how many Ceph monitors keep a majority after the planned failures; None without local Ceph.
 
     Every lost node is assumed to run a monitor. A stretch cluster has the same number at both sites.
@@ -61,11 +61,13 @@ def monitors(shape: Shape) -> Amount | None:
     if shape.storage is not StorageKind.CEPH:
         return None
     if shape.tie_breaker:
-        return Amount(STRETCH_MONITORS, monitors="cluster.stretch_monitors")
-    return Amount(MONITORS, {"failures": (shape.failures - shape.rack_failures, "nodes")}, least="ceph.monitors")
+        return BoundFormula(STRETCH_MONITORS_FORMULA, monitors="cluster.stretch_monitors")
+    return BoundFormula(
+        MONITORS_FORMULA, {"failures": (shape.failures - shape.rack_failures, "nodes")}, least="ceph.monitors"
+    )
 
 
-def quorum(shape: Shape, ledger: Ledger) -> Quorum:
+def calculate_quorum(shape: Shape, ledger: Ledger) -> Quorum:
     """Count the votes of a cluster: one for each node, and one for the QDevice or the tie-breaker.
 
     Returns
@@ -75,35 +77,41 @@ def quorum(shape: Shape, ledger: Ledger) -> Quorum:
     """
     nodes, tie_breaker = shape.nodes, shape.tie_breaker and not shape.far_tie_breaker
     qdevice = shape.qdevice or shape.far_tie_breaker
-    votes = ledger.figure(
+    votes = ledger.record_figure(
         "quorum.votes",
         Text("Votes"),
         "nodes + qdevice + tie_breaker",
         "votes",
         {"nodes": (nodes, "votes"), "qdevice": (int(qdevice), "votes"), "tie_breaker": (int(tie_breaker), "votes")},
     )
-    needed = ledger.figure("quorum.needed", Text("Votes required"), "floor(votes / 2) + 1", "votes", {"votes": votes})
-    tolerated = ledger.figure(
+    needed = ledger.record_figure(
+        "quorum.needed", Text("Votes required"), "floor(votes / 2) + 1", "votes", {"votes": votes}
+    )
+    tolerated = ledger.record_figure(
         "quorum.node_failures_tolerated",
         Text("Node failures tolerated with quorum"),
         "votes - needed",
         "nodes",
         {"votes": votes, "needed": needed},
     )
-    alone = ledger.figure(
+    without_witness = ledger.record_figure(
         "quorum.node_failures_without_witness",
         Text("Node failures tolerated with quorum, without the external vote"),
         "max(votes - outside - needed, 0)",
         "nodes",
         {"votes": votes, "outside": (int(qdevice) + int(tie_breaker), "votes"), "needed": needed},
     )
-    reform = _reform(shape.members, ledger)
-    ceph = monitors(shape)
-    watching = None if ceph is None else ledger.amount("quorum.monitors", Text("Ceph monitors"), ceph, "monitors")
-    return Quorum(votes, needed, tolerated, qdevice, shape.tie_breaker, alone, reform, watching)
+    membership_time = _record_membership_time(shape.corosync_members, ledger)
+    monitor_amount = required_monitors(shape)
+    monitor_count = (
+        None
+        if monitor_amount is None
+        else ledger.record_amount("quorum.monitors", Text("Ceph monitors"), monitor_amount, "monitors")
+    )
+    return Quorum(votes, needed, tolerated, qdevice, shape.tie_breaker, without_witness, membership_time, monitor_count)
 
 
-def _reform(members: int, ledger: Ledger) -> Fraction | None:
+def _record_membership_time(members: int, ledger: Ledger) -> Fraction | None:
     """Return the time Corosync needs to agree on the remaining members [s]; None for a single node.
 
     References
@@ -112,10 +120,10 @@ def _reform(members: int, ledger: Ledger) -> Fraction | None:
     """
     if members == 1:
         return None
-    return ledger.exact(
+    return ledger.record_fraction(
         "quorum.reform_seconds",
         Text("Time for the remaining nodes to form the new membership"),
-        REFORM,
+        MEMBERSHIP_TIME_FORMULA,
         "s",
         {"nodes": (members, "nodes")},
         factor="cluster.reform_factor",

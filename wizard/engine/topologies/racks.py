@@ -7,12 +7,12 @@ from dataclasses import replace
 
 from wizard.engine.demand.context import Context
 from wizard.engine.topologies.kind import Shape, StorageKind
-from wizard.engine.topologies.requirements import store
+from wizard.engine.topologies.requirements import best_existing_storage
 from wizard.model.assessment import Reason
 from wizard.model.text import Text
 
 
-def over_racks(shapes: Iterable[Shape], context: Context) -> Iterator[Shape]:
+def distribute_over_racks(shapes: Iterable[Shape], context: Context) -> Iterator[Shape]:
     """Yield the shapes that survive a rack loss, with capacity for it; all shapes if that is not required.
 
     References
@@ -22,19 +22,21 @@ def over_racks(shapes: Iterable[Shape], context: Context) -> Iterator[Shape]:
     for shape in shapes:
         if not context.answers.survive_rack_loss or shape.sites > 1:  # surviving a site loss covers a rack loss
             yield shape
-        elif _against(shape, context) is None and shape.nodes % (racks := _racks(shape, context)) == 0:
+        elif _rack_loss_objection(shape, context) is None and shape.nodes % (racks := _rack_count(shape, context)) == 0:
             lost = max(shape.failures, shape.nodes // racks)
             yield replace(shape, racks=racks, failures=lost, rack_failures=lost - shape.failures)
 
 
-def in_one_rack(last: Shape, context: Context) -> Reason:
+def rack_loss_reason(largest: Shape, context: Context) -> Reason:
     """Return why no shape up to the largest one survives the loss of a rack."""
     uneven = Text("{nodes:node|nodes} cannot be split evenly across {racks:rack|racks}.")
-    why = _against(last, context) or uneven.filled(nodes=last.nodes, racks=_racks(last, context))
-    return context.reason("cluster.racks", Text("The loss of one rack must be tolerated. {why}", why=why))
+    explanation = _rack_loss_objection(largest, context) or uneven.filled(
+        nodes=largest.nodes, racks=_rack_count(largest, context)
+    )
+    return context.reason("cluster.racks", Text("The loss of one rack must be tolerated. {why}", why=explanation))
 
 
-def _racks(shape: Shape, context: Context) -> int:
+def _rack_count(shape: Shape, context: Context) -> int:
     if shape.storage is StorageKind.CEPH:
         return shape.copies
     if shape.storage is StorageKind.ZFS:  # a replica may be on any other node
@@ -42,9 +44,11 @@ def _racks(shape: Shape, context: Context) -> int:
     return min(shape.nodes, context.rules.whole("cluster.racks"))
 
 
-def _against(shape: Shape, context: Context) -> Text | None:
+def _rack_loss_objection(shape: Shape, context: Context) -> Text | None:
     if not shape.failures:
         return Text("This requires HA and at least one planned node failure.")
-    if shape.storage is StorageKind.EXTERNAL and ((kept := store(context)) is None or kept.kind != "ceph"):
+    if shape.storage is StorageKind.EXTERNAL and (
+        (existing := best_existing_storage(context)) is None or existing.kind != "ceph"
+    ):
         return Text("A storage system sits in a single rack and would be lost with it.")
     return None

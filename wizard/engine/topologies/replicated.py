@@ -6,29 +6,29 @@ from collections.abc import Iterable
 
 from wizard.engine.demand.context import Context
 from wizard.engine.topologies import networks
-from wizard.engine.topologies.kind import Fabric, Kind, Shape, StorageKind
-from wizard.engine.topologies.quorum import fewest_nodes, wants_qdevice
-from wizard.engine.topologies.replication import interval_minutes, shortest_loss_minutes, transfer_minutes
+from wizard.engine.topologies.kind import Fabric, Shape, StorageKind, TopologySpec
+from wizard.engine.topologies.quorum import min_cluster_nodes, needs_qdevice
+from wizard.engine.topologies.replication import min_data_loss_minutes, replication_interval_minutes, transfer_minutes
 from wizard.engine.topologies.requirements import (
-    collect,
-    fails_over_in_time,
-    node_failures_at_most,
-    nodes_allowed,
-    one_site,
+    check_failover_time,
+    check_node_failures,
+    check_node_limit,
+    check_single_site,
+    collect_reasons,
 )
 from wizard.model.assessment import Reason
 from wizard.model.project import Topology
 from wizard.model.text import Text
 
-_PAIR = 2
+_TWO_NODES = 2
 
 
-def _loses_too_much(context: Context) -> Reason | None:
+def _check_replication_rpo(context: Context) -> Reason | None:
     """Return a reason if asynchronous replication cannot meet the RPO or finish within its interval."""
-    asked, rules = context.answers.rpo_minutes, context.rules
-    if interval_minutes(context) is not None:
+    rpo, rules = context.answers.rpo_minutes, context.rules
+    if replication_interval_minutes(context) is not None:
         return None
-    if asked is None:
+    if rpo is None:
         interval = rules("replication.interval_default")
         return context.reason(
             "replication.interval_default",
@@ -42,52 +42,52 @@ def _loses_too_much(context: Context) -> Reason | None:
         "replication.interval_minimum",
         Text(
             "Data loss must not exceed {asked:minutes}; replication loses at least {least:minutes}.",
-            asked=asked,
-            least=shortest_loss_minutes(context),
+            asked=rpo,
+            least=min_data_loss_minutes(context),
         ),
     )
 
 
-def _against_two(context: Context) -> tuple[Reason, ...]:
-    return collect(
-        node_failures_at_most(context, 1),
-        nodes_allowed(context, _PAIR),
-        one_site(context),
-        _loses_too_much(context),
-        fails_over_in_time(context),
+def _two_node_exclusions(context: Context) -> tuple[Reason, ...]:
+    return collect_reasons(
+        check_node_failures(context, 1),
+        check_node_limit(context, _TWO_NODES),
+        check_single_site(context),
+        _check_replication_rpo(context),
+        check_failover_time(context),
     )
 
 
-def _most_nodes(context: Context) -> int:
+def _max_nodes(context: Context) -> int:
     return min(context.answers.nodes_maximum, context.rules.whole("cluster.replicated_nodes_maximum"))
 
 
-def _against_cluster(context: Context) -> tuple[Reason, ...]:
-    fewest = fewest_nodes(context.answers.node_failures, context.rules)
-    most = context.rules.whole("cluster.replicated_nodes_maximum")
+def _cluster_exclusions(context: Context) -> tuple[Reason, ...]:
+    min_nodes = min_cluster_nodes(context.answers.node_failures, context.rules)
+    max_nodes = context.rules.whole("cluster.replicated_nodes_maximum")
     too_many = None
-    if fewest > most:
+    if min_nodes > max_nodes:
         too_many = context.reason(
             "cluster.replicated_nodes_maximum",
             Text(
                 "{failures:node failure requires|node failures require} {fewest:node|nodes}; replication is planned "
                 "for up to {most}.",
                 failures=context.answers.node_failures,
-                fewest=fewest,
-                most=most,
+                fewest=min_nodes,
+                most=max_nodes,
             ),
         )
-    return collect(
+    return collect_reasons(
         too_many,
-        nodes_allowed(context, fewest),
-        one_site(context),
-        _loses_too_much(context),
-        fails_over_in_time(context),
+        check_node_limit(context, min_nodes),
+        check_single_site(context),
+        _check_replication_rpo(context),
+        check_failover_time(context),
     )
 
 
-def _shape(context: Context, topology: Topology, nodes: int) -> Shape:
-    two = nodes == _PAIR
+def _build_shape(context: Context, topology: Topology, nodes: int) -> Shape:
+    is_pair = nodes == _TWO_NODES
     return Shape(
         topology,
         nodes=nodes,
@@ -96,22 +96,22 @@ def _shape(context: Context, topology: Topology, nodes: int) -> Shape:
         storage=StorageKind.ZFS,
         copies=max(1, context.answers.node_failures) + 1,
         networks=(
-            networks.production(context, Fabric.LAN if two else Fabric.PAIR),
-            networks.corosync(context, Fabric.DIRECT if two else Fabric.MANAGEMENT),
-            networks.replication(context, Fabric.DIRECT if two else Fabric.PAIR),
+            networks.production_network(context, Fabric.LAN if is_pair else Fabric.PAIR),
+            networks.corosync_network(context, Fabric.DIRECT if is_pair else Fabric.MANAGEMENT),
+            networks.replication_network(context, Fabric.DIRECT if is_pair else Fabric.PAIR),
         ),
-        qdevice=wants_qdevice(nodes),
+        qdevice=needs_qdevice(nodes),
     )
 
 
-def _two(context: Context) -> Iterable[Shape]:
-    yield _shape(context, Topology.TWO_NODE_REPLICATED, _PAIR)
+def _two_node_shapes(context: Context) -> Iterable[Shape]:
+    yield _build_shape(context, Topology.TWO_NODE_REPLICATED, _TWO_NODES)
 
 
-def _cluster(context: Context) -> Iterable[Shape]:
-    for nodes in range(fewest_nodes(context.answers.node_failures, context.rules), _most_nodes(context) + 1):
-        yield _shape(context, Topology.CLUSTER_REPLICATED, nodes)
+def _cluster_shapes(context: Context) -> Iterable[Shape]:
+    for nodes in range(min_cluster_nodes(context.answers.node_failures, context.rules), _max_nodes(context) + 1):
+        yield _build_shape(context, Topology.CLUSTER_REPLICATED, nodes)
 
 
-TWO_NODES = Kind(Topology.TWO_NODE_REPLICATED, _against_two, _two)
-CLUSTER = Kind(Topology.CLUSTER_REPLICATED, _against_cluster, _cluster)
+TWO_NODES = TopologySpec(Topology.TWO_NODE_REPLICATED, _two_node_exclusions, _two_node_shapes)
+CLUSTER = TopologySpec(Topology.CLUSTER_REPLICATED, _cluster_exclusions, _cluster_shapes)

@@ -5,14 +5,14 @@ from __future__ import annotations
 from fractions import Fraction
 
 from wizard.engine.demand.context import Context
-from wizard.engine.demand.formula import Amount, Formula
+from wizard.engine.demand.formula import BoundFormula, Formula
 from wizard.model.units import BITS_PER_BYTE, GB, HOURS_PER_DAY, MINUTES_PER_HOUR, SECONDS_PER_MINUTE
 
-TRANSFER = Formula("change * peak / minutes_per_day * interval / (link * link_share) + guests * job / minute")
+TRANSFER_FORMULA = Formula("change * peak / minutes_per_day * interval / (link * link_share) + guests * job / minute")
 """Duration of a node's sequential replication jobs [minutes]: an interval's peak changes over the link."""
 
 
-def transfer(context: Context, interval: Fraction) -> Amount:
+def replication_transfer(context: Context, interval: Fraction) -> BoundFormula:
     """Return the duration of the replication jobs [minutes] when they start every ``interval`` minutes.
 
     References
@@ -20,8 +20,8 @@ def transfer(context: Context, interval: Fraction) -> Amount:
     pve-manager, API2/Replication.pm: the jobs of a node run one after the other.
     """
     link = context.rules("network.replication_gbps") * GB / BITS_PER_BYTE * SECONDS_PER_MINUTE
-    return Amount(
-        TRANSFER,
+    return BoundFormula(
+        TRANSFER_FORMULA,
         {
             "change": (context.demand.disk_bytes * context.answers.daily_change, "bytes"),
             "minutes_per_day": (HOURS_PER_DAY * MINUTES_PER_HOUR, "minutes"),
@@ -38,28 +38,28 @@ def transfer(context: Context, interval: Fraction) -> Amount:
 
 
 def transfer_minutes(context: Context, interval: Fraction) -> Fraction:
-    """Return the value of :func:`transfer`."""
-    return Fraction(transfer(context, interval).value(context.rules))
+    """Return the value of :func:`replication_transfer`."""
+    return Fraction(replication_transfer(context, interval).value(context.rules))
 
 
-def shortest_loss_minutes(context: Context) -> Fraction:
+def min_data_loss_minutes(context: Context) -> Fraction:
     """Return the lowest RPO that replication achieves [minutes]: the shortest interval plus its transfer."""
     interval = context.rules("replication.interval_minimum")
     return interval + transfer_minutes(context, interval)
 
 
-def interval_minutes(context: Context) -> Fraction | None:
+def replication_interval_minutes(context: Context) -> Fraction | None:
     """Return the longest interval up to the default that meets the RPO [minutes], or None.
 
     The data loss is the interval plus the transfer time; the transfer must also end before the next run begins.
     """
-    rules, asked = context.rules, context.answers.rpo_minutes
-    if asked is not None and asked < shortest_loss_minutes(context):
+    rules, rpo = context.rules, context.answers.rpo_minutes
+    if rpo is not None and rpo < min_data_loss_minutes(context):
         return None
     interval = rules("replication.interval_default")
     while interval >= rules("replication.interval_minimum"):
-        transfer = transfer_minutes(context, interval)
-        if transfer < interval and (asked is None or interval + transfer <= asked):
+        duration = transfer_minutes(context, interval)
+        if duration < interval and (rpo is None or interval + duration <= rpo):
             return interval
         interval -= 1
     return None

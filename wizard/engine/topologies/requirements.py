@@ -6,19 +6,19 @@ from fractions import Fraction
 
 from wizard.engine.capacity import external
 from wizard.engine.demand.context import Context
-from wizard.engine.topologies.restart import least_restart_minutes
+from wizard.engine.topologies.restart import min_ha_restart_minutes
 from wizard.model.assessment import Reason
 from wizard.model.project import ExternalStorage, Topology
 from wizard.model.text import Text
-from wizard.model.units import count
+from wizard.model.units import ceil_exact
 
 
-def collect(*found: Reason | None) -> tuple[Reason, ...]:
+def collect_reasons(*reasons: Reason | None) -> tuple[Reason, ...]:
     """Return the given reasons without the None values."""
-    return tuple(reason for reason in found if reason is not None)
+    return tuple(reason for reason in reasons if reason is not None)
 
 
-def no_ha(context: Context) -> Reason | None:
+def check_ha_not_required(context: Context) -> Reason | None:
     """Return a reason if HA is required, which a single node cannot provide."""
     if not context.answers.ha:
         return None
@@ -31,22 +31,22 @@ def no_ha(context: Context) -> Reason | None:
     )
 
 
-def drives_survive(context: Context, tolerated: int) -> Reason | None:
+def check_drive_failures(context: Context, tolerated: int) -> Reason | None:
     """Return a reason if a node's storage tolerates fewer drive failures than required."""
-    asked = context.answers.disk_failures
-    if tolerated >= asked:
+    required = context.answers.disk_failures
+    if tolerated >= required:
         return None
     return context.reason(
         "default.disk_failures",
         Text(
             "Drive failures to be tolerated per node: {asked}; this storage tolerates {tolerated}.",
-            asked=asked,
+            asked=required,
             tolerated=tolerated,
         ),
     )
 
 
-def one_site(context: Context) -> Reason | None:
+def check_single_site(context: Context) -> Reason | None:
     """Return a reason if guests run at several sites or a site loss must be survived."""
     sites = context.answers.occupied
     if sites > 1:
@@ -65,7 +65,7 @@ def one_site(context: Context) -> Reason | None:
     return None
 
 
-def restore_is_enough(context: Context) -> Reason | None:
+def check_backup_meets_rpo(context: Context) -> Reason | None:
     """Return a reason if restoring from the last backup, the only other copy, cannot meet the RPO."""
     answers = context.answers
     if answers.rpo_minutes is None:
@@ -91,68 +91,70 @@ def restore_is_enough(context: Context) -> Reason | None:
     )
 
 
-def recovers_in_time(context: Context, rule_id: str, least_minutes: Fraction, text: Text) -> Reason | None:
+def check_recovery_time(context: Context, rule_id: str, min_minutes: Fraction, text: Text) -> Reason | None:
     """Return a reason, worded by ``text``, if the shortest possible recovery exceeds the RTO."""
-    asked = context.answers.rto_minutes
-    if asked is None or least_minutes <= asked:
+    rto = context.answers.rto_minutes
+    if rto is None or min_minutes <= rto:
         return None
-    return context.reason(rule_id, text.filled(asked=asked, least=count(least_minutes)))
+    return context.reason(rule_id, text.filled(asked=rto, least=ceil_exact(min_minutes)))
 
 
-def repaired_in_time(context: Context) -> Reason | None:
+def check_repair_time(context: Context) -> Reason | None:
     """Return a reason if the repair of a single node exceeds the RTO."""
     text = Text("VMs must recover within {asked:minutes}; repairing the only node takes {least:minutes}.")
-    return recovers_in_time(context, "recovery.repair_minutes", context.rules("recovery.repair_minutes"), text)
+    return check_recovery_time(context, "recovery.repair_minutes", context.rules("recovery.repair_minutes"), text)
 
 
-def fails_over_in_time(context: Context) -> Reason | None:
+def check_failover_time(context: Context) -> Reason | None:
     """Return a reason if an HA restart, or a repair without HA or spare capacity, exceeds the RTO."""
     if not context.answers.ha or not context.answers.node_failures:
         text = Text(
             "VMs must recover within {asked:minutes}; without HA and failover capacity, they wait {least:minutes} for "
             "a failed node to be repaired."
         )
-        return recovers_in_time(context, "recovery.repair_minutes", context.rules("recovery.repair_minutes"), text)
+        return check_recovery_time(context, "recovery.repair_minutes", context.rules("recovery.repair_minutes"), text)
     text = Text("VMs must recover within {asked:minutes}; this takes at least {least:minutes}.")
-    return recovers_in_time(context, "recovery.release_s", least_restart_minutes().value(context.rules), text)
+    return check_recovery_time(context, "recovery.release_s", min_ha_restart_minutes().value(context.rules), text)
 
 
-def store(context: Context) -> ExternalStorage | None:
+def best_existing_storage(context: Context) -> ExternalStorage | None:
     """Return the largest existing storage that is suitable for the guests' disks."""
-    fit = (one for one in context.answers.storage if unfit(one, context) is None)
-    return max(fit, key=lambda one: held(one, context), default=None)
+    suitable = (storage for storage in context.answers.storage if check_storage_suitable(storage, context) is None)
+    return max(suitable, key=lambda storage: existing_usable_bytes(storage, context), default=None)
 
 
-def _fails_alone(one: ExternalStorage, context: Context) -> bool:
+def _is_single_point_of_failure(storage: ExternalStorage, context: Context) -> bool:
     """Return whether a non-redundant storage conflicts with HA, unless a shared topology is pinned.
 
     References
     ----------
     Proxmox VE Administration Guide, High Availability, Requirements: shared storage, hardware redundancy.
     """
-    insists = context.answers.pinned in (Topology.TWO_NODE_SHARED, Topology.CLUSTER_SHARED)
-    return one.redundant is False and context.answers.ha and not insists
+    is_pinned = context.answers.pinned in (Topology.TWO_NODE_SHARED, Topology.CLUSTER_SHARED)
+    return storage.redundant is False and context.answers.ha and not is_pinned
 
 
-def held(store: ExternalStorage, context: Context) -> int:
+def existing_usable_bytes(storage: ExternalStorage, context: Context) -> int:
     """Return the guest data that an existing storage is planned to hold [bytes]."""
-    return external.usable(store.kind, store.usable, context.rules, other_bytes=store.other_data or 0).usable_bytes
+    return external.shared_storage_capacity(
+        storage.kind, storage.usable, context.rules, other_bytes=storage.other_data or 0
+    ).usable_bytes
 
 
-def unfit(one: ExternalStorage, context: Context) -> Reason | None:
+def check_storage_suitable(storage: ExternalStorage, context: Context) -> Reason | None:
     """Return a reason if an existing storage is unsuitable for the guests' disks."""
-    if one.kind == "sas-enclosure":
+    if storage.kind == "sas-enclosure":
         text = Text(
             "A SAS enclosure without controllers is not a storage system: it provides no RAID that nodes can share."
         )
         return context.reason("external.controllers", text)
-    if _fails_alone(one, context):
+    if _is_single_point_of_failure(storage, context):
         text = Text(
             "HA needs storage that survives a controller failure; the existing storage has only one controller."
         )
         return context.reason("external.controllers", text)
-    holds = held(one, context)
-    if holds >= context.demand.disk_bytes:
+    usable_bytes = existing_usable_bytes(storage, context)
+    if usable_bytes >= context.demand.disk_bytes:
         return None
     return context.reason(
         "lvm.external.fill_limit",
@@ -160,42 +162,42 @@ def unfit(one: ExternalStorage, context: Context) -> Reason | None:
             "External storage is required for {needed:size} of VM disks; the largest existing system provides "
             "{holds:size}.",
             needed=context.demand.disk_bytes,
-            holds=holds,
+            holds=usable_bytes,
         ),
     )
 
 
-def not_kept(context: Context) -> Reason | None:
+def unused_storage_reason(context: Context) -> Reason | None:
     """Return the reason why the largest existing storage is not used; None if the customer has none."""
-    largest = max(context.answers.storage, key=lambda one: held(one, context), default=None)
-    return None if largest is None else unfit(largest, context)
+    largest = max(context.answers.storage, key=lambda storage: existing_usable_bytes(storage, context), default=None)
+    return None if largest is None else check_storage_suitable(largest, context)
 
 
-def node_failures_at_most(context: Context, most: int) -> Reason | None:
+def check_node_failures(context: Context, tolerated: int) -> Reason | None:
     """Return a reason if more node failures are required than the topology tolerates."""
-    asked = context.answers.node_failures
-    if asked <= most:
+    required = context.answers.node_failures
+    if required <= tolerated:
         return None
     return context.reason(
         "cluster.nodes_minimum",
         Text(
             "The project must tolerate the failure of {asked:node|nodes}; this topology tolerates {most}.",
-            asked=asked,
-            most=most,
+            asked=required,
+            most=tolerated,
         ),
     )
 
 
-def nodes_allowed(context: Context, fewest: int) -> Reason | None:
+def check_node_limit(context: Context, min_nodes: int) -> Reason | None:
     """Return a reason if the smallest shape exceeds the customer's limit on nodes per site."""
-    most = context.answers.nodes_maximum
-    if fewest <= most:
+    max_nodes = context.answers.nodes_maximum
+    if min_nodes <= max_nodes:
         return None
     return context.reason(
         "cluster.nodes_minimum",
         Text(
             "At least {fewest:node per site is|nodes per site are} required; at most {most:is|are} allowed.",
-            fewest=fewest,
-            most=most,
+            fewest=min_nodes,
+            most=max_nodes,
         ),
     )

@@ -3,16 +3,21 @@
 from __future__ import annotations
 
 from wizard.engine.demand.context import Context
-from wizard.engine.demand.formula import Amount, Formula
+from wizard.engine.demand.formula import BoundFormula, Formula
 from wizard.engine.topologies.kind import Shape
 from wizard.model.units import SECONDS_PER_MINUTE
 
-STARTS = Formula("start * ceil(ceil(ceil(guests * failures / nodes) / survivors) / workers)")
-RESTART = Formula(f"ceil((release + master + rounds + {STARTS.text}) / minute)")
-_ONE_GUEST = {"guests": (1, "guests"), "failures": (1, "nodes"), "nodes": (1, "nodes"), "survivors": (1, "nodes")}
+GUEST_STARTS_FORMULA = Formula("start * ceil(ceil(ceil(guests * failures / nodes) / survivors) / workers)")
+RESTART_FORMULA = Formula(f"ceil((release + master + rounds + {GUEST_STARTS_FORMULA.text}) / minute)")
+_ONE_GUEST_INPUTS = {
+    "guests": (1, "guests"),
+    "failures": (1, "nodes"),
+    "nodes": (1, "nodes"),
+    "survivors": (1, "nodes"),
+}
 
 
-def restart_minutes(shape: Shape, context: Context) -> Amount:
+def ha_restart_minutes(shape: Shape, context: Context) -> BoundFormula:
     """Return the duration of an HA restart [minutes]: detection, lock release and batched guest starts.
 
     The failed node is assumed to be the HA master, whose successor restarts the fence delay.
@@ -22,15 +27,15 @@ def restart_minutes(shape: Shape, context: Context) -> Amount:
     Proxmox VE Administration Guide, High Availability; pve-ha-manager (fence delay, lock lifetime, workers), and the
     expected logs of its own tests: a VM is started elsewhere after 121 to 143 s, after a master's loss 163 to 183 s.
     """
-    return _restart(lost_guests(shape, context))
+    return _bind_restart_formula(guest_start_inputs(shape, context))
 
 
-def least_restart_minutes() -> Amount:
+def min_ha_restart_minutes() -> BoundFormula:
     """Return the duration of the shortest HA restart, that of a single guest [minutes]."""
-    return _restart(_ONE_GUEST)
+    return _bind_restart_formula(_ONE_GUEST_INPUTS)
 
 
-def lost_guests(shape: Shape, context: Context) -> dict[str, tuple[int, str]]:
+def guest_start_inputs(shape: Shape, context: Context) -> dict[str, tuple[int, str]]:
     """Return the inputs for the guest start time: HA guests, and total, failed and surviving nodes."""
     return {
         "guests": (context.demand.surviving_guests, "guests"),
@@ -40,10 +45,10 @@ def lost_guests(shape: Shape, context: Context) -> dict[str, tuple[int, str]]:
     }
 
 
-def _restart(guests: dict[str, tuple[int, str]]) -> Amount:
-    return Amount(
-        RESTART,
-        {**guests, "minute": (SECONDS_PER_MINUTE, "s")},
+def _bind_restart_formula(inputs: dict[str, tuple[int, str]]) -> BoundFormula:
+    return BoundFormula(
+        RESTART_FORMULA,
+        {**inputs, "minute": (SECONDS_PER_MINUTE, "s")},
         release="recovery.release_s",
         master="recovery.master_s",
         rounds="recovery.rounds_s",

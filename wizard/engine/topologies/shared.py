@@ -6,41 +6,41 @@ from collections.abc import Iterable
 
 from wizard.engine.demand.context import Context
 from wizard.engine.topologies import networks
-from wizard.engine.topologies.kind import Fabric, Kind, Shape, StorageKind
-from wizard.engine.topologies.quorum import fewest_nodes, wants_qdevice
+from wizard.engine.topologies.kind import Fabric, Shape, StorageKind, TopologySpec
+from wizard.engine.topologies.quorum import min_cluster_nodes, needs_qdevice
 from wizard.engine.topologies.requirements import (
-    collect,
-    fails_over_in_time,
-    node_failures_at_most,
-    nodes_allowed,
-    one_site,
+    check_failover_time,
+    check_node_failures,
+    check_node_limit,
+    check_single_site,
+    collect_reasons,
 )
 from wizard.model.assessment import Reason
 from wizard.model.project import Topology
 
-_PAIR = 2
+_TWO_NODES = 2
 
 
-def _against_two(context: Context) -> tuple[Reason, ...]:
-    return collect(
-        node_failures_at_most(context, 1),
-        nodes_allowed(context, _PAIR),
-        one_site(context),
-        fails_over_in_time(context),
+def _two_node_exclusions(context: Context) -> tuple[Reason, ...]:
+    return collect_reasons(
+        check_node_failures(context, 1),
+        check_node_limit(context, _TWO_NODES),
+        check_single_site(context),
+        check_failover_time(context),
     )
 
 
-def _against_cluster(context: Context) -> tuple[Reason, ...]:
-    return collect(
-        nodes_allowed(context, fewest_nodes(context.answers.node_failures, context.rules)),
-        one_site(context),
-        fails_over_in_time(context),
+def _cluster_exclusions(context: Context) -> tuple[Reason, ...]:
+    return collect_reasons(
+        check_node_limit(context, min_cluster_nodes(context.answers.node_failures, context.rules)),
+        check_single_site(context),
+        check_failover_time(context),
     )
 
 
-def _shape(context: Context, topology: Topology, nodes: int) -> Shape:
-    two = nodes == _PAIR
-    production = networks.production(context, Fabric.LAN if two else Fabric.PAIR)
+def _build_shape(context: Context, topology: Topology, nodes: int) -> Shape:
+    is_pair = nodes == _TWO_NODES
+    production = networks.production_network(context, Fabric.LAN if is_pair else Fabric.PAIR)
     return Shape(
         topology,
         nodes=nodes,
@@ -50,21 +50,21 @@ def _shape(context: Context, topology: Topology, nodes: int) -> Shape:
         copies=1,
         networks=(
             production,
-            networks.corosync(context, Fabric.DIRECT if two else Fabric.MANAGEMENT),
+            networks.corosync_network(context, Fabric.DIRECT if is_pair else Fabric.MANAGEMENT),
         ),
-        qdevice=wants_qdevice(nodes),
+        qdevice=needs_qdevice(nodes),
     )
 
 
-def _two(context: Context) -> Iterable[Shape]:
-    yield _shape(context, Topology.TWO_NODE_SHARED, _PAIR)
+def _two_node_shapes(context: Context) -> Iterable[Shape]:
+    yield _build_shape(context, Topology.TWO_NODE_SHARED, _TWO_NODES)
 
 
-def _cluster(context: Context) -> Iterable[Shape]:
-    fewest = fewest_nodes(context.answers.node_failures, context.rules)
-    for nodes in range(fewest, context.answers.nodes_maximum + 1):
-        yield _shape(context, Topology.CLUSTER_SHARED, nodes)
+def _cluster_shapes(context: Context) -> Iterable[Shape]:
+    min_nodes = min_cluster_nodes(context.answers.node_failures, context.rules)
+    for nodes in range(min_nodes, context.answers.nodes_maximum + 1):
+        yield _build_shape(context, Topology.CLUSTER_SHARED, nodes)
 
 
-TWO_NODES = Kind(Topology.TWO_NODE_SHARED, _against_two, _two)
-CLUSTER = Kind(Topology.CLUSTER_SHARED, _against_cluster, _cluster)
+TWO_NODES = TopologySpec(Topology.TWO_NODE_SHARED, _two_node_exclusions, _two_node_shapes)
+CLUSTER = TopologySpec(Topology.CLUSTER_SHARED, _cluster_exclusions, _cluster_shapes)

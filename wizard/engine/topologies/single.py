@@ -6,56 +6,61 @@ from collections.abc import Callable, Iterable
 
 from wizard.engine.demand.context import Context
 from wizard.engine.topologies import networks
-from wizard.engine.topologies.kind import Fabric, Kind, Shape, StorageKind
+from wizard.engine.topologies.kind import Fabric, Shape, StorageKind, TopologySpec
 from wizard.engine.topologies.requirements import (
-    collect,
-    drives_survive,
-    no_ha,
-    one_site,
-    repaired_in_time,
-    restore_is_enough,
+    check_backup_meets_rpo,
+    check_drive_failures,
+    check_ha_not_required,
+    check_repair_time,
+    check_single_site,
+    collect_reasons,
 )
 from wizard.model.assessment import Reason
 from wizard.model.project import Topology
 
 
-def _against_local(context: Context) -> tuple[Reason, ...]:
-    return collect(no_ha(context), one_site(context), restore_is_enough(context), repaired_in_time(context))
+def _local_exclusions(context: Context) -> tuple[Reason, ...]:
+    return collect_reasons(
+        check_ha_not_required(context),
+        check_single_site(context),
+        check_backup_meets_rpo(context),
+        check_repair_time(context),
+    )
 
 
-def _against_one_disk(context: Context) -> tuple[Reason, ...]:
-    return collect(*_against_local(context), drives_survive(context, 0))
+def _single_disk_exclusions(context: Context) -> tuple[Reason, ...]:
+    return collect_reasons(*_local_exclusions(context), check_drive_failures(context, 0))
 
 
-def _against_external(context: Context) -> tuple[Reason, ...]:
-    return collect(no_ha(context), one_site(context), repaired_in_time(context))
+def _external_exclusions(context: Context) -> tuple[Reason, ...]:
+    return collect_reasons(check_ha_not_required(context), check_single_site(context), check_repair_time(context))
 
 
-def _one_node(topology: Topology, storage: StorageKind) -> Callable[[Context], Iterable[Shape]]:
-    def shapes(context: Context) -> Iterable[Shape]:
-        needs = (networks.production(context, Fabric.LAN),)
+def _single_node_shape_factory(topology: Topology, storage: StorageKind) -> Callable[[Context], Iterable[Shape]]:
+    def build_shapes(context: Context) -> Iterable[Shape]:
+        needs = (networks.production_network(context, Fabric.LAN),)
         yield Shape(topology, nodes=1, sites=1, failures=0, storage=storage, copies=1, networks=needs)
 
-    return shapes
+    return build_shapes
 
 
-DISK = Kind(
+SINGLE_DISK = TopologySpec(
     Topology.SINGLE_DISK,
-    _against_one_disk,
-    _one_node(Topology.SINGLE_DISK, StorageKind.SINGLE),
+    _single_disk_exclusions,
+    _single_node_shape_factory(Topology.SINGLE_DISK, StorageKind.SINGLE),
 )
-RAID = Kind(
+SINGLE_RAID = TopologySpec(
     Topology.SINGLE_RAID,
-    _against_local,
-    _one_node(Topology.SINGLE_RAID, StorageKind.RAID),
+    _local_exclusions,
+    _single_node_shape_factory(Topology.SINGLE_RAID, StorageKind.RAID),
 )
-ZFS = Kind(
+SINGLE_ZFS = TopologySpec(
     Topology.SINGLE_ZFS,
-    _against_local,
-    _one_node(Topology.SINGLE_ZFS, StorageKind.ZFS),
+    _local_exclusions,
+    _single_node_shape_factory(Topology.SINGLE_ZFS, StorageKind.ZFS),
 )
-EXTERNAL = Kind(
+SINGLE_EXTERNAL = TopologySpec(
     Topology.SINGLE_EXTERNAL,
-    _against_external,
-    _one_node(Topology.SINGLE_EXTERNAL, StorageKind.EXTERNAL),
+    _external_exclusions,
+    _single_node_shape_factory(Topology.SINGLE_EXTERNAL, StorageKind.EXTERNAL),
 )

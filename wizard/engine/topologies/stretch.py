@@ -6,19 +6,19 @@ from collections.abc import Iterable
 
 from wizard.engine.demand.context import Context
 from wizard.engine.topologies import networks
-from wizard.engine.topologies.kind import Fabric, Kind, Shape, StorageKind
-from wizard.engine.topologies.pairs import data_pairs, link_between, witness_pairs
-from wizard.engine.topologies.requirements import collect, fails_over_in_time, nodes_allowed
+from wizard.engine.topologies.kind import Fabric, Shape, StorageKind, TopologySpec
+from wizard.engine.topologies.pairs import data_site_pairs, inter_site_link, witness_site_pairs
+from wizard.engine.topologies.requirements import check_failover_time, check_node_limit, collect_reasons
 from wizard.model.assessment import Reason
 from wizard.model.project import Topology
 from wizard.model.text import Text
 
-_SITES = 2
+_SITE_COUNT = 2
 
 
-def _two_sites(context: Context) -> Reason | None:
+def _check_two_sites(context: Context) -> Reason | None:
     sites = len(context.answers.sites)
-    if sites == _SITES:
+    if sites == _SITE_COUNT:
         return None
     return context.reason(
         "cluster.stretch_nodes_per_site",
@@ -26,7 +26,7 @@ def _two_sites(context: Context) -> Reason | None:
     )
 
 
-def _third_place(context: Context) -> Reason | None:
+def _check_witness_site(context: Context) -> Reason | None:
     if context.answers.witnesses:
         return None
     return context.reason(
@@ -38,61 +38,61 @@ def _third_place(context: Context) -> Reason | None:
     )
 
 
-def _near_enough(context: Context) -> Reason | None:
+def _check_site_latency(context: Context) -> Reason | None:
     """Return a reason if the latency between the sites exceeds Corosync's limit, which holds for all nodes."""
     supported = context.rules("cluster.latency_supported_ms")
-    brittle = context.rules("cluster.latency_maximum_ms")
-    limit = brittle if context.answers.pinned is Topology.STRETCH_CEPH else supported
-    far = [pair for pair in data_pairs(context) if pair.rtt is not None and pair.rtt > limit]
-    if far:
-        worst = max(pair.rtt for pair in far if pair.rtt is not None)
+    maximum = context.rules("cluster.latency_maximum_ms")
+    limit = maximum if context.answers.pinned is Topology.STRETCH_CEPH else supported
+    distant_pairs = [pair for pair in data_site_pairs(context) if pair.rtt_ms is not None and pair.rtt_ms > limit]
+    if distant_pairs:
+        worst = max(pair.rtt_ms for pair in distant_pairs if pair.rtt_ms is not None)
         return context.reason(
-            "cluster.latency_maximum_ms" if worst > brittle else "cluster.latency_supported_ms",
+            "cluster.latency_maximum_ms" if worst > maximum else "cluster.latency_supported_ms",
             Text(
                 "The sites are {rtt} ms apart; Corosync is documented for up to {limit} ms.", rtt=worst, limit=supported
             ),
         )
-    return _witness_near_enough(context)
+    return _check_witness_latency(context)
 
 
-def _witness_near_enough(context: Context) -> Reason | None:
+def _check_witness_latency(context: Context) -> Reason | None:
     """Return a reason if the tie-breaker's site is too distant even for a QDevice and a Ceph monitor."""
-    times = [pair.rtt for pair in witness_pairs(context) if pair.rtt is not None]
-    monitor = context.rules("cluster.tie_breaker_latency_ms")
-    if not times or max(times) <= monitor:
+    times = [pair.rtt_ms for pair in witness_site_pairs(context) if pair.rtt_ms is not None]
+    monitor_limit = context.rules("cluster.tie_breaker_latency_ms")
+    if not times or max(times) <= monitor_limit:
         return None
     text = Text(
         "The tie-breaker location is {rtt} ms away; Corosync is documented for up to {limit} ms between all nodes, "
         "and even a standalone Ceph monitor only for up to {monitor} ms.",
         rtt=max(times),
         limit=context.rules("cluster.latency_supported_ms"),
-        monitor=monitor,
+        monitor=monitor_limit,
     )
     return context.reason("cluster.tie_breaker_latency_ms", text)
 
 
-def is_far(context: Context) -> bool:
+def is_tie_breaker_distant(context: Context) -> bool:
     """Return whether the tie-breaker's site is known to be too distant for a cluster node."""
     limit = context.rules("cluster.latency_supported_ms")
-    return any(pair.rtt is not None and pair.rtt > limit for pair in witness_pairs(context))
+    return any(pair.rtt_ms is not None and pair.rtt_ms > limit for pair in witness_site_pairs(context))
 
 
-def _wide_enough(context: Context) -> Reason | None:
+def _check_site_bandwidth(context: Context) -> Reason | None:
     """Return a reason if the site link is known to be below Ceph's minimum, unless the topology is pinned."""
-    link, least = link_between(context), context.rules("network.ceph_gbps_minimum")
-    if link is None or link.gbps is None or link.gbps >= least or context.answers.pinned is Topology.STRETCH_CEPH:
+    link, min_gbps = inter_site_link(context), context.rules("network.ceph_gbps_minimum")
+    if link is None or link.gbps is None or link.gbps >= min_gbps or context.answers.pinned is Topology.STRETCH_CEPH:
         return None
     return context.reason(
         "network.ceph_gbps_minimum",
         Text(
             "The inter-site link provides {stated:number} Gbit/s; Ceph is documented for {least} Gbit/s or more.",
             stated=link.gbps,
-            least=least,
+            least=min_gbps,
         ),
     )
 
 
-def _guests_restart(context: Context) -> Reason | None:
+def _check_guests_restart(context: Context) -> Reason | None:
     """Return a reason if a site loss must be survived but no guest would restart at the other site."""
     demand, answers = context.demand, context.answers
     if not answers.survive_site_loss or (answers.ha and demand.surviving_guests):
@@ -106,54 +106,54 @@ def _guests_restart(context: Context) -> Reason | None:
     return context.reason("cluster.stretch_nodes_per_site", text)
 
 
-def _failures_at_once(context: Context) -> Reason | None:
+def _check_concurrent_failures(context: Context) -> Reason | None:
     """Return a reason if more than one node failure is required; a site loss leaves only two copies."""
-    asked = context.answers.node_failures
-    if asked <= 1:
+    required = context.answers.node_failures
+    if required <= 1:
         return None
     return context.reason(
         "cluster.stretch_copies",
         Text(
             "The project must tolerate {asked:node failure|node failures} at one site; with two replicas per site, "
             "only one is possible.",
-            asked=asked,
+            asked=required,
         ),
     )
 
 
-def against(context: Context) -> tuple[Reason, ...]:
+def stretch_exclusions(context: Context) -> tuple[Reason, ...]:
     """Return the reasons that exclude a stretch cluster."""
-    return collect(
-        _two_sites(context),
-        _third_place(context),
-        _near_enough(context),
-        _wide_enough(context),
-        _failures_at_once(context),
-        _guests_restart(context),
-        nodes_allowed(context, context.rules.whole("cluster.stretch_nodes_per_site")),
-        fails_over_in_time(context),
+    return collect_reasons(
+        _check_two_sites(context),
+        _check_witness_site(context),
+        _check_site_latency(context),
+        _check_site_bandwidth(context),
+        _check_concurrent_failures(context),
+        _check_guests_restart(context),
+        check_node_limit(context, context.rules.whole("cluster.stretch_nodes_per_site")),
+        check_failover_time(context),
     )
 
 
-def _shapes(context: Context) -> Iterable[Shape]:
-    fewest = context.rules.whole("cluster.stretch_nodes_per_site")
-    most = min(context.answers.nodes_maximum, context.rules.whole("cluster.nodes_reported") // _SITES)
-    for per_site in range(fewest, most + 1):
+def _stretch_shapes(context: Context) -> Iterable[Shape]:
+    min_nodes = context.rules.whole("cluster.stretch_nodes_per_site")
+    max_nodes = min(context.answers.nodes_maximum, context.rules.whole("cluster.nodes_reported") // _SITE_COUNT)
+    for per_site in range(min_nodes, max_nodes + 1):
         yield Shape(
             Topology.STRETCH_CEPH,
-            nodes=_SITES * per_site,
-            sites=_SITES,
+            nodes=_SITE_COUNT * per_site,
+            sites=_SITE_COUNT,
             failures=per_site,
             storage=StorageKind.CEPH,
             copies=context.rules.whole("cluster.stretch_copies"),
             networks=(
-                networks.production(context, Fabric.PAIR),
-                networks.corosync(context, Fabric.MANAGEMENT, leads_to=("lan", "site")),
-                networks.ceph(context, leads_to=("site",)),
+                networks.production_network(context, Fabric.PAIR),
+                networks.corosync_network(context, Fabric.MANAGEMENT, uplink_targets=("lan", "site")),
+                networks.ceph_network(context, uplink_targets=("site",)),
             ),
             tie_breaker=True,
-            far_tie_breaker=is_far(context),
+            far_tie_breaker=is_tie_breaker_distant(context),
         )
 
 
-STRETCH = Kind(Topology.STRETCH_CEPH, against, _shapes)
+STRETCH = TopologySpec(Topology.STRETCH_CEPH, stretch_exclusions, _stretch_shapes)

@@ -9,42 +9,46 @@ from datetime import datetime
 from getpass import getuser
 from pathlib import Path
 
-from wizard.flow.export.revisions import causes
+from wizard.flow.export.revisions import describe_project_changes
 from wizard.flow.guided.steps import workload_totals
 from wizard.model.project import Project
 from wizard.model.text import Text
 
-_CAUSES = 8
-Price = Callable[[Project], Text | None]
+_MAX_CAUSES = 8
+PriceDescriber = Callable[[Project], Text | None]
 
 
 @dataclass(frozen=True)
-class OtherVersion:
+class SaveConflict:
     """The file found at a project's save path; ``project`` is None if it is not a readable project."""
 
     path: Path
     project: Project | None
-    facts: tuple[Text, ...]
+    details: tuple[Text, ...]
 
 
-def other_version(path: Path, mine: Project, read: Callable[[Path], Project | None], price: Price) -> OtherVersion:
+def describe_conflict(
+    path: Path, local: Project, load: Callable[[Path], Project | None], describe_price: PriceDescriber
+) -> SaveConflict:
     """Compare the file at ``path`` with the project that was about to be saved there."""
-    theirs = read(path)
-    return OtherVersion(path, theirs, (*_saved(path), *_compared(mine, theirs, price)))
+    on_disk = load(path)
+    return SaveConflict(
+        path, on_disk, (*_describe_last_save(path), *_describe_differences(local, on_disk, describe_price))
+    )
 
 
-def _saved(path: Path) -> Iterator[Text]:
+def _describe_last_save(path: Path) -> Iterator[Text]:
     with suppress(OSError):
-        at = datetime.fromtimestamp(path.stat().st_mtime).astimezone()
-        when = {"day": at.date(), "time": f"{at:%H:%M:%S}"}
-        who = _owner(path)
-        if who:
-            yield Text("It was saved by {who} on {day} at {time}.", who=who, **when)
+        modified = datetime.fromtimestamp(path.stat().st_mtime).astimezone()
+        when = {"day": modified.date(), "time": f"{modified:%H:%M:%S}"}
+        owner = _foreign_owner(path)
+        if owner:
+            yield Text("It was saved by {who} on {day} at {time}.", who=owner, **when)
         else:
             yield Text("It was saved on {day} at {time}.", **when)
 
 
-def _owner(path: Path) -> str:
+def _foreign_owner(path: Path) -> str:
     """Return the file's owner, or an empty string if that is unknown or the current user."""
     with suppress(OSError, KeyError, NotImplementedError):
         owner = path.owner()
@@ -52,20 +56,20 @@ def _owner(path: Path) -> str:
     return ""
 
 
-def _figures(project: Project, price: Price) -> dict[str, object]:
-    return {"guests": workload_totals(project)["guests"] or 0, "price": price(project) or Text("no price yet")}
+def _summary_values(project: Project, describe_price: PriceDescriber) -> dict[str, object]:
+    return {"guests": workload_totals(project)["guests"] or 0, "price": describe_price(project) or Text("no price yet")}
 
 
-def _compared(mine: Project, theirs: Project | None, price: Price) -> Iterator[Text]:
-    if theirs is None:
+def _describe_differences(local: Project, on_disk: Project | None, describe_price: PriceDescriber) -> Iterator[Text]:
+    if on_disk is None:
         yield Text("It is not a project that this version of Rackwright can open.")
         return
-    yield Text("Other version: {guests:VM|VMs}, {price}", **_figures(theirs, price))
-    yield Text("Your version: {guests:VM|VMs}, {price}", **_figures(mine, price))
-    found = causes(theirs, mine)
-    if theirs.title != mine.title:
-        yield Text("Title of the other version: {title}", title=theirs.title or "–")
-    for cause in found[:_CAUSES]:
+    yield Text("Other version: {guests:VM|VMs}, {price}", **_summary_values(on_disk, describe_price))
+    yield Text("Your version: {guests:VM|VMs}, {price}", **_summary_values(local, describe_price))
+    differences = describe_project_changes(on_disk, local)
+    if on_disk.title != local.title:
+        yield Text("Title of the other version: {title}", title=on_disk.title or "–")
+    for cause in differences[:_MAX_CAUSES]:
         yield Text("Changed in your version: {cause}", cause=cause)
-    if len(found) > _CAUSES:
-        yield Text("and {n:more answer|more answers}", n=len(found) - _CAUSES)
+    if len(differences) > _MAX_CAUSES:
+        yield Text("and {n:more answer|more answers}", n=len(differences) - _MAX_CAUSES)

@@ -15,24 +15,24 @@ from typing import Any
 from pydantic import BaseModel
 
 from wizard.flow.offer.customer_view import VENDOR_FIELDS
-from wizard.flow.offer.remarks import by_reason
-from wizard.flow.offer.revision_labels import was_sent, without_revisions
+from wizard.flow.offer.remarks import group_remarks_by_reason
+from wizard.flow.offer.revision_labels import is_last_sent_offer, without_revisions
 from wizard.flow.offers import make_offer
-from wizard.flow.project.answer_names import NAMES
-from wizard.flow.project.answers import changed
+from wizard.flow.project.answer_names import ANSWER_NAMES
+from wizard.flow.project.answers import validated_copy
 from wizard.model.assessment import Assessment, Design
 from wizard.model.commercial import OfferTerms, SentPosition
 from wizard.model.existing import Extension
 from wizard.model.faults import InputFault
-from wizard.model.names import SOLUTIONS, joined
-from wizard.model.offer import EXTENSION, Offer, OfferChange, View, usual_solution
+from wizard.model.names import SOLUTION_LABELS, join_texts
+from wizard.model.offer import EXTENSION_SOLUTION, Offer, OfferChange, OfferView, default_solution
 from wizard.model.project import Project, Revision, Topology
 from wizard.model.text import Language, Text
 
-Assess = Callable[[Project, date], Assessment]
+AssessFunction = Callable[[Project, date], Assessment]
 
 
-def send(project: Project, offer: Offer, language: Language) -> Project:
+def freeze_revision(project: Project, offer: Offer, language: Language) -> Project:
     """Return the project with this offer frozen as a revision.
 
     Raises
@@ -41,13 +41,13 @@ def send(project: Project, offer: Offer, language: Language) -> Project:
         If a blocker prevents sending, or the offer is unchanged since it was last sent.
     """
     if not offer.sendable:
-        against = by_reason(remark for remark in offer.remarks if remark.level == "blocker")
-        raise InputFault(*(Text("offer: {reason}", reason=text) for text in against))
-    if was_sent(project, offer):
+        blockers = group_remarks_by_reason(remark for remark in offer.remarks if remark.level == "blocker")
+        raise InputFault(*(Text("offer: {reason}", reason=text) for text in blockers))
+    if is_last_sent_offer(project, offer):
         raise InputFault(Text("revisions: nothing has changed since the last one was sent"))
     number = project.offer.number or offer.number
-    project = project.model_copy(update={"offer": changed(project.offer, number=number)})
-    sent = Revision(
+    project = project.model_copy(update={"offer": validated_copy(project.offer, number=number)})
+    revision = Revision(
         label=offer.revision,
         date=offer.date,
         number=number,
@@ -62,12 +62,12 @@ def send(project: Project, offer: Offer, language: Language) -> Project:
         fingerprint=offer.assessment.fingerprint,
         particulars=offer.particulars,
         asked=without_revisions(project),
-        positions=tuple(_positions(offer, language)),
+        positions=tuple(_sent_positions(offer, language)),
     )
-    return project.model_copy(update={"revisions": (*project.revisions, sent)})
+    return project.model_copy(update={"revisions": (*project.revisions, revision)})
 
 
-def _positions(offer: Offer, language: Language) -> Iterator[SentPosition]:
+def _sent_positions(offer: Offer, language: Language) -> Iterator[SentPosition]:
     for line in offer.lines:
         if not line.dropped:
             yield SentPosition(
@@ -84,8 +84,8 @@ def _positions(offer: Offer, language: Language) -> Iterator[SentPosition]:
             )
 
 
-def changes_since(
-    project: Project, assess: Assess, on: date, topology: Topology | None = None, view: View = "internal"
+def changes_since_last_revision(
+    project: Project, assess: AssessFunction, on: date, topology: Topology | None = None, view: OfferView = "internal"
 ) -> tuple[OfferChange, ...]:
     """Return the changes since the last sent revision, by cause; their amounts add up to the difference.
 
@@ -112,139 +112,146 @@ def changes_since(
     last = project.revisions[-1]
     if last.currency != (project.offer.currency.code if project.offer.currency else assess(project, on).currency):
         raise InputFault(Text("revisions: the last one was in another currency, so the amounts cannot be compared"))
-    walk = _Walk(assess, on, project.revisions)
-    sent = None if last.topology == EXTENSION else Topology(last.topology)
-    walk.at(last.topology, last.total_net)
-    found = [walk.step(last.asked, sent, Text("catalogue prices"))]
+    tracker = _ChangeTracker(assess, on, project.revisions)
+    sent_topology = None if last.topology == EXTENSION_SOLUTION else Topology(last.topology)
+    tracker.start_from(last.topology, last.total_net)
+    changes = [tracker.advance(last.asked, sent_topology, Text("catalogue prices"))]
     # A manually chosen topology stays in effect until the last step.
-    keeps = walk.kept_topology(last.asked, sent)
+    pinned = tracker.manual_topology(last.asked, sent_topology)
     current = last.asked
-    for part, cause in _differences(last.asked, without_revisions(project), view):
-        current = current.model_copy(update=part)
-        found.append(walk.step(current, keeps, cause))
-    rest = Text("other changes") if topology is None else Text("offered topology")
-    found.append(walk.step(project, topology, rest))
-    return tuple(one for one in found if one is not None)
+    for update, cause in _answer_changes(last.asked, without_revisions(project), view):
+        current = current.model_copy(update=update)
+        changes.append(tracker.advance(current, pinned, cause))
+    last_cause = Text("other changes") if topology is None else Text("offered topology")
+    changes.append(tracker.advance(project, topology, last_cause))
+    return tuple(change for change in changes if change is not None)
 
 
-class _Walk:
+class _ChangeTracker:
     """Tracks the difference in price and hardware at each step from one offer to the next."""
 
-    def __init__(self, assess: Assess, on: date, revisions: tuple[Revision, ...]) -> None:
+    def __init__(self, assess: AssessFunction, on: date, revisions: tuple[Revision, ...]) -> None:
         self._assess, self._on, self._revisions = assess, on, revisions
         self._total = Decimal(0)
         self._design: Design | Extension | None = None
         self._solution: str | None = None
 
-    def at(self, solution: str, total: Decimal) -> None:
+    def start_from(self, solution: str, total: Decimal) -> None:
         """Start from the solution and total of a sent offer."""
         self._total, self._solution = total, solution
 
-    def kept_topology(self, project: Project, sent: Topology | None) -> Topology | None:
+    def manual_topology(self, project: Project, sent: Topology | None) -> Topology | None:
         """Return the manually chosen topology, or None if the recommended one was sent."""
-        return None if usual_solution(self._assess(without_revisions(project), self._on)) is sent else sent
+        return None if default_solution(self._assess(without_revisions(project), self._on)) is sent else sent
 
-    def step(self, project: Project, topology: Topology | None, cause: Text) -> OfferChange | None:
+    def advance(self, project: Project, topology: Topology | None, cause: Text) -> OfferChange | None:
         """Assess the next step and return its change, or None if the offer is unaffected."""
         try:
             assessment = self._assess(without_revisions(project), self._on)
-            whole = project.model_copy(update={"revisions": self._revisions})
-            offer = make_offer(whole, assessment, on=self._on, topology=topology)
+            with_revisions = project.model_copy(update={"revisions": self._revisions})
+            offer = make_offer(with_revisions, assessment, on=self._on, topology=topology)
         except InputFault:
             return None  # no design at this step; the next step absorbs the difference
         before, self._total = self._total, offer.total_net
-        effect = _effect(self._design, self._solution, offer)
-        silent = self._design is not None and effect is None
+        effect = _describe_hardware_change(self._design, self._solution, offer)
+        same_hardware = self._design is not None and effect is None
         self._design, self._solution = offer.sized, offer.topology
-        if before == offer.total_net and (silent or effect is None):
+        if before == offer.total_net and (same_hardware or effect is None):
             return None
         return OfferChange(cause, effect or Text("hardware unchanged"), offer.total_net - before)
 
 
-def _effect(before: Design | Extension | None, solution: str | None, offer: Offer) -> Text | None:
+def _describe_hardware_change(before: Design | Extension | None, solution: str | None, offer: Offer) -> Text | None:
     """Describe how a step changed the hardware, or return None if it did not."""
     if solution is not None and offer.topology != solution:
-        return Text("{topology} instead of {before}", topology=SOLUTIONS[offer.topology], before=SOLUTIONS[solution])
+        return Text(
+            "{topology} instead of {before}", topology=SOLUTION_LABELS[offer.topology], before=SOLUTION_LABELS[solution]
+        )
     if before is None:
         return None
     if isinstance(before, Extension):
-        return _other_parts(before, offer)
-    old, new = _figures(before), _figures(offer.design)
-    by = {name: _signed(new[name] - old[name], size=name in ("memory", "usable")) for name in new}
-    words = {
-        "nodes": Text("nodes {change}", change=by["nodes"]),
-        "cores": Text("cores {change}", change=by["cores"]),
-        "memory": Text("memory {change}", change=by["memory"]),
-        "usable": Text("usable storage {change}", change=by["usable"]),
+        return _describe_extension_change(before, offer)
+    old, new = _capacity_totals(before), _capacity_totals(offer.design)
+    deltas = {name: _format_delta(new[name] - old[name], is_size=name in ("memory", "usable")) for name in new}
+    texts = {
+        "nodes": Text("nodes {change}", change=deltas["nodes"]),
+        "cores": Text("cores {change}", change=deltas["cores"]),
+        "memory": Text("memory {change}", change=deltas["memory"]),
+        "usable": Text("usable storage {change}", change=deltas["usable"]),
     }
-    parts = [text for name, text in words.items() if old[name] != new[name]]
-    return joined(parts) if parts else None
+    parts = [text for name, text in texts.items() if old[name] != new[name]]
+    return join_texts(parts) if parts else None
 
 
-def _other_parts(before: Extension, offer: Offer) -> Text | None:
+def _describe_extension_change(before: Extension, offer: Offer) -> Text | None:
     if before.title != offer.title:
         return Text("“{now}” instead of “{before}”", now=offer.title, before=before.title)
     old, new = (
-        [(one.part, one.quantity) for one in bill if one.per == "once"] for bill in (before.bill, offer.sized.bill)
+        [(line.part, line.quantity) for line in bill if line.per == "once"] for bill in (before.bill, offer.sized.bill)
     )
     return None if old == new else Text("different parts or quantities")
 
 
-def _signed(change: int, *, size: bool) -> Text:
-    return Text("{n:+size}", n=change) if size else Text("{n:+number}", n=change)
+def _format_delta(change: int, *, is_size: bool) -> Text:
+    return Text("{n:+size}", n=change) if is_size else Text("{n:+number}", n=change)
 
 
-def _figures(design: Design) -> dict[str, int]:
-    nodes = [each for each in design.nodes if each.role == "compute"]
+def _capacity_totals(design: Design) -> dict[str, int]:
+    nodes = [node_set for node_set in design.nodes if node_set.role == "compute"]
     return {
-        "nodes": sum(each.count for each in nodes),
-        "cores": sum(each.count * each.cores for each in nodes),
-        "memory": sum(each.count * each.memory_bytes for each in nodes),
+        "nodes": sum(node_set.count for node_set in nodes),
+        "cores": sum(node_set.count * node_set.cores for node_set in nodes),
+        "memory": sum(node_set.count * node_set.memory_bytes for node_set in nodes),
         "usable": design.storage.usable_bytes,
     }
 
 
-_FIELD_BY_FIELD = ("workload", "availability", "existing", "backup", "budget", "preferences", "offer")
-_QUIET = {"title", "format", "revisions"}
+_COMPARED_PER_FIELD = ("workload", "availability", "existing", "backup", "budget", "preferences", "offer")
+_IGNORED_FIELDS = {"title", "format", "revisions"}
 
 
-def causes(before: Project, after: Project) -> tuple[Text, ...]:
+def describe_project_changes(before: Project, after: Project) -> tuple[Text, ...]:
     """Return a sentence for each answer that differs between two versions of a project."""
-    return tuple(cause for _, cause in _differences(before, after, "internal"))
+    return tuple(cause for _, cause in _answer_changes(before, after, "internal"))
 
 
-def _differences(before: Project, after: Project, view: View) -> Iterator[tuple[dict[str, Any], Text]]:
+def _answer_changes(before: Project, after: Project, view: OfferView) -> Iterator[tuple[dict[str, Any], Text]]:
     """Yield a project update and a description for each changed answer.
 
     In the customer view, vendor-only fields come last, combined under one description.
     """
     for name in Project.model_fields:
         old, new = getattr(before, name), getattr(after, name)
-        if name in _QUIET or old == new:
+        if name in _IGNORED_FIELDS or old == new:
             continue
-        if name not in _FIELD_BY_FIELD or old is None or new is None:
-            yield {name: new}, _cause(name, old, new)
+        if name not in _COMPARED_PER_FIELD or old is None or new is None:
+            yield {name: new}, _describe_change(name, old, new)
             continue
-        part = old
-        found = [field for field in type(new).model_fields if getattr(old, field) != getattr(new, field)]
-        hidden = [field for field in found if view == "customer" and field in VENDOR_FIELDS]
-        for field in (field for field in found if field not in hidden):
+        section = old
+        differing = [field for field in type(new).model_fields if getattr(old, field) != getattr(new, field)]
+        hidden = [field for field in differing if view == "customer" and field in VENDOR_FIELDS]
+        for field in (field for field in differing if field not in hidden):
             was, now = getattr(old, field), getattr(new, field)
-            part = part.model_copy(update={field: now})
-            yield {name: part}, _cause(f"{name}.{field}" if f"{name}.{field}" in NAMES else field, was, now)
+            section = section.model_copy(update={field: now})
+            yield (
+                {name: section},
+                _describe_change(f"{name}.{field}" if f"{name}.{field}" in ANSWER_NAMES else field, was, now),
+            )
         if hidden:
             yield {name: new}, Text("prices in this offer")
 
 
-def _cause(field: str, was: Any, now: Any) -> Text:
-    name = NAMES.get(field, Text("{field}", field=field.replace("_", " ")))
-    if any(isinstance(value, BaseModel | tuple | dict | OfferTerms) for value in (was, now)):
+def _describe_change(field: str, old: Any, new: Any) -> Text:
+    name = ANSWER_NAMES.get(field, Text("{field}", field=field.replace("_", " ")))
+    if any(isinstance(value, BaseModel | tuple | dict | OfferTerms) for value in (old, new)):
         return Text("{name} changed", name=name)
     percent = "percent" in field
-    return Text("{name} from {was} to {now}", name=name, was=_value(was, percent), now=_value(now, percent))
+    return Text(
+        "{name} from {was} to {now}", name=name, was=_format_value(old, percent), now=_format_value(new, percent)
+    )
 
 
-def _value(value: Any, percent: bool) -> Text:
+def _format_value(value: Any, percent: bool) -> Text:
     if value is None:
         return Text("the default")
     if isinstance(value, bool):

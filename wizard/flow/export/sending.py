@@ -9,16 +9,16 @@ from pathlib import Path
 
 from wizard.flow.offer.customer_view import customer_project
 from wizard.flow.ordering import Order
-from wizard.flow.project.answers import changed
+from wizard.flow.project.answers import validated_copy
 from wizard.flow.quoting import order_contents
 from wizard.model.offer import Offer
 from wizard.model.project import Project
 from wizard.model.text import Language
-from wizard.persistence.sent_files import write_sent
-from wizard.process import Run, here
+from wizard.persistence.sent_files import write_sent_revision
+from wizard.process import TaskRunner, run_in_process
 
 
-def send_order(
+def write_sent_offer(
     frozen: Project,
     offer: Offer,
     path: Path,
@@ -26,8 +26,8 @@ def send_order(
     language: Language,
     order: Order,
     progress: Callable[[int], None] | None = None,
-    instead_of: str | None = None,
-    run: Run = here,
+    expected_version: str | None = None,
+    run: TaskRunner = run_in_process,
 ) -> tuple[Project, tuple[Path, ...]]:
     """Write the requested files of an offer, and the project with its new revision.
 
@@ -43,7 +43,7 @@ def send_order(
         Destination folder for the files.
     language, order, progress
         As for :func:`wizard.flow.quoting.order_contents`.
-    instead_of
+    expected_version
         The version of the project file that may be overwritten; None accepts any version.
     run
         Runs the rendering of the files.
@@ -60,13 +60,13 @@ def send_order(
     SaveFault
         If writing fails or another user has saved the project in the meantime; nothing is changed.
     """
-    contents = run(partial(order_contents, recorded(offer, frozen), language, order, sent=True), progress)
-    written, folder = write_sent(frozen, contents, path, directory, instead_of)
-    return written, tuple(folder / name for name in contents)
+    contents = run(partial(order_contents, with_sent_revision(offer, frozen), language, order, sent=True), progress)
+    saved, folder = write_sent_revision(frozen, contents, path, directory, expected_version)
+    return saved, tuple(folder / name for name in contents)
 
 
-def recorded(offer: Offer, frozen: Project) -> Offer:
+def with_sent_revision(offer: Offer, frozen: Project) -> Offer:
     """Record the revision in the offer's embedded project, so reopening the PDF starts the next revision."""
     sent = customer_project(frozen)
-    terms = changed(offer.project.offer, number=sent.offer.number)
-    return replace(offer, project=changed(offer.project, offer=terms, revisions=sent.revisions))
+    terms = validated_copy(offer.project.offer, number=sent.offer.number)
+    return replace(offer, project=validated_copy(offer.project, offer=terms, revisions=sent.revisions))

@@ -6,22 +6,22 @@ from collections.abc import Mapping
 from datetime import date
 from typing import Final, Literal
 
-from wizard.flow.offer.revision_labels import was_sent
-from wizard.flow.project.answers import answered, changed
-from wizard.model.commercial import Outcome
+from wizard.flow.offer.revision_labels import is_last_sent_offer
+from wizard.flow.project.answers import validated_copy, with_answer
+from wizard.model.commercial import OfferOutcome
 from wizard.model.offer import Offer
 from wizard.model.project import Customer, Project, Revision
 from wizard.model.text import Language, Text
 
-State = Literal["draft", "sent", "expired"] | Outcome
-STATES: Final[Mapping[State, Text]] = {
+OfferState = Literal["draft", "sent", "expired"] | OfferOutcome
+OFFER_STATE_LABELS: Final[Mapping[OfferState, Text]] = {
     "draft": Text("draft"),
     "sent": Text("sent"),
     "accepted": Text("accepted"),
     "declined": Text("declined"),
     "expired": Text("expired"),
 }
-_OF_ONE_CUSTOMER: Final = (
+_CUSTOMER_SPECIFIC_PATHS: Final = (
     "tender",
     "handover",
     "survey",
@@ -34,40 +34,45 @@ _OF_ONE_CUSTOMER: Final = (
     "offer.costs.today_watts",
     "offer.costs.kept_support_net",
 )
-_LONGEST_TITLE: Final = 10_000
+_MAX_TITLE_LENGTH: Final = 10_000
 
 
-def revision_state(revision: Revision, on: date) -> State:
+def revision_state(revision: Revision, on: date) -> OfferState:
     """Return the state of a sent revision on a date; the customer's decision takes precedence over expiry."""
     return revision.outcome or ("expired" if on > revision.valid_until else "sent")
 
 
-def offer_state(offer: Offer) -> State:
+def offer_state(offer: Offer) -> OfferState:
     """Return the state of an offer on its own date."""
     project = offer.project
-    return revision_state(project.revisions[-1], offer.date) if was_sent(project, offer) else "draft"
+    return revision_state(project.revisions[-1], offer.date) if is_last_sent_offer(project, offer) else "draft"
 
 
-def decided(project: Project, label: str, outcome: Outcome | None) -> Project:
+def with_revision_outcome(project: Project, label: str, outcome: OfferOutcome | None) -> Project:
     """Return the project with the customer's decision on a revision; None clears it."""
-    revisions = (changed(one, outcome=outcome) if one.label == label else one for one in project.revisions)
-    return changed(project, revisions=tuple(revisions))
+    revisions = (
+        validated_copy(revision, outcome=outcome) if revision.label == label else revision
+        for revision in project.revisions
+    )
+    return validated_copy(project, revisions=tuple(revisions))
 
 
-def as_variant(project: Project, language: Language) -> Project:
+def copy_as_variant(project: Project, language: Language) -> Project:
     """Return a draft variant for the same customer, which gets its own offer number."""
     number = project.offer.number
-    return _draft(project, (Text("variant of {number}", number=number) if number else Text("variant")).render(language))
+    return _reset_to_draft(
+        project, (Text("variant of {number}", number=number) if number else Text("variant")).render(language)
+    )
 
 
-def as_new(project: Project, language: Language) -> Project:
+def copy_for_new_customer(project: Project, language: Language) -> Project:
     """Return a draft with the same requirements and prices, without customer-specific data and terms."""
-    for path in _OF_ONE_CUSTOMER:
-        project = answered(project, path, None)
-    nobody = Customer(language=project.customer.language, country=project.customer.country)
-    return _draft(changed(project, customer=nobody), Text("copy").render(language))
+    for path in _CUSTOMER_SPECIFIC_PATHS:
+        project = with_answer(project, path, None)
+    blank_customer = Customer(language=project.customer.language, country=project.customer.country)
+    return _reset_to_draft(validated_copy(project, customer=blank_customer), Text("copy").render(language))
 
 
-def _draft(project: Project, mark: str) -> Project:
-    title = f"{project.title} ({mark})".strip()[-_LONGEST_TITLE:]
-    return changed(answered(answered(project, "offer.number", None), "revisions", None), title=title)
+def _reset_to_draft(project: Project, suffix: str) -> Project:
+    title = f"{project.title} ({suffix})".strip()[-_MAX_TITLE_LENGTH:]
+    return validated_copy(with_answer(with_answer(project, "offer.number", None), "revisions", None), title=title)

@@ -8,47 +8,47 @@ from dataclasses import dataclass
 from typing import Final
 
 _HEADING: Final = re.compile(r"^#+ +(.+)$", re.MULTILINE)
-_PICTURE: Final = re.compile(r"!\[.*?\]\(.*?\)")
-_MARKS: Final = re.compile(r"[*`|]|\]\(.*?\)|\[")
-_NO_ANCHOR: Final = re.compile(r"[^\w\s-]")
+_IMAGE: Final = re.compile(r"!\[.*?\]\(.*?\)")
+_MARKUP: Final = re.compile(r"[*`|]|\]\(.*?\)|\[")
+_NON_ANCHOR_CHARS: Final = re.compile(r"[^\w\s-]")
 
 
 @dataclass(frozen=True, slots=True)
-class Place:
+class GuideSection:
     """A heading of a guide page and the text below it."""
 
     page: str
     heading: str
-    words: str
+    body: str
 
     @property
     def anchor(self) -> str:
         """The URL fragment that links to this heading."""
-        return anchor(self.heading)
+        return heading_anchor(self.heading)
 
 
-def anchor(heading: str) -> str:
+def heading_anchor(heading: str) -> str:
     """Return the URL fragment for a heading, following the Markdown convention.
 
-    >>> anchor("Give a discount")
+    >>> heading_anchor("Give a discount")
     'give-a-discount'
     """
-    return _NO_ANCHOR.sub("", heading.casefold()).strip().replace(" ", "-")
+    return _NON_ANCHOR_CHARS.sub("", heading.casefold()).strip().replace(" ", "-")
 
 
-def places(page: str, markdown: str) -> Iterator[Place]:
+def split_sections(page: str, markdown: str) -> Iterator[GuideSection]:
     """Yield the sections of a Markdown page."""
     _, *parts = _HEADING.split(markdown)
     for heading, text in zip(parts[::2], parts[1::2], strict=True):
-        yield Place(page, heading, _MARKS.sub("", _PICTURE.sub("", text)))
+        yield GuideSection(page, heading, _MARKUP.sub("", _IMAGE.sub("", text)))
 
 
-def search(among: Iterable[Place], words: str) -> tuple[Place, ...]:
+def search_sections(sections: Iterable[GuideSection], query: str) -> tuple[GuideSection, ...]:
     """Return the sections that contain all query words, heading matches first."""
-    wanted = words.casefold().split()
-    found = [
-        (sum(word not in place.heading.casefold() for word in wanted), place)
-        for place in among
-        if all(word in f"{place.heading} {place.words}".casefold() for word in wanted)
+    words = query.casefold().split()
+    ranked = [
+        (sum(word not in section.heading.casefold() for word in words), section)
+        for section in sections
+        if all(word in f"{section.heading} {section.body}".casefold() for word in words)
     ]
-    return tuple(place for _, place in sorted(found, key=lambda pair: pair[0]))
+    return tuple(section for _, section in sorted(ranked, key=lambda pair: pair[0]))

@@ -8,7 +8,7 @@ from typing import Final
 from wizard.flow.guided.steps import StepId
 from wizard.model.text import Text
 
-HINTS: Final[Mapping[str, Text]] = {
+STEP_HINTS: Final[Mapping[str, Text]] = {
     StepId.CUSTOMER: Text(
         "Complete the steps on the left in any order. Empty fields use the default; the current result is always "
         "shown on the right. Every change can be undone."
@@ -32,11 +32,11 @@ HINTS: Final[Mapping[str, Text]] = {
 }
 
 
-def unseen(seen: str | None, step: str) -> bool:
+def is_hint_unseen(seen: str | None, step: str) -> bool:
     """Return whether a step's hint is still unread; ``seen`` is the stored setting."""
     return step not in (seen or "").split(",") and seen != "all"
 
 
-def with_seen(seen: str | None, step: str) -> str:
+def mark_hint_seen(seen: str | None, step: str) -> str:
     """Return the new value of the stored setting after a step's hint has been read."""
     return ",".join([*filter(None, (seen or "").split(",")), step])

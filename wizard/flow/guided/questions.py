@@ -14,129 +14,131 @@ from decimal import Decimal
 from functools import cache
 from typing import Any
 
-from wizard.assets import Assets, folder
-from wizard.flow.guided.steps import Problem, StepId, step_of
-from wizard.flow.project.answers import answer, answered, changed, is_answered
-from wizard.model.names import joined
+from wizard.assets import AssetKind, asset_folder
+from wizard.flow.guided.steps import StepId, StepProblem, step_for_field
+from wizard.flow.project.answers import get_answer, is_answered, validated_copy, with_answer
+from wizard.model.names import join_texts
 from wizard.model.project import Project
 from wizard.model.text import ENGLISH, Language, Text
 
 _UNSET = ""
-_SURVEY = "survey."
-_BETWEEN = ","
+_SURVEY_PREFIX = "survey."
+_ID_SEPARATOR = ","
 """Separates the option ids of a multiple-choice answer in the project's survey."""
-SIZES = ("small", "medium", "large")
+APPLICATION_SIZES = ("small", "medium", "large")
 """The sizes an application can have."""
 
 
 @dataclass(frozen=True, slots=True)
-class Option:
+class AnswerOption:
     """A possible answer: its label, and the values it writes to the project, by field path."""
 
     id: str
     text: Text
-    set: Mapping[str, Any] = field(default_factory=dict)
+    assignments: Mapping[str, Any] = field(default_factory=dict)
     hidden: bool = False
     """Whether the option is only used as an assumption and cannot be selected."""
-    alone: bool = False
+    exclusive: bool = False
     """Whether selecting it excludes all other options."""
 
 
 @dataclass(frozen=True, slots=True)
-class Question:
+class SurveyQuestion:
     """A question with its rationale, its options, and the option assumed for "I don't know"."""
 
     id: str
     step: StepId
     text: Text
-    why: Text
-    options: tuple[Option, ...]
-    unknown: str
-    needs: str | None = None
-    several: bool = False
+    rationale: Text
+    options: tuple[AnswerOption, ...]
+    assumed_id: str
+    depends_on: str | None = None
+    multiple: bool = False
     """Whether several options may be selected; such answers are stored only in the survey."""
-    wish: bool = False
+    negotiable: bool = False
     """Whether it is a requirement that could be relaxed, rather than a fact."""
 
     @property
     def key(self) -> str:
         """The question's field path: the first one its options write, or else its entry in the survey."""
-        return next((path for path in self.options[0].set if not path.endswith("?")), f"{_SURVEY}{self.id}")
+        return next(
+            (path for path in self.options[0].assignments if not path.endswith("?")), f"{_SURVEY_PREFIX}{self.id}"
+        )
 
     @property
-    def answers(self) -> tuple[Option, ...]:
+    def visible_options(self) -> tuple[AnswerOption, ...]:
         """The selectable options."""
         return tuple(option for option in self.options if not option.hidden)
 
     @property
-    def assumed(self) -> Option:
+    def assumed_option(self) -> AnswerOption:
         """The option that is assumed for "I don't know"."""
-        return self.option(self.unknown)
+        return self.option_by_id(self.assumed_id)
 
-    def option(self, name: str) -> Option:
-        return next(option for option in self.options if option.id == name)
+    def option_by_id(self, option_id: str) -> AnswerOption:
+        return next(option for option in self.options if option.id == option_id)
 
 
 @dataclass(frozen=True, slots=True)
-class Program:
+class Application:
     """An application that a non-expert would recognise, in three sizes."""
 
     id: str
     text: Text
-    assumed: bool
+    universal: bool
     """Whether nearly every organisation runs it."""
-    usual_for: tuple[str, ...]
+    typical_for: tuple[str, ...]
     """Organisation types that typically run it, as option ids of the organisation question."""
     sizes: Mapping[str, tuple[Text, Mapping[str, Any]]]
 
 
 @dataclass(frozen=True, slots=True)
-class Survey:
+class Questionnaire:
     """All plain-language questions, the applications, and the defaults for workload totals."""
 
-    questions: tuple[Question, ...]
-    programs: tuple[Program, ...]
+    questions: tuple[SurveyQuestion, ...]
+    applications: tuple[Application, ...]
     totals: Mapping[str, Any]
 
-    def of(self, step: StepId) -> tuple[Question, ...]:
+    def questions_for(self, step: StepId) -> tuple[SurveyQuestion, ...]:
         """Return the questions of a wizard step."""
         return tuple(question for question in self.questions if question.step is step)
 
 
 @cache
-def survey() -> Survey:
+def load_questionnaire() -> Questionnaire:
     """Load the questionnaire; the result is cached."""
-    data = tomllib.loads((folder(Assets.RESOURCES) / "questions.toml").read_text(encoding="utf-8"))
+    data = tomllib.loads((asset_folder(AssetKind.RESOURCES) / "questions.toml").read_text(encoding="utf-8"))
     questions = tuple(
-        Question(
-            id=one["id"],
-            step=StepId(one["step"]),
-            text=Text.of(one["text"]),
-            why=Text.of(one["why"]),
-            options=tuple(_option(each) for each in one["option"]),
-            unknown=one["unknown"],
-            needs=one.get("needs"),
-            several=one.get("several", False),
-            wish=one.get("wish", False),
+        SurveyQuestion(
+            id=entry["id"],
+            step=StepId(entry["step"]),
+            text=Text.of(entry["text"]),
+            rationale=Text.of(entry["why"]),
+            options=tuple(_parse_option(option) for option in entry["option"]),
+            assumed_id=entry["unknown"],
+            depends_on=entry.get("needs"),
+            multiple=entry.get("several", False),
+            negotiable=entry.get("wish", False),
         )
-        for one in data["question"]
+        for entry in data["question"]
     )
-    programs = tuple(
-        Program(
-            one["id"],
-            Text.of(one["text"]),
-            one.get("assumed", False),
-            tuple(one.get("usual_for", ())),
-            {size: (Text.of(one[size]["text"]), _without_text(one[size])) for size in SIZES},
+    applications = tuple(
+        Application(
+            entry["id"],
+            Text.of(entry["text"]),
+            entry.get("assumed", False),
+            tuple(entry.get("usual_for", ())),
+            {size: (Text.of(entry[size]["text"]), _without_text(entry[size])) for size in APPLICATION_SIZES},
         )
-        for one in data["program"]
+        for entry in data["program"]
     )
-    return Survey(questions, programs, data["totals"])
+    return Questionnaire(questions, applications, data["totals"])
 
 
-def _option(entry: Mapping[str, Any]) -> Option:
-    hidden, alone = entry.get("hidden", False), entry.get("alone", False)
-    return Option(entry["id"], Text.of(entry["text"]), entry.get("set", {}), hidden, alone)
+def _parse_option(entry: Mapping[str, Any]) -> AnswerOption:
+    hidden, exclusive = entry.get("hidden", False), entry.get("alone", False)
+    return AnswerOption(entry["id"], Text.of(entry["text"]), entry.get("set", {}), hidden, exclusive)
 
 
 def _without_text(entry: Mapping[str, Any]) -> dict[str, Any]:
@@ -146,116 +148,123 @@ def _without_text(entry: Mapping[str, Any]) -> dict[str, Any]:
 # --- answering --------------------------------------------------------------------------------------------------------
 
 
-def is_asked(question: Question, project: Project) -> bool:
+def is_applicable(question: SurveyQuestion, project: Project) -> bool:
     """Return whether a question applies; some depend on the answer to another question."""
-    if question.needs is None:
+    if question.depends_on is None:
         return True
-    if question.needs.startswith(_SURVEY):
-        other = next(one for one in survey().questions if one.key == question.needs)
-        return any(not option.alone for option in chosen_all(other, project))
+    if question.depends_on.startswith(_SURVEY_PREFIX):
+        prerequisite = next(
+            candidate for candidate in load_questionnaire().questions if candidate.key == question.depends_on
+        )
+        return any(not option.exclusive for option in selected_options(prerequisite, project))
     try:
-        return answer(project, question.needs) is not None
+        return get_answer(project, question.depends_on) is not None
     except IndexError:
         return False
 
 
-def is_unknown(question: Question, project: Project) -> bool:
+def is_marked_unknown(question: SurveyQuestion, project: Project) -> bool:
     """Return whether the customer answered "I don't know"."""
     return question.key in project.unknown
 
 
-def chosen(question: Question, project: Project) -> Option | None:
+def selected_option(question: SurveyQuestion, project: Project) -> AnswerOption | None:
     """Return the option that matches the project, or None if it is unanswered or has a custom value.
 
     For "I don't know" this is the assumed option; an older file may still hold an earlier assumption.
     """
-    if not is_asked(question, project):
+    if not is_applicable(question, project):
         return None
-    if question.key.startswith(_SURVEY):
-        return next(iter(chosen_all(question, project)), None)
-    stated = any(is_answered(project, path) for path in _paths(question.options[0]))
-    supposed = question.assumed if is_unknown(question, project) else None
-    if not stated and supposed is None:
+    if question.key.startswith(_SURVEY_PREFIX):
+        return next(iter(selected_options(question, project)), None)
+    specified = any(is_answered(project, path) for path in _assigned_paths(question.options[0]))
+    fallback = question.assumed_option if is_marked_unknown(question, project) else None
+    if not specified and fallback is None:
         return None
-    return next((option for option in question.options if _agrees(option, project)), supposed)
+    return next((option for option in question.options if _matches_project(option, project)), fallback)
 
 
-def chosen_all(question: Question, project: Project) -> tuple[Option, ...]:
+def selected_options(question: SurveyQuestion, project: Project) -> tuple[AnswerOption, ...]:
     """Return all selected options of a question that is stored in the survey."""
-    names = project.survey.get(question.id, "").split(_BETWEEN)
-    return tuple(option for option in question.options if option.id in names)
+    ids = project.survey.get(question.id, "").split(_ID_SEPARATOR)
+    return tuple(option for option in question.options if option.id in ids)
 
 
-def own_answer(question: Question, project: Project) -> bool:
+def has_custom_answer(question: SurveyQuestion, project: Project) -> bool:
     """Return whether the expert pages hold a value that matches none of the options."""
-    if question.key.startswith(_SURVEY) or not is_asked(question, project):
+    if question.key.startswith(_SURVEY_PREFIX) or not is_applicable(question, project):
         return False
-    if chosen(question, project) is not None:
+    if selected_option(question, project) is not None:
         return False
     return is_answered(project, question.key)
 
 
-def is_passed_over(question: Question, project: Project) -> bool:
+def is_skipped(question: SurveyQuestion, project: Project) -> bool:
     """Return whether an applicable question has no answer at all, not even "I don't know"."""
-    if not is_asked(question, project) or is_unknown(question, project):
+    if not is_applicable(question, project) or is_marked_unknown(question, project):
         return False
-    return chosen(question, project) is None and not own_answer(question, project)
+    return selected_option(question, project) is None and not has_custom_answer(question, project)
 
 
-def reply(
-    project: Project, question: Question, option: Option, *, known: bool = True, words: Language = ENGLISH
+def answer_question(
+    project: Project,
+    question: SurveyQuestion,
+    option: AnswerOption,
+    *,
+    known: bool = True,
+    language: Language = ENGLISH,
 ) -> Project:
     """Return the project with an answer; ``known`` is False for "I don't know"."""
-    if question.key.startswith(_SURVEY):
-        result = changed(project, survey={**project.survey, question.id: option.id})
+    if question.key.startswith(_SURVEY_PREFIX):
+        result = validated_copy(project, survey={**project.survey, question.id: option.id})
     else:
         result = project
-        for path, value in option.set.items():
+        for path, value in option.assignments.items():
             if not path.endswith("?"):
-                result = answered(result, path, None if value == _UNSET or not known else value)
+                result = with_answer(result, path, None if value == _UNSET or not known else value)
             elif not is_answered(result, path[:-1]):
-                result = answered(result, path[:-1], _rows(value, words))
+                result = with_answer(result, path[:-1], _translate_rows(value, language))
     others = tuple(path for path in result.unknown if path != question.key)
-    return changed(result, unknown=others if known else (*others, question.key))
+    return validated_copy(result, unknown=others if known else (*others, question.key))
 
 
-def with_answer(project: Project, question: Question, option: Option, *, true: bool) -> Project:
+def toggle_option(project: Project, question: SurveyQuestion, option: AnswerOption, *, selected: bool) -> Project:
     """Select or deselect one multiple-choice option; an empty selection leaves the question unanswered."""
-    kept = () if is_unknown(question, project) else chosen_all(question, project)
-    if true:
-        kept = (option,) if option.alone else (*(one for one in kept if not one.alone), option)
-    names = [one.id for one in question.options if one in kept and (true or one is not option)]
-    answers = {id: said for id, said in project.survey.items() if id != question.id}
-    if names:
-        answers[question.id] = _BETWEEN.join(names)
+    selection = () if is_marked_unknown(question, project) else selected_options(question, project)
+    if selected:
+        selection = (option,) if option.exclusive else (*(other for other in selection if not other.exclusive), option)
+    ids = [other.id for other in question.options if other in selection and (selected or other is not option)]
+    answers = {question_id: value for question_id, value in project.survey.items() if question_id != question.id}
+    if ids:
+        answers[question.id] = _ID_SEPARATOR.join(ids)
     unknown = tuple(path for path in project.unknown if path != question.key)
-    return changed(project, survey=answers, unknown=unknown)
+    return validated_copy(project, survey=answers, unknown=unknown)
 
 
-def _rows(value: list[dict[str, Any]], words: Language) -> tuple[dict[str, Any], ...]:
+def _translate_rows(rows: list[dict[str, Any]], language: Language) -> tuple[dict[str, Any], ...]:
     """Return the rows to add, with their names translated."""
 
-    def said(key: str, entry: Any) -> Any:
+    def translate_field(key: str, entry: Any) -> Any:
         if key == "name":
-            return words.translate(entry)
-        return tuple(words.translate(name) for name in entry) if key == "between" else entry
+            return language.translate(entry)
+        return tuple(language.translate(name) for name in entry) if key == "between" else entry
 
-    return tuple({key: said(key, entry) for key, entry in row.items()} for row in value)
-
-
-def _paths(option: Option) -> list[str]:
-    return [path for path in option.set if not path.endswith("?")]
+    return tuple({key: translate_field(key, entry) for key, entry in row.items()} for row in rows)
 
 
-def _agrees(option: Option, project: Project) -> bool:
-    for path in _paths(option):
-        value = option.set[path]
+def _assigned_paths(option: AnswerOption) -> list[str]:
+    return [path for path in option.assignments if not path.endswith("?")]
+
+
+def _matches_project(option: AnswerOption, project: Project) -> bool:
+    for path in _assigned_paths(option):
+        value = option.assignments[path]
         # Files omit default values, so a field may match even though it is not explicitly set.
-        held = answer(project, path)
+        current = get_answer(project, path)
         if value == _UNSET:
-            if held not in (None, 0):
+            if current not in (None, 0):
                 return False
-        elif held is None or held != (Decimal(value) if isinstance(held, Decimal) else value):
+        elif current is None or current != (Decimal(value) if isinstance(current, Decimal) else value):
             return False
     return True
 
@@ -263,41 +272,52 @@ def _agrees(option: Option, project: Project) -> bool:
 # --- open questions -----------------------------------------------------------------------------------------------
 
 
-def open_questions(project: Project) -> list[tuple[Question, Option]]:
+def open_questions(project: Project) -> list[tuple[SurveyQuestion, AnswerOption]]:
     """Return the questions answered with "I don't know", each with its assumed option."""
     if not project.unknown:  # the common case; called on every keystroke
         return []
-    unknown = (one for one in survey().questions if is_unknown(one, project) and is_asked(one, project))
-    return [(one, chosen(one, project) or one.assumed) for one in unknown]
+    unknown = (
+        question
+        for question in load_questionnaire().questions
+        if is_marked_unknown(question, project) and is_applicable(question, project)
+    )
+    return [(question, selected_option(question, project) or question.assumed_option) for question in unknown]
 
 
-def passed_over(project: Project) -> list[Question]:
+def skipped_questions(project: Project) -> list[SurveyQuestion]:
     """Return the unanswered questions; defaults are assumed for these too."""
-    return [one for one in survey().questions if is_passed_over(one, project)]
+    return [question for question in load_questionnaire().questions if is_skipped(question, project)]
 
 
-def is_begun(project: Project, step: StepId) -> bool:
+def is_step_started(project: Project, step: StepId) -> bool:
     """Return whether any question of a step is answered; an answer may also write another step's fields."""
-    return any(is_asked(one, project) and not is_passed_over(one, project) for one in survey().of(step))
+    return any(
+        is_applicable(question, project) and not is_skipped(question, project)
+        for question in load_questionnaire().questions_for(step)
+    )
 
 
-def open_problems(project: Project, step: StepId) -> list[Problem]:
+def open_question_problems(project: Project, step: StepId) -> list[StepProblem]:
     """Return a step's open questions as non-blocking problems."""
-    found = [
-        Problem(one.key, Text("Open: {question} Assumed: {option}", question=one.text, option=option.text))
-        for one, option in open_questions(project)
-        if one.step is step
+    problems = [
+        StepProblem(
+            question.key, Text("Open: {question} Assumed: {option}", question=question.text, option=option.text)
+        )
+        for question, option in open_questions(project)
+        if question.step is step
     ]
-    if "workload.groups" in project.unknown and step is step_of("workload.groups"):
-        found.append(Problem("workload.groups", Text("Open: which applications do you run? Typical ones are assumed")))
-    return found
+    if "workload.groups" in project.unknown and step is step_for_field("workload.groups"):
+        problems.append(
+            StepProblem("workload.groups", Text("Open: which applications do you run? Typical ones are assumed"))
+        )
+    return problems
 
 
-def said(project: Project) -> list[tuple[Text, Text]]:
+def survey_answers(project: Project) -> list[tuple[Text, Text]]:
     """Return the question and answer texts that do not affect sizing, for the partner to read."""
-    found = []
-    for one in survey().questions:
-        answers = chosen_all(one, project) if one.key.startswith(_SURVEY) else ()
-        if answers and is_asked(one, project) and not is_unknown(one, project):
-            found.append((one.text, joined(option.text for option in answers)))
-    return found
+    pairs = []
+    for question in load_questionnaire().questions:
+        answers = selected_options(question, project) if question.key.startswith(_SURVEY_PREFIX) else ()
+        if answers and is_applicable(question, project) and not is_marked_unknown(question, project):
+            pairs.append((question.text, join_texts(option.text for option in answers)))
+    return pairs

@@ -7,56 +7,64 @@ from dataclasses import dataclass
 from decimal import Decimal
 
 from wizard.checkpoint import with_checkpoints
-from wizard.documents.offer.everyday import Band, price_band
-from wizard.flow.guided.questions import Option, Question, is_asked, reply, survey
-from wizard.flow.results.changes import compute_nodes
-from wizard.flow.results.outcome import beyond_budget, offered
+from wizard.documents.offer.everyday import PriceRange, price_range
+from wizard.flow.guided.questions import (
+    AnswerOption,
+    SurveyQuestion,
+    answer_question,
+    is_applicable,
+    load_questionnaire,
+)
+from wizard.flow.results.changes import count_compute_nodes
+from wizard.flow.results.outcome import budget_shortfall, offered_solution
 from wizard.model.assessment import Assessment, Design, DesignPrice, Verdict
 from wizard.model.project import Project
 from wizard.model.text import Text
 
 
-def so_far(assessment: Assessment | None, before: Assessment | None = None) -> Text | None:
+def running_estimate(assessment: Assessment | None, before: Assessment | None = None) -> Text | None:
     """Summarise the current recommendation and its price range in one line; None if there is none.
 
     ``before`` is the assessment before the last answer, used to report whether the price rose or fell.
     """
-    design, old = offered(assessment), offered(before)
+    design, old = offered_solution(assessment), offered_solution(before)
     if design is None:
         return None
     currency = design.price.currency
-    band = price_band(design.price.total_net)
+    band = price_range(design.price.total_net)
     servers = (
-        Text("{n:new server|new servers}", n=compute_nodes(design)) if isinstance(design, Design) else design.title
+        Text("{n:new server|new servers}", n=count_compute_nodes(design))
+        if isinstance(design, Design)
+        else design.title
     )
     if not design.price.total_net:
         return Text("So far: {servers}", servers=servers)
-    said = Text(
+    summary = Text(
         "So far: {servers}, roughly {low:number} to {high:number} {currency}",
         servers=servers,
         low=band.low,
         high=band.high,
         currency=currency,
     )
-    if old is None or old.price.currency != currency or price_band(old.price.total_net) == band:
-        return said
+    if old is None or old.price.currency != currency or price_range(old.price.total_net) == band:
+        return summary
     if design.price.total_net > old.price.total_net:
-        return Text("{sum}, more than before", sum=said)
-    return Text("{sum}, less than before", sum=said)
+        return Text("{sum}, more than before", sum=summary)
+    return Text("{sum}, less than before", sum=summary)
 
 
 @dataclass(frozen=True, slots=True)
 class Concession:
     """An alternative answer to one question, and the resulting price range."""
 
-    question: Question
-    option: Option
-    band: Band
+    question: SurveyQuestion
+    option: AnswerOption
+    band: PriceRange
     currency: str
 
 
 @dataclass(frozen=True, slots=True)
-class Concessions:
+class ConcessionProposal:
     """Ways to meet the budget: any one of the concessions, or all of them if ``together`` is set.
 
     ``lowest_band`` is set if even that is not enough. It is the price range with all concessions applied.
@@ -64,71 +72,81 @@ class Concessions:
 
     concessions: tuple[Concession, ...]
     together: bool = False
-    least: Band | None = None
+    lowest_band: PriceRange | None = None
 
 
-def is_short(assessment: Assessment | None) -> bool:
+def is_over_budget(assessment: Assessment | None) -> bool:
     """Return whether the recommendation costs more than the budget."""
     if assessment is not None and assessment.extension is not None:
-        return beyond_budget(assessment) is not None
+        return budget_shortfall(assessment) is not None
     best = None if assessment is None else assessment.best
     return best is not None and best.verdict is Verdict.OVER_BUDGET
 
 
-def concessions_within(project: Project, size: Callable[[Project], Assessment]) -> Concessions:
+def find_concessions(project: Project, size: Callable[[Project], Assessment]) -> ConcessionProposal:
     """Return the requirements that could be relaxed to stay within budget.
 
     For each negotiable question, propose the answer that concedes least. If no single answer is enough, combine those
     that save most.
     """
-    tried = [_tried(one, project, size) for one in survey().questions if one.wish and is_asked(one, project)]
-    enough = ([one for one in trials if one.enough] for trials in tried)
+    per_question = [
+        _try_options(question, project, size)
+        for question in load_questionnaire().questions
+        if question.negotiable and is_applicable(question, project)
+    ]
+    affordable = ([trial for trial in trials if trial.within_budget] for trials in per_question)
     # The most expensive affordable answer is closest to the original requirement.
-    single = tuple(max(found, key=_total).concession for found in enough if found)
+    single = tuple(max(trials, key=_trial_total).concession for trials in affordable if trials)
     if single:
-        return Concessions(single)
-    now = offered(size(project))
-    cheapest = sorted((min(trials, key=_total) for trials in tried if trials), key=_total)
-    saving = [one for one in cheapest if now is not None and _total(one) < now.price.total_net]
-    return _together(project, saving, size)
+        return ConcessionProposal(single)
+    current = offered_solution(size(project))
+    cheapest = sorted((min(trials, key=_trial_total) for trials in per_question if trials), key=_trial_total)
+    saving = [trial for trial in cheapest if current is not None and _trial_total(trial) < current.price.total_net]
+    return _combine_concessions(project, saving, size)
 
 
 @dataclass(frozen=True, slots=True)
-class _Trial:
+class _ConcessionTrial:
     concession: Concession
     price: DesignPrice
-    enough: bool
+    within_budget: bool
 
 
-def _total(one: _Trial) -> Decimal:
-    return one.price.total_net
+def _trial_total(trial: _ConcessionTrial) -> Decimal:
+    return trial.price.total_net
 
 
-def _tried(question: Question, project: Project, size: Callable[[Project], Assessment]) -> list[_Trial]:
+def _try_options(
+    question: SurveyQuestion, project: Project, size: Callable[[Project], Assessment]
+) -> list[_ConcessionTrial]:
     """Price every option of a question, skipping those that yield no design."""
-    found = []
-    for option in with_checkpoints(question.answers):
-        assessment = size(reply(project, question, option))
-        design = offered(assessment)
+    trials = []
+    for option in with_checkpoints(question.visible_options):
+        assessment = size(answer_question(project, question, option))
+        design = offered_solution(assessment)
         if design is not None:
             price = design.price
-            concession = Concession(question, option, price_band(price.total_net), price.currency)
-            found.append(_Trial(concession, price, not is_short(assessment)))
-    return found
+            concession = Concession(question, option, price_range(price.total_net), price.currency)
+            trials.append(_ConcessionTrial(concession, price, not is_over_budget(assessment)))
+    return trials
 
 
-def _together(project: Project, saving: list[_Trial], size: Callable[[Project], Assessment]) -> Concessions:
+def _combine_concessions(
+    project: Project, saving: list[_ConcessionTrial], size: Callable[[Project], Assessment]
+) -> ConcessionProposal:
     """Apply concessions one at a time, largest saving first, until the budget is met."""
-    least, taken = None, []
-    for one in with_checkpoints(saving):
-        eased = reply(project, one.concession.question, one.concession.option)
-        assessment = size(eased)
-        design = offered(assessment)
-        if design is None or (least is not None and design.price.total_net >= least):
+    lowest, applied = None, []
+    for trial in with_checkpoints(saving):
+        relaxed = answer_question(project, trial.concession.question, trial.concession.option)
+        assessment = size(relaxed)
+        design = offered_solution(assessment)
+        if design is None or (lowest is not None and design.price.total_net >= lowest):
             # No further saving in combination with the earlier concessions.
             continue
-        project, least = eased, design.price.total_net
-        taken.append(one.concession)
-        if not is_short(assessment):
-            return Concessions(tuple(taken), together=True)
-    return Concessions(tuple(taken), together=True, least=None if least is None else price_band(least))
+        project, lowest = relaxed, design.price.total_net
+        applied.append(trial.concession)
+        if not is_over_budget(assessment):
+            return ConcessionProposal(tuple(applied), together=True)
+    return ConcessionProposal(
+        tuple(applied), together=True, lowest_band=None if lowest is None else price_range(lowest)
+    )

@@ -9,8 +9,8 @@ from typing import TYPE_CHECKING, TypeVar
 
 from pydantic import BaseModel
 
-from wizard.engine.demand.remembered import Remembered
-from wizard.flow.results.outcome import beyond_budget, offered, offered_name
+from wizard.engine.demand.remembered import EqualityCache
+from wizard.flow.results.outcome import budget_shortfall, offered_solution, offered_solution_name
 from wizard.model.project import GuestGroup, Keep, Project, Workload
 from wizard.model.text import Text
 
@@ -35,31 +35,31 @@ class StepId(StrEnum):
 
 
 @dataclass(frozen=True, slots=True)
-class Problem:
+class StepProblem:
     """A missing or doubtful input: its field path and a message. Only blocking problems prevent sizing."""
 
     field: str
     text: Text
     blocking: bool = False
-    plain: Text | None = None
+    plain_text: Text | None = None
     """The message in plain language, if ``text`` uses a technical term."""
 
 
-Summary = Callable[[Project, "Assessment | None"], Text | None]
-Judge = Callable[[Project, "Assessment | None"], list[Problem]]
+StepSummarizer = Callable[[Project, "Assessment | None"], Text | None]
+StepChecker = Callable[[Project, "Assessment | None"], list[StepProblem]]
 
 
 @dataclass(frozen=True, slots=True)
-class Step:
+class WizardStep:
     """One wizard step; ``sections`` are the top-level project fields it edits."""
 
     id: StepId
     title: Text
-    plain: Text
+    plain_title: Text
     """The title in plain language."""
-    parts: tuple[str, ...]
-    subtitle: Summary
-    problems: Judge
+    sections: tuple[str, ...]
+    subtitle: StepSummarizer
+    problems: StepChecker
 
 
 # --- new project and workload totals ------------------------------------------------------------------------------
@@ -73,18 +73,18 @@ def new_project(language: str = "en") -> Project:
     )
 
 
-_TOTALS = Remembered[tuple[GuestGroup, ...], dict[str, int | None]](maxsize=2)
+_TOTALS_CACHE = EqualityCache[tuple[GuestGroup, ...], dict[str, int | None]](maxsize=2)
 
 
 def workload_totals(project: Project) -> Mapping[str, int | None]:
     """Return the totals over all guest groups; IOPS is None unless a group specifies it."""
     groups = project.workload.groups
-    return _TOTALS.answer(groups, lambda: _totals(groups))
+    return _TOTALS_CACHE.get_or_compute(groups, lambda: _sum_groups(groups))
 
 
-def _totals(groups: Iterable[GuestGroup]) -> dict[str, int | None]:
+def _sum_groups(groups: Iterable[GuestGroup]) -> dict[str, int | None]:
     guests = vcpus = memory = disk = iops = 0
-    stated = False
+    has_iops = False
     # A single pass, since there may be ten thousand rows.
     for group in groups:
         count = group.count
@@ -93,28 +93,28 @@ def _totals(groups: Iterable[GuestGroup]) -> dict[str, int | None]:
         memory += count * group.memory
         disk += count * group.disk
         if group.iops is not None:
-            stated = True
+            has_iops = True
             iops += count * group.iops
-    return {"guests": guests, "vcpus": vcpus, "memory": memory, "disk": disk, "iops": iops if stated else None}
+    return {"guests": guests, "vcpus": vcpus, "memory": memory, "disk": disk, "iops": iops if has_iops else None}
 
 
 # --- summaries ------------------------------------------------------------------------------------------------------
 
 
-def _customer(project: Project, assessment: Assessment | None) -> Text | None:
+def _customer_summary(project: Project, assessment: Assessment | None) -> Text | None:
     return Text("{name}", name=project.customer.name) if project.customer.name else None
 
 
-def _workload(project: Project, assessment: Assessment | None) -> Text | None:
+def _workload_summary(project: Project, assessment: Assessment | None) -> Text | None:
     guests = workload_totals(project)["guests"] or 0
     return Text("{n:VM|VMs}", n=guests)
 
 
-def _sites(project: Project, assessment: Assessment | None) -> Text | None:
+def _sites_summary(project: Project, assessment: Assessment | None) -> Text | None:
     return Text("{n:site|sites}", n=max(len(project.sites), 1))
 
 
-def _availability(project: Project, assessment: Assessment | None) -> Text | None:
+def _availability_summary(project: Project, assessment: Assessment | None) -> Text | None:
     availability = project.availability
     if availability is None:
         return Text("HA, tolerates 1 node failure")
@@ -130,9 +130,9 @@ def _availability(project: Project, assessment: Assessment | None) -> Text | Non
     )
 
 
-def _storage(project: Project, assessment: Assessment | None) -> Text | None:
+def _storage_summary(project: Project, assessment: Assessment | None) -> Text | None:
     if project.existing.servers:
-        return Text("{n:server|servers}", n=sum(one.count for one in project.existing.servers))
+        return Text("{n:server|servers}", n=sum(server.count for server in project.existing.servers))
     if project.existing.keep_nodes:
         return Text("existing servers kept")
     if project.existing.storage:
@@ -141,7 +141,7 @@ def _storage(project: Project, assessment: Assessment | None) -> Text | None:
     return Text("no existing storage")
 
 
-def _backup(project: Project, assessment: Assessment | None) -> Text | None:
+def _backup_summary(project: Project, assessment: Assessment | None) -> Text | None:
     if assessment is not None and assessment.extension is not None and assessment.extension.backup is None:
         return Text("remains unchanged")
     if project.backup is None:
@@ -154,173 +154,181 @@ def _backup(project: Project, assessment: Assessment | None) -> Text | None:
     return Text("{d} d, {w} w, {m} m", d=keep.daily, w=keep.weekly, m=keep.monthly)
 
 
-def _budget(project: Project, assessment: Assessment | None) -> Text | None:
+def _budget_summary(project: Project, assessment: Assessment | None) -> Text | None:
     if project.budget.net is None:
         return Text("no limit")
     return Text("{net:money} {currency}", net=project.budget.net, currency=project.budget.currency)
 
 
-def _recommendation(project: Project, assessment: Assessment | None) -> Text | None:
-    return None if assessment is None else offered_name(assessment)
+def _recommendation_summary(project: Project, assessment: Assessment | None) -> Text | None:
+    return None if assessment is None else offered_solution_name(assessment)
 
 
-def _its_total(project: Project, assessment: Assessment | None) -> Text | None:
+def _offer_summary(project: Project, assessment: Assessment | None) -> Text | None:
     return None  # the window shows the total of the full offer here
 
 
 # --- problems -------------------------------------------------------------------------------------------------------
 
 
-def _no_problem(project: Project, assessment: Assessment | None) -> list[Problem]:
+def _no_problems(project: Project, assessment: Assessment | None) -> list[StepProblem]:
     return []
 
 
-def _customer_problems(project: Project, assessment: Assessment | None) -> list[Problem]:
+def _customer_problems(project: Project, assessment: Assessment | None) -> list[StepProblem]:
     if project.customer.name.strip():
         return []
-    return [Problem("customer.name", Text("Customer name: missing"), plain=Text("Your company name: missing"))]
+    return [StepProblem("customer.name", Text("Customer name: missing"), plain_text=Text("Your company name: missing"))]
 
 
-def _workload_problems(project: Project, assessment: Assessment | None) -> list[Problem]:
+def _workload_problems(project: Project, assessment: Assessment | None) -> list[StepProblem]:
     if not project.workload.groups:
-        return [Problem("workload.groups", Text("VMs: none yet"), blocking=True, plain=Text("Applications: none yet"))]
+        return [
+            StepProblem(
+                "workload.groups", Text("VMs: none yet"), blocking=True, plain_text=Text("Applications: none yet")
+            )
+        ]
     return []
 
 
-def _site_problems(project: Project, assessment: Assessment | None) -> list[Problem]:
-    found = [
-        Problem(
+def _site_problems(project: Project, assessment: Assessment | None) -> list[StepProblem]:
+    problems = [
+        StepProblem(
             f"site_links.{row}.rtt_ms",
             Text("Round-trip time {a} – {b}: unknown", a=link.between[0], b=link.between[1]),
-            plain=Text("Distance between sites: unknown"),
+            plain_text=Text("Distance between sites: unknown"),
         )
         for row, link in enumerate(project.site_links)
         if link.rtt_ms is None
     ]
-    data = [site for site in project.sites if site.role == "data"]
-    if len(data) > 1 and not project.site_links:
-        found.append(Problem("site_links", Text("Links: none between the sites")))
+    data_sites = [site for site in project.sites if site.role == "data"]
+    if len(data_sites) > 1 and not project.site_links:
+        problems.append(StepProblem("site_links", Text("Links: none between the sites")))
     if project.sites and not [site for site in project.sites if site.role != "witness"]:
-        found.append(Problem("sites", Text("Sites: none can host VMs"), blocking=True))
-    return found
+        problems.append(StepProblem("sites", Text("Sites: none can host VMs"), blocking=True))
+    return problems
 
 
-def _availability_problems(project: Project, assessment: Assessment | None) -> list[Problem]:
+def _availability_problems(project: Project, assessment: Assessment | None) -> list[StepProblem]:
     availability = project.availability
     if availability is None or not availability.survive_site_loss:
         return []
-    data = [site for site in project.sites if site.role == "data"]
-    if len(data) < 2:
-        text = Text("Site failure: requires two data sites, found {n}", n=len(data))
-        return [Problem("availability.survive_site_loss", text)]
+    data_sites = [site for site in project.sites if site.role == "data"]
+    if len(data_sites) < 2:
+        text = Text("Site failure: requires two data sites, found {n}", n=len(data_sites))
+        return [StepProblem("availability.survive_site_loss", text)]
     if len(project.sites) < 3:
-        return [Problem("availability.survive_site_loss", Text("Site failure: no third site for the witness"))]
+        return [StepProblem("availability.survive_site_loss", Text("Site failure: no third site for the witness"))]
     return []
 
 
-def _storage_problems(project: Project, assessment: Assessment | None) -> list[Problem]:
+def _storage_problems(project: Project, assessment: Assessment | None) -> list[StepProblem]:
     if project.existing.keep_nodes:
         return []  # the verdict reports which missing answers matter
-    found = []
+    problems = []
     if project.existing.switch_gbps is None:
         text = Text("Switch speed: unknown")
-        found.append(Problem("existing.switch_gbps", text, plain=Text("Network speed: unknown")))
+        problems.append(StepProblem("existing.switch_gbps", text, plain_text=Text("Network speed: unknown")))
     if project.existing.quorum_host is None:
-        found.append(
-            Problem("existing.quorum_host", Text("Quorum host: unknown"), plain=Text("Small computer: unknown"))
+        problems.append(
+            StepProblem(
+                "existing.quorum_host", Text("Quorum host: unknown"), plain_text=Text("Small computer: unknown")
+            )
         )
-    return found
+    return problems
 
 
-def _backup_problems(project: Project, assessment: Assessment | None) -> list[Problem]:
+def _backup_problems(project: Project, assessment: Assessment | None) -> list[StepProblem]:
     backup = project.backup
     if backup is not None and backup.wanted is not False and backup.keep == Keep():
-        return [Problem("backup.keep", Text("Retention: no backups would be kept"))]
+        return [StepProblem("backup.keep", Text("Retention: no backups would be kept"))]
     return []
 
 
-def _recommendation_problems(project: Project, assessment: Assessment | None) -> list[Problem]:
+def _recommendation_problems(project: Project, assessment: Assessment | None) -> list[StepProblem]:
     if assessment is None:
         return []
-    if offered(assessment) is None:
-        return [Problem("recommendation", Text("Topology: none meets every requirement"))]
-    if (missing := beyond_budget(assessment)) is not None:
+    if offered_solution(assessment) is None:
+        return [StepProblem("recommendation", Text("Topology: none meets every requirement"))]
+    if (missing := budget_shortfall(assessment)) is not None:
         text = Text("Budget: {missing:money} {currency} short", missing=missing, currency=assessment.currency)
-        return [Problem("budget.net", text)]
+        return [StepProblem("budget.net", text)]
     return []
 
 
-def _offer_problems(project: Project, assessment: Assessment | None) -> list[Problem]:
+def _offer_problems(project: Project, assessment: Assessment | None) -> list[StepProblem]:
     if not project.offer.vendor.strip():
-        return [Problem("offer.vendor", Text("Your company: missing"))]
+        return [StepProblem("offer.vendor", Text("Your company: missing"))]
     return []
 
 
 # --- the steps ------------------------------------------------------------------------------------------------------
 
-STEPS: tuple[Step, ...] = (
-    Step(
+WIZARD_STEPS: tuple[WizardStep, ...] = (
+    WizardStep(
         StepId.CUSTOMER,
         Text("Customer"),
         Text("About you"),
         ("title", "customer", "survey", "unknown"),
-        _customer,
+        _customer_summary,
         _customer_problems,
     ),
-    Step(StepId.WORKLOAD, Text("Workload"), Text("Current systems"), ("workload",), _workload, _workload_problems),
-    Step(StepId.SITES, Text("Sites"), Text("Locations"), ("sites", "site_links"), _sites, _site_problems),
-    Step(
+    WizardStep(
+        StepId.WORKLOAD, Text("Workload"), Text("Current systems"), ("workload",), _workload_summary, _workload_problems
+    ),
+    WizardStep(StepId.SITES, Text("Sites"), Text("Locations"), ("sites", "site_links"), _sites_summary, _site_problems),
+    WizardStep(
         StepId.AVAILABILITY,
         Text("Availability"),
         Text("Outages"),
         ("availability",),
-        _availability,
+        _availability_summary,
         _availability_problems,
     ),
-    Step(
+    WizardStep(
         StepId.STORAGE,
         Text("Existing hardware"),
         Text("Existing equipment"),
         ("existing",),
-        _storage,
+        _storage_summary,
         _storage_problems,
     ),
-    Step(
+    WizardStep(
         StepId.BACKUP,
         Text("Backup"),
         Text("Backups"),
         ("backup", "air_gapped", "mail_gateways"),
-        _backup,
+        _backup_summary,
         _backup_problems,
     ),
-    Step(
+    WizardStep(
         StepId.BUDGET,
         Text("Budget"),
         Text("Budget and timing"),
         ("budget", "preferences", "rules"),
-        _budget,
-        _no_problem,
+        _budget_summary,
+        _no_problems,
     ),
-    Step(
+    WizardStep(
         StepId.RECOMMENDATION,
         Text("Recommendation"),
         Text("Our recommendation"),
         (),
-        _recommendation,
+        _recommendation_summary,
         _recommendation_problems,
     ),
-    Step(
+    WizardStep(
         StepId.OFFER,
         Text("Offer"),
         Text("Getting an offer"),
         ("offer", "revisions", "tender", "handover"),
-        _its_total,
+        _offer_summary,
         _offer_problems,
     ),
 )
 
 
-def step_of(path: str) -> StepId:
+def step_for_field(path: str) -> StepId:
     """Return the step that edits the field at ``path``, or the first step if none does."""
-    part = path.split(".")[0].split(":")[0].split("[")[0].strip()
-    return next((step.id for step in STEPS if part in step.parts), StepId.CUSTOMER)
+    section = path.split(".")[0].split(":")[0].split("[")[0].strip()
+    return next((step.id for step in WIZARD_STEPS if section in step.sections), StepId.CUSTOMER)

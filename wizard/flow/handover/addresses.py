@@ -11,13 +11,13 @@ from ipaddress import IPv4Address, IPv4Network
 from typing import Final
 from zoneinfo import available_timezones
 
-from wizard.model.faults import InputFault, cleaned
-from wizard.model.handover import Entry, Kind, Subnet
-from wizard.model.names import NETWORKS, joined
+from wizard.model.faults import InputFault, sanitise_line
+from wizard.model.handover import Entry, EntryKind, Subnet
+from wizard.model.names import NETWORK_LABELS, join_texts
 from wizard.model.text import Text
 
-GENERAL: Final = Text("General")
-CHOICES: Final[Mapping[Kind, tuple[str, ...]]] = {
+GENERAL_GROUP: Final = Text("General")
+_CHOICES: Final[Mapping[EntryKind, tuple[str, ...]]] = {
     "bond": ("802.3ad", "active-backup"),
     "realm": ("none", "ad", "ldap", "openid"),
     "keyboard": (
@@ -25,42 +25,46 @@ CHOICES: Final[Mapping[Kind, tuple[str, ...]]] = {
         *("lt", "mk", "nl", "no", "pl", "pt", "pt-br", "se", "si", "tr"),
     ),
 }
-_RANGES: Final[Mapping[Kind, tuple[int, int]]] = {"vlan": (1, 4094), "mtu": (1280, 65520), "id": (100, 900_000_000)}
+_RANGES: Final[Mapping[EntryKind, tuple[int, int]]] = {
+    "vlan": (1, 4094),
+    "mtu": (1280, 65520),
+    "id": (100, 900_000_000),
+}
 _LABEL: Final = r"[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
 _DOMAIN: Final = rf"(?=.{{1,200}}$){_LABEL}(\.{_LABEL})*"
 _WINDOWS_DEVICES: Final = re.compile(r"con|prn|aux|nul|(com|lpt)\d")
 """Names are used for files and folders, and Windows reserves these (Microsoft, "Naming Files, Paths, and Namespaces").
 """
-_LETTERS: Final = Text("3 to {most} lower-case letters, digits or hyphens, starting with a letter")
-_LIKE: Final = Text("a value such as {example}")
-_SHAPES: Final[Mapping[Kind, tuple[str, Text]]] = {
+_NAME_HINT: Final = Text("3 to {most} lower-case letters, digits or hyphens, starting with a letter")
+_EXAMPLE_HINT: Final = Text("a value such as {example}")
+_PATTERNS: Final[Mapping[EntryKind, tuple[str, Text]]] = {
     # Corosync limits cluster names to 15 characters.
-    "word": (r"[a-z][a-z0-9-]{1,13}[a-z0-9]", _LETTERS.filled(most=15)),
-    "name": (r"[a-z][a-z0-9-]{1,24}[a-z0-9]", _LETTERS.filled(most=26)),
-    "domain": (_DOMAIN, _LIKE.filled(example="lan.example.com")),
-    "mail": (rf"(?!mail@example\.invalid)\w[\w.+-]{{0,63}}@{_DOMAIN}", _LIKE.filled(example="it@example.com")),
-    "country": (r"[a-z]{2}", _LIKE.filled(example="de")),
-    "zone": (r"UTC|(?!Etc|US)[A-Z]\w+(/[\w-]+){1,2}", _LIKE.filled(example="Europe/Berlin")),
-    "prefix": (r"[\d.]+/([89]|[12]\d)", _LIKE.filled(example="10.10.0.0/16")),
-    "address": (r"[\d.]+", _LIKE.filled(example="10.10.0.11")),
+    "word": (r"[a-z][a-z0-9-]{1,13}[a-z0-9]", _NAME_HINT.filled(most=15)),
+    "name": (r"[a-z][a-z0-9-]{1,24}[a-z0-9]", _NAME_HINT.filled(most=26)),
+    "domain": (_DOMAIN, _EXAMPLE_HINT.filled(example="lan.example.com")),
+    "mail": (rf"(?!mail@example\.invalid)\w[\w.+-]{{0,63}}@{_DOMAIN}", _EXAMPLE_HINT.filled(example="it@example.com")),
+    "country": (r"[a-z]{2}", _EXAMPLE_HINT.filled(example="de")),
+    "zone": (r"UTC|(?!Etc|US)[A-Z]\w+(/[\w-]+){1,2}", _EXAMPLE_HINT.filled(example="Europe/Berlin")),
+    "prefix": (r"[\d.]+/([89]|[12]\d)", _EXAMPLE_HINT.filled(example="10.10.0.0/16")),
+    "address": (r"[\d.]+", _EXAMPLE_HINT.filled(example="10.10.0.11")),
 }
-_SLOTS: Final = {"production": 0, "corosync": 1, "storage-b": 3, "management": 4, "backup": 5, "bmc": 6}
+_SUBNET_SLOTS: Final = {"production": 0, "corosync": 1, "storage-b": 3, "management": 4, "backup": 5, "bmc": 6}
 """Fixed subnet index of each network within its location, regardless of which other networks exist."""
-_DATA: Final = 2
+_DATA_SLOT: Final = 2
 """Subnet index of the Ceph, replication or storage network; a design has only one of them."""
-_PER_PLACE: Final = 8
-_ROOMY: Final = 24
-_FREE: Final = 10
+_SUBNETS_PER_LOCATION: Final = 8
+_FULL_PREFIX_LENGTH: Final = 24
+_RESERVED_ADDRESSES: Final = 10
 """Addresses reserved for routers and switches at each end of a /24 or larger subnet."""
-_TITLES: Final = {
-    **NETWORKS,
+_NETWORK_TITLES: Final = {
+    **NETWORK_LABELS,
     "storage-a": Text("iSCSI path {n}", n=1),
     "storage-b": Text("iSCSI path {n}", n=2),
 }
-_zones = cache(available_timezones)
+_time_zones = cache(available_timezones)
 
 
-def valid(kind: Kind, typed: str) -> str:
+def validate_entry(kind: EntryKind, text: str) -> str:
     """Validate user input and return it normalised.
 
     Raises
@@ -68,131 +72,147 @@ def valid(kind: Kind, typed: str) -> str:
     InputFault
         If the value is not valid for ``kind``.
     """
-    value = typed.strip() if kind == "zone" else typed.strip().lower()
+    value = text.strip() if kind == "zone" else text.strip().lower()
     if kind in ("word", "name") and _WINDOWS_DEVICES.fullmatch(value):
-        fits, wanted = False, Text("a name that Windows does not reserve for a device")
-    elif kind in CHOICES:
-        fits, wanted = value in CHOICES[kind], Text("{text}", text=", ".join(CHOICES[kind]))
+        is_valid, expected = False, Text("a name that Windows does not reserve for a device")
+    elif kind in _CHOICES:
+        is_valid, expected = value in _CHOICES[kind], Text("{text}", text=", ".join(_CHOICES[kind]))
     elif kind in _RANGES:
         low, high = _RANGES[kind]
-        fits = re.fullmatch(r"[1-9][0-9]{0,9}", value) is not None and low <= int(value) <= high
-        wanted = Text("a number from {low} to {high}", low=str(low), high=str(high))
+        is_valid = re.fullmatch(r"[1-9][0-9]{0,9}", value) is not None and low <= int(value) <= high
+        expected = Text("a number from {low} to {high}", low=str(low), high=str(high))
     else:
-        shape, wanted = _SHAPES[kind]
-        fits = re.fullmatch(shape, value, re.ASCII) is not None and _exists(kind, value)
-    if not fits:
-        raise InputFault(Text("“{value}” is not valid. Expected: {wanted}", value=cleaned(typed, 40), wanted=wanted))
+        pattern, expected = _PATTERNS[kind]
+        is_valid = re.fullmatch(pattern, value, re.ASCII) is not None and _is_usable_value(kind, value)
+    if not is_valid:
+        raise InputFault(
+            Text("“{value}” is not valid. Expected: {wanted}", value=sanitise_line(text, 40), wanted=expected)
+        )
     return value
 
 
-def _exists(kind: Kind, value: str) -> bool:
+def _is_usable_value(kind: EntryKind, value: str) -> bool:
     if kind not in ("prefix", "address"):
-        return kind != "zone" or not _zones() or value in _zones()  # Windows has no time zone database
+        return kind != "zone" or not _time_zones() or value in _time_zones()  # Windows has no time zone database
     with suppress(ValueError):
-        one = IPv4Network(value).network_address
-        return not (one.is_loopback or one.is_multicast or one.is_reserved or one.is_unspecified or one.is_link_local)
+        address = IPv4Network(value).network_address
+        return not (
+            address.is_loopback
+            or address.is_multicast
+            or address.is_reserved
+            or address.is_unspecified
+            or address.is_link_local
+        )
     return False
 
 
-class Entries:
+class AddressAllocator:
     """Allocates names, subnets and addresses, and records a table row for each."""
 
-    def __init__(self, changes: Mapping[str, str], places: Mapping[str, Text | None]) -> None:
+    def __init__(self, overrides: Mapping[str, str], locations: Mapping[str, Text | None]) -> None:
         self.rows: dict[str, Entry] = {}
         self.values: dict[str, str] = {}
         self.subnets: dict[str, Subnet] = {}
-        self._changes, self._places = changes, places
-        self._taken: dict[str, str] = {}
-        bits = (len(places) * _PER_PLACE - 1).bit_length()
-        usual = "10.10.0.0/16" if 16 + bits <= _ROOMY else "10.0.0.0/8"
-        self._prefix = IPv4Network(self.value("prefix", GENERAL, Text("Address range"), "prefix", usual))
+        self._overrides, self._locations = overrides, locations
+        self._key_by_value: dict[str, str] = {}
+        bits = (len(locations) * _SUBNETS_PER_LOCATION - 1).bit_length()
+        default = "10.10.0.0/16" if 16 + bits <= _FULL_PREFIX_LENGTH else "10.0.0.0/8"
+        self._prefix = IPv4Network(
+            self.resolve_value("prefix", GENERAL_GROUP, Text("Address range"), "prefix", default)
+        )
         if self._prefix.prefixlen + bits > 29:
-            self._refuse("prefix", Text("{prefix} has too few addresses", prefix=str(self._prefix)))
-            self._prefix = IPv4Network(usual)
-        self._length = max(_ROOMY, self._prefix.prefixlen + bits)
+            self._report_error("prefix", Text("{prefix} has too few addresses", prefix=str(self._prefix)))
+            self._prefix = IPv4Network(default)
+        self._subnet_length = max(_FULL_PREFIX_LENGTH, self._prefix.prefixlen + bits)
 
-    def value(self, key: str, group: Text, label: Text, kind: Kind, proposed: str) -> str:
+    def resolve_value(self, key: str, group: Text, label: Text, kind: EntryKind, proposed: str) -> str:
         """Register an entry and return its override if there is a valid one, else the proposed value."""
         if key not in self.rows:
-            own = key in self._changes
-            shown = self._changes.get(key, proposed)
-            self.rows[key] = Entry(key, group, label, kind, shown, proposed, own, CHOICES.get(kind, ()))
+            overridden = key in self._overrides
+            shown = self._overrides.get(key, proposed)
+            self.rows[key] = Entry(key, group, label, kind, shown, proposed, overridden, _CHOICES.get(kind, ()))
             try:
-                self.values[key] = valid(kind, shown) if own else proposed
+                self.values[key] = validate_entry(kind, shown) if overridden else proposed
             except InputFault as fault:
                 self.values[key] = proposed
-                self._refuse(key, fault.fault)
+                self._report_error(key, fault.fault)
         return self.values[key]
 
-    def name(self, key: str, group: Text, kind: Kind, proposed: str) -> str:
+    def unique_name(self, key: str, group: Text, kind: EntryKind, proposed: str) -> str:
         """Register a name and check that it is unique within its kind."""
-        name = self.value(key, group, Text("Name"), kind, proposed)
-        self._once(key, kind)
+        name = self.resolve_value(key, group, Text("Name"), kind, proposed)
+        self._require_unique(key, kind)
         return name
 
-    def at(self, place: str, title: Text) -> Text:
+    def located_title(self, location: str, title: Text) -> Text:
         """Return the title, prefixed with its location if there are several."""
-        where = self._places[place]
-        return title if where is None else joined((where, title), ": ")
+        label = self._locations[location]
+        return title if label is None else join_texts((label, title), ": ")
 
-    def subnet(self, place: str, network: str, *, switched: bool = True, jumbo: bool = False) -> Subnet:
+    def allocate_subnet(self, location: str, network: str, *, switched: bool = True, jumbo: bool = False) -> Subnet:
         """Return a location's subnet for a network; with ``jumbo`` its MTU is editable."""
-        key = f"{place}{network}"
+        key = f"{location}{network}"
         if key in self.subnets:
             return self.subnets[key]
-        slot, title = _SLOTS.get(network, _DATA), self.at(place, _TITLES[network])
-        number = list(self._places).index(place) * _PER_PLACE + slot
-        proposed = f"{self._prefix.network_address + (number << 32 - self._length)}/{self._length}"
-        prefix = IPv4Network(self.value(f"{key}.subnet", title, Text("Subnet"), "prefix", proposed))
+        slot, title = _SUBNET_SLOTS.get(network, _DATA_SLOT), self.located_title(location, _NETWORK_TITLES[network])
+        index = list(self._locations).index(location) * _SUBNETS_PER_LOCATION + slot
+        proposed = f"{self._prefix.network_address + (index << 32 - self._subnet_length)}/{self._subnet_length}"
+        prefix = IPv4Network(self.resolve_value(f"{key}.subnet", title, Text("Subnet"), "prefix", proposed))
         for other in self.subnets.values():
             if other.prefix.overlaps(prefix):
-                self._clash(f"{key}.subnet", f"{other.key}.subnet")
-        vlan = self.value(f"{key}.vlan", title, Text("VLAN"), "vlan", str(100 + slot)) if switched else ""
+                self._report_collision(f"{key}.subnet", f"{other.key}.subnet")
+        vlan = self.resolve_value(f"{key}.vlan", title, Text("VLAN"), "vlan", str(100 + slot)) if switched else ""
         if vlan:
-            self._once(f"{key}.vlan", f"{place}vlan")
-        mtu = self.value(f"{key}.mtu", title, Text("MTU"), "mtu", "1500") if jumbo else "1500"
+            self._require_unique(f"{key}.vlan", f"{location}vlan")
+        mtu = self.resolve_value(f"{key}.mtu", title, Text("MTU"), "mtu", "1500") if jumbo else "1500"
         self.subnets[key] = Subnet(key, network, title, prefix, vlan, mtu)
         return self.subnets[key]
 
-    def gateway(self, subnet: Subnet) -> str:
+    def allocate_gateway(self, subnet: Subnet) -> str:
         """Return the gateway address of a subnet."""
-        return self._address(f"{subnet.key}.gateway", subnet.title, Text("Gateway"), subnet, 1)
+        return self._register_address(f"{subnet.key}.gateway", subnet.title, Text("Gateway"), subnet, 1)
 
-    def address(self, owner: str, group: Text, subnet: Subnet, number: int) -> str:
+    def allocate_address(self, owner: str, group: Text, subnet: Subnet, number: int) -> str:
         """Return a host address. Nodes count up from 1, other machines down from −1, so adding a node moves none."""
-        roomy = subnet.prefix.prefixlen <= _ROOMY
+        full_size = subnet.prefix.prefixlen <= _FULL_PREFIX_LENGTH
         last = min(subnet.prefix.num_addresses, 256) - 1
-        offset = (_FREE if roomy else 1) + number if number > 0 else last - _FREE * roomy + number
-        return self._address(f"{owner}.{subnet.network}", group, _TITLES[subnet.network], subnet, offset)
+        offset = (
+            (_RESERVED_ADDRESSES if full_size else 1) + number
+            if number > 0
+            else last - _RESERVED_ADDRESSES * full_size + number
+        )
+        return self._register_address(
+            f"{owner}.{subnet.network}", group, _NETWORK_TITLES[subnet.network], subnet, offset
+        )
 
-    def _address(self, key: str, group: Text, label: Text, subnet: Subnet, offset: int) -> str:
+    def _register_address(self, key: str, group: Text, label: Text, subnet: Subnet, offset: int) -> str:
         prefix = subnet.prefix
-        address = self.value(key, group, label, "address", str(prefix.network_address + offset))
+        address = self.resolve_value(key, group, label, "address", str(prefix.network_address + offset))
         if prefix.network_address < IPv4Address(address) < prefix.broadcast_address:
-            self._once(key, subnet.key)
+            self._require_unique(key, subnet.key)
         elif self.rows[key].own:
-            self._refuse(
+            self._report_error(
                 key, Text("{address} is not a valid host address in {prefix}", address=address, prefix=str(prefix))
             )
         else:
-            self._refuse(f"{subnet.key}.subnet", Text("{prefix} has too few addresses", prefix=str(prefix)))
+            self._report_error(f"{subnet.key}.subnet", Text("{prefix} has too few addresses", prefix=str(prefix)))
         return address
 
-    def _once(self, key: str, among: str) -> None:
-        other = self._taken.setdefault(f"{among} {self.values[key]}", key)
+    def _require_unique(self, key: str, scope: str) -> None:
+        other = self._key_by_value.setdefault(f"{scope} {self.values[key]}", key)
         if other != key:
-            self._clash(key, other)
+            self._report_collision(key, other)
 
-    def _clash(self, key: str, other: str) -> None:
+    def _report_collision(self, key: str, other: str) -> None:
         """Report a collision on the row that the user overrode."""
-        mine, theirs = sorted((self.rows[key], self.rows[other]), key=lambda row: not row.own)
-        said = Text(
+        row, other_row = sorted((self.rows[key], self.rows[other]), key=lambda row: not row.own)
+        message = Text(
             "{value} conflicts with {group}, {label}",
-            value=self.values[mine.key],
-            group=theirs.group,
-            label=theirs.label,
+            value=self.values[row.key],
+            group=other_row.group,
+            label=other_row.label,
         )
-        self._refuse(mine.key, said)
+        self._report_error(row.key, message)
 
-    def _refuse(self, key: str, fault: Text) -> None:
+    def _report_error(self, key: str, fault: Text) -> None:
         self.rows[key] = replace(self.rows[key], fault=self.rows[key].fault or fault)

@@ -7,22 +7,30 @@ from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 
-from wizard.importers.inventory.cluster import LEVELS, named_in
-from wizard.model.as_built import HEALTH, OSDS, POOLS, RESOURCES, RESULTS, STATUS, Point
+from wizard.importers.inventory.cluster import SUBSCRIPTION_LEVELS, node_named_in
+from wizard.model.as_built import (
+    HEALTH_COMMAND,
+    OSDS_COMMAND,
+    POOLS_COMMAND,
+    RESOURCES_COMMAND,
+    RESULT_LABELS,
+    STATUS_COMMAND,
+    ComparisonPoint,
+)
 from wizard.model.assessment import Design, NodeSet, Storage
 from wizard.model.cluster import Cluster, Node, Status
 from wizard.model.existing import Extension
-from wizard.model.names import joined
+from wizard.model.names import join_texts
 from wizard.model.project import Server
 from wizard.model.rulebook import Rulebook
 from wizard.model.text import Text
 
 _PLUGINS = {"zfs": "zfspool", "lvm-thin": "lvmthin", "single-disk": "zfspool"}
-_NONE = Text("none found")
+_NONE_FOUND = Text("none found")
 
 
 @dataclass(frozen=True, slots=True)
-class _Sold:
+class _SoldNode:
     """One sold node; ``db_bytes`` is the flash capacity that Ceph adds to the size of its OSDs."""
 
     cpu: str
@@ -30,183 +38,216 @@ class _Sold:
     cores: int
     memory: int
     osds: tuple[int, ...]
-    databases: int = 0
-    guests: bool = True
+    db_bytes: int = 0
+    runs_guests: bool = True
 
 
-def points(sized: Design | Extension, level: str | None, cluster: Cluster, rules: Rulebook) -> tuple[Point, ...]:
+def compare_cluster(
+    sized: Design | Extension, level: str | None, cluster: Cluster, rules: Rulebook
+) -> tuple[ComparisonPoint, ...]:
     """Return all comparison points, differences first; nodes with identical results share a point."""
-    nodes = _nodes(sized)
-    found = [_count(nodes, cluster)]
-    for one, node in _paired(nodes, cluster):
-        own = list(_of_node(one, node, level, cluster, rules))
-        if isinstance(sized, Design) and one.guests:
-            own.append(_store(sized.storage, len(nodes), node, cluster))
-        found += (replace(point, nodes=(node.name,) if node.name else ()) for point in own)
-    if any(one.osds for one in nodes):
-        found += _ceph(nodes, cluster, rules)
-        found += _ceph_design(sized, cluster) if isinstance(sized, Design) else ()
+    nodes = _sold_nodes(sized)
+    points = [_compare_node_count(nodes, cluster)]
+    for sold, node in _pair_nodes(nodes, cluster):
+        node_points = list(_compare_node(sold, node, level, cluster, rules))
+        if isinstance(sized, Design) and sold.runs_guests:
+            node_points.append(_compare_storage(sized.storage, len(nodes), node, cluster))
+        points += (replace(point, nodes=(node.name,) if node.name else ()) for point in node_points)
+    if any(sold.osds for sold in nodes):
+        points += _compare_ceph_status(nodes, cluster, rules)
+        points += _compare_ceph_config(sized, cluster) if isinstance(sized, Design) else ()
     # Group by displayed text, because identical nodes differ by a few KiB.
-    alike: dict[tuple[str, str], list[Point]] = {}
-    for point in found:
-        alike.setdefault((str(replace(point, nodes=()).said), point.result), []).append(point)
-    merged = (replace(same[0], nodes=tuple(name for one in same for name in one.nodes)) for same in alike.values())
-    subjects = [one.subject for one in found]
-    return tuple(sorted(merged, key=lambda one: (list(RESULTS).index(one.result), subjects.index(one.subject))))
+    groups: dict[tuple[str, str], list[ComparisonPoint]] = {}
+    for point in points:
+        groups.setdefault((str(replace(point, nodes=()).said), point.result), []).append(point)
+    merged = (
+        replace(group[0], nodes=tuple(name for point in group for name in point.nodes)) for group in groups.values()
+    )
+    subjects = [point.subject for point in points]
+    return tuple(
+        sorted(merged, key=lambda point: (list(RESULT_LABELS).index(point.result), subjects.index(point.subject)))
+    )
 
 
-def whose(status: Status, cluster: Cluster) -> str | None:
+def node_for_status(status: Status, cluster: Cluster) -> str | None:
     """Return the node a status file belongs to: the only node, or the one the file is named after."""
-    names = [one.name for one in cluster.nodes]
-    return names[0] if len(names) == len(cluster.statuses) == 1 else named_in(status.file, names)
+    names = [node.name for node in cluster.nodes]
+    return names[0] if len(names) == len(cluster.statuses) == 1 else node_named_in(status.file, names)
 
 
-def _nodes(sized: Design | Extension) -> list[_Sold]:
+def _sold_nodes(sized: Design | Extension) -> list[_SoldNode]:
     if isinstance(sized, Extension):
         ceph = "ceph" in (sized.topology or "")
-        return [_kept(one, ceph=ceph) for one in (*sized.kept, *sized.added) for _ in range(one.count)]
+        return [
+            _node_from_server(server, ceph=ceph) for server in (*sized.kept, *sized.added) for _ in range(server.count)
+        ]
     # A remote tie-breaker votes as a QDevice and does not appear in the node list.
     members = ("compute",) if sized.quorum.qdevice else ("compute", "tie-breaker")
-    return [_new(one) for one in sized.nodes if one.role in members for _ in range(one.count)]
+    return [
+        _node_from_set(node_set) for node_set in sized.nodes if node_set.role in members for _ in range(node_set.count)
+    ]
 
 
-def _kept(server: Server, *, ceph: bool) -> _Sold:
-    osds = tuple(one.size for one in server.drives if ceph for _ in range(one.count))
-    return _Sold(server.cpu or "", server.sockets, server.cores, server.memory, osds)
+def _node_from_server(server: Server, *, ceph: bool) -> _SoldNode:
+    osds = tuple(drive.size for drive in server.drives if ceph for _ in range(drive.count))
+    return _SoldNode(server.cpu or "", server.sockets, server.cores, server.memory, osds)
 
 
-def _new(nodes: NodeSet) -> _Sold:
-    osds = tuple(one.bytes for one in nodes.drives if one.use == "osd" for _ in range(one.count))
-    flash = sum(one.count * one.bytes for one in nodes.drives if one.use == "special")
-    return _Sold(nodes.cpu_text, nodes.sockets, nodes.cores, nodes.memory_bytes, osds, flash, nodes.role == "compute")
+def _node_from_set(nodes: NodeSet) -> _SoldNode:
+    osds = tuple(drive.bytes for drive in nodes.drives if drive.use == "osd" for _ in range(drive.count))
+    flash = sum(drive.count * drive.bytes for drive in nodes.drives if drive.use == "special")
+    return _SoldNode(
+        nodes.cpu_text, nodes.sockets, nodes.cores, nodes.memory_bytes, osds, flash, nodes.role == "compute"
+    )
 
 
-def _paired(nodes: Sequence[_Sold], cluster: Cluster) -> list[tuple[_Sold, Node]]:
+def _pair_nodes(nodes: Sequence[_SoldNode], cluster: Cluster) -> list[tuple[_SoldNode, Node]]:
     """Pair sold with built nodes, closest match first, since an offer has no node names."""
-    built = cluster.nodes or tuple(Node(name, None, None, "") for name in {one.host for one in cluster.osds})
-    osds, left = Counter(one.host for one in cluster.osds), Counter(nodes)
+    built = cluster.nodes or tuple(Node(name, None, None, "") for name in {osd.host for osd in cluster.osds})
+    osds, unpaired = Counter(osd.host for osd in cluster.osds), Counter(nodes)
 
-    def distance(pair: tuple[_Sold, Node]) -> tuple[bool, float, str]:
-        one, node = pair
-        figures = (one.memory, node.memory_bytes), (2 * one.cores, node.threads), (len(one.osds), osds[node.name])
+    def distance(pair: tuple[_SoldNode, Node]) -> tuple[bool, float, str]:
+        sold, node = pair
+        figures = (sold.memory, node.memory_bytes), (2 * sold.cores, node.threads), (len(sold.osds), osds[node.name])
         return not node.memory_bytes, sum(abs(a - b) / max(a, b) for a, b in figures if b), node.name
 
-    pairs: dict[str, tuple[_Sold, Node]] = {}
-    for one, node in sorted(((one, node) for one in left for node in built), key=distance):
-        if left[one] and node.name not in pairs:
-            left[one] -= 1
-            pairs[node.name] = one, node
+    pairs: dict[str, tuple[_SoldNode, Node]] = {}
+    for sold, node in sorted(((sold, node) for sold in unpaired for node in built), key=distance):
+        if unpaired[sold] and node.name not in pairs:
+            unpaired[sold] -= 1
+            pairs[node.name] = sold, node
     ordered = [pairs[name] for name in sorted(pairs, key=lambda name: (len(name), name))]
-    return ordered or [(one, Node("", None, None, "")) for one in left]
+    return ordered or [(sold, Node("", None, None, "")) for sold in unpaired]
 
 
-def _point(subject: Text, sold: Text, command: str, seen: tuple[Text, bool] | None) -> Point:
-    if seen is None:
-        return Point(subject, sold, Text("shown by: {command}", command=command), "unseen")
-    return Point(subject, sold, seen[0], "agrees" if seen[1] else "differs")
+def _build_point(subject: Text, sold: Text, command: str, observed: tuple[Text, bool] | None) -> ComparisonPoint:
+    if observed is None:
+        return ComparisonPoint(subject, sold, Text("shown by: {command}", command=command), "unseen")
+    return ComparisonPoint(subject, sold, observed[0], "agrees" if observed[1] else "differs")
 
 
-def _plain(value: object) -> Text:
+def _plain_text(value: object) -> Text:
     return Text("{text}", text=value)
 
 
-def _size(value: int) -> Text:
+def _size_text(value: int) -> Text:
     return Text("{size:size}", size=value)
 
 
-def _count(nodes: Sequence[_Sold], cluster: Cluster) -> Point:
-    down = sorted(one.name for one in cluster.nodes if not one.online)
+def _compare_node_count(nodes: Sequence[_SoldNode], cluster: Cluster) -> ComparisonPoint:
+    down = sorted(node.name for node in cluster.nodes if not node.online)
     up = len(cluster.nodes) - len(down)
-    words = Text("{n}; offline: {names}", n=up, names=", ".join(down)) if down else _plain(up)
-    seen = (words, up == len(nodes) and not down) if cluster.nodes else None
-    return _point(Text("Nodes online"), _plain(len(nodes)), RESOURCES, seen)
+    text = Text("{n}; offline: {names}", n=up, names=", ".join(down)) if down else _plain_text(up)
+    observed = (text, up == len(nodes) and not down) if cluster.nodes else None
+    return _build_point(Text("Nodes online"), _plain_text(len(nodes)), RESOURCES_COMMAND, observed)
 
 
-def _of_node(one: _Sold, node: Node, level: str | None, cluster: Cluster, rules: Rulebook) -> Iterator[Point]:
-    yield _processor(one, node, cluster)
-    least = one.memory * (1 - rules("built.memory_share")) - rules("built.memory_fixed")
+def _compare_node(
+    sold: _SoldNode, node: Node, level: str | None, cluster: Cluster, rules: Rulebook
+) -> Iterator[ComparisonPoint]:
+    yield _compare_cpu(sold, node, cluster)
+    minimum = sold.memory * (1 - rules("built.memory_share")) - rules("built.memory_fixed")
     memory = node.memory_bytes
-    seen = (_size(memory), least <= memory <= one.memory) if memory else None
-    yield _point(Text("Memory"), _size(one.memory), RESOURCES, seen)
+    observed = (_size_text(memory), minimum <= memory <= sold.memory) if memory else None
+    yield _build_point(Text("Memory"), _size_text(sold.memory), RESOURCES_COMMAND, observed)
     if level:
-        has = LEVELS.get(node.level)
-        seen = (_plain(has.title()) if has else _NONE, has == level) if memory else None
-        yield _point(Text("Subscription"), _plain(level.title()), RESOURCES, seen)
-    if one.osds:
+        actual = SUBSCRIPTION_LEVELS.get(node.level)
+        observed = (_plain_text(actual.title()) if actual else _NONE_FOUND, actual == level) if memory else None
+        yield _build_point(Text("Subscription"), _plain_text(level.title()), RESOURCES_COMMAND, observed)
+    if sold.osds:
         sizes = sorted({osd.id: osd.drive.size for osd in cluster.osds if osd.host == node.name}.values())
-        same = len(sizes) == len(one.osds) and all(
-            _near(found, size, one.databases, rules)
-            for found, size in (*zip(sizes, sorted(one.osds), strict=True), (sum(sizes), sum(one.osds)))
+        same = len(sizes) == len(sold.osds) and all(
+            _within_tolerance(actual, size, sold.db_bytes, rules)
+            for actual, size in (*zip(sizes, sorted(sold.osds), strict=True), (sum(sizes), sum(sold.osds)))
         )
-        yield _point(Text("OSDs up and in"), _drives(one.osds), OSDS, (_drives(sizes), same) if cluster.osds else None)
+        yield _build_point(
+            Text("OSDs up and in"),
+            _describe_drives(sold.osds),
+            OSDS_COMMAND,
+            (_describe_drives(sizes), same) if cluster.osds else None,
+        )
 
 
-def _processor(one: _Sold, node: Node, cluster: Cluster) -> Point:
-    def said(of: _Sold | Server) -> Text:
-        model = " × ".join(str(part) for part in (of.sockets, of.cpu) if part and of.cpu)
-        return joined((*([_plain(model)] if model else []), Text("{n:core|cores}", n=of.cores)))
+def _compare_cpu(sold: _SoldNode, node: Node, cluster: Cluster) -> ComparisonPoint:
+    def describe(machine: _SoldNode | Server) -> Text:
+        model = " × ".join(str(part) for part in (machine.sockets, machine.cpu) if part and machine.cpu)
+        return join_texts((*([_plain_text(model)] if model else []), Text("{n:core|cores}", n=machine.cores)))
 
-    seen = None
-    if has := next((each.server for each in cluster.statuses[::-1] if whose(each, cluster) == node.name), None):
+    observed = None
+    if actual := next(
+        (status.server for status in cluster.statuses[::-1] if node_for_status(status, cluster) == node.name), None
+    ):
         # Vendor wording varies between sources; the model number does not.
-        model = re.search(r"\w*\d{3}\w*", one.cpu.casefold())
-        same = model is None or model[0] in re.findall(r"\w+", (has.cpu or "").casefold())
-        seen = said(has), same and has.cores == one.cores and one.sockets in (None, has.sockets)
-    elif node.threads and node.threads not in (one.cores, 2 * one.cores):
-        seen = Text("{n:thread|threads}", n=node.threads), False
-    return _point(Text("Processor"), said(one), STATUS, seen)
+        model = re.search(r"\w*\d{3}\w*", sold.cpu.casefold())
+        same = model is None or model[0] in re.findall(r"\w+", (actual.cpu or "").casefold())
+        observed = describe(actual), same and actual.cores == sold.cores and sold.sockets in (None, actual.sockets)
+    elif node.threads and node.threads not in (sold.cores, 2 * sold.cores):
+        observed = Text("{n:thread|threads}", n=node.threads), False
+    return _build_point(Text("Processor"), describe(sold), STATUS_COMMAND, observed)
 
 
-def _near(found: int, sold: int, more: int, rules: Rulebook) -> bool:
+def _within_tolerance(actual: int, sold: int, extra: int, rules: Rulebook) -> bool:
     slack = sold * rules("built.drive_share")
-    return sold - slack <= found <= sold + slack + more
+    return sold - slack <= actual <= sold + slack + extra
 
 
-def _drives(sizes: Iterable[int]) -> Text:
-    alike = sorted(Counter(sizes).items())
-    return joined(Text("{n} × {size:size}", n=n, size=size) for size, n in alike) if alike else _NONE
+def _describe_drives(sizes: Iterable[int]) -> Text:
+    counts = sorted(Counter(sizes).items())
+    return join_texts(Text("{n} × {size:size}", n=n, size=size) for size, n in counts) if counts else _NONE_FOUND
 
 
-def _store(storage: Storage, nodes: int, node: Node, cluster: Cluster) -> Point:
+def _compare_storage(storage: Storage, nodes: int, node: Node, cluster: Cluster) -> ComparisonPoint:
     """Check that a node sees the promised capacity: all shared storage, or its share of the local pools."""
     plugin = "rbd" if storage.kind.startswith("ceph") else _PLUGINS.get(storage.kind)
     local = storage.kind in _PLUGINS
-    wanted = storage.usable_bytes * storage.copies // nodes if local else storage.usable_bytes
-    stores = sorted((one for one in cluster.stores if one.node == node.name and one.size), key=lambda one: -one.size)
-    fitting = [one for one in stores if (one.plugin == plugin if plugin else one.shared)]
-    # Entries on the same pool or volume report the same free space; volume groups are always distinct.
-    fitting = list({one.name if "lvm" in one.plugin else one.size - one.used: one for one in fitting}.values())
-    fitting = fitting[: len(storage.pools) or 1] if plugin else fitting
-    words = [
-        Text("{name} ({plugin}): {size:size}", name=one.name, plugin=one.plugin, size=one.size)
-        for one in fitting or stores
-    ]
-    seen = (joined(words) if words else _NONE, sum(one.size for one in fitting) >= wanted)
-    sold = Text("{kind}, at least {size:size}", kind=plugin or Text("shared storage"), size=wanted)
-    return _point(Text("VM storage"), sold, RESOURCES, seen if cluster.stores and node.memory_bytes else None)
-
-
-def _ceph(nodes: Sequence[_Sold], cluster: Cluster, rules: Rulebook) -> Iterator[Point]:
-    raw, more = sum(sum(one.osds) for one in nodes), sum(one.databases for one in nodes)
-    found = cluster.raw[-1] if cluster.raw else sum({one.id: one.drive.size for one in cluster.osds}.values())
-    seen = (_size(found), _near(found, raw, more, rules)) if cluster.raw or cluster.osds else None
-    yield _point(Text("Ceph raw capacity"), _size(raw), HEALTH, seen)
-    seen = next(
-        ((_plain(", ".join((one.status, *one.checks))), one.status == "HEALTH_OK") for one in cluster.health), None
+    required = storage.usable_bytes * storage.copies // nodes if local else storage.usable_bytes
+    stores = sorted(
+        (store for store in cluster.stores if store.node == node.name and store.size), key=lambda store: -store.size
     )
-    yield _point(Text("Ceph health"), _plain("HEALTH_OK"), HEALTH, seen)
+    matching = [store for store in stores if (store.plugin == plugin if plugin else store.shared)]
+    # Entries on the same pool or volume report the same free space; volume groups are always distinct.
+    matching = list(
+        {store.name if "lvm" in store.plugin else store.size - store.used: store for store in matching}.values()
+    )
+    matching = matching[: len(storage.pools) or 1] if plugin else matching
+    texts = [
+        Text("{name} ({plugin}): {size:size}", name=store.name, plugin=store.plugin, size=store.size)
+        for store in matching or stores
+    ]
+    observed = (join_texts(texts) if texts else _NONE_FOUND, sum(store.size for store in matching) >= required)
+    sold = Text("{kind}, at least {size:size}", kind=plugin or Text("shared storage"), size=required)
+    return _build_point(
+        Text("VM storage"), sold, RESOURCES_COMMAND, observed if cluster.stores and node.memory_bytes else None
+    )
 
 
-def _ceph_design(design: Design, cluster: Cluster) -> Iterator[Point]:
+def _compare_ceph_status(nodes: Sequence[_SoldNode], cluster: Cluster, rules: Rulebook) -> Iterator[ComparisonPoint]:
+    raw, db_bytes = sum(sum(node.osds) for node in nodes), sum(node.db_bytes for node in nodes)
+    actual = cluster.raw[-1] if cluster.raw else sum({osd.id: osd.drive.size for osd in cluster.osds}.values())
+    observed = (
+        (_size_text(actual), _within_tolerance(actual, raw, db_bytes, rules)) if cluster.raw or cluster.osds else None
+    )
+    yield _build_point(Text("Ceph raw capacity"), _size_text(raw), HEALTH_COMMAND, observed)
+    observed = next(
+        (
+            (_plain_text(", ".join((health.status, *health.checks))), health.status == "HEALTH_OK")
+            for health in cluster.health
+        ),
+        None,
+    )
+    yield _build_point(Text("Ceph health"), _plain_text("HEALTH_OK"), HEALTH_COMMAND, observed)
+
+
+def _compare_ceph_config(design: Design, cluster: Cluster) -> Iterator[ComparisonPoint]:
     monitors, storage = design.quorum.monitors, design.storage
-    seen = next(((_plain(one.monitors), one.monitors == monitors) for one in cluster.health), None)
-    yield _point(Text("Monitors in quorum"), _plain(monitors), HEALTH, seen)
+    observed = next(((_plain_text(health.monitors), health.monitors == monitors) for health in cluster.health), None)
+    yield _build_point(Text("Monitors in quorum"), _plain_text(monitors), HEALTH_COMMAND, observed)
     copies = Text("size {size}, min_size {least}")
     sold = copies.filled(size=storage.copies, least=storage.min_size)
-    pools = [one for one in cluster.pools if one.has_data]
+    pools = [pool for pool in cluster.pools if pool.has_data]
     for pool in pools:
-        found = Text("erasure coding") if pool.erasure else copies.filled(size=pool.size, least=pool.min_size)
-        yield _point(Text("Pool {name}", name=pool.name), sold, POOLS, (found, found == sold))
+        actual = Text("erasure coding") if pool.erasure else copies.filled(size=pool.size, least=pool.min_size)
+        yield _build_point(Text("Pool {name}", name=pool.name), sold, POOLS_COMMAND, (actual, actual == sold))
     if len(pools) < (len(storage.pools) or 1):
         subject = Text("Additional VM pool") if pools else Text("VM pool")
-        yield _point(subject, sold, POOLS, (_NONE, False) if cluster.pools else None)
+        yield _build_point(subject, sold, POOLS_COMMAND, (_NONE_FOUND, False) if cluster.pools else None)

@@ -6,84 +6,94 @@ from collections import Counter
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
-from wizard.engine.drill.guests import Seating
-from wizard.engine.drill.plant import Plant
+from wizard.engine.drill.guests import GuestPlacement
+from wizard.engine.drill.plant import ClusterModel
 from wizard.model.backup import BackupDesign
 from wizard.model.handover import Guest, Installation, Machine, Pool, Target
 from wizard.model.project import GuestGroup
 
 
-def pools(cluster: Installation) -> Iterator[Pool]:
+def plan_pools(cluster: Installation) -> Iterator[Pool]:
     """Yield the pools. In a node's drive list, a pool's metadata drives follow its data drives."""
     storage = cluster.design.storage
-    drives = [one for one in cluster.nodes[0].drives if one.use != "boot"]
-    for held in storage.pools or (storage,):
-        own = drives.pop(0) if drives else None
+    drives = [drive for drive in cluster.nodes[0].drives if drive.use != "boot"]
+    for layout in storage.pools or (storage,):
+        data_drives = drives.pop(0) if drives else None
         special = drives.pop(0) if drives and drives[0].use == "special" else None
-        name = "local-zfs" if held.kind == "single-disk" else "bulk" if held.medium == "disk" else "guests"
-        yield Pool(name, held, own, special)
+        name = "local-zfs" if layout.kind == "single-disk" else "bulk" if layout.medium == "disk" else "guests"
+        yield Pool(name, layout, data_drives, special)
 
 
-def targets(cluster: Installation, servers: Sequence[Machine], backup: BackupDesign | None) -> Iterator[Target]:
+def plan_backup_targets(
+    cluster: Installation, servers: Sequence[Machine], backup: BackupDesign | None
+) -> Iterator[Target]:
     """Yield a cluster's backup targets: the first location and, with two-way sync, the second for its guests."""
     if backup is None or not servers:
         return
     first, second = servers[: backup.side_by_side], servers[backup.side_by_side :]
     sites = {node.site for node in cluster.nodes}
-    ways = [(first, second)]
+    directions = [(first, second)]
     if backup.offsite == "two-way" and second and second[0].site in sites - {None}:
-        ways = [*(ways if len(sites) > 1 else ()), (second, first)]
-    for way, (near, far) in enumerate(ways):
-        for number, server in enumerate(near):
+        directions = [*(directions if len(sites) > 1 else ()), (second, first)]
+    for direction, (local, remote) in enumerate(directions):
+        for number, server in enumerate(local):
             for domain in range(1, backup.domains + 1):
                 name = f"pbs{servers.index(server) + 1}" + f"-{domain}" * (backup.domains > 1)
-                yield Target(name, server, f"store{domain}", cluster.name + "_2" * way, far[number] if far else None)
+                yield Target(
+                    name, server, f"store{domain}", cluster.name + "_2" * direction, remote[number] if remote else None
+                )
 
 
-def with_guests(cluster: Installation, whole: Plant, first: int) -> Installation:
+def place_guests(cluster: Installation, model: ClusterModel, first_id: int) -> Installation:
     """Return the cluster with its guests, numbered in project order and placed as in the failure drill."""
-    sites, home = {site.name for site in whole.answers.sites}, whole.answers.headquarters.name
-    own = (one for one in whole.groups if cluster.site in (None, one.site if one.site in sites else home))
-    groups = dict(enumerate((group for group in own for _ in range(group.count)), first))
+    sites, home = {site.name for site in model.answers.sites}, model.answers.headquarters.name
+    local_groups = (
+        group for group in model.groups if cluster.site in (None, group.site if group.site in sites else home)
+    )
+    groups = dict(enumerate((group for group in local_groups for _ in range(group.count)), first_id))
     # The drill identifies guests by name, but names need not be unique, so use the IDs as names.
-    single = tuple(one.model_copy(update={"name": str(number), "count": 1}) for number, one in groups.items())
-    seating = Seating(replace(whole, design=cluster.design, groups=single))
-    names, stored, guests = dict(zip(groups, _names(list(groups.values())), strict=True)), Counter[str](), []
+    singles = tuple(group.model_copy(update={"name": str(number), "count": 1}) for number, group in groups.items())
+    placement = GuestPlacement(replace(model, design=cluster.design, groups=singles))
+    names, stored, guests = dict(zip(groups, _numbered_names(list(groups.values())), strict=True)), Counter[str](), []
     for node in cluster.nodes:
-        takers = _takers(node, cluster, seating)
-        for lot, number in ((one, int(name)) for one in seating.homes[node.device] for name in one.names):
-            nodes = (node, *_replicas(node, takers.get(number), cluster, stored))
-            target = _target(node, cluster, stored)
+        failover = _failover_nodes(node, cluster, placement)
+        for batch, number in (
+            (placed, int(name)) for placed in placement.batches_by_node[node.device] for name in placed.names
+        ):
+            nodes = (node, *_replica_nodes(node, failover.get(number), cluster, stored))
+            target = _choose_backup_target(node, cluster, stored)
             for holder in (*nodes[1:], *([target.server] if target else ())):
                 stored[holder.name] += groups[number].disk
-            pool = cluster.pools[lot.pool].name
+            pool = cluster.pools[batch.pool].name
             guests.append(
-                Guest(number, names[number], groups[number], nodes, pool, lot.ha, target.name if target else "")
+                Guest(number, names[number], groups[number], nodes, pool, batch.ha, target.name if target else "")
             )
-    return replace(cluster, guests=tuple(sorted(guests, key=lambda one: one.id)))
+    return replace(cluster, guests=tuple(sorted(guests, key=lambda guest: guest.id)))
 
 
-def _names(guests: Sequence[GuestGroup]) -> Iterator[str]:
-    every, seen = Counter(one.name for one in guests), Counter[str]()
-    for one in guests:
-        seen[one.name] += 1
-        yield (one.name or "VM") + f" {seen[one.name]}" * (every[one.name] > 1)
+def _numbered_names(guests: Sequence[GuestGroup]) -> Iterator[str]:
+    totals, seen = Counter(guest.name for guest in guests), Counter[str]()
+    for guest in guests:
+        seen[guest.name] += 1
+        yield (guest.name or "VM") + f" {seen[guest.name]}" * (totals[guest.name] > 1)
 
 
-def _takers(node: Machine, cluster: Installation, seating: Seating) -> dict[int, str]:
+def _failover_nodes(node: Machine, cluster: Installation, placement: GuestPlacement) -> dict[int, str]:
     """Return the failover node of each guest on ``node`` if ZFS replicas have to be placed there."""
     if cluster.design.storage.kind != "zfs":
         return {}
     lost = frozenset([node.device])
-    fates = seating.fates(lost, (frozenset(seating.homes) - lost,) * len(cluster.pools))
-    return {int(name): device for device, lot in fates.moved for name in lot.names}
+    outcome = placement.simulate_failover(lost, (frozenset(placement.batches_by_node) - lost,) * len(cluster.pools))
+    return {int(name): device for device, batch in outcome.moved for name in batch.names}
 
 
-def _replicas(node: Machine, taker: str | None, cluster: Installation, stored: Counter[str]) -> list[Machine]:
+def _replica_nodes(node: Machine, failover: str | None, cluster: Installation, stored: Counter[str]) -> list[Machine]:
     storage = cluster.design.storage
-    others = [one for one in cluster.nodes if one is not node] if storage.kind == "zfs" else []
-    return sorted(others, key=lambda one: (one.device != taker, stored[one.name]))[: storage.copies - 1]
+    others = [other for other in cluster.nodes if other is not node] if storage.kind == "zfs" else []
+    return sorted(others, key=lambda other: (other.device != failover, stored[other.name]))[: storage.copies - 1]
 
 
-def _target(node: Machine, cluster: Installation, stored: Counter[str]) -> Target | None:
-    return min(cluster.targets, key=lambda one: (one.server.site != node.site, stored[one.server.name]), default=None)
+def _choose_backup_target(node: Machine, cluster: Installation, stored: Counter[str]) -> Target | None:
+    return min(
+        cluster.targets, key=lambda target: (target.server.site != node.site, stored[target.server.name]), default=None
+    )

@@ -7,17 +7,17 @@ from dataclasses import replace
 from pathlib import Path
 from typing import Final
 
-from wizard.engine.demand.defaults import resolve
-from wizard.engine.demand.horizon import demand
+from wizard.engine.demand.defaults import resolve_answers
+from wizard.engine.demand.horizon import project_demand
 from wizard.engine.demand.ledger import Ledger
-from wizard.engine.drill.plant import Plant
-from wizard.flow.handover.addresses import GENERAL, Entries, valid
-from wizard.flow.handover.guests import pools, targets, with_guests
-from wizard.flow.handover.machines import Machines
+from wizard.engine.drill.plant import ClusterModel
+from wizard.flow.handover.addresses import GENERAL_GROUP, AddressAllocator, validate_entry
+from wizard.flow.handover.guests import place_guests, plan_backup_targets, plan_pools
+from wizard.flow.handover.machines import MachinePlanner
 from wizard.flow.offers import usual_country
 from wizard.flow.sizing import Sizer
-from wizard.model.faults import InputFault, cleaned
-from wizard.model.handover import Entry, Plan
+from wizard.model.faults import InputFault, sanitise_line
+from wizard.model.handover import Entry, HandoverPlan
 from wizard.model.offer import Offer
 from wizard.model.project import Project
 from wizard.model.text import Language, Text
@@ -26,7 +26,7 @@ NO_HANDOVER: Final = Text(
     "Handover files are not available for an extension: the names, addresses and cabling of the existing servers are "
     "unknown."
 )
-_LOCAL: Final = {
+_LOCALE_BY_COUNTRY: Final = {
     "de": ("de", "Europe/Berlin"),
     "at": ("de", "Europe/Vienna"),
     "ch": ("de-ch", "Europe/Zurich"),
@@ -35,7 +35,7 @@ _LOCAL: Final = {
 }
 
 
-def plan_of(offer: Offer, changes: Mapping[str, str], sizer: Sizer) -> Plan:
+def build_handover_plan(offer: Offer, overrides: Mapping[str, str], sizer: Sizer) -> HandoverPlan:
     """Return the handover plan for an offer with overrides applied; conflicts are reported on its entries.
 
     Raises
@@ -46,53 +46,59 @@ def plan_of(offer: Offer, changes: Mapping[str, str], sizer: Sizer) -> Plan:
     if offer.extension is not None:
         raise InputFault(NO_HANDOVER)
     rules = sizer.rulebook.with_changes(offer.project.rules)
-    answers = resolve(offer.project, rules)
-    machines = Machines(offer.design, answers, changes)
-    entries, bare = machines.entries, machines.installations()
-    _general(entries, offer.project, machines.all[0].gateway)
-    servers = [one for one in machines.all if one.role == "backup"]
-    number, clusters = int(entries.values["first-id"]), []
-    whole = Plant(offer.design, answers, demand(answers, Ledger(rules)), answers.groups, rules)
-    for one in bare:
-        one = replace(one, pools=tuple(pools(one)), targets=tuple(targets(one, servers, offer.design.backup)))
-        clusters.append(with_guests(one, whole, number))
-        number += len(clusters[-1].guests)
-    return Plan(
+    answers = resolve_answers(offer.project, rules)
+    planner = MachinePlanner(offer.design, answers, overrides)
+    allocator, installations = planner.allocator, planner.plan_installations()
+    _add_general_entries(allocator, offer.project, planner.machines[0].gateway)
+    servers = [machine for machine in planner.machines if machine.role == "backup"]
+    next_id, clusters = int(allocator.values["first-id"]), []
+    model = ClusterModel(offer.design, answers, project_demand(answers, Ledger(rules)), answers.groups, rules)
+    for cluster in installations:
+        cluster = replace(
+            cluster,
+            pools=tuple(plan_pools(cluster)),
+            targets=tuple(plan_backup_targets(cluster, servers, offer.design.backup)),
+        )
+        clusters.append(place_guests(cluster, model, next_id))
+        next_id += len(clusters[-1].guests)
+    return HandoverPlan(
         offer=offer,
         rules=rules,
         catalogue=sizer.catalogue,
         keep=answers.keep,
-        entries=_in_order(entries),
-        values=entries.values,
-        unused=tuple(key for key in changes if key not in entries.rows),
-        subnets=tuple(entries.subnets.values()),
-        machines=tuple(machines.all),
+        entries=_ordered_entries(allocator),
+        values=allocator.values,
+        unused=tuple(key for key in overrides if key not in allocator.rows),
+        subnets=tuple(allocator.subnets.values()),
+        machines=tuple(planner.machines),
         installations=tuple(clusters),
     )
 
 
-def _general(entries: Entries, project: Project, gateway: str) -> None:
-    domain = entries.value("domain", GENERAL, Text("DNS domain"), "domain", "example.internal")
-    entries.value("dns", GENERAL, Text("DNS server"), "address", gateway)
-    entries.value("ntp", GENERAL, Text("Time server"), "domain", gateway)
-    entries.value("mailto", GENERAL, Text("Notification address"), "mail", f"root@{domain}")
-    usual = (project.customer.country or usual_country()).lower()
-    keyboard, zone = _LOCAL.get(entries.value("country", GENERAL, Text("Country"), "country", usual), ("en-us", "UTC"))
-    entries.value("keyboard", GENERAL, Text("Keyboard"), "keyboard", keyboard)
-    entries.value("timezone", GENERAL, Text("Time zone"), "zone", zone)
-    entries.value("realm", GENERAL, Text("Login directory service"), "realm", "none")
-    entries.value("first-id", GENERAL, Text("First VM ID"), "id", "100")
+def _add_general_entries(allocator: AddressAllocator, project: Project, gateway: str) -> None:
+    domain = allocator.resolve_value("domain", GENERAL_GROUP, Text("DNS domain"), "domain", "example.internal")
+    allocator.resolve_value("dns", GENERAL_GROUP, Text("DNS server"), "address", gateway)
+    allocator.resolve_value("ntp", GENERAL_GROUP, Text("Time server"), "domain", gateway)
+    allocator.resolve_value("mailto", GENERAL_GROUP, Text("Notification address"), "mail", f"root@{domain}")
+    country = (project.customer.country or usual_country()).lower()
+    keyboard, zone = _LOCALE_BY_COUNTRY.get(
+        allocator.resolve_value("country", GENERAL_GROUP, Text("Country"), "country", country), ("en-us", "UTC")
+    )
+    allocator.resolve_value("keyboard", GENERAL_GROUP, Text("Keyboard"), "keyboard", keyboard)
+    allocator.resolve_value("timezone", GENERAL_GROUP, Text("Time zone"), "zone", zone)
+    allocator.resolve_value("realm", GENERAL_GROUP, Text("Login directory service"), "realm", "none")
+    allocator.resolve_value("first-id", GENERAL_GROUP, Text("First VM ID"), "id", "100")
 
 
-def _in_order(entries: Entries) -> tuple[Entry, ...]:
+def _ordered_entries(allocator: AddressAllocator) -> tuple[Entry, ...]:
     """Return the general entries, then the networks, then the machines."""
-    groups: dict[str, list[Entry]] = {key: [] for key in ("", *entries.subnets)}
-    for key, row in entries.rows.items():
+    groups: dict[str, list[Entry]] = {key: [] for key in ("", *allocator.subnets)}
+    for key, row in allocator.rows.items():
         groups.setdefault(key.rpartition(".")[0], []).append(row)
     return tuple(row for rows in groups.values() for row in rows)
 
 
-def with_value(project: Project, plan: Plan, key: str, typed: str) -> Project:
+def with_handover_override(project: Project, plan: HandoverPlan, key: str, text: str) -> Project:
     """Return the project with one entry overridden; empty text restores the proposed value.
 
     A colliding value is accepted so that two values can be swapped; the next plan reports the collision.
@@ -102,18 +108,18 @@ def with_value(project: Project, plan: Plan, key: str, typed: str) -> Project:
     InputFault
         If there is no such entry, or the value is invalid for it.
     """
-    entry = next((one for one in plan.entries if one.key == key), None)
-    changes = dict(project.handover)
-    if entry is None and (typed.strip() or key not in changes):
-        raise InputFault(Text("this design has no entry “{key}”", key=cleaned(key, 80)))
-    if entry is not None and typed.strip():
-        changes[key] = valid(entry.kind, typed)
+    entry = next((row for row in plan.entries if row.key == key), None)
+    overrides = dict(project.handover)
+    if entry is None and (text.strip() or key not in overrides):
+        raise InputFault(Text("this design has no entry “{key}”", key=sanitise_line(key, 80)))
+    if entry is not None and text.strip():
+        overrides[key] = validate_entry(entry.kind, text)
     else:
-        changes.pop(key, None)
-    return project.model_copy(update={"handover": changes})
+        overrides.pop(key, None)
+    return project.model_copy(update={"handover": overrides})
 
 
-def write_handover(plan: Plan, folder: Path, language: Language) -> tuple[Path, ...]:
+def write_handover(plan: HandoverPlan, folder: Path, language: Language) -> tuple[Path, ...]:
     """Write all files or none and return their paths, runbook first. Files edited by the user are kept.
 
     Raises
@@ -123,12 +129,12 @@ def write_handover(plan: Plan, folder: Path, language: Language) -> tuple[Path, 
     SaveFault
         If a file cannot be written.
     """
-    from wizard.documents.handover.folder import contents
+    from wizard.documents.handover.folder import handover_files
     from wizard.persistence.reproducible import write_reproducible
 
     if plan.faults:
         raise InputFault(*plan.faults)
-    files = {folder / name: content for name, content in contents(plan, language).items()}
+    files = {folder / name: content for name, content in handover_files(plan, language).items()}
     runbook = folder / "runbook.md"
     if runbook.is_file() and not _is_same_offer(runbook.read_bytes(), files[runbook], plan.offer):
         reason = Text(
@@ -149,10 +155,10 @@ def _is_same_offer(old_runbook: bytes, new_runbook: bytes, offer: Offer) -> bool
     return any(line.endswith(identity) for line in old_runbook.splitlines())
 
 
-def remarks(plan: Plan, folder: Path) -> Iterator[Text]:
+def handover_warnings(plan: HandoverPlan, folder: Path) -> Iterator[Text]:
     """Yield a warning for each unused override and each leftover of an earlier plan, which may hold user edits."""
     for key in plan.unused:
-        yield Text("this design has no entry “{key}”", key=cleaned(key, 80))
+        yield Text("this design has no entry “{key}”", key=sanitise_line(key, 80))
     for kind, present in (("machines", plan.machines), ("clusters", plan.installations)):
-        for path in sorted({*folder.glob(f"{kind}/*")} - {folder / kind / one.name for one in present}):
+        for path in sorted({*folder.glob(f"{kind}/*")} - {folder / kind / item.name for item in present}):
             yield Text("{path} is left over from an earlier plan; do not hand it over", path=str(path))

@@ -12,33 +12,35 @@ from datetime import date
 
 from wizard.flow.offers import make_offer
 from wizard.flow.sizing import Sizer
-from wizard.model.as_built import Delivered
+from wizard.model.as_built import DeliveredItem
 from wizard.model.faults import InputFault
-from wizard.model.offer import EXTENSION, Offer
+from wizard.model.offer import EXTENSION_SOLUTION, Offer
 from wizard.model.project import Project, Revision, Topology
 from wizard.model.selling import line_keys
 from wizard.model.text import Text
 
-_DECIDING = ("platforms", "cpus", "memory", "drives")
+_KEY_PART_GROUPS = ("platforms", "cpus", "memory", "drives")
 
 
 @dataclass(frozen=True, slots=True)
-class Sold:
+class SoldOffer:
     """The sold offer, a description of it, its hardware, and notes where its positions differ from its design."""
 
     offer: Offer
     basis: Text
-    goods: tuple[Delivered, ...]
+    goods: tuple[DeliveredItem, ...]
     notes: tuple[Text, ...]
 
 
 def sold_revision(project: Project) -> Revision | None:
     """Return the latest accepted revision, else the latest one without an outcome."""
     newest = project.revisions[::-1]
-    return next((one for outcome in ("accepted", None) for one in newest if one.outcome == outcome), None)
+    return next(
+        (revision for outcome in ("accepted", None) for revision in newest if revision.outcome == outcome), None
+    )
 
 
-def sold(project: Project, sizer: Sizer, on: date) -> Sold:
+def find_sold_offer(project: Project, sizer: Sizer, on: date) -> SoldOffer:
     """Return the sold offer.
 
     Raises
@@ -50,38 +52,43 @@ def sold(project: Project, sizer: Sizer, on: date) -> Sold:
     if sent is None:
         offer = make_offer(project, sizer.size(project, on), on=on)
         goods = tuple(
-            Delivered(one.position, one.text, one.quantity) for one in offer.lines if one.counted and one.goods
+            DeliveredItem(line.position, line.text, line.quantity)
+            for line in offer.lines
+            if line.counted and line.goods
         )
-        return Sold(
-            offer, Text("the current design; no offer has been sent or accepted"), goods, tuple(_by_hand(offer))
+        return SoldOffer(
+            offer,
+            Text("the current design; no offer has been sent or accepted"),
+            goods,
+            tuple(_manual_quantity_notes(offer)),
         )
-    offer = _again(sent, sizer)
-    others = {one.key for one in offer.lines if not one.goods}
+    offer = _rebuild_offer(sent, sizer)
+    non_goods = {line.key for line in offer.lines if not line.goods}
     goods = tuple(
-        Delivered(one.number, Text("{text}", text=one.text), one.quantity)
-        for one in sent.positions
-        if one.counted and one.per == "once" and one.key not in others
+        DeliveredItem(position.number, Text("{text}", text=position.text), position.quantity)
+        for position in sent.positions
+        if position.counted and position.per == "once" and position.key not in non_goods
     )
-    words = Text("offer {number}, revision {label} of {day}, accepted")
+    template = Text("offer {number}, revision {label} of {day}, accepted")
     if sent.outcome is None:
-        words = Text("offer {number}, revision {label} of {day}, sent")
-    basis = words.filled(number=sent.number, label=sent.label, day=sent.date)
-    return Sold(offer, basis, goods, tuple(_by_hand(offer)))
+        template = Text("offer {number}, revision {label} of {day}, sent")
+    basis = template.filled(number=sent.number, label=sent.label, day=sent.date)
+    return SoldOffer(offer, basis, goods, tuple(_manual_quantity_notes(offer)))
 
 
-def _again(sent: Revision, sizer: Sizer) -> Offer:
-    topology = None if sent.topology == EXTENSION else Topology(sent.topology)
+def _rebuild_offer(sent: Revision, sizer: Sizer) -> Offer:
+    topology = None if sent.topology == EXTENSION_SOLUTION else Topology(sent.topology)
     groups = sizer.catalogue.groups
-    lesser = {part.id for name, parts in groups.items() if name not in _DECIDING for part in parts}
+    minor_parts = {part.id for name, parts in groups.items() if name not in _KEY_PART_GROUPS for part in parts}
 
-    def decides(key: str) -> bool:
-        return key.startswith("nodes/") and _part(key) not in lesser
+    def is_key_part(key: str) -> bool:
+        return key.startswith("nodes/") and _part_id(key) not in minor_parts
 
-    wanted = {one.key: one.quantity for one in sent.positions if decides(one.key)}
-    for each in _sizers(sent, sizer):
+    expected = {position.key: position.quantity for position in sent.positions if is_key_part(position.key)}
+    for candidate in _candidate_sizers(sent, sizer):
         with suppress(InputFault):
-            offer = make_offer(sent.asked, each.size(sent.asked, sent.date), on=sent.date, topology=topology)
-            if {one.key: one.quantity for one in offer.lines if decides(one.key)} == wanted:
+            offer = make_offer(sent.asked, candidate.size(sent.asked, sent.date), on=sent.date, topology=topology)
+            if {line.key: line.quantity for line in offer.lines if is_key_part(line.key)} == expected:
                 return replace(offer, vendor=(sent.particulars or offer.particulars).vendor)
     raise InputFault(
         Text(
@@ -93,21 +100,23 @@ def _again(sent: Revision, sizer: Sizer) -> Offer:
     )
 
 
-def _sizers(sent: Revision, sizer: Sizer) -> Iterator[Sizer]:
+def _candidate_sizers(sent: Revision, sizer: Sizer) -> Iterator[Sizer]:
     """Yield the sizer, then one limited to the sold parts, since other parts may have become cheaper."""
     yield sizer
-    ids = {_part(one.key) for one in sent.positions}
+    ids = {_part_id(position.key) for position in sent.positions}
     groups = sizer.catalogue.groups
-    only = {name: tuple(part for part in groups[name] if part.id in ids) or groups[name] for name in _DECIDING}
-    yield replace(sizer, catalogue=sizer.catalogue.model_copy(update=only))
+    restricted = {
+        name: tuple(part for part in groups[name] if part.id in ids) or groups[name] for name in _KEY_PART_GROUPS
+    }
+    yield replace(sizer, catalogue=sizer.catalogue.model_copy(update=restricted))
 
 
-def _part(key: str) -> str:
+def _part_id(key: str) -> str:
     return key.partition("/")[2].partition("#")[0]
 
 
-def _by_hand(offer: Offer) -> Iterator[Text]:
-    counted = {one.key: one.quantity for one in offer.lines if one.counted}
+def _manual_quantity_notes(offer: Offer) -> Iterator[Text]:
+    counted = {line.key: line.quantity for line in offer.lines if line.counted}
     for key, line in zip(line_keys(offer.sized.bill), offer.sized.bill, strict=True):
         if line.group == "nodes" and counted.get(key, 0) != line.quantity:
             yield Text(

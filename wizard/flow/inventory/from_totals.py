@@ -9,24 +9,24 @@ from typing import Final
 
 from pydantic import ValidationError
 
-from wizard.flow.guided.programs import assumed_programs
-from wizard.flow.guided.questions import survey
-from wizard.flow.project.answers import changed
+from wizard.flow.guided.programs import assumed_application_names
+from wizard.flow.guided.questions import load_questionnaire
+from wizard.flow.project.answers import validated_copy
 from wizard.model.faults import InputFault
 from wizard.model.project import GuestGroup, Project
 from wizard.model.text import Language, Text
-from wizard.model.units import GIB, MIB, TIB, count, parse_size
-from wizard.persistence.faults import faults_of
+from wizard.model.units import GIB, MIB, TIB, ceil_exact, parse_size
+from wizard.persistence.faults import describe_validation_errors
 from wizard.persistence.languages import LANGUAGES, language
 
-_OF_SUMS: Final = Text("VMs of average size")
-_GROUPS: Final = "workload.groups"
-_STEPS: Final = {"vcpus": 1, "memory": MIB, "disk": MIB}
+_AVERAGE_GROUP_NAME: Final = Text("VMs of average size")
+_GROUPS_PATH: Final = "workload.groups"
+_ROUNDING_STEPS: Final = {"vcpus": 1, "memory": MIB, "disk": MIB}
 """The step to which each figure of an average VM is rounded up."""
 
 
 @dataclass(frozen=True, slots=True)
-class Totals:
+class WorkloadTotals:
     """Totals over all guests, used when there is no VM list. None means unknown."""
 
     guests: int | None = None
@@ -35,55 +35,59 @@ class Totals:
     disk: int | None = None
 
 
-def guests_assumed(project: Project) -> int | None:
+def estimate_guest_count(project: Project) -> int | None:
     """Estimate the number of guests from the headcount; None if that is unknown too."""
     people = project.survey.get("people")
-    return None if people is None else count(Fraction(int(people), int(survey().totals["people_per_server"])))
+    return (
+        None
+        if people is None
+        else ceil_exact(Fraction(int(people), int(load_questionnaire().totals["people_per_server"])))
+    )
 
 
-def _average_group(totals: Totals, listed: Sequence[GuestGroup], name: str) -> GuestGroup | None:
+def _average_group(totals: WorkloadTotals, listed: Sequence[GuestGroup], name: str) -> GuestGroup | None:
     """Return average VMs (rounded up) that make up the difference to the totals; None if none are needed."""
     if not totals.guests:
         raise InputFault(Text("Enter at least the count."))
     guests = totals.guests - sum(group.count for group in listed)
-    stated = {field: total for field in _STEPS if (total := getattr(totals, field)) is not None}
-    rest = {field: total - _sum(listed, field) for field, total in stated.items()}
-    if not guests and not any(rest.values()):
+    specified = {field: total for field in _ROUNDING_STEPS if (total := getattr(totals, field)) is not None}
+    remainder = {field: total - _sum_field(listed, field) for field, total in specified.items()}
+    if not guests and not any(remainder.values()):
         return None
-    if listed and min(guests, *rest.values(), 1) <= 0:
+    if listed and min(guests, *remainder.values(), 1) <= 0:
         raise InputFault(
             Text(
                 "The totals include the {n:server|servers} with {disk:size} of data already entered. Enter larger "
                 "totals, or remove those servers.",
                 n=totals.guests - guests,
-                disk=_sum(listed, "disk"),
+                disk=_sum_field(listed, "disk"),
             )
         )
-    each = {field: _per_guest(field, rest.get(field), guests) for field in _STEPS}
+    per_guest = {field: _average_per_guest(field, remainder.get(field), guests) for field in _ROUNDING_STEPS}
     try:
-        return GuestGroup.model_validate({"name": name, "count": guests, **each})
+        return GuestGroup.model_validate({"name": name, "count": guests, **per_guest})
     except ValidationError as error:
-        raise InputFault(*faults_of(error, GuestGroup)) from None
+        raise InputFault(*describe_validation_errors(error, GuestGroup)) from None
 
 
-def _sum(groups: Sequence[GuestGroup], field: str) -> int:
+def _sum_field(groups: Sequence[GuestGroup], field: str) -> int:
     return sum(group.count * int(getattr(group, field)) for group in groups)
 
 
-def _per_guest(field: str, total: int | None, guests: int) -> int:
+def _average_per_guest(field: str, total: int | None, guests: int) -> int:
     if total is None:
-        default = survey().totals[field]
+        default = load_questionnaire().totals[field]
         return int(default) if field == "vcpus" else parse_size(default)
-    return count(Fraction(total, guests * _STEPS[field])) * _STEPS[field]
+    return ceil_exact(Fraction(total, guests * _ROUNDING_STEPS[field])) * _ROUNDING_STEPS[field]
 
 
-def totals_group(project: Project) -> GuestGroup | None:
+def find_average_group(project: Project) -> GuestGroup | None:
     """Return the guest group created from totals, found by its name in any language."""
-    names = {_OF_SUMS.render(language(code)) for code in LANGUAGES}
+    names = {_AVERAGE_GROUP_NAME.render(language(code)) for code in LANGUAGES}
     return next((group for group in project.workload.groups if group.name in names), None)
 
 
-def with_totals(project: Project, totals: Totals, words: Language) -> Project:
+def with_totals(project: Project, totals: WorkloadTotals, locale: Language) -> Project:
     """Return the project with a workload that adds up to the totals.
 
     VMs that the user entered stay and count towards them. Applications that were only assumed are replaced.
@@ -93,46 +97,52 @@ def with_totals(project: Project, totals: Totals, words: Language) -> Project:
     InputFault
         If the number of VMs is unknown, or the totals are below the VMs already entered.
     """
-    before = totals_group(project)
-    if before is None and totals == Totals():
+    before = find_average_group(project)
+    if before is None and totals == WorkloadTotals():
         return project
     groups = [group for group in project.workload.groups if group is not before]
-    if before is None and _GROUPS in project.unknown:
-        assumed = assumed_programs(project)
+    if before is None and _GROUPS_PATH in project.unknown:
+        assumed = assumed_application_names(project)
         groups = [group for group in groups if group.name not in assumed]
-    unknown = [path for path in project.unknown if path != _GROUPS]
-    if totals != Totals():
+    unknown = [path for path in project.unknown if path != _GROUPS_PATH]
+    if totals != WorkloadTotals():
         if totals.guests is None:
-            totals = replace(totals, guests=guests_assumed(project))
-            unknown.append(_GROUPS)
-        if average := _average_group(totals, groups, _OF_SUMS.render(words)):
-            sizes = {field: getattr(average, field) for field in ("count", *_STEPS)}
+            totals = replace(totals, guests=estimate_guest_count(project))
+            unknown.append(_GROUPS_PATH)
+        if average := _average_group(totals, groups, _AVERAGE_GROUP_NAME.render(locale)):
+            sizes = {field: getattr(average, field) for field in ("count", *_ROUNDING_STEPS)}
             groups.append(average if before is None else before.model_copy(update=sizes))
-    return changed(project, workload=changed(project.workload, groups=tuple(groups)), unknown=tuple(unknown))
+    return validated_copy(
+        project, workload=validated_copy(project.workload, groups=tuple(groups)), unknown=tuple(unknown)
+    )
 
 
-def keep_totals(before: Project, after: Project, words: Language) -> Project:
+def keep_totals(before: Project, after: Project, locale: Language) -> Project:
     """Reapply the earlier totals after the applications changed, if the totals still cover them."""
     try:
-        return with_totals(after, totals_of(before), words)
+        return with_totals(after, infer_totals(before), locale)
     except InputFault:
         return after
 
 
-def totals_of(project: Project) -> Totals:
+def infer_totals(project: Project) -> WorkloadTotals:
     """Return the roundest totals that reproduce the workload; a field is None if the per-VM default applies."""
-    average, groups = totals_group(project), project.workload.groups
+    average, groups = find_average_group(project), project.workload.groups
     if average is None:
-        return Totals()
+        return WorkloadTotals()
 
-    def total(field: str, *steps: int) -> int | None:
-        each = getattr(average, field)
-        if each == _per_guest(field, None, average.count):
+    def roundest_total(field: str, *steps: int) -> int | None:
+        per_guest = getattr(average, field)
+        if per_guest == _average_per_guest(field, None, average.count):
             return None
-        exact = _sum(groups, field)
-        listed = exact - each * average.count
+        exact = _sum_field(groups, field)
+        listed = exact - per_guest * average.count
         rounded = (exact // step * step for step in steps)
-        return next((value for value in rounded if _per_guest(field, value - listed, average.count) == each), exact)
+        return next(
+            (value for value in rounded if _average_per_guest(field, value - listed, average.count) == per_guest), exact
+        )
 
-    guests = None if _GROUPS in project.unknown else sum(group.count for group in groups)
-    return Totals(guests, total("vcpus"), total("memory", TIB, GIB), total("disk", TIB, GIB))
+    guests = None if _GROUPS_PATH in project.unknown else sum(group.count for group in groups)
+    return WorkloadTotals(
+        guests, roundest_total("vcpus"), roundest_total("memory", TIB, GIB), roundest_total("disk", TIB, GIB)
+    )

@@ -10,26 +10,26 @@ from pathlib import Path
 from statistics import median_low
 from typing import Literal, NamedTuple
 
-from wizard.flow.inventory.migration_obstacles import obstacles
+from wizard.flow.inventory.migration_obstacles import find_obstacles
 from wizard.importers.inventory.os_names import is_windows_server
 from wizard.model.faults import FileFault
-from wizard.model.inventory import LARGEST_PLAUSIBLE, AuditEntry, Guest, Inventory
+from wizard.model.inventory import MAX_PLAUSIBLE_GUEST_BYTES, AuditEntry, Guest, Inventory
 from wizard.model.project import Customer, Existing, GuestGroup, Measured, Project, Workload
 from wizard.model.text import ENGLISH, Language, Text
-from wizard.model.units import count
+from wizard.model.units import ceil_exact
 
-Basis = Literal["disk", "provisioned", "used"]
+DiskBasis = Literal["disk", "provisioned", "used"]
 
-MOST_GROUPS = 200
+MAX_GUEST_GROUPS = 200
 """Above this many distinct sizes, disks of guests with equal vCPUs and memory are averaged for readability."""
-_NAME_LENGTH = 200
+_MAX_NAME_LENGTH = 200
 
-_BASES: dict[Basis, tuple[Basis, ...]] = {
+_BASIS_FALLBACKS: dict[DiskBasis, tuple[DiskBasis, ...]] = {
     "disk": ("disk", "provisioned", "used"),
     "provisioned": ("provisioned", "disk", "used"),
     "used": ("used", "disk", "provisioned"),
 }
-BASES: Mapping[Basis, Text] = {
+DISK_BASIS_LABELS: Mapping[DiskBasis, Text] = {
     "disk": Text("virtual disks"),
     "provisioned": Text("provisioned space"),
     "used": Text("used space"),
@@ -37,7 +37,7 @@ BASES: Mapping[Basis, Text] = {
 
 
 @dataclass(frozen=True)
-class Assumed:
+class GuestAssumptions:
     """User-supplied values for figures missing from the files. None means the median of the known guests."""
 
     vcpus: int | None = None
@@ -46,15 +46,15 @@ class Assumed:
 
 
 @dataclass(frozen=True)
-class Reading:
+class ImportOptions:
     """Options for sizing an inventory: which figure counts as a guest's disk, and whether stopped guests count."""
 
-    basis: Basis = "disk"
+    basis: DiskBasis = "disk"
     include_powered_off: bool = True
-    assumed: Assumed = Assumed()
+    assumed: GuestAssumptions = GuestAssumptions()
 
 
-class UnstatedProblem(FileFault):
+class MissingFigureFault(FileFault):
     """No guest has a figure; ``field`` names the :class:`GuestAssumptions` field that would supply it."""
 
     def __init__(self, file: str, reason: Text, field: str) -> None:
@@ -63,7 +63,7 @@ class UnstatedProblem(FileFault):
 
 
 @dataclass(frozen=True)
-class Draft:
+class ProjectDraft:
     """A project built from an inventory, with the audit log of the decisions taken."""
 
     project: Project
@@ -71,7 +71,7 @@ class Draft:
 
 
 @dataclass(frozen=True)
-class _Size:
+class _GuestSize:
     """The figures used to size a guest; unknown ones are None until they are estimated."""
 
     name: str
@@ -82,7 +82,7 @@ class _Size:
     guest: Guest
 
 
-class _Machine(NamedTuple):
+class _GuestProfile(NamedTuple):
     """The properties that guests of one group share, apart from disk size."""
 
     kind: Literal["vm", "container"]
@@ -91,9 +91,9 @@ class _Machine(NamedTuple):
     windows: bool
 
 
-class _Audit:
-    def __init__(self, language: Language, where: str) -> None:
-        self.language, self.where = language, where
+class _AuditLog:
+    def __init__(self, language: Language, source: str) -> None:
+        self.language, self.where = language, source
         self.entries: list[AuditEntry] = []
 
     def add(self, level: Literal["info", "warning"], text: Text) -> None:
@@ -101,13 +101,13 @@ class _Audit:
 
 
 def read_inventory(
-    paths: Sequence[Path], language: Language = ENGLISH, given: Mapping[str, str] | None = None
+    paths: Sequence[Path], language: Language = ENGLISH, column_headings: Mapping[str, str] | None = None
 ) -> Inventory:
     """Import files and folders and merge them into one inventory.
 
     Parameters
     ----------
-    given
+    column_headings
         The user's column mapping: a heading per field, optionally followed by a unit.
 
     Raises
@@ -121,27 +121,27 @@ def read_inventory(
         import_files,  # slow to import, and many windows never import an inventory
     )
 
-    return import_files(paths, language, given)
+    return import_files(paths, language, column_headings)
 
 
-def inventory_endings() -> tuple[str, ...]:
+def inventory_file_extensions() -> tuple[str, ...]:
     """Return the file extensions of all inventory formats, such as ``xlsx``."""
-    from wizard.importers.formats import formats  # slow to import
+    from wizard.importers.formats import all_formats  # slow to import
 
-    return tuple(dict.fromkeys(ending for one in formats() for ending in one.endings))
+    return tuple(dict.fromkeys(extension for file_format in all_formats() for extension in file_format.extensions))
 
 
-def draft(
+def draft_project(
     inventory: Inventory,
     *,
-    basis: Basis = "disk",
+    basis: DiskBasis = "disk",
     include_powered_off: bool = True,
     memory_in_gib: bool = False,
-    assumed: Assumed | None = None,
+    assumed: GuestAssumptions | None = None,
     title: str = "",
     customer: Customer | None = None,
     language: Language = ENGLISH,
-) -> Draft:
+) -> ProjectDraft:
     """Return a project whose workload is exactly the guests of an inventory.
 
     Parameters
@@ -160,123 +160,130 @@ def draft(
     FileFault
         If no guest has a value for a figure and the user supplied none.
     """
-    audit = _Audit(language, ", ".join(file.name for file in inventory.files)[:200])
-    guests = _running(_with_cluster_use(inventory, audit), basis, include_powered_off, audit)
-    sizes = _sizes(guests, basis, 1024 if memory_in_gib else 1, audit)
-    sizes = _estimated(sizes, assumed or Assumed(), audit)
-    workload = Workload(groups=_groups(sizes, audit), obstacles=obstacles(guests))
+    audit = _AuditLog(language, ", ".join(file.name for file in inventory.files)[:200])
+    guests = _select_guests(_apply_cluster_corrections(inventory, audit), basis, include_powered_off, audit)
+    sizes = _guest_sizes(guests, basis, 1024 if memory_in_gib else 1, audit)
+    sizes = _fill_unknown_figures(sizes, assumed or GuestAssumptions(), audit)
+    workload = Workload(groups=_group_guests(sizes, audit), obstacles=find_obstacles(guests))
     project = Project(
         format="rackwright-project/1",
-        title=title[:_NAME_LENGTH],
+        title=title[:_MAX_NAME_LENGTH],
         workload=workload,
         customer=customer or Customer(),
-        existing=with_inventory(Existing(), inventory),
+        existing=merge_existing_servers(Existing(), inventory),
     )
-    return Draft(project, tuple(audit.entries))
+    return ProjectDraft(project, tuple(audit.entries))
 
 
-def _with_cluster_use(inventory: Inventory, audit: _Audit) -> Inventory:
-    from wizard.flow.inventory.cluster_guests import corrected  # slow to import
+def _apply_cluster_corrections(inventory: Inventory, audit: _AuditLog) -> Inventory:
+    from wizard.flow.inventory.cluster_guests import correct_cluster_guests  # slow to import
 
-    inventory, warnings = corrected(inventory)
+    inventory, warnings = correct_cluster_guests(inventory)
     for text in warnings:
         audit.add("warning", text)
     return inventory
 
 
-def with_inventory(existing: Existing, inventory: Inventory, *, added: bool = True) -> Existing:
+def merge_existing_servers(existing: Existing, inventory: Inventory, *, append: bool = True) -> Existing:
     """Add the inventory's servers to the existing ones, or replace those if ``append`` is false.
 
     Nodes that the project already has by name keep the values entered for them.
     """
     from wizard.flow.inventory.cluster_guests import first_disk_bytes  # slow to import
-    from wizard.importers.inventory.cluster import BETWEEN, with_cluster
+    from wizard.importers.inventory.cluster import NAME_SEPARATOR, merge_cluster
 
-    nodes = with_cluster(Existing(), inventory.cluster)[0].servers
+    nodes = merge_cluster(Existing(), inventory.cluster)[0].servers
     names = {node.name for node in inventory.cluster.nodes}
-    hosts, before = [one for one in inventory.servers if one not in nodes], existing.servers
-    if not added and (hosts or names):
-        before = tuple(one for one in before if names.intersection(one.name.split(BETWEEN)))
-    if existing.servers and not before:
-        of_servers = ("topology", "version", "subscription", "replication", "storage_used", "storage_fill_percent")
-        existing = existing.model_copy(update={**dict.fromkeys(of_servers), "ceph_pools": ()})
-    servers = (*before, *(one for one in hosts if one not in before))
+    hosts, kept = [server for server in inventory.servers if server not in nodes], existing.servers
+    if not append and (hosts or names):
+        kept = tuple(server for server in kept if names.intersection(server.name.split(NAME_SEPARATOR)))
+    if existing.servers and not kept:
+        server_fields = ("topology", "version", "subscription", "replication", "storage_used", "storage_fill_percent")
+        existing = existing.model_copy(update={**dict.fromkeys(server_fields), "ceph_pools": ()})
+    servers = (*kept, *(server for server in hosts if server not in kept))
     existing = existing.model_copy(update={"servers": servers})
-    return with_cluster(existing, inventory.cluster, first_disk_bytes(inventory))[0]
+    return merge_cluster(existing, inventory.cluster, first_disk_bytes(inventory))[0]
 
 
-def _running(inventory: Inventory, basis: Basis, include_powered_off: bool, audit: _Audit) -> list[Guest]:
+def _select_guests(inventory: Inventory, basis: DiskBasis, include_powered_off: bool, audit: _AuditLog) -> list[Guest]:
     if include_powered_off:
         return list(inventory.guests)
     off = [guest for guest in inventory.guests if guest.power in ("off", "suspended")]
     if off:
-        left = sum(_storage(guest, basis)[0] or 0 for guest in off)
+        excluded_bytes = sum(_disk_size(guest, basis)[0] or 0 for guest in off)
         audit.add(
             "warning",
             Text(
                 "VMs excluded because they are not running: {count}; their {left:size} of storage is also excluded",
                 count=len(off),
-                left=left,
+                left=excluded_bytes,
             ),
         )
     return [guest for guest in inventory.guests if guest.power not in ("off", "suspended")]
 
 
-def _storage(guest: Guest, basis: Basis) -> tuple[int | None, Basis]:
+def _disk_size(guest: Guest, basis: DiskBasis) -> tuple[int | None, DiskBasis]:
     """Return a guest's disk size and the basis it was taken from."""
     figures = {"disk": guest.disk_bytes, "provisioned": guest.provisioned_bytes, "used": guest.used_bytes}
-    stated: list[tuple[int, Basis]] = []
-    for name in _BASES[basis]:
+    candidates: list[tuple[int, DiskBasis]] = []
+    for name in _BASIS_FALLBACKS[basis]:
         value = figures[name]
         # Zero is valid only for virtual disks, since a guest may have none. Elsewhere it means missing data.
         if value is not None and (value > 0 or name == "disk"):
-            stated.append((value, name))
+            candidates.append((value, name))
     # Prefer another figure of the same guest to an implausibly large one.
-    plausible = [one for one in stated if one[0] <= LARGEST_PLAUSIBLE]
-    return next(iter(plausible or stated), (None, basis))
+    plausible = [candidate for candidate in candidates if candidate[0] <= MAX_PLAUSIBLE_GUEST_BYTES]
+    return next(iter(plausible or candidates), (None, basis))
 
 
-def _sizes(guests: Sequence[Guest], basis: Basis, memory_factor: int, audit: _Audit) -> list[_Size]:
-    sizes: list[_Size] = []
-    origins: Counter[Basis] = Counter()
+def _guest_sizes(guests: Sequence[Guest], basis: DiskBasis, memory_factor: int, audit: _AuditLog) -> list[_GuestSize]:
+    sizes: list[_GuestSize] = []
+    origins: Counter[DiskBasis] = Counter()
     for guest in guests:
-        disk, origin = _storage(guest, basis)
+        disk, origin = _disk_size(guest, basis)
         if disk is not None:
             origins[origin] += 1
         memory = guest.memory_bytes * memory_factor if guest.memory_bytes else None
-        sizes.append(_Size(guest.name, guest.kind, guest.vcpus or None, memory, disk, guest))
-    audit.add("info", Text("storage sizing is based on: {basis}", basis=BASES[basis]))
+        sizes.append(_GuestSize(guest.name, guest.kind, guest.vcpus or None, memory, disk, guest))
+    audit.add("info", Text("storage sizing is based on: {basis}", basis=DISK_BASIS_LABELS[basis]))
     for origin, number in origins.items():
         if origin != basis:
             audit.add(
                 "warning",
                 Text(
                     "VMs without a usable value, sized on {other} instead: {count}",
-                    other=BASES[origin],
+                    other=DISK_BASIS_LABELS[origin],
                     count=number,
                 ),
             )
     return sizes
 
 
-def _estimated(sizes: list[_Size], assumed: Assumed, audit: _Audit) -> list[_Size]:
+def _fill_unknown_figures(sizes: list[_GuestSize], assumed: GuestAssumptions, audit: _AuditLog) -> list[_GuestSize]:
     """Fill in unknown figures with the user's value, or else the median of the known ones."""
-    vcpus = _estimate([one.vcpus for one in sizes], assumed, "vcpus", Text("vCPUs"), audit, _plain)
-    memory = _estimate([one.memory for one in sizes], assumed, "memory_bytes", Text("memory"), audit, _binary)
-    disk = _estimate([one.disk for one in sizes], assumed, "disk_bytes", Text("storage"), audit, _binary)
+    vcpus = _estimate_figure([size.vcpus for size in sizes], assumed, "vcpus", Text("vCPUs"), audit, _format_count)
+    memory = _estimate_figure(
+        [size.memory for size in sizes], assumed, "memory_bytes", Text("memory"), audit, _format_size
+    )
+    disk = _estimate_figure([size.disk for size in sizes], assumed, "disk_bytes", Text("storage"), audit, _format_size)
     return [
         replace(
-            one,
-            vcpus=vcpus if one.vcpus is None else one.vcpus,
-            memory=memory if one.memory is None else one.memory,
-            disk=disk if one.disk is None else one.disk,
+            size,
+            vcpus=vcpus if size.vcpus is None else size.vcpus,
+            memory=memory if size.memory is None else size.memory,
+            disk=disk if size.disk is None else size.disk,
         )
-        for one in sizes
+        for size in sizes
     ]
 
 
-def _estimate(
-    values: Sequence[int | None], assumed: Assumed, field: str, what: Text, audit: _Audit, shown: Callable[[int], Text]
+def _estimate_figure(
+    values: Sequence[int | None],
+    assumed: GuestAssumptions,
+    field: str,
+    label: Text,
+    audit: _AuditLog,
+    formatter: Callable[[int], Text],
 ) -> int | None:
     unknown, answer = values.count(None), getattr(assumed, field)
     if not unknown:
@@ -286,70 +293,72 @@ def _estimate(
             "info",
             Text(
                 "VMs with unknown {what}: {count}; {value} each, as specified",
-                what=what,
+                what=label,
                 count=unknown,
-                value=shown(answer),
+                value=formatter(answer),
             ),
         )
         return int(answer)
     known = [value for value in values if value is not None]
     if not known:
-        reason = Text("no VM has a value for {what}: ask for the figure and enter it", what=what)
-        raise UnstatedProblem(audit.where, reason, field)
-    middle = median_low(known)
+        reason = Text("no VM has a value for {what}: ask for the figure and enter it", what=label)
+        raise MissingFigureFault(audit.where, reason, field)
+    median = median_low(known)
     audit.add(
         "warning",
         Text(
             "VMs with unknown {what}: {count}; estimated at {value} each, the median of the others",
-            what=what,
+            what=label,
             count=unknown,
-            value=shown(middle),
+            value=formatter(median),
         ),
     )
-    return middle
+    return median
 
 
-def _plain(value: int) -> Text:
+def _format_count(value: int) -> Text:
     return Text("{value}", value=value)
 
 
-def _binary(value: int) -> Text:
+def _format_size(value: int) -> Text:
     return Text("{value:size}", value=value)
 
 
-def _groups(sizes: Sequence[_Size], audit: _Audit) -> tuple[GuestGroup, ...]:
+def _group_guests(sizes: Sequence[_GuestSize], audit: _AuditLog) -> tuple[GuestGroup, ...]:
     """Group guests of equal size, preserving each guest's vCPUs and memory and the total disk size."""
-    exact: dict[tuple[_Machine, int], list[_Size]] = {}
-    for one in sizes:
-        machine = _Machine(one.kind, one.vcpus or 0, one.memory or 0, is_windows_server(one.guest.os or ""))
-        exact.setdefault((machine, one.disk or 0), []).append(one)
-    if len(exact) > MOST_GROUPS:
-        exact = _averaged(exact)
+    by_size: dict[tuple[_GuestProfile, int], list[_GuestSize]] = {}
+    for size in sizes:
+        profile = _GuestProfile(size.kind, size.vcpus or 0, size.memory or 0, is_windows_server(size.guest.os or ""))
+        by_size.setdefault((profile, size.disk or 0), []).append(size)
+    if len(by_size) > MAX_GUEST_GROUPS:
+        by_size = _average_disks(by_size)
         audit.add(
             "info",
             Text(
                 "more than {most:different size|different sizes}: disk space is averaged across VMs with the same "
                 "vCPUs and memory; the total is exact",
-                most=MOST_GROUPS,
+                most=MAX_GUEST_GROUPS,
             ),
         )
-    twins = Counter(machine for machine, _ in exact)
+    group_counts = Counter(profile for profile, _ in by_size)
     return tuple(
         GuestGroup(
-            name=_name(alike, machine, disk if twins[machine] > 1 else None, twins, audit.language),
-            count=len(alike),
-            vcpus=machine.vcpus,
-            memory=machine.memory,
+            name=_group_name(
+                members, profile, disk if group_counts[profile] > 1 else None, group_counts, audit.language
+            ),
+            count=len(members),
+            vcpus=profile.vcpus,
+            memory=profile.memory,
             disk=disk,
-            kind=machine.kind,
-            measured=_measured([one.guest for one in alike]),
-            software=("windows-server",) if machine.windows else (),
+            kind=profile.kind,
+            measured=_average_usage([size.guest for size in members]),
+            software=("windows-server",) if profile.windows else (),
         )
-        for (machine, disk), alike in exact.items()
+        for (profile, disk), members in by_size.items()
     )
 
 
-def _measured(guests: Sequence[Guest]) -> Measured | None:
+def _average_usage(guests: Sequence[Guest]) -> Measured | None:
     """Return the guests' average usage, or None if none was measured; stopped guests count like the others."""
     busy = [guest.cpu_percent for guest in guests if guest.cpu_percent is not None]
     memory = [guest.memory_used_bytes for guest in guests if guest.memory_used_bytes]
@@ -358,36 +367,42 @@ def _measured(guests: Sequence[Guest]) -> Measured | None:
     days = [guest.measured_days for guest in guests if guest.measured_days is not None]
     return Measured(
         # Two decimal places, as stored in the project file.
-        cpu_percent=Fraction(count(100 * sum(busy) / Fraction(len(busy))), 100) if busy else None,
-        memory=count(Fraction(sum(memory), len(memory))) if memory else None,
+        cpu_percent=Fraction(ceil_exact(100 * sum(busy) / Fraction(len(busy))), 100) if busy else None,
+        memory=ceil_exact(Fraction(sum(memory), len(memory))) if memory else None,
         days=min(days, default=None),
     )
 
 
-def _averaged(exact: dict[tuple[_Machine, int], list[_Size]]) -> dict[tuple[_Machine, int], list[_Size]]:
+def _average_disks(
+    by_size: dict[tuple[_GuestProfile, int], list[_GuestSize]],
+) -> dict[tuple[_GuestProfile, int], list[_GuestSize]]:
     """Merge groups that differ only in disk size; the remainder is spread over some guests, one byte each."""
-    totals: Counter[_Machine] = Counter()
-    every: dict[_Machine, list[_Size]] = {}
-    for (machine, disk), alike in exact.items():
-        totals[machine] += disk * len(alike)
-        every.setdefault(machine, []).extend(alike)
-    merged: dict[tuple[_Machine, int], list[_Size]] = {}
-    for machine, alike in every.items():
-        each, rest = divmod(totals[machine], len(alike))
-        if rest:
-            merged[machine, each + 1] = alike[:rest]
-        merged[machine, each] = alike[rest:]
+    totals: Counter[_GuestProfile] = Counter()
+    by_profile: dict[_GuestProfile, list[_GuestSize]] = {}
+    for (profile, disk), members in by_size.items():
+        totals[profile] += disk * len(members)
+        by_profile.setdefault(profile, []).extend(members)
+    merged: dict[tuple[_GuestProfile, int], list[_GuestSize]] = {}
+    for profile, members in by_profile.items():
+        average, remainder = divmod(totals[profile], len(members))
+        if remainder:
+            merged[profile, average + 1] = members[:remainder]
+        merged[profile, average] = members[remainder:]
     return merged
 
 
-def _name(
-    alike: Sequence[_Size], machine: _Machine, disk: int | None, others: Container[_Machine], language: Language
+def _group_name(
+    members: Sequence[_GuestSize],
+    profile: _GuestProfile,
+    disk: int | None,
+    others: Container[_GuestProfile],
+    language: Language,
 ) -> str:
-    if len(alike) == 1:
-        return alike[0].name[:_NAME_LENGTH]
-    text = Text("{vcpus} vCPU, {memory:size}", vcpus=machine.vcpus, memory=machine.memory)
+    if len(members) == 1:
+        return members[0].name[:_MAX_NAME_LENGTH]
+    text = Text("{vcpus} vCPU, {memory:size}", vcpus=profile.vcpus, memory=profile.memory)
     if disk is not None:
         text = Text("{size}, {disk:size} disk", size=text, disk=disk)
-    if machine.windows and machine._replace(windows=False) in others:
+    if profile.windows and profile._replace(windows=False) in others:
         text = Text("{size}, Windows Server", size=text)
     return text.render(language)

@@ -9,15 +9,15 @@ from pathlib import Path
 from wizard.model.inventory import Inventory
 from wizard.model.mappings import MachineMapping
 from wizard.model.text import Language
-from wizard.model.understood import Choice, ColumnMeaning, OpenQuestions, Question, Sureness, Understood
-from wizard.persistence.settings import change_settings, read_settings
+from wizard.model.understood import Choice, ColumnCertainty, ColumnMeaning, OpenQuestions, Question, TableInterpretation
+from wizard.persistence.settings import read_settings, update_settings
 
-ReadInventory = Callable[[Sequence[Path], Language, Mapping[str, str]], Inventory]
-Read = Callable[[Mapping[str, str]], Inventory]
+InventoryReader = Callable[[Sequence[Path], Language, Mapping[str, str]], Inventory]
+ListReader = Callable[[Mapping[str, str]], Inventory]
 """Imports one list, given a column mapping of field to heading."""
-Said = Mapping[str, tuple[str, str]]
+ColumnAnswers = Mapping[str, tuple[str, str]]
 """The user's column mapping: heading without unit to (field, heading with unit)."""
-_ADDED_UP = frozenset({"disk", "used", ""})
+_MULTI_COLUMN_FIELDS = frozenset({"disk", "used", ""})
 """Fields that may span several columns; a machine's disks are summed."""
 
 
@@ -27,36 +27,38 @@ class MachineList:
 
     name: str
     """The file names; empty for a pasted table."""
-    read: Read
-    tables: tuple[Understood, ...]
+    read: ListReader
+    tables: tuple[TableInterpretation, ...]
     inventory: Inventory | None = None
     """None while an unanswered question blocks the import."""
-    said: Said = field(default_factory=dict)
+    column_answers: ColumnAnswers = field(default_factory=dict)
 
     @property
-    def questions(self) -> tuple[Question, ...]:
+    def open_questions(self) -> tuple[Question, ...]:
         """The open questions; an answered question is not repeated, even if the answer looks implausible."""
-        answers = set() if self.inventory is None else {answer for _, answer in self.said.values()}
-        every = [question for table in self.tables for question in table.questions]
-        return tuple(one for one in every if not answers & {choice.answer for choice in one.choices})
+        answers = set() if self.inventory is None else {answer for _, answer in self.column_answers.values()}
+        questions = [question for table in self.tables for question in table.questions]
+        return tuple(question for question in questions if not answers & {choice.answer for choice in question.choices})
 
     @property
-    def machines(self) -> int:
+    def machine_count(self) -> int:
         """The number of machines found so far."""
         return sum(table.machines for table in self.tables) if self.inventory is None else self.inventory.totals.guests
 
     @property
     def is_certain(self) -> bool:
         """Whether the list can be imported without review."""
-        guessed = any(is_guessed(column) for table in self.tables for column in table.columns)
-        return not self.questions and not guessed and all(one.fits for table in self.tables for one in table.sums)
+        guessed = any(is_guessed_column(column) for table in self.tables for column in table.columns)
+        return (
+            not self.open_questions and not guessed and all(total.fits for table in self.tables for total in table.sums)
+        )
 
     @property
-    def given(self) -> dict[str, str]:
+    def headings_by_field(self) -> dict[str, str]:
         """The user's column mapping in the importers' format: headings by field."""
-        return _given(self.said)
+        return _headings_by_field(self.column_answers)
 
-    def again(self, said: Said) -> MachineList:
+    def reread(self, answers: ColumnAnswers) -> MachineList:
         """Parse the list again with a new column mapping.
 
         Raises
@@ -64,26 +66,28 @@ class MachineList:
         FileFault
             If the list cannot be read with this mapping.
         """
-        return _read(self.name, self.read, said)
+        return _read_list(self.name, self.read, answers)
 
-    def asks_about(self, column: ColumnMeaning) -> bool:
+    def has_question_about(self, column: ColumnMeaning) -> bool:
         """Return whether an open question concerns the column."""
-        answers = {_key(choice.answer) for question in self.questions for choice in question.choices}
-        return _key(column.heading) in answers
+        answers = {_heading_key(choice.answer) for question in self.open_questions for choice in question.choices}
+        return _heading_key(column.heading) in answers
 
-    def meaning(self, heading: str, name: str, unit: str = "") -> Said:
+    def assign_column(self, heading: str, name: str, unit: str = "") -> ColumnAnswers:
         """Return the column mapping with ``heading`` assigned to the field ``name``; an empty name ignores it."""
-        return self._with(name, f"{heading} {unit}".strip())
+        return self._with_answer(name, f"{heading} {unit}".strip())
 
-    def answered(self, question: Question, choice: Choice) -> Said:
+    def choose_answer(self, question: Question, choice: Choice) -> ColumnAnswers:
         """Return the column mapping with the answer to a question added."""
-        return self._with(question.field, choice.answer)
+        return self._with_answer(question.field, choice.answer)
 
-    def _with(self, name: str, answer: str) -> Said:
-        others = {key: one for key, one in self.said.items() if name in _ADDED_UP or one[0] != name}
-        return {**others, _key(answer): (name, answer)}
+    def _with_answer(self, name: str, answer: str) -> ColumnAnswers:
+        others = {
+            key: entry for key, entry in self.column_answers.items() if name in _MULTI_COLUMN_FIELDS or entry[0] != name
+        }
+        return {**others, _heading_key(answer): (name, answer)}
 
-    def remember(self) -> None:
+    def save_mapping(self) -> None:
         """Save the column mapping in the settings, including guessed columns, which the user has now reviewed.
 
         Raises
@@ -93,21 +97,21 @@ class MachineList:
         """
         for table in self.tables:
             guessed = {
-                _key(one.heading): (one.field, f"{one.heading} {one.unit}".strip())
-                for one in table.columns
-                if is_guessed(one)
+                _heading_key(column.heading): (column.field, f"{column.heading} {column.unit}".strip())
+                for column in table.columns
+                if is_guessed_column(column)
             }
-            if table.columns and (known := {**guessed, **self.said}):
-                mapping = MachineMapping(headings=_headings(table), columns=_given(known))
-                change_settings(lambda settings, mapping=mapping: settings.with_list(mapping))  # type: ignore[misc]
+            if table.columns and (known := {**guessed, **self.column_answers}):
+                mapping = MachineMapping(headings=_table_headings(table), columns=_headings_by_field(known))
+                update_settings(lambda settings, mapping=mapping: settings.with_mapping(mapping))  # type: ignore[misc]
 
 
-def is_guessed(column: ColumnMeaning) -> bool:
+def is_guessed_column(column: ColumnMeaning) -> bool:
     """Return whether a column's field was guessed, rather than taken from its heading or from the user."""
-    return bool(column.field) and column.sure < Sureness.CERTAIN
+    return bool(column.field) and column.sure < ColumnCertainty.CERTAIN
 
 
-def read_machines(name: str, read: Read) -> MachineList:
+def read_machine_list(name: str, read: ListReader) -> MachineList:
     """Read a list, applying the mapping saved for the last list with the same headings.
 
     Raises
@@ -115,50 +119,50 @@ def read_machines(name: str, read: Read) -> MachineList:
     FileFault
         If it cannot be used.
     """
-    found = _read(name, read, {})
-    known = _remembered(found.tables)
-    return found.again(known) if known else found
+    machine_list = _read_list(name, read, {})
+    saved = _saved_answers(machine_list.tables)
+    return machine_list.reread(saved) if saved else machine_list
 
 
-def _read(name: str, read: Read, said: Said) -> MachineList:
+def _read_list(name: str, read: ListReader, answers: ColumnAnswers) -> MachineList:
     try:
-        inventory = read(_given(said))
-    except OpenQuestions as left:
-        return MachineList(name, read, left.tables, None, said)
-    return MachineList(name, read, inventory.tables, inventory, said)
+        inventory = read(_headings_by_field(answers))
+    except OpenQuestions as error:
+        return MachineList(name, read, error.tables, None, answers)
+    return MachineList(name, read, inventory.tables, inventory, answers)
 
 
-def _remembered(tables: Sequence[Understood]) -> Said:
-    known = {one.headings: one.columns for one in read_settings().machine_lists}
+def _saved_answers(tables: Sequence[TableInterpretation]) -> ColumnAnswers:
+    saved = {mapping.headings: mapping.columns for mapping in read_settings().machine_lists}
     return {
-        _key(answer): (name, answer)
+        _heading_key(answer): (name, answer)
         for table in tables
-        for name, answers in known.get(_headings(table), {}).items()
-        for answer in answers.split(_several())
+        for name, answers in saved.get(_table_headings(table), {}).items()
+        for answer in answers.split(_heading_separator())
     }
 
 
-def _headings(table: Understood) -> tuple[str, ...]:
+def _table_headings(table: TableInterpretation) -> tuple[str, ...]:
     return tuple(column.heading for column in table.columns)
 
 
-def _given(said: Said) -> dict[str, str]:
+def _headings_by_field(answers: ColumnAnswers) -> dict[str, str]:
     """Convert a column mapping to the importers' format: headings by field."""
-    given: dict[str, str] = {}
-    for name, answer in said.values():
-        given[name] = f"{given[name]}{_several()}{answer}" if name in given else answer
-    return given
+    headings: dict[str, str] = {}
+    for name, answer in answers.values():
+        headings[name] = f"{headings[name]}{_heading_separator()}{answer}" if name in headings else answer
+    return headings
 
 
-def _several() -> str:
+def _heading_separator() -> str:
     from wizard.importers.inventory.column_detection import (
-        SEVERAL,  # slow to import, and many windows never import an inventory
+        HEADING_SEPARATOR,  # slow to import, and many windows never import an inventory
     )
 
-    return SEVERAL
+    return HEADING_SEPARATOR
 
 
-def _key(heading: str) -> str:
-    from wizard.importers.columns.headings import bare  # slow to import
+def _heading_key(heading: str) -> str:
+    from wizard.importers.columns.headings import split_unit  # slow to import
 
-    return bare(heading)[0]
+    return split_unit(heading)[0]

@@ -7,15 +7,15 @@ from dataclasses import dataclass
 from functools import cached_property
 from typing import TYPE_CHECKING, Final
 
-from wizard.flow.inventory.machine_lists import MachineList, read_machines
+from wizard.flow.inventory.machine_lists import MachineList, read_machine_list
 from wizard.model.inventory import Inventory
 from wizard.model.text import Language, Text
 
 if TYPE_CHECKING:
-    from wizard.importers.files.tables import Table
-    from wizard.importers.inventory.guests import Machine
+    from wizard.importers.files.tables import RawTable
+    from wizard.importers.inventory.guests import MachineRow
 
-_MACHINES: Final = "vcpus"
+_MACHINE_LIST_FIELD: Final = "vcpus"
 """A table with this field lists machines."""
 
 
@@ -27,7 +27,7 @@ class PastedRows:
     """The target fields found in the pasted table."""
     cells: tuple[tuple[str | int, ...], ...]
     """Values by row and field: a parsed size or number, or else the original text."""
-    left_out: tuple[str, ...]
+    ignored_headings: tuple[str, ...]
     """Headings of the columns that were not used."""
     remarks: tuple[Text, ...]
 
@@ -37,72 +37,76 @@ class PastedTable:
     """A table pasted from the clipboard. ``synonyms`` maps each target field to its headings in all languages."""
 
     lines: Sequence[Sequence[str]]
-    words: Mapping[str, Sequence[str]]
+    synonyms: Mapping[str, Sequence[str]]
 
     @cached_property
-    def _table(self) -> Table:
-        from wizard.importers.columns.headings import known_fields
-        from wizard.importers.columns.rows import headed, is_lettered, lettered
-        from wizard.importers.files.tables import table  # slow to import and often not needed
-        from wizard.importers.inventory.column_detection import names_columns
+    def _table(self) -> RawTable:
+        from wizard.importers.columns.headings import count_matched_fields
+        from wizard.importers.columns.rows import has_letter_header, locate_header, with_letter_header
+        from wizard.importers.files.tables import build_table  # slow to import and often not needed
+        from wizard.importers.inventory.column_detection import has_known_heading
 
-        lines = table("", enumerate(map(list, self.lines), 1))
-        every = {field: words for known in self._words for field, words in known.items()}
-        found = headed(lines, lambda headings: known_fields(headings, every))
-        has_names = is_lettered(found) or names_columns(found.header, every)
-        return found if has_names else lettered(found)
+        lines = build_table("", enumerate(map(list, self.lines), 1))
+        all_synonyms = {field: headings for vocabulary in self._vocabularies for field, headings in vocabulary.items()}
+        parsed = locate_header(lines, lambda headings: count_matched_fields(headings, all_synonyms))
+        has_header = has_letter_header(parsed) or has_known_heading(parsed.header, all_synonyms)
+        return parsed if has_header else with_letter_header(parsed)
 
     @cached_property
-    def _words(self) -> Sequence[Mapping[str, Sequence[str]]]:
+    def _vocabularies(self) -> Sequence[Mapping[str, Sequence[str]]]:
         """The heading vocabularies by priority: “Storage” means disk size unless another column holds that."""
-        from wizard.importers.columns.headings import GUESTS
+        from wizard.importers.columns.headings import GUEST_HEADINGS
 
-        return (GUESTS, self.words) if _MACHINES in self.words else (self.words,)
+        return (GUEST_HEADINGS, self.synonyms) if _MACHINE_LIST_FIELD in self.synonyms else (self.synonyms,)
 
-    def found(self, language: Language) -> MachineList | None:
+    def as_machine_list(self, language: Language) -> MachineList | None:
         """Parse the table as a machine list with its open questions; None if the target is another kind of table."""
-        from wizard.importers.files.tables import Source
+        from wizard.importers.files.tables import ImportSource
         from wizard.importers.formats import machines
         from wizard.importers.inventory import merging
 
         def read(given: Mapping[str, str]) -> Inventory:
-            source = Source("", {"": self._table}, (), "", given=given, own=self.words)
-            return merging.merge([machines.read(source)], language)
+            source = ImportSource("", {"": self._table}, (), "", column_overrides=given, own_headings=self.synonyms)
+            return merging.merge_parts([machines.read_source(source)], language)
 
-        return read_machines("", read) if _MACHINES in self.words else None
+        return read_machine_list("", read) if _MACHINE_LIST_FIELD in self.synonyms else None
 
-    def rows(self, given: Mapping[str, str]) -> PastedRows:
+    def map_rows(self, column_headings: Mapping[str, str]) -> PastedRows:
         """Return the rows, using the user's column mapping."""
-        from wizard.importers.columns.rows import is_lettered
-        from wizard.importers.inventory.column_detection import understand
-        from wizard.importers.inventory.guests import machines, note_left_out
-        from wizard.importers.inventory.merging import Audit
+        from wizard.importers.columns.rows import has_letter_header
+        from wizard.importers.inventory.column_detection import detect_columns
+        from wizard.importers.inventory.guests import note_excluded_rows, read_machines
+        from wizard.importers.inventory.merging import ImportAudit
 
-        if is_lettered(self._table) and (_MACHINES not in self.words or len(self._table.header) == 1):
+        if has_letter_header(self._table) and (
+            _MACHINE_LIST_FIELD not in self.synonyms or len(self._table.header) == 1
+        ):
             # Without a header row, assume the column order of the target table.
-            given = dict(zip(self.words, self._table.header, strict=False))
-        columns = understand(self._table, given, self._words)
-        audit = Audit("")
-        listed = machines(columns, audit)
-        note_left_out(((one.row, one.excluded) for one in listed.machines), "", audit)
-        fields = tuple(field for field in self.words if columns.of(field))
-        places = {field: columns.of(field)[0] for field in fields}
-        written = dict(self._table.rows)
+            column_headings = dict(zip(self.synonyms, self._table.header, strict=False))
+        columns = detect_columns(self._table, column_headings, self._vocabularies)
+        audit = ImportAudit("")
+        listed = read_machines(columns, audit)
+        note_excluded_rows(((machine.row, machine.excluded) for machine in listed.machines), "", audit)
+        fields = tuple(field for field in self.synonyms if columns.columns_for(field))
+        indices = {field: columns.columns_for(field)[0] for field in fields}
+        raw_rows = dict(self._table.rows)
         cells = tuple(
-            tuple(_cell(one, field, written[one.row], places[field]) for field in fields)
-            for one in listed.machines
-            if one.excluded is None
+            tuple(_cell_value(machine, field, raw_rows[machine.row], indices[field]) for field in fields)
+            for machine in listed.machines
+            if machine.excluded is None
         )
         header = self._table.header
-        left = tuple(text.strip() for at, text in enumerate(header) if text.strip() and at not in columns.found)
-        return PastedRows(fields, cells, left, tuple(note.text for note in audit.notes))
+        ignored = tuple(
+            text.strip() for index, text in enumerate(header) if text.strip() and index not in columns.assignments
+        )
+        return PastedRows(fields, cells, ignored, tuple(note.text for note in audit.notes))
 
 
-def _cell(machine: Machine, field: str, cells: Sequence[object], at: int) -> str | int:
+def _cell_value(machine: MachineRow, field: str, cells: Sequence[object], index: int) -> str | int:
     from wizard.importers.columns.amounts import is_unknown
 
-    figure = machine.figures.get(field)
+    figure = machine.amounts.get(field)
     if figure is not None:
         return round(figure)
-    cell = str(cells[at]) if at < len(cells) else ""
+    cell = str(cells[index]) if index < len(cells) else ""
     return "" if is_unknown(cell) else cell

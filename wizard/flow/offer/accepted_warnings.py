@@ -7,52 +7,58 @@ import zlib
 from collections.abc import Iterable
 from functools import cache
 
-from wizard.assets import Assets, folder
-from wizard.flow.project.answers import answered
-from wizard.model.commercial import OfferTerms, SetAside
+from wizard.assets import AssetKind, asset_folder
+from wizard.flow.project.answers import with_answer
+from wizard.model.commercial import OfferTerms, WarningWaiver
 from wizard.model.findings import Finding
 from wizard.model.judgement import Level
 from wizard.model.project import Project
-from wizard.model.remedy import Accepted
+from wizard.model.remedy import AcceptedWarning
 from wizard.model.text import Text
 
 
 def warning_key(finding: Finding) -> str:
     """Return a key that identifies a warning regardless of its figures; one rule may raise several warnings."""
-    return f"{finding.rule}/{zlib.crc32(_sentence(finding.text).encode()):08x}"
+    return f"{finding.rule}/{zlib.crc32(_joined_templates(finding.text).encode()):08x}"
 
 
-def _sentence(text: Text) -> str:
+def _joined_templates(text: Text) -> str:
     template = original_wordings().get(text.template, text.template)
-    return template + "".join(_sentence(one) for one in dict(text.values).values() if isinstance(one, Text))
+    return template + "".join(
+        _joined_templates(value) for value in dict(text.values).values() if isinstance(value, Text)
+    )
 
 
 @cache
 def original_wordings() -> dict[str, str]:
     """Return the first wording of each reworded sentence: stored keys are checksums of that wording."""
-    return dict(json.loads((folder(Assets.RESOURCES) / "warning_keys.json").read_bytes()))
+    return dict(json.loads((asset_folder(AssetKind.RESOURCES) / "warning_keys.json").read_bytes()))
 
 
-def reason_for(terms: OfferTerms, finding: Finding) -> str | None:
+def acceptance_reason(terms: OfferTerms, finding: Finding) -> str | None:
     """Return the reason for accepting a warning, exactly as entered."""
-    return next((one.reason for one in terms.set_aside if one.warning == warning_key(finding)), None)
+    return next((entry.reason for entry in terms.set_aside if entry.warning == warning_key(finding)), None)
 
 
-def accepted(terms: OfferTerms, findings: Iterable[Finding]) -> tuple[Accepted, ...]:
+def accepted_warnings(terms: OfferTerms, findings: Iterable[Finding]) -> tuple[AcceptedWarning, ...]:
     """Return the accepted warnings; more severe findings cannot be accepted."""
-    warnings = (one for one in findings if one.level is Level.WARNING)
-    return tuple(Accepted(one, reason.strip()) for one in warnings if (reason := reason_for(terms, one)))
+    warnings = (finding for finding in findings if finding.level is Level.WARNING)
+    return tuple(
+        AcceptedWarning(warning, reason.strip())
+        for warning in warnings
+        if (reason := acceptance_reason(terms, warning))
+    )
 
 
-def still_open(terms: OfferTerms, findings: Iterable[Finding]) -> list[Finding]:
+def unaccepted_findings(terms: OfferTerms, findings: Iterable[Finding]) -> list[Finding]:
     """Return the findings without the accepted warnings."""
-    return [one for one in findings if not accepted(terms, [one])]
+    return [finding for finding in findings if not accepted_warnings(terms, [finding])]
 
 
-def set_aside(project: Project, finding: Finding, reason: str) -> Project:
+def accept_warning(project: Project, finding: Finding, reason: str) -> Project:
     """Return the project with a warning accepted; an empty reason withdraws the acceptance."""
     key = warning_key(finding)
-    kept = [one for one in project.offer.set_aside if one.warning != key]
+    kept = [entry for entry in project.offer.set_aside if entry.warning != key]
     if reason.strip():
-        kept.append(SetAside(warning=key, reason=reason))
-    return answered(project, "offer.set_aside", tuple(kept) or None)
+        kept.append(WarningWaiver(warning=key, reason=reason))
+    return with_answer(project, "offer.set_aside", tuple(kept) or None)

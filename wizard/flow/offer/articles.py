@@ -6,12 +6,12 @@ from collections.abc import Iterator, Sequence
 
 from wizard.model.article import ACCESSORIES
 from wizard.model.commercial import OfferMode
-from wizard.model.names import joined
+from wizard.model.names import join_texts
 from wizard.model.offer import OfferLine, Remark, RemarkLevel
 from wizard.model.text import Text
 
 
-def article_remarks(mode: OfferMode, lines: Sequence[OfferLine]) -> Iterator[Remark]:
+def check_orderability(mode: OfferMode, lines: Sequence[OfferLine]) -> Iterator[Remark]:
     """Yield a remark for each position that cannot be ordered. Further bid details depend on the tender."""
     level: RemarkLevel = "blocker" if mode == "binding" else "note"
     for line in lines if mode != "indication" else ():
@@ -23,10 +23,12 @@ def article_remarks(mode: OfferMode, lines: Sequence[OfferLine]) -> Iterator[Rem
                 "bill of materials."
             )
             yield Remark("blocker", text.filled(position=line.position), line.key)
-        yield from (Remark(level, text.filled(position=line.position), line.key) for text in _gaps(line))
+        yield from (
+            Remark(level, text.filled(position=line.position), line.key) for text in _missing_order_details(line)
+        )
 
 
-def _gaps(line: OfferLine) -> Iterator[Text]:
+def _missing_order_details(line: OfferLine) -> Iterator[Text]:
     article = line.article
     if line.goods and not (article.number or article.ean or article.of_class):
         yield Text("{position}: the manufacturer part number or EAN is missing.")
@@ -34,7 +36,7 @@ def _gaps(line: OfferLine) -> Iterator[Text]:
         yield Text(
             "{position}: not specified: {things}. Tick what is included under “Order details”, and add the rest as "
             "items.",
-            things=joined([ACCESSORIES[one] for one in article.lacks]),
+            things=join_texts([ACCESSORIES[accessory] for accessory in article.lacks]),
         )
     if article.machine and not (article.warranty.strip() or line.support.strip()):
         yield Text("{position}: the warranty and its response time are missing.")

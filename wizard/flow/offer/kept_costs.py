@@ -8,23 +8,23 @@ from wizard.model.offer import Offer
 from wizard.model.text import Text
 
 
-def kept_watts(offer: Offer) -> int | None:
+def kept_server_watts(offer: Offer) -> int | None:
     """Return the power draw of the kept servers; None if none are kept or the draw of any is unknown."""
     if offer.extension is None:
         return None
     kept, project = offer.extension.kept, offer.project
     if project.offer.costs.today_watts is not None and not project.existing.retire:
         return project.offer.costs.today_watts
-    if not kept or any(one.typical_watts is None for one in kept):
+    if not kept or any(server.typical_watts is None for server in kept):
         return None
-    return sum(one.count * (one.typical_watts or 0) for one in kept)
+    return sum(server.count * (server.typical_watts or 0) for server in kept)
 
 
-def kept_assumptions(offer: Offer) -> Iterator[Text]:
+def kept_server_assumptions(offer: Offer) -> Iterator[Text]:
     """Yield notes on which costs of the kept servers are included."""
     if offer.extension is None:
         return
-    costs, watts, until = offer.project.offer.costs, kept_watts(offer), offer.extension.lasts_until
+    costs, watts, until = offer.project.offer.costs, kept_server_watts(offer), offer.extension.lasts_until
     if watts is None:
         yield Text("The power draw of the retained servers is unknown; their energy costs are not included.")
     else:

@@ -7,15 +7,15 @@ from dataclasses import dataclass, replace
 from datetime import date
 from decimal import Decimal
 
-from wizard.engine.demand.remembered import Remembered
+from wizard.engine.demand.remembered import EqualityCache
 from wizard.flow.offer.hardware_edits import describe_purpose
-from wizard.flow.offer.position_numbers import place_numbers
+from wizard.flow.offer.position_numbers import assign_position_numbers
 from wizard.model.article import Article
 from wizard.model.assessment import BillLine
 from wizard.model.commercial import (
-    HEADINGS,
-    KEPT,
-    WORDING,
+    KEPT_EDITABLE_FIELDS,
+    KEPT_HEADING,
+    OFFER_HEADINGS,
     GroupTerms,
     OfferTerms,
     OwnPosition,
@@ -33,7 +33,7 @@ ONE = Decimal(1)
 
 
 @dataclass(frozen=True, slots=True)
-class Priced:
+class PricedLine:
     """An offer line with its vendor-only pricing data."""
 
     line: OfferLine
@@ -49,58 +49,68 @@ class Priced:
 
 
 @dataclass(frozen=True, slots=True)
-class Setting:
+class PricingContext:
     """The terms, default VAT rate and date used to price every line."""
 
     terms: OfferTerms
     vat_percent: Decimal
     on: date
 
-    def group(self, name: str) -> GroupTerms | None:
+    def group_terms(self, name: str) -> GroupTerms | None:
         """Return the terms of a bill heading, if any are set."""
-        return next((one for one in self.terms.groups if one.group == name), None)
+        return next((terms for terms in self.terms.groups if terms.group == name), None)
 
 
-_PRICED = Remembered[tuple[tuple[Revision, ...], tuple[BillLine, ...], Setting], tuple[Priced, ...]](maxsize=4)
+_LINES_CACHE = EqualityCache[tuple[tuple[Revision, ...], tuple[BillLine, ...], PricingContext], tuple[PricedLine, ...]](
+    maxsize=4
+)
 """The lines are priced twice: once for the budget check, and again when the offer is built."""
 
 
-def priced_lines(project: Project, bill: tuple[BillLine, ...], setting: Setting) -> tuple[Priced, ...]:
+def price_lines(project: Project, bill: tuple[BillLine, ...], pricing: PricingContext) -> tuple[PricedLine, ...]:
     """Return all positions, numbered and in order, including those dropped since an earlier revision."""
-    return _PRICED.answer((project.revisions, bill, setting), lambda: tuple(_priced(project.revisions, bill, setting)))
+    return _LINES_CACHE.get_or_compute(
+        (project.revisions, bill, pricing), lambda: tuple(_build_lines(project.revisions, bill, pricing))
+    )
 
 
-def _priced(revisions: Sequence[Revision], bill: Sequence[BillLine], setting: Setting) -> list[Priced]:
-    edits = {edit.key: edit for edit in setting.terms.edits}
+def _build_lines(revisions: Sequence[Revision], bill: Sequence[BillLine], pricing: PricingContext) -> list[PricedLine]:
+    edits = {edit.key: edit for edit in pricing.terms.edits}
     sized = [
-        (_kept if line.group == KEPT else _sized)(key, line, edits.get(key, NO_EDIT), setting)
+        (_price_kept_line if line.group == KEPT_HEADING else _price_sized_line)(
+            key, line, edits.get(key, NO_EDIT), pricing
+        )
         for key, line in zip(line_keys(bill), bill, strict=True)
         if not edits.get(key, NO_EDIT).removed
     ]
-    own = [_own(position, setting) for position in setting.terms.positions]
-    found: list[Priced] = []
-    for group in HEADINGS:
-        members = _in_order([one for one in sized if one.line.group == group], own, setting.terms, group)
-        found += _numbered(members, group, revisions)
-    return _with_accessories(_with_alternatives(found))
+    custom = [_price_custom_line(position, pricing) for position in pricing.terms.positions]
+    lines: list[PricedLine] = []
+    for group in OFFER_HEADINGS:
+        members = _insert_custom_lines(
+            [priced for priced in sized if priced.line.group == group], custom, pricing.terms, group
+        )
+        lines += _number_lines(members, group, revisions)
+    return _resolve_accessories(_link_alternatives(lines))
 
 
-def _with_accessories(lines: list[Priced]) -> list[Priced]:
+def _resolve_accessories(lines: list[PricedLine]) -> list[PricedLine]:
     """Stop reporting an accessory as missing if it is offered as a position for each machine."""
     sold = {
-        (one.edit.after, one.edit.accessory): one.line.quantity
-        for one in lines
-        if isinstance(one.edit, OwnPosition) and one.edit.accessory and one.line.priced
+        (priced.edit.after, priced.edit.accessory): priced.line.quantity
+        for priced in lines
+        if isinstance(priced.edit, OwnPosition) and priced.edit.accessory and priced.line.priced
     }
 
-    def whole(line: OfferLine) -> OfferLine:
-        lacks = tuple(one for one in line.article.lacks if sold.get((line.key, one), 0) < line.quantity)
+    def without_sold_accessories(line: OfferLine) -> OfferLine:
+        lacks = tuple(
+            accessory for accessory in line.article.lacks if sold.get((line.key, accessory), 0) < line.quantity
+        )
         return replace(line, article=replace(line.article, lacks=lacks))
 
-    return [replace(one, line=whole(one.line)) for one in lines] if sold else lines
+    return [replace(priced, line=without_sold_accessories(priced.line)) for priced in lines] if sold else lines
 
 
-def _article(listed: Article, edit: SizedEdit) -> Article:
+def _effective_article(listed: Article, edit: SizedEdit) -> Article:
     """Return the catalogue article, overridden by the part number and text entered for this offer."""
     number = edit.number.strip()
     if not number:
@@ -109,67 +119,74 @@ def _article(listed: Article, edit: SizedEdit) -> Article:
     return replace(listed, number=number, ean=ean, of_class=listed.of_class and not edit.text)
 
 
-def _in_order(sized: list[Priced], own: list[Priced], terms: OfferTerms, group: str) -> list[Priced]:
+def _insert_custom_lines(
+    sized: list[PricedLine], custom: list[PricedLine], terms: OfferTerms, group: str
+) -> list[PricedLine]:
     order = list(sized)
-    behind = {position.id: position.after for position in terms.positions}
-    for one in own:
-        if one.line.group == group:
-            after = behind[one.line.key]
-            place = len(order)
+    anchors = {position.id: position.after for position in terms.positions}
+    for priced in custom:
+        if priced.line.group == group:
+            after = anchors[priced.line.key]
+            index = len(order)
             if after is not None:
-                place = next((n for n, other in enumerate(order, start=1) if other.line.key == after), place)
-            order.insert(place, one)
+                index = next((n for n, other in enumerate(order, start=1) if other.line.key == after), index)
+            order.insert(index, priced)
     return order
 
 
-def _numbered(members: list[Priced], group: str, revisions: Sequence[Revision]) -> Iterator[Priced]:
+def _number_lines(members: list[PricedLine], group: str, revisions: Sequence[Revision]) -> Iterator[PricedLine]:
     """Number a heading's positions. Sent positions keep their number and stay listed when dropped."""
-    head = f"{HEADINGS.index(group) + 1:02}"
+    prefix = f"{OFFER_HEADINGS.index(group) + 1:02}"
     sent: dict[str, SentPosition] = {
         position.key: position
         for revision in revisions
         for position in revision.positions
-        if position.number.startswith(f"{head}.")
+        if position.number.startswith(f"{prefix}.")
     }
-    last = {position.key: revision.label for revision in revisions for position in revision.positions}
-    known = {key: int(position.number[3:]) for key, position in sent.items()}
-    numbers = place_numbers([one.line.key for one in members], known)
-    kept = {one.line.key for one in members}
+    last_revision = {position.key: revision.label for revision in revisions for position in revision.positions}
+    sent_numbers = {key: int(position.number[3:]) for key, position in sent.items()}
+    numbers = assign_position_numbers([priced.line.key for priced in members], sent_numbers)
+    present = {priced.line.key for priced in members}
     numbered = [
-        (numbers[one.line.key], replace(one, line=replace(one.line, position=f"{head}.{numbers[one.line.key]:04}")))
-        for one in members
+        (
+            numbers[priced.line.key],
+            replace(priced, line=replace(priced.line, position=f"{prefix}.{numbers[priced.line.key]:04}")),
+        )
+        for priced in members
     ]
     numbered += [
-        (known[key], _dropped(position, group, last[key])) for key, position in sent.items() if key not in kept
+        (sent_numbers[key], _dropped_line(position, group, last_revision[key]))
+        for key, position in sent.items()
+        if key not in present
     ]
-    yield from (one for _, one in _with_subtotals(sorted(numbered, key=lambda pair: pair[0])))
+    yield from (priced for _, priced in _fill_subtotals(sorted(numbered, key=lambda pair: pair[0])))
 
 
-def _with_subtotals(numbered: list[tuple[int, Priced]]) -> Iterator[tuple[int, Priced]]:
+def _fill_subtotals(numbered: list[tuple[int, PricedLine]]) -> Iterator[tuple[int, PricedLine]]:
     """Set each subtotal to the sum of the counted lines since the previous subtotal."""
     sums = {"once": ZERO, "year": ZERO}
-    for number, one in numbered:
-        line = one.line
+    for number, priced in numbered:
+        line = priced.line
         if line.kind == "subtotal" and not line.dropped:
-            one = replace(one, line=replace(line, net=sums[line.per]))
+            priced = replace(priced, line=replace(line, net=sums[line.per]))
             sums[line.per] = ZERO
         elif line.counted:
             sums[line.per] += line.net
-        yield number, one
+        yield number, priced
 
 
-def _with_alternatives(lines: list[Priced]) -> list[Priced]:
-    by_key = {one.line.key: one.line for one in lines}
+def _link_alternatives(lines: list[PricedLine]) -> list[PricedLine]:
+    by_key = {priced.line.key: priced.line for priced in lines}
     result = []
-    for one in lines:
-        base = by_key.get(one.edit.base or "")
-        if one.line.kind == "alternative" and base is not None:
-            one = replace(one, line=replace(one.line, base=base.position))
-        result.append(one)
+    for priced in lines:
+        base = by_key.get(priced.edit.base or "")
+        if priced.line.kind == "alternative" and base is not None:
+            priced = replace(priced, line=replace(priced.line, base=base.position))
+        result.append(priced)
     return result
 
 
-def _dropped(sent: SentPosition, group: str, label: str) -> Priced:
+def _dropped_line(sent: SentPosition, group: str, label: str) -> PricedLine:
     line = OfferLine(
         position=sent.number,
         key=sent.key,
@@ -186,18 +203,18 @@ def _dropped(sent: SentPosition, group: str, label: str) -> Priced:
         because=Text("removed since revision {label}", label=label),
         dropped=True,
     )
-    return Priced(line, None, None, None, NO_EDIT)
+    return PricedLine(line, None, None, None, NO_EDIT)
 
 
-def _sized(key: str, line: BillLine, edit: SizedEdit, setting: Setting) -> Priced:
+def _price_sized_line(key: str, line: BillLine, edit: SizedEdit, pricing: PricingContext) -> PricedLine:
     list_net = line.list_net if edit.list_net is None else edit.list_net
     purchase = line.purchase_net if edit.purchase_net is None else edit.purchase_net
     quantity = Decimal(line.quantity) if edit.quantity is None else edit.quantity
-    price = selling_price(edit, setting.terms, line.group, list_net, purchase, line.usual_net)
-    support, years = _support(edit, setting, line.group)
-    each = to_cents(price.unit_net or ZERO)
-    by_hand = edit.unit_net is not None or edit.purchase_net is not None or edit.list_net is not None
-    made = OfferLine(
+    price = selling_price(edit, pricing.terms, line.group, list_net, purchase, line.usual_net)
+    support, years = _support_terms(edit, pricing, line.group)
+    unit_net = to_cents(price.unit_net or ZERO)
+    manual_price = edit.unit_net is not None or edit.purchase_net is not None or edit.list_net is not None
+    offer_line = OfferLine(
         position="",
         key=key,
         kind=edit.kind or "normal",
@@ -207,9 +224,9 @@ def _sized(key: str, line: BillLine, edit: SizedEdit, setting: Setting) -> Price
         quantity=quantity,
         unit="piece",
         per=line.per,
-        unit_net=each,
-        net=to_cents(quantity * each),
-        vat_percent=_vat(edit, setting, line.group),
+        unit_net=unit_net,
+        net=to_cents(quantity * unit_net),
+        vat_percent=_vat_rate(edit, pricing, line.group),
         because=describe_purpose(line, edit),
         note=edit.note,
         list_net=price.before_net,
@@ -217,46 +234,48 @@ def _sized(key: str, line: BillLine, edit: SizedEdit, setting: Setting) -> Price
         support=support,
         support_years=years,
         lead_weeks=edit.lead_weeks,
-        article=_article(line.article, edit),
+        article=_effective_article(line.article, edit),
         edited=edit is not NO_EDIT,
         price_date=edit.price_date or line.price_date,
         price_valid_until=edit.valid_until or (None if line.price_valid_until == date.max else line.price_valid_until),
         price_source=edit.price_source or line.price_source,
         price_confidence=line.price_confidence,
-        price_stale=setting.on > (edit.valid_until or line.price_valid_until),
-        price_estimated=line.price_estimated and not by_hand,
-        price_indicative=line.price_indicative and not by_hand,
+        price_stale=pricing.on > (edit.valid_until or line.price_valid_until),
+        price_estimated=line.price_estimated and not manual_price,
+        price_indicative=line.price_indicative and not manual_price,
     )
-    priced = Priced(
-        made, list_net, purchase, line.quantity, edit, price.unit_net or ZERO, price.from_purchase, line.at_cost
+    priced = PricedLine(
+        offer_line, list_net, purchase, line.quantity, edit, price.unit_net or ZERO, price.from_purchase, line.at_cost
     )
-    named = edit.unit_net is not None or each
-    return _finished(_on_request(priced) if line.on_request and not named else priced, setting)
+    has_price = edit.unit_net is not None or unit_net
+    return _finalise_line(_mark_on_request(priced) if line.on_request and not has_price else priced, pricing)
 
 
-def _kept(key: str, line: BillLine, edit: SizedEdit, setting: Setting) -> Priced:
-    said = edit if edit is NO_EDIT else SizedEdit(key=key, **{name: getattr(edit, name) for name in WORDING})
-    return _without_price(_sized(key, line, said, setting))
+def _price_kept_line(key: str, line: BillLine, edit: SizedEdit, pricing: PricingContext) -> PricedLine:
+    wording = (
+        edit if edit is NO_EDIT else SizedEdit(key=key, **{name: getattr(edit, name) for name in KEPT_EDITABLE_FIELDS})
+    )
+    return _clear_price_metadata(_price_sized_line(key, line, wording, pricing))
 
 
-def _on_request(one: Priced) -> Priced:
+def _mark_on_request(priced: PricedLine) -> PricedLine:
     """Mark a line as priced on request, in its text too: revisions and partner workbooks keep only that and 0."""
-    text = Text("{text} (price on request)", text=one.line.text)
-    return _without_price(replace(one, line=replace(one.line, text=text, on_request=True)))
+    text = Text("{text} (price on request)", text=priced.line.text)
+    return _clear_price_metadata(replace(priced, line=replace(priced.line, text=text, on_request=True)))
 
 
-def _without_price(one: Priced) -> Priced:
+def _clear_price_metadata(priced: PricedLine) -> PricedLine:
     """Clear the price metadata of a line without a price, so that it is neither expired nor estimated."""
-    line = replace(one.line, price_date=None, price_valid_until=None, price_source="", price_confidence=None)
+    line = replace(priced.line, price_date=None, price_valid_until=None, price_source="", price_confidence=None)
     line = replace(line, price_stale=False, price_estimated=False, price_indicative=False)
-    return replace(one, line=line, at_cost=False)
+    return replace(priced, line=line, at_cost=False)
 
 
-def _own(position: OwnPosition, setting: Setting) -> Priced:
-    price = selling_price(position, setting.terms, position.group, None, None, position.list_net)
-    support, years = _support(position, setting, position.group)
-    quantity, each = ONE if position.quantity is None else position.quantity, to_cents(price.unit_net or ZERO)
-    made = OfferLine(
+def _price_custom_line(position: OwnPosition, pricing: PricingContext) -> PricedLine:
+    price = selling_price(position, pricing.terms, position.group, None, None, position.list_net)
+    support, years = _support_terms(position, pricing, position.group)
+    quantity, unit_net = ONE if position.quantity is None else position.quantity, to_cents(price.unit_net or ZERO)
+    offer_line = OfferLine(
         position="",
         key=position.id,
         kind=position.kind or "normal",
@@ -266,9 +285,9 @@ def _own(position: OwnPosition, setting: Setting) -> Priced:
         quantity=quantity,
         unit=position.unit,
         per=position.per,
-        unit_net=each,
-        net=to_cents(quantity * each),
-        vat_percent=_vat(position, setting, position.group),
+        unit_net=unit_net,
+        net=to_cents(quantity * unit_net),
+        vat_percent=_vat_rate(position, pricing, position.group),
         because=Text("{nothing}", nothing=""),
         note=position.note,
         list_net=price.before_net,
@@ -281,44 +300,46 @@ def _own(position: OwnPosition, setting: Setting) -> Priced:
         price_date=position.price_date,
         price_valid_until=position.valid_until,
         price_source=position.price_source,
-        price_stale=position.valid_until is not None and setting.on > position.valid_until,
+        price_stale=position.valid_until is not None and pricing.on > position.valid_until,
     )
-    known = position.list_net, position.purchase_net
-    priced = Priced(made, *known, None, position, price.unit_net or ZERO, price.from_purchase)
-    return _finished(priced, setting)
+    base_prices = position.list_net, position.purchase_net
+    priced = PricedLine(offer_line, *base_prices, None, position, price.unit_net or ZERO, price.from_purchase)
+    return _finalise_line(priced, pricing)
 
 
-def _support(terms: PositionTerms, setting: Setting, group: str) -> tuple[str, int | None]:
-    heading = setting.group(group)
+def _support_terms(terms: PositionTerms, pricing: PricingContext, group: str) -> tuple[str, int | None]:
+    heading = pricing.group_terms(group)
     if heading is None:
         return terms.support, terms.support_years
     years = terms.support_years if terms.support_years is not None else heading.support_years
     return terms.support or heading.support, years
 
 
-def _vat(terms: PositionTerms, setting: Setting, group: str) -> Decimal:
-    if setting.terms.reverse_charge:
+def _vat_rate(terms: PositionTerms, pricing: PricingContext, group: str) -> Decimal:
+    if pricing.terms.reverse_charge:
         return ZERO
-    heading = setting.group(group)
-    for percent in (terms.vat_percent, None if heading is None else heading.vat_percent, setting.terms.vat_percent):
+    heading = pricing.group_terms(group)
+    for percent in (terms.vat_percent, None if heading is None else heading.vat_percent, pricing.terms.vat_percent):
         if percent is not None:
             return percent
-    return setting.vat_percent
+    return pricing.vat_percent
 
 
-def _finished(one: Priced, setting: Setting) -> Priced:
+def _finalise_line(priced: PricedLine, pricing: PricingContext) -> PricedLine:
     """Zero the amounts of an unpriced line, and convert a lump sum to a single unit at its full amount."""
-    line = one.line
-    if not setting.terms.show_discounts:
+    line = priced.line
+    if not pricing.terms.show_discounts:
         line = replace(line, list_net=None, discount_percent=None)
     if not line.priced:
         empty = replace(line, quantity=Decimal(0), unit_net=ZERO, net=ZERO, list_net=None, discount_percent=None)
-        return replace(one, line=empty, purchase_net=None, list_net=None)
+        return replace(priced, line=empty, purchase_net=None, list_net=None)
     if line.kind != "lump-sum":
-        return one if line is one.line else replace(one, line=line)
+        return priced if line is priced.line else replace(priced, line=line)
 
-    def whole(amount: Decimal | None) -> Decimal | None:
+    def line_total(amount: Decimal | None) -> Decimal | None:
         return None if amount is None else to_cents(amount * line.quantity)
 
     lump = replace(line, quantity=ONE, unit="lump", unit_net=line.net, list_net=None, discount_percent=None)
-    return replace(one, line=lump, purchase_net=whole(one.purchase_net), list_net=whole(one.list_net))
+    return replace(
+        priced, line=lump, purchase_net=line_total(priced.purchase_net), list_net=line_total(priced.list_net)
+    )

@@ -11,7 +11,7 @@ from wizard.model.text import Text
 
 _BEYOND_LATIN: Final = re.compile("[^\0-\u017f‘’“”„–—…€]")
 """The bundled fonts cover all other characters, so most offers never load a font for this check."""
-_EXAMPLES: Final = 8
+_MAX_EXAMPLES: Final = 8
 _CUSTOMER_FIELDS: Final = {
     "name": Text("Customer"),
     "contact": Text("Contact"),
@@ -28,14 +28,14 @@ def check_glyphs(offer: Offer) -> Iterator[Remark]:
     for field, text in _printed_texts(offer):
         if not _BEYOND_LATIN.search(text):
             continue
-        from wizard.documents.fonts import unprintable
+        from wizard.documents.fonts import unsupported_characters
 
-        if missing := unprintable(text):
+        if missing := unsupported_characters(text):
             message = Text(
                 "{field}: no installed font contains the characters {characters}, so the PDF shows boxes instead. "
                 "Install a TrueType font that contains them and restart Rackwright, or change the text.",
                 field=field,
-                characters=" ".join(missing[:_EXAMPLES]),
+                characters=" ".join(missing[:_MAX_EXAMPLES]),
             )
             yield Remark("note", message)
 

@@ -14,7 +14,7 @@ from wizard.model.project import Project
 _DIGITS: Final = 8
 
 
-def automatic_number(offer: Offer) -> str:
+def automatic_offer_number(offer: Offer) -> str:
     """Return a number derived from the offer's content, so that different offers get different numbers.
 
     Purchase prices and margins are left out: the number must not let a customer test guesses of them.
@@ -28,20 +28,20 @@ def automatic_number(offer: Offer) -> str:
     ]
     content = (offer.assessment.fingerprint, offer.topology, terms, offer.vendor, *offer.contact.said, offer.vat.gross)
     text = "\0".join(map(str, (*content, *(value for line in lines for value in line))))
-    return _format(offer.date, hashlib.sha256(text.encode(errors="replace")).hexdigest())
+    return _format_number(offer.date, hashlib.sha256(text.encode(errors="replace")).hexdigest())
 
 
-def random_number(on: date) -> str:
+def random_offer_number(on: date) -> str:
     """Return a number for a copy, whose content does not yet differ from that of other copies."""
-    return _format(on, secrets.token_hex(_DIGITS))
+    return _format_number(on, secrets.token_hex(_DIGITS))
 
 
-def with_number(project: Project, number: str) -> Project:
+def with_offer_number(project: Project, number: str) -> Project:
     """Return the project with this offer number, unless it has one."""
     if project.offer.number:
         return project
     return project.model_copy(update={"offer": project.offer.model_copy(update={"number": number})})
 
 
-def _format(on: date, digits: str) -> str:
+def _format_number(on: date, digits: str) -> str:
     return f"AN-{on:%Y}-{digits[:_DIGITS].upper()}"

@@ -10,68 +10,73 @@ from wizard.model.commercial import OfferTerms
 from wizard.model.money import ZERO, to_cents
 from wizard.model.offer import OfferLine
 
-_Place = tuple[str, Decimal, str]
+_RoundingKey = tuple[str, Decimal, str]
 """The level at which discounts are rounded: heading, VAT rate, and one-off or yearly."""
-_Sums = Mapping[_Place, Decimal]
+_SumsByKey = Mapping[_RoundingKey, Decimal]
 
 
-class Choices:
+class OptionCalculator:
     """Calculates, to the cent, how taking an option or alternative changes the offer total."""
 
     def __init__(self, lines: Sequence[OfferLine], terms: OfferTerms) -> None:
         self._lines = {line.position: line for line in lines if line.priced}
-        self._counted = _sums(line for line in lines if line.counted)
-        self._headings: dict[str, Decimal] = {one.group: one.discount_percent or ZERO for one in terms.groups}
-        self._whole = terms.discount_percent or ZERO
+        self._base_sums = _sum_lines(line for line in lines if line.counted)
+        self._heading_discounts: dict[str, Decimal] = {
+            group.group: group.discount_percent or ZERO for group in terms.groups
+        }
+        self._offer_discount = terms.discount_percent or ZERO
 
-    def options(self) -> tuple[Decimal, Decimal]:
+    def all_options_difference(self) -> tuple[Decimal, Decimal]:
         """Return the change in the one-off and yearly sums if all options are taken."""
-        return self._change([line for line in self._lines.values() if line.kind == "optional"])
+        return self._difference([line for line in self._lines.values() if line.kind == "optional"])
 
-    def shown(self, line: OfferLine, years: int) -> OfferLine:
+    def with_difference(self, line: OfferLine, years: int) -> OfferLine:
         """Return an option or alternative line with its effect on the total over ``years``."""
         base = self._lines.get(line.base or "")
         if line.position not in self._lines or line.kind != ("optional" if base is None else "alternative"):
             return line
-        once, year = self._change([line], [] if base is None else [base])
+        once, year = self._difference([line], [] if base is None else [base])
         return replace(line, difference_net=once + years * year)
 
-    def _change(self, taken: Sequence[OfferLine], instead_of: Sequence[OfferLine] = ()) -> tuple[Decimal, Decimal]:
+    def _difference(self, taken: Sequence[OfferLine], instead_of: Sequence[OfferLine] = ()) -> tuple[Decimal, Decimal]:
         """Return the one-off and yearly difference of taking ``taken`` in place of ``instead_of``."""
-        rest = _less(self._counted, _sums(line for line in instead_of if line.counted))
-        before, after = (_more(rest, _sums(lines)) for lines in (instead_of, taken))
+        rest = _subtract_sums(self._base_sums, _sum_lines(line for line in instead_of if line.counted))
+        before, after = (_add_sums(rest, _sum_lines(lines)) for lines in (instead_of, taken))
         rates = {line.vat_percent for line in (*taken, *instead_of)}
         once, year = (
-            sum((self._net(after, rate, per) - self._net(before, rate, per) for rate in rates), ZERO)
+            sum(
+                (self._discounted_net(after, rate, per) - self._discounted_net(before, rate, per) for rate in rates),
+                ZERO,
+            )
             for per in ("once", "year")
         )
         return once, year
 
-    def _net(self, sums: _Sums, rate: Decimal, per: str) -> Decimal:
+    def _discounted_net(self, sums: _SumsByKey, rate: Decimal, per: str) -> Decimal:
         """Return the net sum at one VAT rate after discounts, each rounded as on the bill."""
         headings = (
-            _discounted(amount, self._headings.get(group, ZERO))
-            for (group, vat, how), amount in sums.items()
-            if (vat, how) == (rate, per)
+            _apply_discount(amount, self._heading_discounts.get(group, ZERO))
+            for (group, vat, period), amount in sums.items()
+            if (vat, period) == (rate, per)
         )
-        return _discounted(sum(headings, ZERO), self._whole)
+        return _apply_discount(sum(headings, ZERO), self._offer_discount)
 
 
-def _sums(lines: Iterable[OfferLine]) -> dict[_Place, Decimal]:
-    sums: dict[_Place, Decimal] = {}
+def _sum_lines(lines: Iterable[OfferLine]) -> dict[_RoundingKey, Decimal]:
+    sums: dict[_RoundingKey, Decimal] = {}
     for line in lines:
-        place = (line.group, line.vat_percent, line.per)
-        sums[place] = sums.get(place, ZERO) + line.net
+        key = (line.group, line.vat_percent, line.per)
+        sums[key] = sums.get(key, ZERO) + line.net
     return sums
 
 
-def _more(sums: _Sums, others: _Sums) -> _Sums:
-    return {place: sums.get(place, ZERO) + others.get(place, ZERO) for place in {**sums, **others}}
+def _add_sums(sums: _SumsByKey, others: _SumsByKey) -> _SumsByKey:
+    return {key: sums.get(key, ZERO) + others.get(key, ZERO) for key in {**sums, **others}}
 
 
-def _less(sums: _Sums, others: _Sums) -> _Sums:
-    return _more(sums, {place: -amount for place, amount in others.items()})
+def _subtract_sums(sums: _SumsByKey, others: _SumsByKey) -> _SumsByKey:
+    return _add_sums(sums, {key: -amount for key, amount in others.items()})
 
 
-def _discounted(amount: Decimal, percent: Decimal) -> Decimal:
+def _apply_discount(amount: Decimal, percent: Decimal) -> Decimal:
     return amount - to_cents(amount * percent / 100)

@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 
-STEP = 10
+POSITION_NUMBER_STEP = 10
 
 
-def place_numbers(keys: Sequence[str], known: Mapping[str, int], used: int = 0) -> dict[str, int]:
+def assign_position_numbers(keys: Sequence[str], known: Mapping[str, int], highest_used: int = 0) -> dict[str, int]:
     """Assign a number to every position key of one heading.
 
     Known numbers are kept. A new key gets a number between its neighbours if one is free, otherwise one after all
@@ -19,49 +19,49 @@ def place_numbers(keys: Sequence[str], known: Mapping[str, int], used: int = 0) 
         Position keys in display order.
     known
         Numbers already sent, including those of removed positions.
-    used
+    highest_used
         The highest number ever assigned under this heading.
 
     Examples
     --------
-    >>> place_numbers(["a", "b"], {})
+    >>> assign_position_numbers(["a", "b"], {})
     {'a': 10, 'b': 20}
-    >>> place_numbers(["a", "new", "b", "last"], {"a": 10, "b": 20})
+    >>> assign_position_numbers(["a", "new", "b", "last"], {"a": 10, "b": 20})
     {'a': 10, 'new': 15, 'b': 20, 'last': 30}
     """
     taken = set(known.values())
-    end = max([used, *taken], default=0)
+    highest = max([highest_used, *taken], default=0)
     numbers = {key: known[key] for key in keys if key in known}
-    waiting: list[str] = []
+    pending: list[str] = []
     below = 0
     for key in keys:
         if key not in numbers:
-            waiting.append(key)
+            pending.append(key)
             continue
-        left = _between(waiting, below, numbers[key], taken, numbers) if numbers[key] > below else waiting
-        for late in left:
-            end = _behind(late, end, taken, numbers)
-        below, waiting = max(below, numbers[key]), []
-    for key in waiting:
-        end = _behind(key, end, taken, numbers)
+        unplaced = _number_between(pending, below, numbers[key], taken, numbers) if numbers[key] > below else pending
+        for pending_key in unplaced:
+            highest = _number_at_end(pending_key, highest, taken, numbers)
+        below, pending = max(below, numbers[key]), []
+    for key in pending:
+        highest = _number_at_end(key, highest, taken, numbers)
     return {key: numbers[key] for key in keys}
 
 
-def _between(waiting: list[str], below: int, above: int, taken: set[int], numbers: dict[str, int]) -> list[str]:
+def _number_between(pending: list[str], below: int, above: int, taken: set[int], numbers: dict[str, int]) -> list[str]:
     """Spread the pending keys evenly between two known numbers; return the keys if they do not fit."""
     free = [number for number in range(below + 1, above) if number not in taken]
-    if len(free) < len(waiting):
-        return waiting
-    round_ones = [number for number in free if number % (STEP // 2) == 0]
-    free = round_ones if len(round_ones) >= len(waiting) else free
-    for place, key in enumerate(waiting, start=1):
-        numbers[key] = free[len(free) * place // (len(waiting) + 1)]
+    if len(free) < len(pending):
+        return pending
+    round_numbers = [number for number in free if number % (POSITION_NUMBER_STEP // 2) == 0]
+    free = round_numbers if len(round_numbers) >= len(pending) else free
+    for index, key in enumerate(pending, start=1):
+        numbers[key] = free[len(free) * index // (len(pending) + 1)]
         taken.add(numbers[key])
     return []
 
 
-def _behind(key: str, end: int, taken: set[int], numbers: dict[str, int]) -> int:
-    number = (end // STEP + 1) * STEP
+def _number_at_end(key: str, highest: int, taken: set[int], numbers: dict[str, int]) -> int:
+    number = (highest // POSITION_NUMBER_STEP + 1) * POSITION_NUMBER_STEP
     numbers[key] = number
     taken.add(number)
     return number

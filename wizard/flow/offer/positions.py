@@ -13,25 +13,25 @@ from pydantic import BaseModel, ValidationError
 
 from wizard.model.article import ACCESSORIES, Accessory
 from wizard.model.commercial import (
-    KEPT,
-    WORDING,
+    KEPT_EDITABLE_FIELDS,
+    KEPT_HEADING,
     GroupTerms,
     OfferGroup,
     OfferTerms,
     OwnPosition,
     PositionKind,
     PositionTerms,
+    SalesUnit,
     SizedEdit,
-    UnitWord,
 )
 from wizard.model.faults import InputFault
 from wizard.model.offer import OfferLine
 from wizard.model.project import Project
 from wizard.model.text import Language, Text
-from wizard.model.units import whole
-from wizard.persistence.faults import faults_of
+from wizard.model.units import floor_exact
+from wizard.persistence.faults import describe_validation_errors
 
-SERVICES: tuple[tuple[OfferGroup, UnitWord, Text], ...] = (
+STANDARD_SERVICES: tuple[tuple[OfferGroup, SalesUnit, Text], ...] = (
     ("services", "day", Text("Installation and commissioning")),
     ("services", "day", Text("VM migration")),
     ("services", "day", Text("Acceptance tests: failover, restore, throughput")),
@@ -40,7 +40,7 @@ SERVICES: tuple[tuple[OfferGroup, UnitWord, Text], ...] = (
     ("support", "month", Text("Operational support")),
 )
 """Services that most offers include; the vendor supplies days and rates."""
-NEW_WORDS: Mapping[PositionKind, Text] = {
+NEW_POSITION_TEXTS: Mapping[PositionKind, Text] = {
     "normal": Text("New item"),
     "optional": Text("New option"),
     "alternative": Text("New alternative"),
@@ -70,51 +70,56 @@ def change_position(project: Project, line: OfferLine, **changes: Any) -> Projec
         If a value is invalid; each message starts with the field's path.
     """
     if line.own:
-        return _change_own(project, line.key, changes)
-    if line.group == KEPT and any(value is not None for name, value in changes.items() if name not in WORDING):
+        return _change_custom_position(project, line.key, changes)
+    if line.group == KEPT_HEADING and any(
+        value is not None for name, value in changes.items() if name not in KEPT_EDITABLE_FIELDS
+    ):
         raise InputFault(Text("Retained equipment is not sold: only its text, note and support can be changed."))
     edits = {edit.key: edit for edit in project.offer.edits}
     if "quantity" in changes:
         quantity = changes["quantity"]
         changes["sized_quantity"] = None if quantity is None else _sized_quantity(line, edits.get(line.key))
-    place = f"offer.positions.{line.key}"
-    edit = _changed(edits.get(line.key) or SizedEdit(key=line.key), changes, place)
+    path = f"offer.positions.{line.key}"
+    edit = _apply_changes(edits.get(line.key) or SizedEdit(key=line.key), changes, path)
     if edit.model_fields_set <= {"key"}:
         edits.pop(line.key, None)
     else:
         edits[line.key] = edit
-    return with_terms(project, edits=tuple(edits.values()))
+    return replace_offer_lists(project, edits=tuple(edits.values()))
 
 
-def _sized_quantity(line: OfferLine, known: SizedEdit | None) -> int | None:
+def _sized_quantity(line: OfferLine, edit: SizedEdit | None) -> int | None:
     """Return the sized quantity, which the line shows until it is overridden."""
-    if known is None or known.quantity is None:
-        return None if line.kind == "lump-sum" else whole(line.quantity)
-    return known.sized_quantity
+    if edit is None or edit.quantity is None:
+        return None if line.kind == "lump-sum" else floor_exact(line.quantity)
+    return edit.sized_quantity
 
 
-def _change_own(project: Project, id: str, changes: dict[str, Any]) -> Project:
+def _change_custom_position(project: Project, id: str, changes: dict[str, Any]) -> Project:
     if "id" in changes:
         raise InputFault(Text("offer.positions: an ID cannot be changed"))
     positions = [
-        _changed(own, changes, f"offer.positions.{id}") if own.id == id else own for own in project.offer.positions
+        _apply_changes(position, changes, f"offer.positions.{id}") if position.id == id else position
+        for position in project.offer.positions
     ]
-    return with_terms(project, positions=tuple(positions))
+    return replace_offer_lists(project, positions=tuple(positions))
 
 
 def reset_position(project: Project, key: str) -> Project:
     """Revert all edits of a sized position."""
-    return with_terms(project, edits=tuple(edit for edit in project.offer.edits if edit.key != key))
+    return replace_offer_lists(project, edits=tuple(edit for edit in project.offer.edits if edit.key != key))
 
 
 def remove_position(project: Project, line: OfferLine) -> Project:
     """Delete a custom position, or exclude a sized one until :func:`reset_position` is called."""
     if not line.own:
         return change_position(project, line, removed=True)
-    return with_terms(project, positions=tuple(own for own in project.offer.positions if own.id != line.key))
+    return replace_offer_lists(
+        project, positions=tuple(position for position in project.offer.positions if position.id != line.key)
+    )
 
 
-def add_position(project: Project, text: str, *, group: OfferGroup = "services", **said: Any) -> Project:
+def add_position(project: Project, text: str, *, group: OfferGroup = "services", **fields: Any) -> Project:
     """Add a custom position, such as a service, option, text or subtotal.
 
     Raises
@@ -122,49 +127,49 @@ def add_position(project: Project, text: str, *, group: OfferGroup = "services",
     InputFault
         If a value is invalid.
     """
-    taken = {own.id for own in project.offer.positions}
+    taken = {position.id for position in project.offer.positions}
     taken |= {position.key for revision in project.revisions for position in revision.positions}
     number = next(n for n in range(1, len(taken) + 2) if f"own-{n}" not in taken)
-    data = {"id": f"own-{number}", "text": text, "group": group, **said}
-    own = _valid(OwnPosition, data, "offer.positions")
-    return with_terms(project, positions=(*project.offer.positions, own))
+    data = {"id": f"own-{number}", "text": text, "group": group, **fields}
+    added = _validate_model(OwnPosition, data, "offer.positions")
+    return replace_offer_lists(project, positions=(*project.offer.positions, added))
 
 
-def add_service(project: Project, number: int, language: Language, **said: Any) -> Project:
+def add_service(project: Project, index: int, language: Language, **fields: Any) -> Project:
     """Add one of :data:`STANDARD_SERVICES` in ``language``; pass ``quantity`` (days) and ``unit_net`` (rate)."""
-    group, unit, text = SERVICES[number]
-    return add_position(project, text.render(language), group=group, unit=unit, **said)
+    group, unit, text = STANDARD_SERVICES[index]
+    return add_position(project, text.render(language), group=group, unit=unit, **fields)
 
 
-def add_beside(project: Project, line: OfferLine | None, kind: PositionKind, language: Language) -> Project:
+def add_position_after(project: Project, line: OfferLine | None, kind: PositionKind, language: Language) -> Project:
     """Add a position after ``line``, under the same heading; an alternative uses ``line`` as its base."""
-    said: dict[str, Any] = {"kind": kind}
-    if line is not None and line.group == KEPT:
-        said["group"] = "support"
+    fields: dict[str, Any] = {"kind": kind}
+    if line is not None and line.group == KEPT_HEADING:
+        fields["group"] = "support"
     elif line is not None:
-        said |= {"group": line.group, "per": line.per, "after": line.key}
+        fields |= {"group": line.group, "per": line.per, "after": line.key}
     if line is not None and kind == "alternative":
-        said |= {"base": line.key, "quantity": line.quantity}
-    return add_position(project, NEW_WORDS[kind].render(language), **said)
+        fields |= {"base": line.key, "quantity": line.quantity}
+    return add_position(project, NEW_POSITION_TEXTS[kind].render(language), **fields)
 
 
 def add_accessory(project: Project, machine: OfferLine, accessory: Accessory, language: Language) -> Project:
     """Add an accessory that a machine does not include, one per machine."""
-    words = ACCESSORIES[accessory].render(language)
-    said: dict[str, Any] = {"group": machine.group, "after": machine.key, "quantity": machine.quantity}
-    return add_position(project, words[0].upper() + words[1:], accessory=accessory, **said)
+    text = ACCESSORIES[accessory].render(language)
+    fields: dict[str, Any] = {"group": machine.group, "after": machine.key, "quantity": machine.quantity}
+    return add_position(project, text[0].upper() + text[1:], accessory=accessory, **fields)
 
 
 def position_terms(project: Project, line: OfferLine) -> PositionTerms:
     """Return the manually entered terms of a position."""
     if line.own:
-        return next(own for own in project.offer.positions if own.id == line.key)
+        return next(position for position in project.offer.positions if position.id == line.key)
     return next((edit for edit in project.offer.edits if edit.key == line.key), SizedEdit(key=line.key))
 
 
 def group_terms(project: Project, group: OfferGroup) -> GroupTerms:
     """Return the manually entered terms of a heading."""
-    return next((one for one in project.offer.groups if one.group == group), GroupTerms(group=group))
+    return next((terms for terms in project.offer.groups if terms.group == group), GroupTerms(group=group))
 
 
 def change_group(project: Project, group: OfferGroup, **changes: Any) -> Project:
@@ -175,13 +180,13 @@ def change_group(project: Project, group: OfferGroup, **changes: Any) -> Project
     InputFault
         If a value is invalid.
     """
-    groups = {one.group: one for one in project.offer.groups}
-    terms = _changed(groups.get(group) or GroupTerms(group=group), changes, f"offer.groups.{group}")
+    groups = {entry.group: entry for entry in project.offer.groups}
+    terms = _apply_changes(groups.get(group) or GroupTerms(group=group), changes, f"offer.groups.{group}")
     if terms.model_fields_set <= {"group"}:
         groups.pop(group, None)
     else:
         groups[group] = terms
-    return with_terms(project, groups=tuple(groups.values()))
+    return replace_offer_lists(project, groups=tuple(groups.values()))
 
 
 def change_terms(project: Project, **changes: Any) -> Project:
@@ -192,27 +197,27 @@ def change_terms(project: Project, **changes: Any) -> Project:
     InputFault
         If a value is invalid.
     """
-    return project.model_copy(update={"offer": _changed(project.offer, changes, "offer")})
+    return project.model_copy(update={"offer": _apply_changes(project.offer, changes, "offer")})
 
 
-def with_terms(project: Project, **changes: Any) -> Project:
+def replace_offer_lists(project: Project, **changes: Any) -> Project:
     """Return the project with some of the offer's lists replaced; empty lists become unset."""
     terms = project.offer
-    kept = {name: getattr(terms, name) for name in terms.model_fields_set} | changes
-    offer = OfferTerms.model_validate({name: value for name, value in kept.items() if value != ()})
+    fields = {name: getattr(terms, name) for name in terms.model_fields_set} | changes
+    offer = OfferTerms.model_validate({name: value for name, value in fields.items() if value != ()})
     return project.model_copy(update={"offer": offer})
 
 
-def _changed(model: Any, changes: dict[str, Any], place: str) -> Any:
-    kept = {name: getattr(model, name) for name in model.model_fields_set}
-    said = {name: value for name, value in (kept | changes).items() if value is not None}
-    return _valid(type(model), said, place)
+def _apply_changes(model: Any, changes: dict[str, Any], path: str) -> Any:
+    current = {name: getattr(model, name) for name in model.model_fields_set}
+    fields = {name: value for name, value in (current | changes).items() if value is not None}
+    return _validate_model(type(model), fields, path)
 
 
-def _valid(kind: type[BaseModel], data: dict[str, Any], place: str) -> Any:
+def _validate_model(kind: type[BaseModel], data: dict[str, Any], path: str) -> Any:
     try:
         return kind.model_validate(data)
     except ValidationError as error:
         raise InputFault(
-            *(Text("{place}.{fault}", place=place, fault=fault) for fault in faults_of(error, kind))
+            *(Text("{place}.{fault}", place=path, fault=fault) for fault in describe_validation_errors(error, kind))
         ) from error

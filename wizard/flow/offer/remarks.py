@@ -7,9 +7,9 @@ from dataclasses import dataclass
 from datetime import date
 from functools import cache
 
-from wizard.assets import Assets, folder
-from wizard.flow.offer.articles import article_remarks
-from wizard.flow.offer.lines import Priced
+from wizard.assets import AssetKind, asset_folder
+from wizard.flow.offer.articles import check_orderability
+from wizard.flow.offer.lines import PricedLine
 from wizard.model.assessment import Assessment
 from wizard.model.commercial import OfferTerms
 from wizard.model.offer import Costing, Remark, RemarkLevel
@@ -17,30 +17,32 @@ from wizard.model.text import Text
 
 
 @dataclass(frozen=True, slots=True)
-class Validity:
+class OfferValidity:
     """An offer's requested and effective validity dates, and the price that expires first."""
 
-    wanted: date
+    requested: date
     until: date
-    first: Priced | None
+    first_expiring: PricedLine | None
     """The position whose price expires first, if that is before the requested date."""
 
 
-def validity(terms: OfferTerms, lines: Sequence[Priced], wanted: date) -> Validity:
+def offer_validity(terms: OfferTerms, lines: Sequence[PricedLine], requested: date) -> OfferValidity:
     """Return the offer's validity, capped at the earliest unexpired price unless a reason is recorded."""
-    ends = [
-        (one.line.price_valid_until, one)
-        for one in lines
-        if one.line.priced and not one.line.price_stale and one.line.price_valid_until is not None
+    expiries = [
+        (priced.line.price_valid_until, priced)
+        for priced in lines
+        if priced.line.priced and not priced.line.price_stale and priced.line.price_valid_until is not None
     ]
-    shortest = min(ends, key=lambda pair: pair[0], default=None)
-    if shortest is None or shortest[0] >= wanted:
-        return Validity(wanted, wanted, None)
-    keeps = bool(terms.validity_reason.strip())
-    return Validity(wanted, wanted if keeps else shortest[0], shortest[1])
+    earliest = min(expiries, key=lambda pair: pair[0], default=None)
+    if earliest is None or earliest[0] >= requested:
+        return OfferValidity(requested, requested, None)
+    has_reason = bool(terms.validity_reason.strip())
+    return OfferValidity(requested, requested if has_reason else earliest[0], earliest[1])
 
 
-def paper_remarks(terms: OfferTerms, lines: Sequence[Priced], words: Iterable[str]) -> Iterator[Remark]:
+def check_vendor_and_terms(
+    terms: OfferTerms, lines: Sequence[PricedLine], brand_texts: Iterable[str]
+) -> Iterator[Remark]:
     """Yield blockers for a missing vendor name and for example terms that were not replaced.
 
     ``brand_texts`` are the branding texts printed in the offer.
@@ -49,8 +51,11 @@ def paper_remarks(terms: OfferTerms, lines: Sequence[Priced], words: Iterable[st
         return
     if not terms.vendor.strip():
         yield Remark("blocker", Text("Your company name is missing: enter it in the offer terms or in the branding."))
-    written = [*words, *(f"{one.line.text} {one.line.note}" for one in lines if one.line.own or one.line.edited)]
-    if any(example in _letters(text) for text in written for example in _examples()):
+    texts = [
+        *brand_texts,
+        *(f"{priced.line.text} {priced.line.note}" for priced in lines if priced.line.own or priced.line.edited),
+    ]
+    if any(example in _normalise_text(text) for text in texts for example in _example_sentences()):
         yield Remark(
             "blocker",
             Text(
@@ -61,20 +66,20 @@ def paper_remarks(terms: OfferTerms, lines: Sequence[Priced], words: Iterable[st
 
 
 @cache
-def _examples() -> tuple[str, ...]:
+def _example_sentences() -> tuple[str, ...]:
     """Return the opening sentences of the example terms; each one asks to be replaced."""
-    texts = (folder(Assets.TEMPLATES) / "brand" / "texts").glob("terms.*.txt")
-    first = (path.read_text(encoding="utf-8").splitlines()[0] for path in texts)
-    return tuple(_letters(sentence) for line in first for sentence in line.split(". "))
+    texts = (asset_folder(AssetKind.TEMPLATES) / "brand" / "texts").glob("terms.*.txt")
+    first_lines = (path.read_text(encoding="utf-8").splitlines()[0] for path in texts)
+    return tuple(_normalise_text(sentence) for line in first_lines for sentence in line.split(". "))
 
 
-def _letters(text: str) -> str:
+def _normalise_text(text: str) -> str:
     """Strip everything that copying may alter: line breaks, spaces, case, punctuation and quotes."""
-    return "".join(sign for sign in text.casefold() if sign.isalnum())
+    return "".join(char for char in text.casefold() if char.isalnum())
 
 
-def customer_remarks(
-    terms: OfferTerms, assessment: Assessment, lines: Sequence[Priced], holds: Validity
+def check_customer_prices(
+    terms: OfferTerms, assessment: Assessment, lines: Sequence[PricedLine], validity: OfferValidity
 ) -> Iterator[Remark]:
     """Yield the price, article and validity remarks that reveal nothing about cost."""
     firm = terms.mode != "indication"
@@ -83,13 +88,13 @@ def customer_remarks(
         yield Remark(
             "blocker", Text("These prices are indicative: a binding offer requires the vendor’s own price list.")
         )
-    for one in lines:
-        line = one.line
+    for priced in lines:
+        line = priced.line
         if line.priced and line.on_request:
-            asked = Text(
+            message = Text(
                 "{position}: price on request. Enter the price in the bill of materials.", position=line.position
             )
-            yield Remark(level, asked, line.key)
+            yield Remark(level, message, line.key)
         if not line.quoted:
             continue
         if line.price_stale:
@@ -105,25 +110,25 @@ def customer_remarks(
         if not line.unit_net:
             missing = Text("{position}: the price is missing.", position=line.position)
             yield Remark(level if terms.mode == "tender" or line.own else "note", missing, line.key)
-    yield from article_remarks(terms.mode, [one.line for one in lines])
-    short = holds.first is not None and holds.until < holds.wanted
-    if short and holds.first is not None and terms.mode == "tender" and terms.binding_until is not None:
+    yield from check_orderability(terms.mode, [priced.line for priced in lines])
+    shortened = validity.first_expiring is not None and validity.until < validity.requested
+    if shortened and validity.first_expiring is not None and terms.mode == "tender" and terms.binding_until is not None:
         yield Remark(
             "blocker",
             Text(
                 "{position}: the price expires before the bid validity period ends, and no reason is given.",
-                position=holds.first.line.position,
+                position=validity.first_expiring.line.position,
             ),
-            holds.first.line.key,
+            validity.first_expiring.line.key,
         )
     if terms.mode == "tender" and terms.binding_until is None:
         yield Remark("note", Text("The bid validity date is missing."))
 
 
-def sizing_remarks(terms: OfferTerms, keys: Iterable[str], lines: Sequence[Priced]) -> Iterator[Remark]:
+def check_edits_against_sizing(terms: OfferTerms, keys: Iterable[str], lines: Sequence[PricedLine]) -> Iterator[Remark]:
     """Yield a note for each edit that no longer matches the sizing."""
     known = set(keys)
-    by_key = {one.line.key: one for one in lines}
+    by_key = {priced.line.key: priced for priced in lines}
     for edit in terms.edits:
         if edit.key not in known:
             yield Remark(
@@ -133,96 +138,98 @@ def sizing_remarks(terms: OfferTerms, keys: Iterable[str], lines: Sequence[Price
             )
         elif edit.removed:
             yield Remark("note", Text("{key}: removed manually.", key=edit.key), edit.key)
-    for own in terms.positions:
-        if own.base is not None and own.base not in by_key:
+    for position in terms.positions:
+        if position.base is not None and position.base not in by_key:
             yield Remark(
                 "note",
-                Text("{position}: its base item no longer exists.", position=by_key[own.id].line.position),
-                own.id,
+                Text("{position}: its base item no longer exists.", position=by_key[position.id].line.position),
+                position.id,
             )
-    for one in lines:
-        yield from _quantity_remark(one)
+    for priced in lines:
+        yield from _check_manual_quantity(priced)
 
 
-def _quantity_remark(one: Priced) -> Iterator[Remark]:
-    now, line = one.sized_quantity, one.line
-    set_by_hand = one.edit.quantity
-    if now is None or set_by_hand is None or set_by_hand == now:
+def _check_manual_quantity(priced: PricedLine) -> Iterator[Remark]:
+    sized_now, line = priced.sized_quantity, priced.line
+    manual = priced.edit.quantity
+    if sized_now is None or manual is None or manual == sized_now:
         return
-    then = getattr(one.edit, "sized_quantity", None)
-    if then is None or then == now:
-        words = Text(
+    sized_at_edit = getattr(priced.edit, "sized_quantity", None)
+    if sized_at_edit is None or sized_at_edit == sized_now:
+        message = Text(
             "{position}: quantity manually set to {hand:number}; the sizing requires {now}.",
             position=line.position,
-            hand=set_by_hand,
-            now=now,
+            hand=manual,
+            now=sized_now,
         )
     else:
-        words = Text(
+        message = Text(
             "{position}: quantity manually set to {hand:number}. The sizing required {then} at the time and now "
             "requires {now}.",
             position=line.position,
-            hand=set_by_hand,
-            then=then,
-            now=now,
+            hand=manual,
+            then=sized_at_edit,
+            now=sized_now,
         )
-    yield Remark("note", words, line.key)
+    yield Remark("note", message, line.key)
 
 
-def cost_remarks(terms: OfferTerms, lines: Sequence[Priced], costs: Costing, holds: Validity) -> Iterator[Remark]:
+def check_costs(
+    terms: OfferTerms, lines: Sequence[PricedLine], costs: Costing, validity: OfferValidity
+) -> Iterator[Remark]:
     """Yield vendor-only remarks: prices at or below cost, low margins, and validity beyond a price's expiry."""
-    if holds.first is not None and holds.until == holds.wanted:
+    if validity.first_expiring is not None and validity.until == validity.requested:
         yield Remark(
             "note",
             Text(
                 "{position}: the offer is valid for longer than this price. Reason: {reason}",
-                position=holds.first.line.position,
+                position=validity.first_expiring.line.position,
                 reason=terms.validity_reason,
             ),
         )
-    for one in lines:
-        if one.at_cost and one.line.priced:
+    for priced in lines:
+        if priced.at_cost and priced.line.priced:
             yield Remark(
                 "blocker",
                 Text(
                     "{position}: only the purchase price is known. Enter a markup or a margin.",
-                    position=one.line.position,
+                    position=priced.line.position,
                 ),
-                one.line.key,
+                priced.line.key,
             )
-    yield from _margin_remarks(terms, costs)
+    yield from _check_margins(terms, costs)
     if costs.unknown and (costs.floor_percent is not None or costs.cost_net):
         yield Remark("note", Text("Items without a known purchase price: {n}", n=costs.unknown))
 
 
-def _margin_remarks(terms: OfferTerms, costs: Costing) -> Iterator[Remark]:
-    excused = bool(terms.margin_reason.strip())
-    level: RemarkLevel = "note" if excused or terms.mode == "indication" else "blocker"
+def _check_margins(terms: OfferTerms, costs: Costing) -> Iterator[Remark]:
+    has_reason = bool(terms.margin_reason.strip())
+    level: RemarkLevel = "note" if has_reason or terms.mode == "indication" else "blocker"
     for line in costs.lines:
         if line.counted and line.cost_net and line.paid_net <= line.cost_net:
-            words = Text(
+            message = Text(
                 "{position}: sold at or below its purchase price. In a tender this can look like cost shifting.",
                 position=line.position,
             )
             if level == "blocker":
-                words = Text(
+                message = Text(
                     "{position}: sold at or below its purchase price. Change the price, or record the reason.",
                     position=line.position,
                 )
-            yield Remark(level, words)
-    floor, reached = costs.floor_percent, costs.margin_percent
-    if floor is not None and reached is not None and reached < floor:
+            yield Remark(level, message)
+    floor, margin = costs.floor_percent, costs.margin_percent
+    if floor is not None and margin is not None and margin < floor:
         yield Remark(
             level,
             Text(
                 "The margin of {reached:number} % is below the minimum of {floor:number} %.",
-                reached=reached,
+                reached=margin,
                 floor=floor,
             ),
         )
 
 
-def in_silence(remarks: Iterable[Remark], *, at_cost: bool) -> Iterator[Remark]:
+def redact_cost_blockers(remarks: Iterable[Remark], *, at_cost: bool) -> Iterator[Remark]:
     """Replace the cost blockers with a generic one that is safe for a customer to see on screen."""
     if at_cost:
         yield Remark(
@@ -236,11 +243,13 @@ def in_silence(remarks: Iterable[Remark], *, at_cost: bool) -> Iterator[Remark]:
         )
 
 
-def by_reason(remarks: Iterable[Remark]) -> tuple[Text, ...]:
+def group_remarks_by_reason(remarks: Iterable[Remark]) -> tuple[Text, ...]:
     """Return each distinct message once, listing the positions it applies to."""
-    places: dict[Text, list[str]] = {}
+    positions: dict[Text, list[str]] = {}
     for remark in remarks:
         values = dict(remark.text.values)
         position = str(values.pop("position", ""))
-        places.setdefault(Text.of(remark.text.template, **values), []).append(position)
-    return tuple(text if found == [""] else text.filled(position=", ".join(found)) for text, found in places.items())
+        positions.setdefault(Text.of(remark.text.template, **values), []).append(position)
+    return tuple(
+        text if numbers == [""] else text.filled(position=", ".join(numbers)) for text, numbers in positions.items()
+    )

@@ -8,123 +8,137 @@ from dataclasses import dataclass
 from decimal import Decimal
 from typing import Final, Literal
 
-from wizard.flow.project.answers import answered
-from wizard.model.commercial import OwnPosition, PricedFor
+from wizard.flow.project.answers import with_answer
+from wizard.model.commercial import OwnPosition, RemedyPriceBasis
 from wizard.model.money import ZERO, to_cents
 from wizard.model.offer import Offer, OfferLine, Remark
 from wizard.model.project import Project
 from wizard.model.remedy import Remedy, RemedyKey
 from wizard.model.text import Language, Text
 
-_Per = Literal["once", "year"]
-_PERS: Final[tuple[_Per, ...]] = ("once", "year")
-_HEADING: Final = "other"
-_LONGEST_NOTE: Final = 10_000
+_Period = Literal["once", "year"]
+_PERIODS: Final[tuple[_Period, ...]] = ("once", "year")
+_OPTION_HEADING: Final = "other"
+_MAX_NOTE_LENGTH: Final = 10_000
 
 
 @dataclass(frozen=True, slots=True)
-class Mending:
+class RemedyTrial:
     """A remedy with its vendor-only data: the internal offers without and with it."""
 
     remedy: Remedy
     before: Offer
     after: Offer
-    taken: Project
+    applied_project: Project
     """The project with the remedy applied."""
 
 
-def _ids(key: RemedyKey) -> dict[str, _Per]:
-    return {f"remedy.{key}.{per}": per for per in _PERS}
+def _position_ids(key: RemedyKey) -> dict[str, _Period]:
+    return {f"remedy.{key}.{per}": per for per in _PERIODS}
 
 
-def option_lines(offer: Offer, key: RemedyKey) -> list[OfferLine]:
+def remedy_option_lines(offer: Offer, key: RemedyKey) -> list[OfferLine]:
     """Return the positions created for a remedy."""
-    ids = _ids(key)
+    ids = _position_ids(key)
     return [line for line in offer.lines if line.key in ids and line.priced]
 
 
-def added(before: Offer, after: Offer) -> list[OfferLine]:
+def added_lines(before: Offer, after: Offer) -> list[OfferLine]:
     """Return the positions that are new in ``after`` or have a higher amount there."""
-    there = {line.key: line.net for line in before.lines}
-    return [line for line in after.lines if line.counted and line.net > there.get(line.key, ZERO)]
+    previous = {line.key: line.net for line in before.lines}
+    return [line for line in after.lines if line.counted and line.net > previous.get(line.key, ZERO)]
 
 
-def without_option(project: Project, key: RemedyKey) -> Project:
+def without_remedy_option(project: Project, key: RemedyKey) -> Project:
     """Return the project without the option of a remedy."""
-    ids = _ids(key)
-    return answered(project, "offer.positions", tuple(p for p in project.offer.positions if p.id not in ids) or None)
+    ids = _position_ids(key)
+    return with_answer(
+        project,
+        "offer.positions",
+        tuple(position for position in project.offer.positions if position.id not in ids) or None,
+    )
 
 
-def with_option(mending: Mending, language: Language) -> Project:
+def with_remedy_option(trial: RemedyTrial, language: Language) -> Project:
     """Return the project with a remedy as an option at today's price; an earlier option keeps its text."""
-    project, key = mending.before.project, mending.remedy.key
-    earlier = {one.id: one for one in project.offer.positions}
-    made = [
-        earlier[one.id].model_copy(update={name: getattr(one, name) for name in one.model_fields_set - {"text"}})
-        if one.id in earlier
-        else one
-        for one in _positions(mending, language)
+    project, key = trial.before.project, trial.remedy.key
+    earlier = {position.id: position for position in project.offer.positions}
+    positions = [
+        earlier[position.id].model_copy(
+            update={name: getattr(position, name) for name in position.model_fields_set - {"text"}}
+        )
+        if position.id in earlier
+        else position
+        for position in _option_positions(trial, language)
     ]
-    return answered(project, "offer.positions", (*without_option(project, key).offer.positions, *made))
+    return with_answer(project, "offer.positions", (*without_remedy_option(project, key).offer.positions, *positions))
 
 
-def _positions(mending: Mending, language: Language) -> Iterator[OwnPosition]:
-    remedy, before, after = mending.remedy, mending.before, mending.after
-    lines = added(before, after)
-    blocked = {one.key for one in after.remarks if one.level == "blocker"}
-    basis = PricedFor(bill=_digest(before), firm=not any(line.key in blocked for line in lines))
+def _option_positions(trial: RemedyTrial, language: Language) -> Iterator[OwnPosition]:
+    remedy, before, after = trial.remedy, trial.before, trial.after
+    lines = added_lines(before, after)
+    blocked = {remark.key for remark in after.remarks if remark.level == "blocker"}
+    basis = RemedyPriceBasis(bill=_bill_digest(before), firm=not any(line.key in blocked for line in lines))
     # The parts are already discounted under their own headings, so offset this heading's discount.
-    left = 100 - next((one.discount_percent or 0 for one in before.project.offer.groups if one.group == _HEADING), 0)
-    note = f"{remedy.effect.render(language)} {remedy.parts.render(language)}"[:_LONGEST_NOTE]
-    for id, per in _ids(remedy.key).items():
-        if net := _net(after, per) - _net(before, per):
-            (cost, unknown), (cost_after, unknown_after) = _cost(before, per), _cost(after, per)
+    remaining_percent = 100 - next(
+        (group.discount_percent or 0 for group in before.project.offer.groups if group.group == _OPTION_HEADING), 0
+    )
+    note = f"{remedy.effect.render(language)} {remedy.parts.render(language)}"[:_MAX_NOTE_LENGTH]
+    for position_id, per in _position_ids(remedy.key).items():
+        if net := _net_before_offer_discount(after, per) - _net_before_offer_discount(before, per):
+            (cost, unknown), (cost_after, unknown_after) = _purchase_cost(before, per), _purchase_cost(after, per)
             yield OwnPosition(
-                id=id,
+                id=position_id,
                 text=remedy.title.render(language),
                 note=note,
                 kind="optional",
-                group=_HEADING,
+                group=_OPTION_HEADING,
                 per=per,
                 unit="lump",
-                unit_net=to_cents(net * 100 / (left or 100)),
+                unit_net=to_cents(net * 100 / (remaining_percent or 100)),
                 purchase_net=cost_after - cost if unknown == unknown_after else None,
-                valid_until=min((one.price_valid_until for one in lines if one.price_valid_until), default=None),
+                valid_until=min((line.price_valid_until for line in lines if line.price_valid_until), default=None),
                 priced_for=basis,
             )
             note = Text("Annual portion of the option above.").render(language)
 
 
-def _net(offer: Offer, per: _Per) -> Decimal:
+def _net_before_offer_discount(offer: Offer, per: _Period) -> Decimal:
     """Return the net sum before the offer-wide discount, which applies to options like any other position."""
     return sum((group.once_net if per == "once" else group.per_year_net for group in offer.groups), ZERO)
 
 
-def _cost(offer: Offer, per: _Per) -> tuple[Decimal, Decimal]:
+def _purchase_cost(offer: Offer, per: _Period) -> tuple[Decimal, Decimal]:
     """Return the vendor's cost, and the selling price of the positions whose cost is unknown."""
     assert offer.costing is not None
-    lines = [one for one in offer.costing.lines if one.counted and one.per == per]
-    unknown = sum((one.net for one in lines if one.cost_net is None), ZERO)
-    return sum((one.cost_net or ZERO for one in lines), ZERO), unknown
+    lines = [line for line in offer.costing.lines if line.counted and line.per == per]
+    unknown = sum((line.net for line in lines if line.cost_net is None), ZERO)
+    return sum((line.cost_net or ZERO for line in lines), ZERO), unknown
 
 
-def _digest(offer: Offer) -> str:
+def _bill_digest(offer: Offer) -> str:
     """Return a hash of the sized positions and their prices, using only data that the customer may see."""
     project = offer.project
     lines = [f"{line.key} {line.net:.2f}" for line in offer.lines if line.counted and not line.own]
-    discounts = [f"{one.group} {one.discount_percent:.2f}" for one in project.offer.groups if one.discount_percent]
+    discounts = [
+        f"{group.group} {group.discount_percent:.2f}" for group in project.offer.groups if group.discount_percent
+    ]
     # More data may fit on the same servers but still cost more at a hosting provider.
     stored = 0 if offer.sized.backup is None else int(offer.sized.backup.stored.typical_bytes)
     return hashlib.sha256(repr((sorted(lines), sorted(discounts), offer.currency, stored)).encode()).hexdigest()[:16]
 
 
-def option_remarks(offer: Offer) -> Iterator[Remark]:
+def check_remedy_options(offer: Offer) -> Iterator[Remark]:
     """Yield a blocker for each remedy option whose price is outdated or not firm."""
-    bases = {one.id: one.priced_for for one in offer.project.offer.positions if one.priced_for is not None}
+    bases = {
+        position.id: position.priced_for
+        for position in offer.project.offer.positions
+        if position.priced_for is not None
+    }
     for line in offer.lines if bases else ():
         if line.key not in bases or not line.priced:
             continue
-        if bases[line.key].bill != _digest(offer):
+        if bases[line.key].bill != _bill_digest(offer):
             text = Text(
                 "{position}: the design or prices have changed since this option was priced. Reprice it under "
                 "“Warnings”, or remove it from the bill of materials."

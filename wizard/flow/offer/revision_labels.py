@@ -6,12 +6,12 @@ from wizard.model.offer import Offer
 from wizard.model.project import Project
 
 
-def label_of(number: int) -> str:
+def revision_letter(number: int) -> str:
     """Return the letter of a revision, counted from 0: A, B … Z, AA.
 
     Examples
     --------
-    >>> label_of(0), label_of(25), label_of(26)
+    >>> revision_letter(0), revision_letter(25), revision_letter(26)
     ('A', 'Z', 'AA')
     """
     name = ""
@@ -22,25 +22,25 @@ def label_of(number: int) -> str:
     return name
 
 
-def is_sent(project: Project) -> bool:
+def is_unchanged_since_sent(project: Project) -> bool:
     """Return whether the project is unchanged since it was last sent."""
     return bool(project.revisions) and without_revisions(project) == project.revisions[-1].asked
 
 
-def revision_of(project: Project, offer: Offer) -> str:
+def offer_revision_letter(project: Project, offer: Offer) -> str:
     """Return the last sent revision's letter if the offer is unchanged, otherwise the next letter.
 
     Different catalogue prices or a different topology make a new revision even if the answers are the same.
     """
-    if is_sent(project):
+    if is_unchanged_since_sent(project):
         last = project.revisions[-1]
         sent = (last.topology, last.currency, last.once_net, last.per_year_net, last.total_net)
         if sent == (offer.topology, offer.currency, offer.once_net, offer.per_year_net, offer.total_net):
             return last.label
-    return label_of(len(project.revisions))
+    return revision_letter(len(project.revisions))
 
 
-def was_sent(project: Project, offer: Offer) -> bool:
+def is_last_sent_offer(project: Project, offer: Offer) -> bool:
     """Return whether the offer is the revision that was sent last."""
     return bool(project.revisions) and offer.revision == project.revisions[-1].label
 

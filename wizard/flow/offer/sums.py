@@ -9,46 +9,48 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 from decimal import Decimal
 
-from wizard.flow.offer.lines import Priced
-from wizard.model.commercial import HEADINGS, KEPT, OfferTerms
+from wizard.flow.offer.lines import PricedLine
+from wizard.model.commercial import KEPT_HEADING, OFFER_HEADINGS, OfferTerms
 from wizard.model.money import ZERO, to_cents
 from wizard.model.offer import BillGroup, Costing, Discount, LineCost, OfferLine, VatLine
 
 HUNDRED = Decimal(100)
 
 
-def groups_of(lines: Sequence[OfferLine], terms: OfferTerms) -> tuple[BillGroup, ...]:
+def build_bill_groups(lines: Sequence[OfferLine], terms: OfferTerms) -> tuple[BillGroup, ...]:
     """Group the lines under their headings, with sums and discounts."""
     groups = []
-    for number, key in enumerate(HEADINGS, start=1):
+    for number, key in enumerate(OFFER_HEADINGS, start=1):
         members = tuple(line for line in lines if line.group == key)
         if not members:
             continue
-        said = next((one for one in terms.groups if one.group == key), None)
-        discounts = discounts_on(_by_rate(members), None if said is None else said.discount_percent)
+        heading = next((group for group in terms.groups if group.group == key), None)
+        discounts = calculate_discounts(
+            _line_sums_by_rate(members), None if heading is None else heading.discount_percent
+        )
         once, year = (
-            _sum(line.net for line in members if line.counted and line.per == per) for per in ("once", "year")
+            _sum_amounts(line.net for line in members if line.counted and line.per == per) for per in ("once", "year")
         )
         groups.append(
             BillGroup(
                 number=f"{number:02}",
                 key=key,
                 lines=members,
-                title="" if said is None else said.title,
-                once_net=once - _sum(one.once_net for one in discounts),
-                per_year_net=year - _sum(one.per_year_net for one in discounts),
+                title="" if heading is None else heading.title,
+                once_net=once - _sum_amounts(discount.once_net for discount in discounts),
+                per_year_net=year - _sum_amounts(discount.per_year_net for discount in discounts),
                 discounts=discounts,
             )
         )
     return tuple(groups)
 
 
-Sums = dict[Decimal, tuple[Decimal, Decimal]]
+SumsByRate = dict[Decimal, tuple[Decimal, Decimal]]
 """One-off and yearly net sums by VAT rate."""
 
 
-def _by_rate(lines: Iterable[OfferLine]) -> Sums:
-    sums: Sums = {}
+def _line_sums_by_rate(lines: Iterable[OfferLine]) -> SumsByRate:
+    sums: SumsByRate = {}
     for line in lines:
         if line.counted:
             once, year = sums.get(line.vat_percent, (ZERO, ZERO))
@@ -59,7 +61,7 @@ def _by_rate(lines: Iterable[OfferLine]) -> Sums:
     return sums
 
 
-def discounts_on(sums: Sums, percent: Decimal | None) -> tuple[Discount, ...]:
+def calculate_discounts(sums: SumsByRate, percent: Decimal | None) -> tuple[Discount, ...]:
     """Return the discount amounts for each VAT rate."""
     if not percent:
         return ()
@@ -69,28 +71,28 @@ def discounts_on(sums: Sums, percent: Decimal | None) -> tuple[Discount, ...]:
     )
 
 
-def sums_by_rate(groups: Iterable[BillGroup]) -> Sums:
+def sums_by_rate(groups: Iterable[BillGroup]) -> SumsByRate:
     """Return the sums of all headings less their discounts, by rate of VAT."""
-    sums: Sums = {}
+    sums: SumsByRate = {}
     for group in groups:
-        less = {one.vat_percent: one for one in group.discounts}
-        for rate, (once, year) in _by_rate(group.lines).items():
+        discounts = {discount.vat_percent: discount for discount in group.discounts}
+        for rate, (once, year) in _line_sums_by_rate(group.lines).items():
             before = sums.get(rate, (ZERO, ZERO))
-            off = less.get(rate)
-            taken = (ZERO, ZERO) if off is None else (off.once_net, off.per_year_net)
-            sums[rate] = (before[0] + once - taken[0], before[1] + year - taken[1])
+            discount = discounts.get(rate)
+            deducted = (ZERO, ZERO) if discount is None else (discount.once_net, discount.per_year_net)
+            sums[rate] = (before[0] + once - deducted[0], before[1] + year - deducted[1])
     return sums
 
 
-def less(sums: Sums, discounts: Iterable[Discount]) -> Sums:
-    off = {one.vat_percent: one for one in discounts}
+def subtract_discounts(sums: SumsByRate, discounts: Iterable[Discount]) -> SumsByRate:
+    by_rate = {discount.vat_percent: discount for discount in discounts}
     return {
-        rate: (once - off[rate].once_net, year - off[rate].per_year_net) if rate in off else (once, year)
+        rate: (once - by_rate[rate].once_net, year - by_rate[rate].per_year_net) if rate in by_rate else (once, year)
         for rate, (once, year) in sums.items()
     }
 
 
-def vat_lines(sums: Sums, years: int, country: str) -> tuple[VatLine, ...]:
+def build_vat_lines(sums: SumsByRate, years: int, country: str) -> tuple[VatLine, ...]:
     """Return the VAT for each rate, on its net sum over all years."""
     lines = []
     for rate, (once, year) in sorted(sums.items()):
@@ -100,76 +102,76 @@ def vat_lines(sums: Sums, years: int, country: str) -> tuple[VatLine, ...]:
     return tuple(lines)
 
 
-def vat_together(lines: Sequence[VatLine], country: str, usual: Decimal) -> VatLine:
+def total_vat(lines: Sequence[VatLine], country: str, default_percent: Decimal) -> VatLine:
     """Return the VAT of all rates combined."""
-    net, vat = _sum(line.net for line in lines), _sum(line.vat for line in lines)
-    percent = usual if not lines else lines[0].percent if len(lines) == 1 else None
+    net, vat = _sum_amounts(line.net for line in lines), _sum_amounts(line.vat for line in lines)
+    percent = default_percent if not lines else lines[0].percent if len(lines) == 1 else None
     return VatLine(percent, net, vat, net + vat, country)
 
 
-def costing(lines: Sequence[Priced], total_net: Decimal, years: int, terms: OfferTerms) -> Costing:
+def calculate_costing(lines: Sequence[PricedLine], total_net: Decimal, years: int, terms: OfferTerms) -> Costing:
     """Return the vendor's cost, margin and markup for each position and in total.
 
     Discounts reduce the margin of the positions they apply to. The total margin covers only the discounted revenue of
     positions with a known cost.
     """
     floor = terms.margin_floor_percent
-    headings: dict[str, Decimal] = {one.group: one.discount_percent or ZERO for one in terms.groups}
+    heading_discounts: dict[str, Decimal] = {group.group: group.discount_percent or ZERO for group in terms.groups}
 
-    def paid(line: OfferLine) -> Decimal:
+    def paid_share(line: OfferLine) -> Decimal:
         """Return the share of a position's price left after heading and offer discounts, in ten-thousandths."""
-        return (HUNDRED - headings.get(line.group, ZERO)) * (HUNDRED - (terms.discount_percent or ZERO))
+        return (HUNDRED - heading_discounts.get(line.group, ZERO)) * (HUNDRED - (terms.discount_percent or ZERO))
 
     costs = tuple(
-        (_cost(one, floor, paid(one.line)), paid(one.line))
-        for one in lines
-        if one.line.priced and one.line.group != KEPT
+        (_line_cost(priced, floor, paid_share(priced.line)), paid_share(priced.line))
+        for priced in lines
+        if priced.line.priced and priced.line.group != KEPT_HEADING
     )
-    counted = [(one, years if one.per == "year" else 1, left) for one, left in costs if one.counted]
-    known = [(one, times, left) for one, times, left in counted if one.cost_net is not None]
-    cost = _sum((one.cost_net or ZERO) * times for one, times, _ in known)
-    before = _sum(one.net * times * left for one, times, left in counted)
-    share = _sum(one.net * times * left for one, times, left in known)
-    net = to_cents(share * total_net / before) if before else ZERO
+    counted = [(line, years if line.per == "year" else 1, paid) for line, paid in costs if line.counted]
+    known = [(line, times, paid) for line, times, paid in counted if line.cost_net is not None]
+    cost = _sum_amounts((line.cost_net or ZERO) * times for line, times, _ in known)
+    all_revenue = _sum_amounts(line.net * times * paid for line, times, paid in counted)
+    costed_revenue = _sum_amounts(line.net * times * paid for line, times, paid in known)
+    net = to_cents(costed_revenue * total_net / all_revenue) if all_revenue else ZERO
     return Costing(
-        lines=tuple(one for one, _ in costs),
+        lines=tuple(line for line, _ in costs),
         cost_net=cost,
         net=net,
         margin_net=net - cost,
-        margin_percent=_percent(net - cost, net),
+        margin_percent=_percent_of(net - cost, net),
         floor_percent=floor,
         unknown=len(counted) - len(known),
     )
 
 
-def _cost(one: Priced, floor: Decimal | None, left: Decimal) -> LineCost:
-    line, purchase = one.line, one.purchase_net
+def _line_cost(priced: PricedLine, floor: Decimal | None, paid_share: Decimal) -> LineCost:
+    line, purchase = priced.line, priced.purchase_net
     cost = None if purchase is None else to_cents(line.quantity * purchase)
     margin = None if cost is None else line.net - cost
-    share = None if margin is None else _percent(margin, line.net)
+    share = None if margin is None else _percent_of(margin, line.net)
     below = margin is not None and (margin < 0 or (floor is not None and (share is None or share < floor)))
     return LineCost(
         position=line.position,
         text=line.text,
         quantity=line.quantity,
-        list_net=one.list_net,
+        list_net=priced.list_net,
         purchase_net=purchase,
         unit_net=line.unit_net,
         cost_net=cost,
         net=line.net,
         margin_net=margin,
         margin_percent=share,
-        markup_percent=None if margin is None or not cost else _percent(margin, cost),
+        markup_percent=None if margin is None or not cost else _percent_of(margin, cost),
         counted=line.counted,
         per=line.per,
         below_floor=below,
-        paid_net=to_cents(line.net * left / HUNDRED**2),
+        paid_net=to_cents(line.net * paid_share / HUNDRED**2),
     )
 
 
-def _percent(part: Decimal, whole: Decimal) -> Decimal | None:
+def _percent_of(part: Decimal, whole: Decimal) -> Decimal | None:
     return to_cents(part * HUNDRED / whole) if whole else None
 
 
-def _sum(amounts: Iterable[Decimal]) -> Decimal:
+def _sum_amounts(amounts: Iterable[Decimal]) -> Decimal:
     return sum(amounts, ZERO)

@@ -4,30 +4,30 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
-from wizard.flow.offer.lines import Priced
+from wizard.flow.offer.lines import PricedLine
 from wizard.model.offer import Remark
 from wizard.model.project import Project
-from wizard.model.survey_answers import has_core_licences, lacks_linux, licensed_cores
+from wizard.model.survey_answers import has_core_licences, lacks_linux_skills, licensed_cores
 from wizard.model.text import Text
 
 
-def survey_remarks(project: Project, cores: int, lines: Sequence[Priced]) -> Iterator[Remark]:
+def check_survey_answers(project: Project, cores: int, lines: Sequence[PricedLine]) -> Iterator[Remark]:
     """Yield a note for each need in the customer's answers that the offer does not cover yet."""
-    trained = any(one.line.group == "training" and one.line.counted for one in lines)
-    if lacks_linux(project) and not trained:
+    has_training = any(priced.line.group == "training" and priced.line.counted for priced in lines)
+    if lacks_linux_skills(project) and not has_training:
         yield Remark("note", Text("The customer has no Linux skills: include training in the offer."))
     if cores and has_core_licences(project):
-        yield from _licences(licensed_cores(project), cores)
+        yield from _check_core_licences(licensed_cores(project), cores)
 
 
-def _licences(owned: int | None, cores: int) -> Iterator[Remark]:
+def _check_core_licences(owned: int | None, cores: int) -> Iterator[Remark]:
     if owned is None:
-        words = Text("Per-core licences: the nodes have {cores:core|cores}; ask how many are licensed.", cores=cores)
-        yield Remark("note", words)
+        message = Text("Per-core licences: the nodes have {cores:core|cores}; ask how many are licensed.", cores=cores)
+        yield Remark("note", message)
     elif owned < cores:
-        words = Text(
+        message = Text(
             "Per-core licences: the nodes have {cores:core|cores}, of which at most {owned:is|are} licensed.",
             cores=cores,
             owned=owned,
         )
-        yield Remark("note", words)
+        yield Remark("note", message)

@@ -10,36 +10,40 @@ from operator import itemgetter
 from pathlib import Path
 from typing import Literal
 
-from wizard.flow.prices.articles import article_fields, folded, is_another
+from wizard.flow.prices.articles import article_fields, is_different_product, normalise_name
 from wizard.model.catalogue import Catalogue, Part, Price
 from wizard.model.mappings import PriceMapping
 from wizard.model.money import to_cents
 from wizard.model.price_list import PriceList, PriceReport, PriceRow, ProblemKind, RowProblem, TakenPrice
 from wizard.model.text import Language, Text
 
-VALID_DAYS = 30
+DEFAULT_PRICE_VALID_DAYS = 30
 _CENT = Decimal("0.01")
 
 
 @dataclass
-class _Taking:
+class _PriceImport:
     """The state of a price list import."""
 
     catalogue: Catalogue
     prices: PriceList
     on: date
-    taken: dict[str, Price] = field(default_factory=dict)
+    new_prices: dict[str, Price] = field(default_factory=dict)
     articles: dict[str, dict[str, object]] = field(default_factory=dict)
     rows: list[TakenPrice] = field(default_factory=list)
     problems: list[RowProblem] = field(default_factory=list)
 
-    def problem(self, row: PriceRow, kind: ProblemKind, text: Text, *, taken: bool = False) -> None:
+    def add_problem(self, row: PriceRow, kind: ProblemKind, text: Text, *, taken: bool = False) -> None:
         """Record a problem with a row."""
         self.problems.append(RowProblem(row.number, row.part, kind, text, taken))
 
 
-def take_price_list(
-    path: Path, catalogue: Catalogue, on: date, known: Sequence[PriceMapping] = (), given: PriceMapping | None = None
+def import_price_list(
+    path: Path,
+    catalogue: Catalogue,
+    on: date,
+    saved_mappings: Sequence[PriceMapping] = (),
+    mapping: PriceMapping | None = None,
 ) -> tuple[Catalogue, PriceReport, PriceMapping]:
     """Read a price list and apply it to a catalogue.
 
@@ -51,7 +55,7 @@ def take_price_list(
         The catalogue to update.
     on
         Date of the import, used for prices that have no date in the list.
-    known, given
+    saved_mappings, mapping
         Saved column mappings, and the one the user specified for this import.
 
     Returns
@@ -66,45 +70,54 @@ def take_price_list(
     """
     from wizard.importers.price_list import read_price_list  # slow to import and often not needed
 
-    prices = read_price_list(path, known, given)
-    made, report = apply_price_list(catalogue, prices, on)
-    return made, report, prices.mapping
+    prices = read_price_list(path, saved_mappings, mapping)
+    updated, report = apply_price_list(catalogue, prices, on)
+    return updated, report, prices.mapping
 
 
 def apply_price_list(catalogue: Catalogue, prices: PriceList, on: date) -> tuple[Catalogue, PriceReport]:
     """Return the catalogue with a list's prices applied, and a report on each row."""
-    taking = _Taking(catalogue, prices, on)
-    for row, id in _matched(catalogue, prices):
-        _take(taking, row, id)
-    changed = sum(_amounts(catalogue.parts[id].price) != _amounts(price) for id, price in taking.taken.items())
+    state = _PriceImport(catalogue, prices, on)
+    for row, part_id in _match_rows(catalogue, prices):
+        _import_row(state, row, part_id)
+    changed_count = sum(
+        _price_amounts(catalogue.parts[part_id].price) != _price_amounts(price)
+        for part_id, price in state.new_prices.items()
+    )
     report = PriceReport(
         prices.file,
         len(prices.rows),
-        len(taking.taken),
-        changed,
-        len(catalogue.parts) - len(taking.taken),
-        tuple(sorted(taking.problems, key=lambda one: one.row)),
+        len(state.new_prices),
+        changed_count,
+        len(catalogue.parts) - len(state.new_prices),
+        tuple(sorted(state.problems, key=lambda problem: problem.row)),
         prices.notes,
-        tuple(sorted(taking.rows, key=lambda one: one.row)),
-        _lacks(taking.taken.values()),
+        tuple(sorted(state.rows, key=lambda price: price.row)),
+        _missing_selling_price_note(state.new_prices.values()),
     )
-    named = {id: with_fields(catalogue.parts[id], **fields) for id, fields in taking.articles.items() if fields}
-    groups = {name: tuple(named.get(part.id, part) for part in parts) for name, parts in catalogue.groups.items()}
+    updated_parts = {
+        part_id: with_part_fields(catalogue.parts[part_id], **fields)
+        for part_id, fields in state.articles.items()
+        if fields
+    }
+    groups = {
+        name: tuple(updated_parts.get(part.id, part) for part in parts) for name, parts in catalogue.groups.items()
+    }
     return with_prices(
-        catalogue.replaced(groups) if named else catalogue, taking.taken, f"{prices.file}, {on.isoformat()}"
+        catalogue.replaced(groups) if updated_parts else catalogue, state.new_prices, f"{prices.file}, {on.isoformat()}"
     ), report
 
 
-def _lacks(taken: Iterable[Price]) -> Text | None:
+def _missing_selling_price_note(prices: Iterable[Price]) -> Text | None:
     """Report how many parts have only a purchase price, and how to set a selling price."""
-    number = sum(price.at_cost for price in taken)
-    if not number:
+    at_cost = sum(price.at_cost for price in prices)
+    if not at_cost:
         return None
     return Text(
         "Prices without a selling price: {n}. The list gives your cost for these parts, not your selling price. Enter "
         "a markup for the list, or a markup or margin in the offer; until then they cannot be used in a customer "
         "offer.",
-        n=number,
+        n=at_cost,
     )
 
 
@@ -116,22 +129,22 @@ def with_prices(catalogue: Catalogue, prices: Mapping[str, Price], label: str) -
     if not prices:
         return catalogue
     groups = {
-        name: tuple(priced(catalogue, part, prices.get(part.id)) for part in parts)
+        name: tuple(with_part_price(catalogue, part, prices.get(part.id)) for part in parts)
         for name, parts in catalogue.groups.items()
     }
     return catalogue.replaced(groups, label=label, indicative=False)
 
 
-def priced(catalogue: Catalogue, part: Part, price: Price | None) -> Part:
+def with_part_price(catalogue: Catalogue, part: Part, price: Price | None) -> Part:
     """Return a part with a new price or, if None, its current price marked indicative if the catalogue is."""
     if price is None:
         if not catalogue.indicative or part.price.indicative:
             return part
         price = part.price.model_copy(update={"indicative": True})
-    return with_fields(part, price=price)
+    return with_part_fields(part, price=price)
 
 
-def with_fields(part: Part, **changes: object) -> Part:
+def with_part_fields(part: Part, **changes: object) -> Part:
     """Return a revalidated copy of a part with some fields changed.
 
     Raises
@@ -143,111 +156,116 @@ def with_fields(part: Part, **changes: object) -> Part:
     return type(part).model_validate({**fields, **changes})
 
 
-def _matched(catalogue: Catalogue, prices: PriceList) -> list[tuple[PriceRow, str | None]]:
+def _match_rows(catalogue: Catalogue, prices: PriceList) -> list[tuple[PriceRow, str | None]]:
     """Return each row with its part id, most reliable match first: alias (newest first), number, then text."""
     names: dict[str, tuple[int, str | None]] = {}
-    for id, part in catalogue.parts.items():
-        for rank, name in enumerate((part.number, part.ean, id, part.name, f"{part.vendor} {part.name}")):
+    for part_id, part in catalogue.parts.items():
+        for rank, name in enumerate((part.number, part.ean, part_id, part.name, f"{part.vendor} {part.name}")):
             if name:
-                names.setdefault(folded(name), (rank, id))
+                names.setdefault(normalise_name(name), (rank, part_id))
     aliases = enumerate(prices.mapping.aliases.items(), start=1)
-    names |= {folded(theirs): (-place, ours) for place, (theirs, ours) in aliases if ours in catalogue.parts}
+    names |= {
+        normalise_name(alias): (-index, part_id) for index, (alias, part_id) in aliases if part_id in catalogue.parts
+    }
 
-    def found(row: PriceRow) -> tuple[int, str | None]:
-        called = map(folded, (row.part, row.supplier_number, row.ean, row.text))
-        return min((names[name] for name in called if name in names), key=itemgetter(0), default=(0, None))
+    def best_match(row: PriceRow) -> tuple[int, str | None]:
+        keys = map(normalise_name, (row.part, row.supplier_number, row.ean, row.text))
+        return min((names[name] for name in keys if name in names), key=itemgetter(0), default=(0, None))
 
-    return [(row, id) for _, id, row in sorted(((*found(row), row) for row in prices.rows), key=itemgetter(0))]
+    return [
+        (row, part_id)
+        for _, part_id, row in sorted(((*best_match(row), row) for row in prices.rows), key=itemgetter(0))
+    ]
 
 
-def _take(taking: _Taking, row: PriceRow, id: str | None) -> None:
+def _import_row(state: _PriceImport, row: PriceRow, part_id: str | None) -> None:
     if row.problem is not None:
-        taking.problem(row, "unreadable", row.problem)
-    elif id is None:
-        words = Text("the catalogue has no part “{part}”", part=row.part or row.text)
-        described = Text("{words} ({text})", words=words, text=row.text)
-        taking.problem(row, "unknown-part", described if row.part and row.text else words)
-    elif row.currency not in (None, taking.catalogue.currency):
-        words = Text(
-            "the price is in {theirs}, the catalogue in {ours}", theirs=row.currency, ours=taking.catalogue.currency
+        state.add_problem(row, "unreadable", row.problem)
+    elif part_id is None:
+        message = Text("the catalogue has no part “{part}”", part=row.part or row.text)
+        described = Text("{words} ({text})", words=message, text=row.text)
+        state.add_problem(row, "unknown-part", described if row.part and row.text else message)
+    elif row.currency not in (None, state.catalogue.currency):
+        message = Text(
+            "the price is in {theirs}, the catalogue in {ours}", theirs=row.currency, ours=state.catalogue.currency
         )
-        taking.problem(row, "currency", words)
-    elif (price := _price(taking, row, taking.catalogue.parts[id])) is not None:
-        before = taking.taken.get(id)
+        state.add_problem(row, "currency", message)
+    elif (price := _row_price(state, row, state.catalogue.parts[part_id])) is not None:
+        before = state.new_prices.get(part_id)
         if before is None:
-            _keep(taking, row, taking.catalogue.parts[id], price)
-        elif _amounts(before) == _amounts(price):
-            taking.problem(row, "duplicate", Text("is listed twice with the same price"))
+            _accept_price(state, row, state.catalogue.parts[part_id], price)
+        elif _price_amounts(before) == _price_amounts(price):
+            state.add_problem(row, "duplicate", Text("is listed twice with the same price"))
         else:
-            first = next(str(one.row) for one in taking.rows if one.id == id)
-            taking.problem(
-                row, "duplicate", Text("is listed twice with different prices; row {row} was used", row=first)
+            first_row = next(str(entry.row) for entry in state.rows if entry.id == part_id)
+            state.add_problem(
+                row, "duplicate", Text("is listed twice with different prices; row {row} was used", row=first_row)
             )
 
 
-def _keep(taking: _Taking, row: PriceRow, part: Part, price: Price) -> None:
-    taking.taken[part.id], taking.articles[part.id] = price, article_fields(part, row)
-    taking.rows.append(TakenPrice(row.number, row.part or row.text, part.id, part.price.net, price.net))
-    if is_another(part, row):
-        words = Text("replaces product {number}: re-enter what is included with it", number=part.number or part.ean)
-        taking.problem(row, "contradiction", words, taken=True)
+def _accept_price(state: _PriceImport, row: PriceRow, part: Part, price: Price) -> None:
+    state.new_prices[part.id], state.articles[part.id] = price, article_fields(part, row)
+    state.rows.append(TakenPrice(row.number, row.part or row.text, part.id, part.price.net, price.net))
+    if is_different_product(part, row):
+        message = Text("replaces product {number}: re-enter what is included with it", number=part.number or part.ean)
+        state.add_problem(row, "contradiction", message, taken=True)
 
 
-def _price(taking: _Taking, row: PriceRow, part: Part) -> Price | None:
+def _row_price(state: _PriceImport, row: PriceRow, part: Part) -> Price | None:
     """Return a row's price, or record its problem and return None."""
-    listed, purchase = row.list_net or None, _purchase(taking, row)
-    selling = _selling(taking.prices.mapping, row, purchase)
+    list_net, purchase = row.list_net or None, _purchase_price(state, row)
+    selling = _selling_price(state.prices.mapping, row, purchase)
     if selling is None:
-        words = Text("the price is missing")
+        message = Text("the price is missing")
         if purchase:
-            words = Text("there is a purchase price but no list or selling price; a markup would provide one")
-        taking.problem(row, "missing-price", words)
+            message = Text("there is a purchase price but no list or selling price; a markup would provide one")
+        state.add_problem(row, "missing-price", message)
         return None
-    days = taking.prices.mapping.valid_days or VALID_DAYS
-    until = row.valid_until or max(row.date or taking.on, taking.on) + timedelta(days=days)
-    since = row.date or min(taking.on, until)
-    for words in _day_problems(row, since, until, taking.on):
-        taking.problem(row, "date", words, taken=until >= since)
+    days = state.prices.mapping.valid_days or DEFAULT_PRICE_VALID_DAYS
+    until = row.valid_until or max(row.date or state.on, state.on) + timedelta(days=days)
+    since = row.date or min(state.on, until)
+    for message in _date_problems(row, since, until, state.on):
+        state.add_problem(row, "date", message, taken=until >= since)
     if until < since:
         return None
     price = Price(
         net=selling,
-        source=", ".join(filter(None, (taking.prices.file, row.supplier_number))),
+        source=", ".join(filter(None, (state.prices.file, row.supplier_number))),
         date=since,
         valid_until=until,
         confidence="A",
-        list_net=listed,
+        list_net=list_net,
         discount_percent=row.discount_percent,
         purchase_net=purchase,
     )
     if purchase is not None and selling <= purchase and not price.at_cost:
-        words = Text(
+        message = Text(
             "the selling price of {selling:money} is not above the purchase price of {purchase:money}",
             selling=selling,
             purchase=purchase,
         )
-        taking.problem(row, "contradiction", words, taken=True)
+        state.add_problem(row, "contradiction", message, taken=True)
     return price
 
 
-def _purchase(taking: _Taking, row: PriceRow) -> Decimal | None:
+def _purchase_price(state: _PriceImport, row: PriceRow) -> Decimal | None:
     """Return the row's purchase price, or else its list price less the discount."""
     if not row.list_net or row.discount_percent is None:
         return row.purchase_net
-    made = to_cents(row.list_net * (100 - row.discount_percent) / 100)
+    discounted = to_cents(row.list_net * (100 - row.discount_percent) / 100)
     if row.purchase_net is None:
-        return made
-    if abs(made - row.purchase_net) > _CENT:
-        words = Text(
+        return discounted
+    if abs(discounted - row.purchase_net) > _CENT:
+        message = Text(
             "list price less discount is {made:money}, but the net price given is {net:money}; the net price applies",
-            made=made,
+            made=discounted,
             net=row.purchase_net,
         )
-        taking.problem(row, "contradiction", words, taken=True)
+        state.add_problem(row, "contradiction", message, taken=True)
     return row.purchase_net
 
 
-def _selling(mapping: PriceMapping, row: PriceRow, purchase: Decimal | None) -> Decimal | None:
+def _selling_price(mapping: PriceMapping, row: PriceRow, purchase: Decimal | None) -> Decimal | None:
     """Return a row's selling price, or None.
 
     If the list has only purchase prices, they are used unchanged and identified by :attr:`Price.at_cost`. If it has a
@@ -262,7 +280,7 @@ def _selling(mapping: PriceMapping, row: PriceRow, purchase: Decimal | None) -> 
     return None if {"list", "selling"} & mapping.columns.keys() else purchase or None
 
 
-def _day_problems(row: PriceRow, since: date, until: date, on: date) -> Iterator[Text]:
+def _date_problems(row: PriceRow, since: date, until: date, on: date) -> Iterator[Text]:
     if until < since:
         yield Text("the price expires on {until}, before its start date of {since}", until=until, since=since)
     elif until < on:
@@ -271,11 +289,11 @@ def _day_problems(row: PriceRow, since: date, until: date, on: date) -> Iterator
         yield Text("the price is only valid from {since}", since=since)
 
 
-def _amounts(price: Price) -> tuple[Decimal | None, ...]:
+def _price_amounts(price: Price) -> tuple[Decimal | None, ...]:
     return price.net, price.list_net, price.discount_percent, price.purchase_net
 
 
-def report_lines(report: PriceReport, language: Language) -> Iterator[str]:
+def price_report_lines(report: PriceReport, language: Language) -> Iterator[str]:
     """Yield the import report as lines for a terminal."""
     yield Text(
         "{file}: {rows:row|rows}, prices imported for {taken:part|parts} ({changed} changed), {untouched:part|parts} "
@@ -290,53 +308,55 @@ def report_lines(report: PriceReport, language: Language) -> Iterator[str]:
         if note is not None:
             yield note.render(language)
     for problem in report.problems:
-        words = Text("row {row}, {part}: {text}", row=str(problem.row), part=problem.part[:60], text=problem.text)
-        taken = (
-            Text("{words} (imported)", words=words) if problem.taken else Text("{words} (not imported)", words=words)
+        message = Text("row {row}, {part}: {text}", row=str(problem.row), part=problem.part[:60], text=problem.text)
+        line = (
+            Text("{words} (imported)", words=message)
+            if problem.taken
+            else Text("{words} (not imported)", words=message)
         )
-        yield taken.render(language)
+        yield line.render(language)
 
 
-RowKind = Literal["taken"] | ProblemKind
+PriceRowKind = Literal["taken"] | ProblemKind
 
 
 @dataclass(frozen=True, slots=True)
-class ReportRow:
+class PriceReportRow:
     """One price list row as displayed in the import report: its part, its outcome and the reason."""
 
     row: int
     part: str
-    kind: RowKind
+    kind: PriceRowKind
     text: Text
     id: str = ""
     before: Decimal | None = None
     after: Decimal | None = None
 
 
-def report_rows(report: PriceReport) -> tuple[ReportRow, ...]:
+def price_report_rows(report: PriceReport) -> tuple[PriceReportRow, ...]:
     """Return the outcome of every row in list order; an imported row with a remark appears only once."""
     remarks = {problem.row: problem for problem in report.problems if problem.taken}
     rows = [
-        ReportRow(
-            one.row,
-            one.part,
-            remarks[one.row].kind if one.row in remarks else "taken",
-            remarks[one.row].text if one.row in remarks else _became(one),
-            one.id,
-            one.before,
-            one.after,
+        PriceReportRow(
+            price.row,
+            price.part,
+            remarks[price.row].kind if price.row in remarks else "taken",
+            remarks[price.row].text if price.row in remarks else _describe_price_change(price),
+            price.id,
+            price.before,
+            price.after,
         )
-        for one in report.prices
+        for price in report.prices
     ]
     rows += [
-        ReportRow(problem.row, problem.part, problem.kind, problem.text)
+        PriceReportRow(problem.row, problem.part, problem.kind, problem.text)
         for problem in report.problems
         if not problem.taken
     ]
     return tuple(sorted(rows, key=lambda row: row.row))
 
 
-def _became(taken: TakenPrice) -> Text:
-    if taken.before == taken.after:
+def _describe_price_change(price: TakenPrice) -> Text:
+    if price.before == price.after:
         return Text("imported, unchanged")
-    return Text("imported, price up") if taken.after > taken.before else Text("imported, price down")
+    return Text("imported, price up") if price.after > price.before else Text("imported, price down")

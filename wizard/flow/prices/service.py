@@ -7,35 +7,35 @@ from datetime import date
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from wizard.persistence.settings import change_settings, read_settings, settings_path
+from wizard.persistence.settings import read_settings, settings_path, update_settings
 
 if TYPE_CHECKING:
     from wizard.model.catalogue import Catalogue
     from wizard.model.mappings import PriceMapping
     from wizard.model.price_list import PriceReport, PriceTable
 
-OWN_CATALOGUE = "catalogue.json"
+CUSTOM_CATALOGUE_FILE = "catalogue.json"
 
 
-class PriceDesk:
+class CatalogueService:
     """Catalogue operations for the user interface. ``on_change`` is called when the active catalogue changes."""
 
-    def __init__(self, changed: Callable[[], object] = lambda: None) -> None:
-        self._changed = changed
+    def __init__(self, on_change: Callable[[], object] = lambda: None) -> None:
+        self._on_change = on_change
 
     @property
-    def path(self) -> Path | None:
+    def active_path(self) -> Path | None:
         """Path of the user's catalogue, or None if the bundled one is active."""
-        named = read_settings().catalogue
-        path = None if named is None else Path(named)
+        configured = read_settings().catalogue
+        path = None if configured is None else Path(configured)
         return path if path is not None and path.exists() else None
 
     @property
-    def proposal(self) -> Path:
+    def default_path(self) -> Path:
         """Default path for the user's catalogue, next to the settings file."""
-        return settings_path().with_name(OWN_CATALOGUE)
+        return settings_path().with_name(CUSTOM_CATALOGUE_FILE)
 
-    def catalogue(self) -> Catalogue:
+    def active_catalogue(self) -> Catalogue:
         """Return the active catalogue, including unavailable parts.
 
         Raises
@@ -45,9 +45,9 @@ class PriceDesk:
         """
         from wizard.persistence.catalogues import catalogue_of
 
-        return catalogue_of(self.path)
+        return catalogue_of(self.active_path)
 
-    def bundled(self) -> Catalogue:
+    def load_bundled(self) -> Catalogue:
         """Return the catalogue shipped with the program."""
         from wizard.persistence.catalogues import bundled_catalogue
 
@@ -65,8 +65,8 @@ class PriceDesk:
 
         return open_price_list(path, read_settings().price_lists)
 
-    def take(
-        self, opened: PriceTable, mapping: PriceMapping, catalogue: Catalogue, on: date
+    def preview_import(
+        self, table: PriceTable, mapping: PriceMapping, catalogue: Catalogue, on: date
     ) -> tuple[Catalogue, PriceReport]:
         """Return a catalogue with a list's prices applied, and a report on each row; nothing is saved.
 
@@ -78,14 +78,14 @@ class PriceDesk:
         from wizard.flow.prices.lists import apply_price_list
         from wizard.importers.price_list import read_prices
 
-        return apply_price_list(catalogue, read_prices(opened, mapping), on)
+        return apply_price_list(catalogue, read_prices(table, mapping), on)
 
-    def remember(self, mapping: PriceMapping) -> None:
+    def save_mapping(self, mapping: PriceMapping) -> None:
         """Save a column mapping for future lists with the same headings."""
-        change_settings(lambda settings: settings.with_list(mapping))
+        update_settings(lambda settings: settings.with_mapping(mapping))
 
-    def keep(self, catalogue: Catalogue, path: Path | None) -> Path:
-        """Save a catalogue and activate it. ``path`` defaults to the active file, then to the default path.
+    def save_catalogue(self, catalogue: Catalogue, path: Path | None) -> Path:
+        """Save a catalogue and activate it. ``active_path`` defaults to the active file, then to the default path.
 
         Raises
         ------
@@ -94,13 +94,13 @@ class PriceDesk:
         """
         from wizard.persistence.catalogues import write_catalogue
 
-        target = path or self.path or self.proposal
+        target = path or self.active_path or self.default_path
         target.parent.mkdir(parents=True, exist_ok=True)
         write_catalogue(catalogue, target)
-        self._use(target)
+        self._set_active_path(target)
         return target
 
-    def use(self, path: Path | None) -> Catalogue:
+    def activate_catalogue(self, path: Path | None) -> Catalogue:
         """Activate another catalogue; None selects the bundled one. The current catalogue's file is kept.
 
         Raises
@@ -111,10 +111,10 @@ class PriceDesk:
         from wizard.persistence.catalogues import catalogue_of
 
         catalogue = catalogue_of(path)
-        self._use(path)
+        self._set_active_path(path)
         return catalogue
 
-    def _use(self, path: Path | None) -> None:
-        named = None if path is None else str(path.absolute())
-        change_settings(lambda settings: settings.model_copy(update={"catalogue": named}))
-        self._changed()
+    def _set_active_path(self, path: Path | None) -> None:
+        configured = None if path is None else str(path.absolute())
+        update_settings(lambda settings: settings.model_copy(update={"catalogue": configured}))
+        self._on_change()

@@ -6,7 +6,7 @@ from collections.abc import Mapping
 
 from wizard.model.text import Text
 
-NAMES: Mapping[str, Text] = {
+ANSWER_NAMES: Mapping[str, Text] = {
     "growth_percent_per_year": Text("annual growth"),
     "years": Text("planning period in years"),
     "vcpus_per_core": Text("vCPUs per core"),

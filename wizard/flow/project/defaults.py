@@ -4,18 +4,20 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
-from wizard.engine.demand.defaults import resolve
-from wizard.engine.demand.remembered import Remembered
+from wizard.engine.demand.defaults import resolve_answers
+from wizard.engine.demand.remembered import EqualityCache
 from wizard.model.project import Availability, Backup, GuestGroup, Keep, Measured, Project, Workload
 from wizard.model.rulebook import Rulebook
 from wizard.model.units import GIB
 
-_ANY = Workload(groups=(GuestGroup(vcpus=1, memory=GIB, disk=GIB, measured=Measured(memory=GIB)),), size_by="measured")
-_KEEP = "backup.keep."
-_REMEMBERED = Remembered[tuple[Project, Rulebook], Mapping[str, str]](maxsize=2)
+_PLACEHOLDER_WORKLOAD = Workload(
+    groups=(GuestGroup(vcpus=1, memory=GIB, disk=GIB, measured=Measured(memory=GIB)),), size_by="measured"
+)
+_RETENTION_PREFIX = "backup.keep."
+_DEFAULTS_CACHE = EqualityCache[tuple[Project, Rulebook], Mapping[str, str]](maxsize=2)
 
 
-def defaults(project: Project, rules: Rulebook) -> Mapping[str, str]:
+def default_answers(project: Project, rules: Rulebook) -> Mapping[str, str]:
     """Return the value that sizing assumes for each unanswered field, by path; other fields need none.
 
     Parameters
@@ -25,20 +27,22 @@ def defaults(project: Project, rules: Rulebook) -> Mapping[str, str]:
     rules
         The bundled rulebook.
     """
-    given, backup = project.availability or Availability(), project.backup or Backup()
+    availability, backup = project.availability or Availability(), project.backup or Backup()
     # Enable every kind of backup copy so that each one's defaults are included.
-    open_answers = Project(
+    blank_project = Project(
         format="rackwright-project/1",
-        workload=_ANY,
+        workload=_PLACEHOLDER_WORKLOAD,
         air_gapped=project.air_gapped,
-        availability=Availability(ha=given.ha),
+        availability=Availability(ha=availability.ha),
         backup=Backup(keep=backup.keep, tape=True, removable=True, s3=True),
     )
-    changed = rules.with_changes(project.rules)
-    return _REMEMBERED.answer((open_answers, changed), lambda: _assumed(open_answers, changed))
+    project_rules = rules.with_changes(project.rules)
+    return _DEFAULTS_CACHE.get_or_compute(
+        (blank_project, project_rules), lambda: _collect_assumptions(blank_project, project_rules)
+    )
 
 
-def _assumed(project: Project, rules: Rulebook) -> Mapping[str, str]:
-    answers = resolve(project, rules)
-    kept = {f"{_KEEP}{period}": str(getattr(answers.keep, period)) for period in Keep.model_fields}
-    return {one.key: one.value for one in answers.assumptions} | kept
+def _collect_assumptions(project: Project, rules: Rulebook) -> Mapping[str, str]:
+    answers = resolve_answers(project, rules)
+    retention = {f"{_RETENTION_PREFIX}{period}": str(getattr(answers.keep, period)) for period in Keep.model_fields}
+    return {assumption.key: assumption.value for assumption in answers.assumptions} | retention

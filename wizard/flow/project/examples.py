@@ -6,8 +6,8 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import TYPE_CHECKING, Final
 
-from wizard.assets import Assets, folder
-from wizard.documents.drawings.pictogram import Beside
+from wizard.assets import AssetKind, asset_folder
+from wizard.documents.drawings.pictogram import PictogramExtra
 from wizard.model.text import Language, Text
 
 if TYPE_CHECKING:
@@ -15,67 +15,69 @@ if TYPE_CHECKING:
 
 
 @dataclass(frozen=True, slots=True)
-class Template:
+class ProjectTemplate:
     """A starter project with its title and a one-sentence description."""
 
     id: str
     title: Text
-    text: Text
-    places: tuple[int, ...]
+    description: Text
+    nodes_per_site: tuple[int, ...]
     """Number of machines at each site, as shown in the template's picture."""
-    beside: Beside = ""
+    extra_device: PictogramExtra = ""
 
     @property
     def path(self) -> Path:
         """Path of the example project it is based on."""
-        return folder(Assets.TEMPLATES) / "examples" / f"{self.id}.json"
+        return asset_folder(AssetKind.TEMPLATES) / "examples" / f"{self.id}.json"
 
 
-TEMPLATES: Final = (
-    Template(
+PROJECT_TEMPLATES: Final = (
+    ProjectTemplate(
         "branch-shop",
         Text("Shop"),
         Text("One server for tills, files and cameras; repaired if it fails."),
         (1,),
     ),
-    Template(
+    ProjectTemplate(
         "branch-office", Text("Branch office"), Text("Two small servers; if one fails, the other takes over."), (2,)
     ),
-    Template(
+    ProjectTemplate(
         "small-company-ha",
         Text("Small company with HA"),
         Text("Office servers on two nodes, with at most 15 minutes of data loss."),
         (2,),
         "witness",
     ),
-    Template(
+    ProjectTemplate(
         "vmware-replacement",
         Text("VMware replacement"),
         Text("100 VMs migrate to a cluster that loses no data in a failure."),
         (3,),
     ),
-    Template(
+    ProjectTemplate(
         "san-reuse",
         Text("Existing SAN"),
         Text("New nodes for existing storage, with a copy on tape."),
         (3,),
         "storage",
     ),
-    Template("data-centre", Text("Data centre"), Text("750 VMs; tolerates two simultaneous node failures."), (7,)),
-    Template(
+    ProjectTemplate(
+        "data-centre", Text("Data centre"), Text("750 VMs; tolerates two simultaneous node failures."), (7,)
+    ),
+    ProjectTemplate(
         "two-sites",
         Text("Two sites"),
         Text("One cluster across two sites, with a witness at a third."),
         (2, 2),
         "witness",
     ),
-    Template(
+    ProjectTemplate(
         "fleet",
         Text("Branch network"),
         Text("Headquarters and six branches, each with its own server."),
         (2, 1, 1, 1, 1, 1, 1),
     ),
-    Template(
+    ProjectTemplate(
         "server-check", Text("Server check"), Text("Are three servers enough, and what would extend their life?"), (3,)
     ),
 )
@@ -83,8 +85,8 @@ TEMPLATES: Final = (
 
 def example_files() -> dict[str, Path]:
     """Return the example projects and storage layouts, keyed by the file name to copy them to."""
-    layouts = sorted((folder(Assets.TEMPLATES) / "layouts").glob("*.json"))
-    projects = {f"{template.id}.rackwright": template.path for template in TEMPLATES}
+    layouts = sorted((asset_folder(AssetKind.TEMPLATES) / "layouts").glob("*.json"))
+    projects = {f"{template.id}.rackwright": template.path for template in PROJECT_TEMPLATES}
     return projects | {layout.name: layout for layout in layouts}
 
 
@@ -102,32 +104,35 @@ def copy_example(source: Path, path: Path) -> Path | None:
         If it could not be written.
     """
     from wizard.persistence.files import write_file
-    from wizard.persistence.versions import replacing
+    from wizard.persistence.versions import write_with_backup
 
     path.parent.mkdir(parents=True, exist_ok=True)
-    return replacing(path, lambda: write_file(path, source.read_bytes(), keep_previous=False))
+    return write_with_backup(path, lambda: write_file(path, source.read_bytes(), keep_previous=False))
 
 
-def from_template(template: Template, language: Language) -> Project:
+def project_from_template(template: ProjectTemplate, language: Language) -> Project:
     """Return a new project from a template, without a customer and with names translated."""
-    from wizard.flow.project.answers import changed
+    from wizard.flow.project.answers import validated_copy
     from wizard.model.project import Customer
     from wizard.persistence.projects import read_project
 
     example = read_project(template.path)
-    named = {site.name: language.translate(site.name) for site in example.sites}
+    site_names = {site.name: language.translate(site.name) for site in example.sites}
     groups = tuple(
-        changed(group, name=language.translate(group.name), **({"site": named[group.site]} if group.site else {}))
+        validated_copy(
+            group, name=language.translate(group.name), **({"site": site_names[group.site]} if group.site else {})
+        )
         for group in example.workload.groups
     )
     links = tuple(
-        changed(link, between=(named[link.between[0]], named[link.between[1]])) for link in example.site_links
+        validated_copy(link, between=(site_names[link.between[0]], site_names[link.between[1]]))
+        for link in example.site_links
     )
-    return changed(
+    return validated_copy(
         example,
         title=language.translate(example.title),
         customer=Customer.model_validate({"language": language.code} if language.code != "en" else {}),
-        workload=changed(example.workload, groups=groups),
-        sites=tuple(changed(site, name=named[site.name]) for site in example.sites),
+        workload=validated_copy(example.workload, groups=groups),
+        sites=tuple(validated_copy(site, name=site_names[site.name]) for site in example.sites),
         site_links=links,
     )

@@ -6,10 +6,10 @@ import re
 from collections.abc import Iterator
 from typing import Final
 
-from wizard.flow.guided.steps import STEPS
+from wizard.flow.guided.steps import WIZARD_STEPS
 from wizard.model.text import Language, Text
 
-_FIELDS: Final = {
+_FIELD_LABELS: Final = {
     "title": Text("Title"),
     "name": Text("Name"),
     "contact": Text("Contact"),
@@ -37,26 +37,26 @@ _FIELDS: Final = {
     "quantity": Text("Quantity"),
 }
 """Field labels as shown on the pages; other fields appear under their name in the file."""
-_PLACE: Final = re.compile(r"(?P<place>[a-z_]+(?:\.[^\s.:]+)*): (?P<said>.+)", re.DOTALL)
+_ERROR_LINE: Final = re.compile(r"(?P<place>[a-z_]+(?:\.[^\s.:]+)*): (?P<said>.+)", re.DOTALL)
 
 
-def spoken(line: str, language: Language) -> str:
+def describe_field_error(line: str, language: Language) -> str:
     """Rewrite an error line that starts with a field path to use readable labels."""
-    found = _PLACE.fullmatch(line)
-    parts = found["place"].split(".") if found is not None else []
-    if found is None or not (_step(parts[0]) or any(part.isdecimal() for part in parts)):
+    match = _ERROR_LINE.fullmatch(line)
+    parts = match["place"].split(".") if match is not None else []
+    if match is None or not (_step_title(parts[0]) or any(part.isdecimal() for part in parts)):
         return line
-    return f"{', '.join(text.render(language) for text in _words(parts))}: {found['said']}"
+    return f"{', '.join(text.render(language) for text in _path_labels(parts))}: {match['said']}"
 
 
-def _step(part: str) -> Text | None:
-    return next((step.title for step in STEPS if part in step.parts), None)
+def _step_title(section: str) -> Text | None:
+    return next((step.title for step in WIZARD_STEPS if section in step.sections), None)
 
 
-def _words(parts: list[str]) -> Iterator[Text]:
-    for number, part in enumerate(parts):
-        known = _FIELDS.get(part) or (_step(part) if number == 0 else None)
+def _path_labels(parts: list[str]) -> Iterator[Text]:
+    for index, part in enumerate(parts):
+        label = _FIELD_LABELS.get(part) or (_step_title(part) if index == 0 else None)
         if part.isdecimal():
             yield Text("row {n}", n=int(part) + 1)
         else:
-            yield known or Text("“{key}”", key=part)
+            yield label or Text("“{key}”", key=part)

@@ -12,7 +12,7 @@ _Value = TypeVar("_Value")
 
 
 @dataclass(frozen=True, slots=True)
-class Change(Generic[_Value]):
+class UndoStep(Generic[_Value]):
     """One undo step. ``key`` identifies the field, so that consecutive typing in it is undone at once."""
 
     before: _Value
@@ -21,14 +21,14 @@ class Change(Generic[_Value]):
     key: str | None
 
 
-class History(Generic[_Value]):
+class UndoHistory(Generic[_Value]):
     """The current value with its undo and redo stacks."""
 
     def __init__(self, value: _Value) -> None:
         self._value = value
         self._saved: _Value | None = value
-        self._done: list[Change[_Value]] = []
-        self._undone: list[Change[_Value]] = []
+        self._undo_stack: list[UndoStep[_Value]] = []
+        self._redo_stack: list[UndoStep[_Value]] = []
         self._sealed = True
 
     @property
@@ -44,65 +44,65 @@ class History(Generic[_Value]):
     @property
     def undo_name(self) -> Text | None:
         """Name of the next change to undo."""
-        return self._done[-1].name if self._done else None
+        return self._undo_stack[-1].name if self._undo_stack else None
 
     @property
     def redo_name(self) -> Text | None:
         """Name of the next change to redo."""
-        return self._undone[-1].name if self._undone else None
+        return self._redo_stack[-1].name if self._redo_stack else None
 
-    def change(self, value: _Value, name: Text, key: str | None = None) -> bool:
+    def record_change(self, value: _Value, name: Text, key: str | None = None) -> bool:
         """Make ``value`` the current one; consecutive changes with the same ``key`` become one step.
 
         Returns whether anything changed.
         """
         if value == self._value:
             return False
-        last = self._done[-1] if self._done else None
+        last = self._undo_stack[-1] if self._undo_stack else None
         before = self._value
         if last is not None and key is not None and last.key == key and not self._sealed:
-            self._done.pop()
+            self._undo_stack.pop()
             before = last.before
         if value != before:
-            self._done.append(Change(before, value, name, key))
+            self._undo_stack.append(UndoStep(before, value, name, key))
             self._value = value
         else:
             # Edited back to the original: reuse that object so that a saved value becomes clean again.
             self._value = before
-        self._undone.clear()
+        self._redo_stack.clear()
         self._sealed = key is None
         return True
 
     def rewrite(self, update: Callable[[_Value], _Value]) -> None:
         """Apply a permanent update to the current value and to every undo and redo step."""
-        steps = (*self._done, *self._undone)
+        steps = (*self._undo_stack, *self._redo_stack)
         values = (self._value, *(step.before for step in steps), *(step.after for step in steps))
         # Neighbouring steps must keep sharing one object, because ``dirty`` compares by identity.
         updated = {id(value): update(value) for value in values}
         self._value = updated[id(self._value)]
-        for stack in (self._done, self._undone):
+        for stack in (self._undo_stack, self._redo_stack):
             stack[:] = [replace(step, before=updated[id(step.before)], after=updated[id(step.after)]) for step in stack]
 
-    def seal(self) -> None:
+    def seal_step(self) -> None:
         """Stop merging, so that the next change to the same field starts a new step."""
         self._sealed = True
 
     def undo(self) -> bool:
         """Undo the last change; return whether there was one."""
-        if not self._done:
+        if not self._undo_stack:
             return False
-        change = self._done.pop()
-        self._undone.append(change)
+        change = self._undo_stack.pop()
+        self._redo_stack.append(change)
         self._value = change.before
         self._sealed = True
         return True
 
     def redo(self) -> bool:
         """Redo the last undone change; return whether there was one."""
-        if not self._undone:
+        if not self._redo_stack:
             return False
-        change = self._undone.pop()
-        self._done.append(change)
+        change = self._redo_stack.pop()
+        self._undo_stack.append(change)
         self._value = change.after
         self._sealed = True
         return True

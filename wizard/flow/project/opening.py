@@ -4,13 +4,13 @@ from __future__ import annotations
 
 from pathlib import Path
 
-from wizard.model.faults import naming
+from wizard.model.faults import with_fault_source
 from wizard.model.project import Project
 from wizard.persistence.files import read_bytes
 from wizard.persistence.projects import read_project
-from wizard.persistence.sent_files import finish_sending
+from wizard.persistence.sent_files import recover_interrupted_send
 
-_HEAD = 1024
+_PDF_HEADER_BYTES = 1024
 """The PDF signature appears within this many bytes from the start."""
 
 
@@ -23,12 +23,12 @@ def open_project(path: Path) -> Project:
         If the file cannot be used; one line for each fault.
     """
     content = read_bytes(path)
-    if b"%PDF-" not in content[:_HEAD]:
+    if b"%PDF-" not in content[:_PDF_HEADER_BYTES]:
         project = read_project(path, content)
-        finish_sending(path, project)
+        recover_interrupted_send(path, project)
         return project
     # The PDF reader is slow to import, and few projects are opened from a PDF.
     from wizard.documents.pdf.attachment import embedded_project
 
-    with naming(path):
+    with with_fault_source(path):
         return read_project(path, embedded_project(content))

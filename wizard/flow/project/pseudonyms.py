@@ -10,15 +10,15 @@ from collections import Counter
 from collections.abc import Callable
 from typing import Final
 
-from wizard.importers.inventory.os_names import role_of
+from wizard.importers.inventory.os_names import guess_role
 from wizard.model.commercial import OfferTerms
 from wizard.model.project import Customer, Project
 from wizard.model.pseudonyms import NameKey
 from wizard.persistence.hardware import bundled_hardware
 
-_Rename = Callable[[str, str], str]
+_Renamer = Callable[[str, str], str]
 """Returns the replacement for a name; the first argument is the kind of object named."""
-_KEPT: Final = frozenset(
+_COPIED_FIELDS: Final = frozenset(
     {
         "format",
         "availability",
@@ -36,36 +36,38 @@ _KEPT: Final = frozenset(
 """Project fields that are carried over to the pseudonymised project."""
 
 
-def pseudonymous(project: Project) -> tuple[Project, NameKey]:
+def pseudonymise_project(project: Project) -> tuple[Project, NameKey]:
     """Return the project without names, vendor prices or sent offers, and the key to its pseudonyms."""
     numbers: Counter[str] = Counter()
-    known: dict[tuple[str, str], str] = {}
+    pseudonyms: dict[tuple[str, str], str] = {}
 
-    def rename(what: str, name: str) -> str:
+    def rename(kind: str, name: str) -> str:
         if not name:
             return name
-        if (what, name) not in known:
-            word = role_of(name) if what == "guest" else what
-            numbers[word] += 1
+        if (kind, name) not in pseudonyms:
+            prefix = guess_role(name) if kind == "guest" else kind
+            numbers[prefix] += 1
             # Keep the model name: unspecified server details are looked up by it.
-            model = bundled_hardware().model_name(name) if what == "server" else ""
-            known[what, name] = f"{word}-{numbers[word]} {model}".strip()
-        return known[what, name]
+            model = bundled_hardware().model_name(name) if kind == "server" else ""
+            pseudonyms[kind, name] = f"{prefix}-{numbers[prefix]} {model}".strip()
+        return pseudonyms[kind, name]
 
     terms = OfferTerms(self_assessment=project.offer.self_assessment, currency=project.offer.currency)
-    kept = {name: getattr(project, name) for name in project.model_fields_set & _KEPT}
-    bare = Project(**kept, workload=project.workload, sites=project.sites, site_links=project.site_links, offer=terms)
+    fields = {name: getattr(project, name) for name in project.model_fields_set & _COPIED_FIELDS}
+    stripped = Project(
+        **fields, workload=project.workload, sites=project.sites, site_links=project.site_links, offer=terms
+    )
     customer = Customer(language=project.customer.language, country=project.customer.country)
-    made = _renamed(bare.model_copy(update={"customer": customer}), rename)
-    return made, NameKey(names={pseudonym: name for (_, name), pseudonym in known.items()})
+    renamed = _rename_all(stripped.model_copy(update={"customer": customer}), rename)
+    return renamed, NameKey(names={pseudonym: name for (_, name), pseudonym in pseudonyms.items()})
 
 
-def with_names(project: Project, key: NameKey) -> Project:
+def restore_names(project: Project, key: NameKey) -> Project:
     """Replace a project's pseudonyms with the real names, keeping any other changes made to it."""
-    return _renamed(project, lambda _, name: key.names.get(name, name))
+    return _rename_all(project, lambda _, name: key.names.get(name, name))
 
 
-def _renamed(project: Project, rename: _Rename) -> Project:
+def _rename_all(project: Project, rename: _Renamer) -> Project:
     workload = project.workload
     groups = tuple(
         group.model_copy(
@@ -78,16 +80,18 @@ def _renamed(project: Project, rename: _Rename) -> Project:
         for group in workload.groups
     )
     obstacles = tuple(
-        one.model_copy(update={"guests": tuple(rename("guest", name) for name in one.guests)})
-        for one in workload.obstacles
+        obstacle.model_copy(update={"guests": tuple(rename("guest", name) for name in obstacle.guests)})
+        for obstacle in workload.obstacles
     )
     links = tuple(
         link.model_copy(update={"between": tuple(rename("site", name) for name in link.between)})
         for link in project.site_links
     )
     servers = tuple(
-        one.model_copy(update={"name": rename("server", one.name), "site": one.site and rename("site", one.site)})
-        for one in project.existing.servers
+        server.model_copy(
+            update={"name": rename("server", server.name), "site": server.site and rename("site", server.site)}
+        )
+        for server in project.existing.servers
     )
     return project.model_copy(
         update={

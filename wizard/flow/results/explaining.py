@@ -5,15 +5,15 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 
-from wizard.flow.results.verdict import first
+from wizard.flow.results.verdict import shortest_runway
 from wizard.model.assessment import Assessment, Design, JudgedTopology, Storage
-from wizard.model.calculation import Calculation, Known
-from wizard.model.existing import Extension, Lasting, Standing
+from wizard.model.calculation import Calculation, TracedNumber
+from wizard.model.existing import ExistingAssessment, Extension, ResourceRunway
 from wizard.model.text import Text
 
 
 @dataclass(frozen=True, slots=True)
-class Step:
+class ExplanationStep:
     """One calculation for display, with the rules it uses and their sources."""
 
     calculation: Calculation
@@ -21,73 +21,90 @@ class Step:
 
 
 @dataclass(frozen=True, slots=True)
-class Explanation:
+class FigureExplanation:
     """The derivation of a figure: a summary sentence and the calculations in reading order."""
 
     sentence: Text | None
-    steps: tuple[Step, ...]
+    steps: tuple[ExplanationStep, ...]
 
 
-def explain(assessment: Assessment, judged: JudgedTopology, figure: str) -> Explanation:
+def explain_figure(assessment: Assessment, judged: JudgedTopology, figure: str) -> FigureExplanation:
     """Return the derivation of a panel figure (``nodes``, ``cores``, ``price`` and so on)."""
     design = judged.design
     if design is None:
-        return Explanation(None, ())
-    return Explanation(_sentence(judged, figure), _steps(assessment, design.calculations, _figures(design, figure)))
+        return FigureExplanation(None, ())
+    return FigureExplanation(
+        _summary_sentence(judged, figure),
+        _explanation_steps(assessment, design.calculations, _values_for_figure(design, figure)),
+    )
 
 
-def explain_lasting(assessment: Assessment, servers: Standing | Extension, one: Lasting) -> Explanation:
+def explain_runway(
+    assessment: Assessment, servers: ExistingAssessment | Extension, runway: ResourceRunway
+) -> FigureExplanation:
     """Return the derivation of a resource's runway on existing or extended servers."""
-    figures = one.months, one.available, one.today, one.needed
-    return Explanation(None, _steps(assessment, servers.calculations, figures))
+    figures = runway.months, runway.available, runway.today, runway.needed
+    return FigureExplanation(None, _explanation_steps(assessment, servers.calculations, figures))
 
 
-def explain_extension(assessment: Assessment, way: Extension, figure: str) -> Explanation:
+def explain_extension(assessment: Assessment, extension: Extension, figure: str) -> FigureExplanation:
     """Return the derivation of a panel figure for an extension of the existing servers."""
-    if (scarcest := first(one for one in way.lasting if one.resource == figure)) is not None:
-        return explain_lasting(assessment, way, scarcest)
-    return Explanation(None, _steps(assessment, way.calculations, (way.price.total_net,) if figure == "price" else ()))
+    if (scarcest := shortest_runway(runway for runway in extension.lasting if runway.resource == figure)) is not None:
+        return explain_runway(assessment, extension, scarcest)
+    return FigureExplanation(
+        None,
+        _explanation_steps(
+            assessment, extension.calculations, (extension.price.total_net,) if figure == "price" else ()
+        ),
+    )
 
 
-def _steps(assessment: Assessment, own: Iterable[Calculation], figures: Iterable[object]) -> tuple[Step, ...]:
-    known = {one.key: one for one in (*assessment.calculations, *own)}
-    return tuple(step(one, assessment) for one in _behind(_keys(figures), known))
+def _explanation_steps(
+    assessment: Assessment, calculations: Iterable[Calculation], figures: Iterable[object]
+) -> tuple[ExplanationStep, ...]:
+    by_key = {calculation.key: calculation for calculation in (*assessment.calculations, *calculations)}
+    return tuple(
+        explanation_step(calculation, assessment)
+        for calculation in _trace_calculations(_calculation_keys(figures), by_key)
+    )
 
 
-def _behind(keys: Iterable[str], known: Mapping[str, Calculation]) -> Iterable[Calculation]:
+def _trace_calculations(keys: Iterable[str], by_key: Mapping[str, Calculation]) -> Iterable[Calculation]:
     """Return the calculations for ``keys`` and then for their inputs, breadth first and each once."""
-    found: dict[str, Calculation] = {}
-    asked = list(keys)
-    for key in asked:  # also visits the keys appended below
-        if key in known and key not in found:
-            found[key] = known[key]
-            asked += _keys(known[key].inputs.values())
-    return found.values()
+    visited: dict[str, Calculation] = {}
+    queue = list(keys)
+    for key in queue:  # also visits the keys appended below
+        if key in by_key and key not in visited:
+            visited[key] = by_key[key]
+            queue += _calculation_keys(by_key[key].inputs.values())
+    return visited.values()
 
 
-def _keys(figures: Iterable[object]) -> list[str]:
-    return [one.key for one in figures if isinstance(one, Known)]
+def _calculation_keys(figures: Iterable[object]) -> list[str]:
+    return [figure.key for figure in figures if isinstance(figure, TracedNumber)]
 
 
-def step(calculation: Calculation, assessment: Assessment) -> Step:
+def explanation_step(calculation: Calculation, assessment: Assessment) -> ExplanationStep:
     """Return a calculation with the sources of its rules."""
     sources = assessment.rule_sources
-    return Step(calculation, tuple((rule, sources.get(rule, "–")) for rule in dict.fromkeys(calculation.rules)))
+    return ExplanationStep(
+        calculation, tuple((rule, sources.get(rule, "–")) for rule in dict.fromkeys(calculation.rules))
+    )
 
 
-def _figures(design: Design, figure: str) -> tuple[object, ...]:
+def _values_for_figure(design: Design, figure: str) -> tuple[object, ...]:
     """Return the values behind a named panel figure, and related ones."""
     compute, storage, quorum = design.compute, design.storage, design.quorum
     recovery, power = design.recovery, design.power
-    after = compute.failures_tolerated > 0
+    after_failure = compute.failures_tolerated > 0
     match figure:
         case "nodes" if not design.per_site:  # in a fleet each cluster has its own quorum
             return quorum.votes, quorum.needed, quorum.node_failures_tolerated
-        case "cores" if after:
+        case "cores" if after_failure:
             return compute.cores_needed_after_failure, compute.cores_after_failure
         case "cores":
             return compute.cores_needed, compute.cores_available
-        case "memory" if after:
+        case "memory" if after_failure:
             return compute.memory_needed_after_failure_bytes, compute.memory_after_failure_bytes
         case "memory":
             return compute.memory_needed_bytes, compute.memory_available_bytes
@@ -97,8 +114,8 @@ def _figures(design: Design, figure: str) -> tuple[object, ...]:
             return (design.ports_per_node,)
         case "recovery":
             parts = (part.seconds for part in recovery.parts)
-            agreed = None if design.per_site else quorum.reform_seconds
-            return recovery.rto_minutes, *parts, recovery.rpo_minutes, agreed
+            reform_seconds = None if design.per_site else quorum.reform_seconds
+            return recovery.rto_minutes, *parts, recovery.rpo_minutes, reform_seconds
         case "price":
             return (design.price.total_net,)
         case "power":
@@ -106,12 +123,12 @@ def _figures(design: Design, figure: str) -> tuple[object, ...]:
     return ()
 
 
-def limiting(storage: Storage) -> Text | None:
+def describe_capacity_limit(storage: Storage) -> Text | None:
     """Describe the factor that limits usable capacity, if there is one."""
     return Text("Capacity limited by: {limit}", limit=storage.limited_by) if str(storage.limited_by) else None
 
 
-def _sentence(judged: JudgedTopology, figure: str) -> Text | None:
+def _summary_sentence(judged: JudgedTopology, figure: str) -> Text | None:
     design = judged.design
     if design is None:
         return None
@@ -120,5 +137,5 @@ def _sentence(judged: JudgedTopology, figure: str) -> Text | None:
     if figure == "cores":
         return design.compute.placement_after_failure
     if figure == "storage":
-        return limiting(design.storage)
+        return describe_capacity_limit(design.storage)
     return design.recovery.text if figure == "recovery" else None

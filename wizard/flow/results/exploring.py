@@ -6,58 +6,58 @@ from collections.abc import Iterator
 from decimal import Decimal
 from functools import partial
 
-from wizard.engine.explore.trials import figures
+from wizard.engine.explore.trials import summarise_design
 from wizard.flow.offers import offered_total
 from wizard.model.assessment import Assessment
-from wizard.model.exploration import Figures, Relaxation, Sensitivity, Variant
+from wizard.model.exploration import DesignSummary, Relaxation, Sensitivity, Variant
 from wizard.model.project import Project
 from wizard.model.text import Language, Text
 
 
 def exploration_lines(assessment: Assessment, language: Language) -> Iterator[str]:
     """Yield the variants, relaxed requirements and sensitivities, if the assessment includes them."""
-    found, currency = assessment.exploration, assessment.currency
-    if found is None:
+    exploration, currency = assessment.exploration, assessment.currency
+    if exploration is None:
         return
     yield ""
     yield Text("Alternatives:").render(language)
-    for variant in found.variants:
+    for variant in exploration.variants:
         yield from (f"  {line}" for line in _variant_lines(variant, currency, language))
-    if found.relaxation is not None:
+    if exploration.relaxation is not None:
         yield "  " + Text(
             "Smallest compromise that works: {text}, {price}",
-            text=found.relaxation.text,
-            price=_price(found.relaxation.figures, currency),
+            text=exploration.relaxation.text,
+            price=_format_price(exploration.relaxation.figures, currency),
         ).render(language)
     yield ""
     yield Text("With one requirement relaxed:").render(language)
-    yield from (f"  {_relaxation_line(one, currency, language)}" for one in found.relaxations)
-    if not found.moving:
+    yield from (f"  {_relaxation_line(relaxation, currency, language)}" for relaxation in exploration.relaxations)
+    if not exploration.moving:
         return
     yield ""
-    yield Text("Price sensitivity, with each value {share:percent} lower and higher:", share=found.share).render(
+    yield Text("Price sensitivity, with each value {share:percent} lower and higher:", share=exploration.share).render(
         language
     )
-    yield from (f"  {_sensitivity_line(one, currency, language)}" for one in found.moving)
+    yield from (f"  {_sensitivity_line(sensitivity, currency, language)}" for sensitivity in exploration.moving)
 
 
-def own_figures(project: Project, assessment: Assessment) -> Figures | None:
+def recommended_key_figures(project: Project, assessment: Assessment) -> DesignSummary | None:
     """Return the key figures of the recommended design, priced at the offer's total."""
-    return figures(assessment.best, partial(offered_total, project, assessment.priced_on))
+    return summarise_design(assessment.best, partial(offered_total, project, assessment.priced_on))
 
 
 def _variant_lines(variant: Variant, currency: str, language: Language) -> Iterator[str]:
-    yield f"{variant.title.render(language)}: {_price(variant.figures, currency).render(language)}"
+    yield f"{variant.title.render(language)}: {_format_price(variant.figures, currency).render(language)}"
     if variant.difference is not None:
-        away = variant.difference
+        difference = variant.difference
         yield "  " + Text(
             "compared with the recommendation: {nodes:node|nodes}, {cores:core|cores}, {memory:size} memory, "
             "{usable:size} usable, {price}",
-            nodes=away.nodes,
-            cores=away.cores,
-            memory=away.memory_bytes,
-            usable=away.usable_bytes,
-            price=_change(away.total_net, currency),
+            nodes=difference.nodes,
+            cores=difference.cores,
+            memory=difference.memory_bytes,
+            usable=difference.usable_bytes,
+            price=_format_price_change(difference.total_net, currency),
         ).render(language)
     yield from ("  " + Text("trade-off: {text}", text=text).render(language) for text in variant.given_up)
     yield from ("  " + Text("benefit: {text}", text=text).render(language) for text in variant.gained)
@@ -65,22 +65,26 @@ def _variant_lines(variant: Variant, currency: str, language: Language) -> Itera
         yield "  " + Text("sufficient until {day}", day=variant.lasts_until).render(language)
 
 
-def _relaxation_line(one: Relaxation, currency: str, language: Language) -> str:
-    new = one.figures is None or one.difference_net is None
-    change = _price(one.figures, currency) if new else _change(one.difference_net, currency)
-    return Text("{text}: {change}", text=one.text, change=change).render(language)
+def _relaxation_line(relaxation: Relaxation, currency: str, language: Language) -> str:
+    absolute = relaxation.figures is None or relaxation.difference_net is None
+    change = (
+        _format_price(relaxation.figures, currency)
+        if absolute
+        else _format_price_change(relaxation.difference_net, currency)
+    )
+    return Text("{text}: {change}", text=relaxation.text, change=change).render(language)
 
 
-def _sensitivity_line(one: Sensitivity, currency: str, language: Language) -> str:
+def _sensitivity_line(sensitivity: Sensitivity, currency: str, language: Language) -> str:
     return Text(
         "{text}: {less}, {more}",
-        text=one.title,
-        less=_change(one.less_net, currency),
-        more=_change(one.more_net, currency),
+        text=sensitivity.title,
+        less=_format_price_change(sensitivity.less_net, currency),
+        more=_format_price_change(sensitivity.more_net, currency),
     ).render(language)
 
 
-def _price(figures: Figures | None, currency: str) -> Text:
+def _format_price(figures: DesignSummary | None, currency: str) -> Text:
     if figures is None:
         return Text("no design")
     return Text(
@@ -91,7 +95,7 @@ def _price(figures: Figures | None, currency: str) -> Text:
     )
 
 
-def _change(amount: Decimal | None, currency: str) -> Text:
+def _format_price_change(amount: Decimal | None, currency: str) -> Text:
     if amount is None:
         return Text("no design")
     if not amount:

@@ -2,34 +2,36 @@
 
 from __future__ import annotations
 
-from wizard.flow.project.answers import changed
+from wizard.flow.project.answers import validated_copy
 from wizard.model.assessment import Assessment, Reason
 from wizard.model.exploration import Variant
 from wizard.model.project import Preferences, Project
 
-PINS = ("topology", "platform", "cpu", "drive", "nodes_per_site", "copies")
+PINNABLE_FIELDS = ("topology", "platform", "cpu", "drive", "nodes_per_site", "copies")
 """The preference fields that can be pinned."""
 
 
-def pinned(project: Project) -> tuple[str, ...]:
+def pinned_fields(project: Project) -> tuple[str, ...]:
     """Return the names of the project's pinned preferences."""
-    return tuple(name for name in PINS if getattr(project.preferences, name) is not None)
+    return tuple(name for name in PINNABLE_FIELDS if getattr(project.preferences, name) is not None)
 
 
-def taken(project: Project, variant: Variant) -> Project:
+def apply_variant(project: Project, variant: Variant) -> Project:
     """Return the project with a variant's settings applied; all other answers are kept."""
-    return changed(project, **dict(variant.asks))
+    return validated_copy(project, **dict(variant.asks))
 
 
-def released(project: Project) -> Project:
+def clear_pins(project: Project) -> Project:
     """Return the project without pins; its other preferences are kept."""
     kept = {
-        name: getattr(project.preferences, name) for name in project.preferences.model_fields_set if name not in PINS
+        name: getattr(project.preferences, name)
+        for name in project.preferences.model_fields_set
+        if name not in PINNABLE_FIELDS
     }
-    return changed(project, preferences=Preferences.model_validate(kept))
+    return validated_copy(project, preferences=Preferences.model_validate(kept))
 
 
-def against(project: Project, assessment: Assessment) -> tuple[Reason, ...]:
+def pin_conflicts(project: Project, assessment: Assessment) -> tuple[Reason, ...]:
     """Return why no design fits the pins: the pinned topology's reasons, or those of the closest topologies.
 
     Empty if a design was found or nothing is pinned. If the pinned topology is infeasible, its reasons are returned
@@ -39,8 +41,8 @@ def against(project: Project, assessment: Assessment) -> tuple[Reason, ...]:
     if topology is not None:
         judged = assessment.judged(topology)
         return judged.reasons if judged.design is None else ()
-    if assessment.best is not None or not pinned(project):
+    if assessment.best is not None or not pinned_fields(project):
         return ()
-    nearest = min((len(one.reasons) for one in assessment.topologies if one.reasons), default=0)
-    found = [reason for one in assessment.topologies if len(one.reasons) == nearest for reason in one.reasons]
-    return tuple({str(reason.text): reason for reason in found}.values())
+    fewest = min((len(judged.reasons) for judged in assessment.topologies if judged.reasons), default=0)
+    reasons = [reason for judged in assessment.topologies if len(judged.reasons) == fewest for reason in judged.reasons]
+    return tuple({str(reason.text): reason for reason in reasons}.values())

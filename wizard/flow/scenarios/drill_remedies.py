@@ -4,25 +4,25 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
-from wizard.flow.offer.remedy_options import Mending
-from wizard.flow.results.drill import drill_of
+from wizard.flow.offer.remedy_options import RemedyTrial
+from wizard.flow.results.drill import build_drill
 from wizard.model.failures import Failure
 from wizard.model.remedy import Remedy
 from wizard.model.text import Text
 
 
-def remedies_for(rows: Iterable[Failure], mendings: Iterable[Mending]) -> dict[Text, Remedy]:
+def remedies_for_failures(rows: Iterable[Failure], trials: Iterable[RemedyTrial]) -> dict[Text, Remedy]:
     """Return the cheapest remedy for each outage that has one, keyed by the failure's title."""
-    grave = {row.title: row for row in rows if row.state == "stops"}
-    found: dict[Text, Remedy] = {}
-    for one in sorted(mendings, key=lambda one: one.after.total_net):
-        for after in drill_of(one.taken, one.after.design).rows:
-            before = grave.get(after.title)
+    outages = {row.title: row for row in rows if row.state == "stops"}
+    remedies: dict[Text, Remedy] = {}
+    for trial in sorted(trials, key=lambda trial: trial.after.total_net):
+        for after in build_drill(trial.applied_project, trial.after.design).scenarios:
+            before = outages.get(after.title)
             if before is None:
                 continue
-            saved = (
-                before.data_lost and one.remedy.key in ("backup", "offsite") and after.data.short != before.data.short
+            saves_data = (
+                before.data_lost and trial.remedy.key in ("backup", "offsite") and after.data.short != before.data.short
             )
-            if after.state != "stops" or saved:
-                found.setdefault(after.title, one.remedy)
-    return found
+            if after.state != "stops" or saves_data:
+                remedies.setdefault(after.title, trial.remedy)
+    return remedies

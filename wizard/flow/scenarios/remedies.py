@@ -8,33 +8,35 @@ from dataclasses import replace
 from datetime import date
 from decimal import Decimal
 
-from wizard.flow.offer.remedy_options import Mending, added, option_lines, without_option
+from wizard.flow.offer.remedy_options import RemedyTrial, added_lines, remedy_option_lines, without_remedy_option
 from wizard.flow.offers import make_offer
-from wizard.flow.project.answers import answered
-from wizard.flow.scenarios.remedy_table import CURES, Asked, Cure
+from wizard.flow.project.answers import with_answer
+from wizard.flow.scenarios.remedy_table import REMEDY_RULES, AnswerChanges, RemedyRule
 from wizard.model.assessment import Assessment
 from wizard.model.faults import InputFault
 from wizard.model.judgement import Level
 from wizard.model.money import ZERO, to_cents
-from wizard.model.names import joined
-from wizard.model.offer import EXTENSION, Offer, Solution, usual_solution
+from wizard.model.names import join_texts
+from wizard.model.offer import EXTENSION_SOLUTION, Offer, Solution, default_solution
 from wizard.model.project import Project, Topology
 from wizard.model.remedy import Remedy
 from wizard.model.selling import line_keys
 from wizard.model.text import Text
-from wizard.model.units import count
+from wizard.model.units import ceil_exact
 
-Size = Callable[[Project, date], Assessment]
+SizeFunction = Callable[[Project, date], Assessment]
 
 
-def with_remedies(offer: Offer, record: Project, size: Size) -> Offer:
+def with_remedies(offer: Offer, full_project: Project, size: SizeFunction) -> Offer:
     """Add remedies to an offer in either view; ``full_project`` is the vendor's project. Bids get none."""
     if offer.mode == "tender":
         return offer
-    return replace(offer, remedies=tuple(one.remedy for one in mendings(record, offer.topology, size, offer.date)))
+    return replace(
+        offer, remedies=tuple(trial.remedy for trial in find_remedies(full_project, offer.topology, size, offer.date))
+    )
 
 
-def mendings(project: Project, solution: Solution, size: Size, on: date) -> tuple[Mending, ...]:
+def find_remedies(project: Project, solution: Solution, size: SizeFunction, on: date) -> tuple[RemedyTrial, ...]:
     """Return the cheapest remedy for each warning that a purchase can resolve; each takes one or two sizings.
 
     Raises
@@ -43,97 +45,103 @@ def mendings(project: Project, solution: Solution, size: Size, on: date) -> tupl
         If the solution itself cannot be offered.
     """
     assessment = size(project, on)
-    topology = None if solution in (EXTENSION, usual_solution(assessment)) else Topology(solution)
+    topology = None if solution in (EXTENSION_SOLUTION, default_solution(assessment)) else Topology(solution)
     offer = make_offer(project, assessment, on=on, view="internal", topology=topology)
-    kept: Asked = {} if topology is None else {"preferences.topology": topology, "existing.keep_nodes": None}
-    found = (
-        min(_tried(cure, offer, kept, size), key=_rank, default=None)
-        for cure in CURES
-        if not offer.at_cost and not any(line.counted for line in option_lines(offer, cure.key))
+    base_answers: AnswerChanges = (
+        {} if topology is None else {"preferences.topology": topology, "existing.keep_nodes": None}
     )
-    return tuple(one for one in found if one is not None)
+    best = (
+        min(_try_remedy(rule, offer, base_answers, size), key=_trial_sort_key, default=None)
+        for rule in REMEDY_RULES
+        if not offer.at_cost and not any(line.counted for line in remedy_option_lines(offer, rule.key))
+    )
+    return tuple(trial for trial in best if trial is not None)
 
 
-def _rank(one: Mending) -> tuple[bool, Decimal]:
+def _trial_sort_key(trial: RemedyTrial) -> tuple[bool, Decimal]:
     """Sort by price; for a binding offer, remedies with firm prices come first."""
-    return one.remedy.estimated and one.before.mode != "indication", one.after.total_net
+    return trial.remedy.estimated and trial.before.mode != "indication", trial.after.total_net
 
 
-def _tried(cure: Cure, offer: Offer, kept: Asked, size: Size) -> Iterator[Mending]:
-    findings = offer.sized.findings if option_lines(offer, cure.key) else offer.findings
+def _try_remedy(
+    remedy_rule: RemedyRule, offer: Offer, base_answers: AnswerChanges, size: SizeFunction
+) -> Iterator[RemedyTrial]:
+    findings = offer.sized.findings if remedy_option_lines(offer, remedy_rule.key) else offer.findings
     # For an extension, a backup is only advice, because the customer may already have one.
-    grave = [one for one in findings if one.level is Level.WARNING or cure.key == "backup"]
-    cause = next((one for rule in cure.rules for one in grave if one.rule == rule), None)
+    relevant = [finding for finding in findings if finding.level is Level.WARNING or remedy_rule.key == "backup"]
+    cause = next((finding for rule in remedy_rule.rules for finding in relevant if finding.rule == rule), None)
     if cause is None:
         return
-    for asked in cure.ways(offer):
-        project = without_option(offer.project, cure.key)
-        for path, value in {**kept, **asked}.items():
-            project = answered(project, path, value)
-        after = _offer(project, size, offer.date)
-        if after is None or not _comparable(offer, after):
+    for changes in remedy_rule.candidates(offer):
+        project = without_remedy_option(offer.project, remedy_rule.key)
+        for path, value in {**base_answers, **changes}.items():
+            project = with_answer(project, path, value)
+        after = _binding_offer(project, size, offer.date)
+        if after is None or not _is_comparable(offer, after):
             continue
-        left = {(one.rule, one.level) for one in after.sized.findings}
-        ended = [one for one in grave if (one.rule, one.level) not in left]
-        if cause in ended and after.topology == (asked.get("preferences.topology") or after.topology):
-            remedy = replace(_remedy(cure, offer, after), mends=tuple(ended))
-            yield Mending(_as_offered(remedy, offer), offer, after, project)
+        remaining = {(finding.rule, finding.level) for finding in after.sized.findings}
+        resolved = [finding for finding in relevant if (finding.rule, finding.level) not in remaining]
+        if cause in resolved and after.topology == (changes.get("preferences.topology") or after.topology):
+            remedy = replace(_build_remedy(remedy_rule, offer, after), mends=tuple(resolved))
+            yield RemedyTrial(_at_option_price(remedy, offer), offer, after, project)
 
 
-def _offer(project: Project, size: Size, on: date) -> Offer | None:
+def _binding_offer(project: Project, size: SizeFunction, on: date) -> Offer | None:
     """Build a binding offer, so that its remarks show which lines cannot be ordered."""
-    firm = project.model_copy(update={"offer": project.offer.model_copy(update={"mode": "binding"})})
+    binding = project.model_copy(update={"offer": project.offer.model_copy(update={"mode": "binding"})})
     try:
-        return make_offer(firm, size(firm, on), on=on, view="internal")
+        return make_offer(binding, size(binding, on), on=on, view="internal")
     except InputFault:
         return None
 
 
-def _comparable(before: Offer, after: Offer) -> bool:
+def _is_comparable(before: Offer, after: Offer) -> bool:
     """Return whether the price difference covers everything the sizing adds and reveals no purchase price."""
     old, new = (
         dict(zip(line_keys(bill), (line.quantity for line in bill), strict=True))
         for bill in (before.sized.bill, after.sized.bill)
     )
     counted = {line.key for line in after.lines if line.counted and not line.on_request}
-    follows = counted - {edit.key for edit in after.project.offer.edits if edit.quantity is not None}
+    auto_sized = counted - {edit.key for edit in after.project.offer.edits if edit.quantity is not None}
     return (
         not after.at_cost
         and (before.extension is None) == (after.extension is None)
-        and all(key in follows for key, quantity in new.items() if quantity > old.get(key, 0))
+        and all(key in auto_sized for key, quantity in new.items() if quantity > old.get(key, 0))
     )
 
 
-def _remedy(cure: Cure, before: Offer, after: Offer) -> Remedy:
+def _build_remedy(rule: RemedyRule, before: Offer, after: Offer) -> Remedy:
     return Remedy(
-        key=cure.key,
-        title=cure.title,
-        effect=_effect(cure, after),
+        key=rule.key,
+        title=rule.title,
+        effect=_describe_effect(rule, after),
         mends=(),
         once_net=after.once_net - before.once_net,
         per_year_net=after.per_year_net - before.per_year_net,
-        parts=_parts(before, after),
-        estimated=any(one.price_stale or one.price_estimated or one.price_indicative for one in added(before, after)),
+        parts=_describe_part_changes(before, after),
+        estimated=any(
+            line.price_stale or line.price_estimated or line.price_indicative for line in added_lines(before, after)
+        ),
     )
 
 
-def _effect(cure: Cure, after: Offer) -> Text:
+def _describe_effect(rule: RemedyRule, after: Offer) -> Text:
     """Describe a remedy's effect and any caveat."""
     backup = after.sized.backup
-    if cure.key == "offsite" and backup is not None and (copy := backup.offsite_copy) is not None:
+    if rule.key == "offsite" and backup is not None and (copy := backup.offsite_copy) is not None:
         text = Text("{effect} You provide a location for a second backup server and a link of {mbps} Mbit/s.")
         if copy.mode == "hosted":
             text = Text("{effect} A provider stores the copy; you need a link of {mbps} Mbit/s.")
-        return text.filled(effect=cure.effect, mbps=copy.mbps_needed)
-    if cure.key == "restore" and backup is not None:
+        return text.filled(effect=rule.effect, mbps=copy.mbps_needed)
+    if rule.key == "restore" and backup is not None:
         text = Text("{effect} A full restore then takes {time:minutes}.")
-        return text.filled(effect=cure.effect, time=backup.restore_all_minutes)
-    if cure.key == "failover" and after.extension is None and (lost := after.design.recovery.rpo_minutes):
-        return Text("{effect} Up to {n:minute|minutes} of work may be lost.", effect=cure.effect, n=count(lost))
-    return cure.effect
+        return text.filled(effect=rule.effect, time=backup.restore_all_minutes)
+    if rule.key == "failover" and after.extension is None and (lost := after.design.recovery.rpo_minutes):
+        return Text("{effect} Up to {n:minute|minutes} of work may be lost.", effect=rule.effect, n=ceil_exact(lost))
+    return rule.effect
 
 
-def _parts(before: Offer, after: Offer) -> Text:
+def _describe_part_changes(before: Offer, after: Offer) -> Text:
     change: defaultdict[Text, Decimal] = defaultdict(Decimal)
     for sign, offer in ((1, after), (-1, before)):
         for line in offer.lines:
@@ -141,16 +149,16 @@ def _parts(before: Offer, after: Offer) -> Text:
                 number = line.article.number
                 name = Text("{text} ({number})", text=line.text, number=number) if number else line.text
                 change[name] += sign * line.quantity
-    said = []
+    sentences = []
     for sign, text in ((1, Text("Added: {parts}.")), (-1, Text("No longer needed: {parts}."))):
         if parts := [Text("{n:number} × {part}", n=abs(n), part=part) for part, n in change.items() if sign * n > 0]:
-            said.append(text.filled(parts=joined(parts, "; ")))
-    return joined(said, " ") if said else Text("No additional parts are required.")
+            sentences.append(text.filled(parts=join_texts(parts, "; ")))
+    return join_texts(sentences, " ") if sentences else Text("No additional parts are required.")
 
 
-def _as_offered(remedy: Remedy, offer: Offer) -> Remedy:
+def _at_option_price(remedy: Remedy, offer: Offer) -> Remedy:
     """Return the remedy at the price of its option, if it has one; the vendor may have changed that price."""
-    lines = [line for line in option_lines(offer, remedy.key) if line.kind == "optional"]
+    lines = [line for line in remedy_option_lines(offer, remedy.key) if line.kind == "optional"]
     if not lines:
         return remedy
     net = {line.per: line.difference_net or ZERO for line in lines}

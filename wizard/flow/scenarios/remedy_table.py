@@ -6,171 +6,178 @@ from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass
 from datetime import timedelta
 
-from wizard.engine.demand.defaults import resolve
-from wizard.flow.project.answers import changed
+from wizard.engine.demand.defaults import resolve_answers
+from wizard.flow.project.answers import validated_copy
 from wizard.model.offer import Offer
 from wizard.model.project import Project, Topology
 from wizard.model.remedy import RemedyKey
 from wizard.model.rulebook import Rulebook
 from wizard.model.text import Text
-from wizard.model.units import count
+from wizard.model.units import ceil_exact
 from wizard.persistence.rulebook import bundled_rulebook
 
-Asked = Mapping[str, object]
+AnswerChanges = Mapping[str, object]
 """New answers by field path; None clears an answer."""
 
 
 @dataclass(frozen=True, slots=True)
-class Cure:
+class RemedyRule:
     """A remedy to try against the findings of some rules; it must resolve the first of them that the offer has."""
 
     key: RemedyKey
     title: Text
     effect: Text
     rules: tuple[str, ...]
-    ways: Callable[[Offer], Iterator[Asked]]
+    candidates: Callable[[Offer], Iterator[AnswerChanges]]
 
 
-def _rules(project: Project) -> Rulebook:
+def _project_rules(project: Project) -> Rulebook:
     return bundled_rulebook().with_changes(project.rules)
 
 
-def _more_nodes(offer: Offer) -> Asked:
+def _lift_node_limit(offer: Offer) -> AnswerChanges:
     """Remove the node limit if the design has reached it."""
-    reached = offer.project.preferences.max_nodes_per_site == _nodes(offer)
+    reached = offer.project.preferences.max_nodes_per_site == _compute_node_count(offer)
     return {"preferences.max_nodes_per_site": None} if reached else {}
 
 
-def _nodes(offer: Offer) -> int:
-    return max((one.count for one in offer.sized.nodes if one.role == "compute"), default=0)
+def _compute_node_count(offer: Offer) -> int:
+    return max((node_set.count for node_set in offer.sized.nodes if node_set.role == "compute"), default=0)
 
 
-def _backup(offer: Offer) -> Iterator[Asked]:
+def _add_backup(offer: Offer) -> Iterator[AnswerChanges]:
     if offer.sized.backup is None:
         yield {"backup.wanted": True}
 
 
-def _drives(offer: Offer) -> Iterator[Asked]:
+def _add_drive_redundancy(offer: Offer) -> Iterator[AnswerChanges]:
     yield {"availability.disk_failures": 1, "preferences.topology": None}
 
 
-def _failover(offer: Offer) -> Iterator[Asked]:
+def _add_failover(offer: Offer) -> Iterator[AnswerChanges]:
     if offer.extension is None and offer.design.compute.failures_tolerated:
         return
     project = offer.project
-    stated = project.availability and project.availability.rpo_minutes
+    rpo_minutes = project.availability and project.availability.rpo_minutes
     yield {
         "availability.ha": True,
         "availability.node_failures": 1,
         # With no RPO, HA would imply zero data loss, far more than a customer without HA has asked for.
-        "availability.rpo_minutes": _rules(project)("replication.interval_default") if stated is None else stated,
-        "workload.groups": tuple(changed(one, ha=None) if one.ha is False else one for one in project.workload.groups),
+        "availability.rpo_minutes": _project_rules(project)("replication.interval_default")
+        if rpo_minutes is None
+        else rpo_minutes,
+        "workload.groups": tuple(
+            validated_copy(group, ha=None) if group.ha is False else group for group in project.workload.groups
+        ),
         "preferences.topology": None,
         "preferences.nodes_per_site": None,
-        **_more_nodes(offer),
+        **_lift_node_limit(offer),
     }
 
 
-def _offsite(offer: Offer) -> Iterator[Asked]:
+def _add_offsite_copy(offer: Offer) -> Iterator[AnswerChanges]:
     yield {"backup.offsite": "hosted"}
     yield {"backup.offsite": "one-way"}
 
 
-def _offline(offer: Offer) -> Iterator[Asked]:
+def _add_offline_copy(offer: Offer) -> Iterator[AnswerChanges]:
     yield {"backup.removable": True}
     yield {"backup.tape": True}
 
 
-def _history(offer: Offer) -> Iterator[Asked]:
-    rules = _rules(offer.project)
+def _extend_retention(offer: Offer) -> Iterator[AnswerChanges]:
+    rules = _project_rules(offer.project)
     # the newest weekly backup may be from today
-    weeks = count(rules("backup.oldest_days") / timedelta(weeks=1).days) + 1
-    yield {"backup.keep": changed(resolve(offer.project, rules).keep, weekly=weeks)}
+    weeks = ceil_exact(rules("backup.oldest_days") / timedelta(weeks=1).days) + 1
+    yield {"backup.keep": validated_copy(resolve_answers(offer.project, rules).keep, weekly=weeks)}
 
 
-def _restore(offer: Offer) -> Iterator[Asked]:
+def _add_backup_network(offer: Offer) -> Iterator[AnswerChanges]:
     # An extra NIC can make fewer, larger nodes cheaper; a faster restore must not cost the cluster a node.
-    cluster = offer.extension is None and not offer.design.per_site and _nodes(offer) > 2
-    yield {"backup.own_network": True, **({"preferences.nodes_per_site": _nodes(offer)} if cluster else {})}
+    pin_nodes = offer.extension is None and not offer.design.per_site and _compute_node_count(offer) > 2
+    yield {
+        "backup.own_network": True,
+        **({"preferences.nodes_per_site": _compute_node_count(offer)} if pin_nodes else {}),
+    }
 
 
-def _healing(offer: Offer) -> Iterator[Asked]:
+def _add_spare_node(offer: Offer) -> Iterator[AnswerChanges]:
     if offer.extension is not None:
         yield {"existing.way": "nodes"}
         return
-    more = {"preferences.nodes_per_site": _nodes(offer) + 1, **_more_nodes(offer)}
+    more = {"preferences.nodes_per_site": _compute_node_count(offer) + 1, **_lift_node_limit(offer)}
     yield {**more, "preferences.topology": offer.topology}
     if offer.topology is Topology.HCI_CEPH_MESH:
         yield {**more, "preferences.topology": Topology.HCI_CEPH}
 
 
-def _switches(offer: Offer) -> Iterator[Asked]:
+def _add_switches(offer: Offer) -> Iterator[AnswerChanges]:
     yield {"preferences.topology": Topology.HCI_CEPH}
 
 
-CURES = (
-    Cure(
+REMEDY_RULES = (
+    RemedyRule(
         "backup",
         Text("Daily backup"),
         Text("Deleted or damaged data can be restored."),
         ("recovery.backup_interval_minutes", "backup.copies"),
-        _backup,
+        _add_backup,
     ),
-    Cure(
+    RemedyRule(
         "drives",
         Text("Redundant drives"),
         Text("A drive can fail without interrupting your work."),
         ("default.disk_failures",),
-        _drives,
+        _add_drive_redundancy,
     ),
-    Cure(
+    RemedyRule(
         "failover",
         Text("Failover cluster"),
         Text("If a server fails, your applications restart automatically on another one."),
         ("default.node_failures",),
-        _failover,
+        _add_failover,
     ),
-    Cure(
+    RemedyRule(
         "offsite",
         Text("Second, off-site backup"),
         Text("Your data survives a fire or theft."),
         ("backup.offsite_copies",),
-        _offsite,
+        _add_offsite_copy,
     ),
-    Cure(
+    RemedyRule(
         "offline",
         Text("Offline backup"),
         Text("Neither intruders nor ransomware can reach a copy kept in a safe."),
         ("backup.offline_copies", "backup.media_kinds"),
-        _offline,
+        _add_offline_copy,
     ),
-    Cure(
+    RemedyRule(
         "history",
         Text("Longer backup retention"),
         Text("Damage that goes unnoticed for weeks can still be undone."),
         ("backup.oldest_days",),
-        _history,
+        _extend_retention,
     ),
-    Cure(
+    RemedyRule(
         "restore",
         Text("Separate backup network"),
         Text("Your data is restored sooner, and backups no longer slow down your application network."),
         ("backup.link_share",),
-        _restore,
+        _add_backup_network,
     ),
-    Cure(
+    RemedyRule(
         "healing",
         Text("Self-healing storage"),
         Text("With more servers, the replicas on a failed server are rebuilt without waiting for its repair."),
         ("ceph.capacity.spare_hosts", "cluster.stretch_heal_nodes_per_site"),
-        _healing,
+        _add_spare_node,
     ),
-    Cure(
+    RemedyRule(
         "switches",
         Text("Switches between the servers"),
         Text("More servers can be added without recabling the others."),
         ("cluster.mesh_nodes_recommended",),
-        _switches,
+        _add_switches,
     ),
 )
 """Ordered by severity, most severe first."""

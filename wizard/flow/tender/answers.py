@@ -14,16 +14,16 @@ from textwrap import shorten
 from pydantic import ValidationError
 
 from wizard.checkpoint import with_checkpoints
-from wizard.documents.tender_proofs import proofs as proofs_of
-from wizard.flow.tender.matching import proves
-from wizard.flow.tender.parser import Condition
-from wizard.flow.tender.rows import ParsedRow, parse_row
+from wizard.documents.tender_proofs import collect_proofs as proofs_of
+from wizard.flow.tender.matching import proves_condition
+from wizard.flow.tender.parser import RequirementCondition
+from wizard.flow.tender.rows import ParsedRow, parse_requirement_row
 from wizard.model.faults import InputFault
-from wizard.model.names import joined, listed
+from wizard.model.names import abbreviate_names, join_texts
 from wizard.model.offer import Offer
 from wizard.model.project import Project
 from wizard.model.tender import (
-    MET,
+    MET_STATUSES,
     Amount,
     Answer,
     AnswerStatus,
@@ -36,67 +36,69 @@ from wizard.model.tender import (
 )
 from wizard.model.text import Text
 
-STATUS_WORDS: Mapping[AnswerStatus, Text] = {
+ANSWER_STATUS_LABELS: Mapping[AnswerStatus, Text] = {
     "fulfilled": Text("fulfilled"),
     "equivalent": Text("fulfilled with an equivalent"),
     "partly": Text("partly fulfilled"),
     "not": Text("not fulfilled"),
     "not-applicable": Text("not applicable"),
 }
-CLASSES: Mapping[RequirementClass, Text] = {
+REQUIREMENT_CLASS_LABELS: Mapping[RequirementClass, Text] = {
     "exclusion": Text("exclusion criterion"),
     "evaluated": Text("evaluation criterion"),
     "information": Text("information"),
     "unknown": Text("class unknown"),
 }
-_TEXTS: tuple[RequirementField, ...] = ("comment", "value", "evidence")
-_SHOWN = 80
+_TEXT_FIELDS: tuple[RequirementField, ...] = ("comment", "value", "evidence")
+_MAX_ANSWER_LENGTH = 80
 """Number of characters of the bidder's answer shown in the checklist."""
-_HINTS = 3
+_MAX_HINTS = 3
 """Number of figures listed next to an open requirement."""
 
 
-def answers(requirements: RequirementList, offer: Offer, project: Project) -> tuple[Answer, ...]:
+def answer_requirements(requirements: RequirementList, offer: Offer, project: Project) -> tuple[Answer, ...]:
     """Return an answer to each requirement: the bidder's own if there is one, otherwise the proposed one.
 
     The bidder's answer applies only while the requirement's text is unchanged.
     """
-    return with_own(proposals(requirements, offer), project)
+    return apply_bidder_answers(propose_answers(requirements, offer), project)
 
 
-def proposals(requirements: RequirementList, offer: Offer) -> tuple[Answer, ...]:
+def propose_answers(requirements: RequirementList, offer: Offer) -> tuple[Answer, ...]:
     """Return the answer that the design supports for each requirement."""
-    proved = proofs_of(offer)
-    return tuple(propose(requirement, proved) for requirement in with_checkpoints(requirements.requirements))
+    proofs = proofs_of(offer)
+    return tuple(propose_answer(requirement, proofs) for requirement in with_checkpoints(requirements.requirements))
 
 
-def with_own(proposed: Sequence[Answer], project: Project) -> tuple[Answer, ...]:
+def apply_bidder_answers(proposed: Sequence[Answer], project: Project) -> tuple[Answer, ...]:
     """Replace proposed answers with the bidder's own.
 
     For each field, the answer stored in the project takes precedence over the one written in the list.
     """
     by_row: dict[int, list[TenderAnswer]] = defaultdict(list)
-    for own in project.tender:
-        by_row[own.row].append(own)
-    return tuple(_own(answer, answer.requirement.own_answer(by_row[answer.requirement.row])) for answer in proposed)
+    for stored in project.tender:
+        by_row[stored.row].append(stored)
+    return tuple(
+        _merge_answer(answer, answer.requirement.own_answer(by_row[answer.requirement.row])) for answer in proposed
+    )
 
 
-def _own(proposed: Answer, said: TenderAnswer | None) -> Answer:
+def _merge_answer(proposed: Answer, stored: TenderAnswer | None) -> Answer:
     """Merge an answer from the project, the list and the proposal, in that order of precedence."""
     written = proposed.requirement.written
-    if said is None and written is None:
+    if stored is None and written is None:
         return proposed
-    by_hand: Mapping[RequirementField, str] = {} if written is None else written.words
-    told = {field: words for field in _TEXTS if (words := getattr(said, field, None)) is not None}
-    status = None if said is None else said.status
+    from_list: Mapping[RequirementField, str] = {} if written is None else written.words
+    from_project = {field: text for field in _TEXT_FIELDS if (text := getattr(stored, field, None)) is not None}
+    status = None if stored is None else stored.status
     if status is None and written is not None:
         status = written.status
         if written.open:
             proposed = Answer(proposed.requirement, None, hint=proposed.hint)
-    if status not in (None, *MET):  # drop the design's proofs if the answer is negative
+    if status not in (None, *MET_STATUSES):  # drop the design's proofs if the answer is negative
         proposed = Answer(proposed.requirement, None, hint=proposed.hint)
-    texts = {**by_hand, **told}
-    changed = written is not None and written.status is not None and status not in (None, written.status)
+    texts = {**from_list, **from_project}
+    status_changed = written is not None and written.status is not None and status not in (None, written.status)
     return replace(
         proposed,
         status=status or proposed.status,
@@ -104,23 +106,23 @@ def _own(proposed: Answer, said: TenderAnswer | None) -> Answer:
         value=Text("{text}", text=texts["value"]) if "value" in texts else proposed.value,
         evidence=texts.get("evidence", ""),
         own=True,
-        kept=frozenset(by_hand.keys() - told.keys() - ({"answer"} if changed else set())),
+        kept=frozenset(from_list.keys() - from_project.keys() - ({"answer"} if status_changed else set())),
     )
 
 
-def status_words(one: Answer) -> Text:
+def describe_answer_status(answer: Answer) -> Text:
     """Return an answer's status label; an answer that is neither yes nor no is quoted as written."""
-    if one.status is not None:
-        return STATUS_WORDS[one.status]
-    if not one.own:
+    if answer.status is not None:
+        return ANSWER_STATUS_LABELS[answer.status]
+    if not answer.own:
         return Text("not answered")
-    written = one.requirement.written
+    written = answer.requirement.written
     if written is not None and "answer" in written.words:
-        return Text("“{words}”", words=shorten(written.words["answer"], _SHOWN, placeholder=" …"))
+        return Text("“{words}”", words=shorten(written.words["answer"], _MAX_ANSWER_LENGTH, placeholder=" …"))
     return Text("neither yes nor no")
 
 
-def answer_requirement(project: Project, requirement: Requirement, **said: str | None) -> Project:
+def set_bidder_answer(project: Project, requirement: Requirement, **fields: str | None) -> Project:
     """Store the bidder's answer to a requirement; with no fields set, the proposal applies again.
 
     Raises
@@ -128,82 +130,92 @@ def answer_requirement(project: Project, requirement: Requirement, **said: str |
     pydantic.ValidationError
         If the status is unknown or a text too long.
     """
-    others = tuple(one for one in project.tender if one.row != requirement.row)
-    kept = {name: value for name, value in said.items() if value is not None}
-    if not kept:
+    others = tuple(stored for stored in project.tender if stored.row != requirement.row)
+    values = {name: value for name, value in fields.items() if value is not None}
+    if not values:
         return project.model_copy(update={"tender": others})
-    answer = TenderAnswer.model_validate({"row": requirement.row, "requirement": requirement.full_text, **kept})
+    answer = TenderAnswer.model_validate({"row": requirement.row, "requirement": requirement.full_text, **values})
     return project.model_copy(update={"tender": (*others, answer)})
 
 
-def change_answer(project: Project, requirement: Requirement, **changes: str | None) -> Project:
+def change_bidder_answer(project: Project, requirement: Requirement, **changes: str | None) -> Project:
     """Change some fields of the bidder's answer; None resets a field to the proposal."""
-    said = requirement.own_answer(project.tender)
-    kept: dict[str, str | None] = {}
-    if said is not None:
-        kept = {name: getattr(said, name) for name in ("status", "comment", "value", "evidence")}
+    stored = requirement.own_answer(project.tender)
+    current: dict[str, str | None] = {}
+    if stored is not None:
+        current = {name: getattr(stored, name) for name in ("status", "comment", "value", "evidence")}
     try:
-        return answer_requirement(project, requirement, **(kept | changes))
+        return set_bidder_answer(project, requirement, **(current | changes))
     except ValidationError as error:
         raise InputFault(
             Text("requirement {name}: the answer is too long", name=requirement.id or requirement.row)
         ) from error
 
 
-def propose(requirement: Requirement, proved: Sequence[Proof]) -> Answer:
+def propose_answer(requirement: Requirement, available: Sequence[Proof]) -> Answer:
     """Return a fulfilled answer if the design proves the whole requirement, otherwise an open one with a hint."""
-    row = parse_row(requirement)
-    found = [_proof(condition, proved, row) for condition in row.conditions]
-    if None in found or not found:
-        return Answer(requirement, None, hint=_hint(row, proved))
-    proofs = tuple(dict.fromkeys(one for one in found if one is not None))
-    return Answer(requirement, "fulfilled", _sentences(proofs), joined(one.value for one in proofs), proofs=proofs)
+    row = parse_requirement_row(requirement)
+    matches = [_find_proof(condition, available, row) for condition in row.conditions]
+    if None in matches or not matches:
+        return Answer(requirement, None, hint=_closest_figures(row, available))
+    proofs = tuple(dict.fromkeys(proof for proof in matches if proof is not None))
+    return Answer(
+        requirement, "fulfilled", _format_proofs(proofs), join_texts(proof.value for proof in proofs), proofs=proofs
+    )
 
 
-def _sentences(proofs: Sequence[Proof]) -> Text:
+def _format_proofs(proofs: Sequence[Proof]) -> Text:
     """Format figures with their labels, as printed in the bid."""
-    return joined((Text("{name}: {value}", name=proof.label, value=proof.value) for proof in proofs), "; ")
+    return join_texts((Text("{name}: {value}", name=proof.label, value=proof.value) for proof in proofs), "; ")
 
 
-def _proof(condition: Condition, proved: Sequence[Proof], row: ParsedRow) -> Proof | None:
+def _find_proof(condition: RequirementCondition, proofs: Sequence[Proof], row: ParsedRow) -> Proof | None:
     """Return the figure that proves a condition. Post-failure figures count only for planned failures."""
     if condition.scope == "failed" and condition.subject != "quorum":
         lost = Amount("count", condition.failures)
-        planned = [Condition(subject, lost, "at least") for subject in ("failures", "planned")]
-        if not any(proves(proof, one) for proof in proved for one in planned):
+        planned = [RequirementCondition(subject, lost, "at least") for subject in ("failures", "planned")]
+        if not any(proves_condition(proof, required) for proof in proofs for required in planned):
             return None
-    return next((proof for proof in proved if proves(proof, condition) and row.admits(proof)), None)
+    return next((proof for proof in proofs if proves_condition(proof, condition) and row.allows_proof(proof)), None)
 
 
-def _hint(row: ParsedRow, proved: Sequence[Proof]) -> Text | None:
+def _closest_figures(row: ParsedRow, proofs: Sequence[Proof]) -> Text | None:
     """Return the figures closest to a requirement: same subject and, if possible, same scope."""
-    open_ = [(one.subject, one.scope) for one in row.conditions if _proof(one, proved, row) is None]
+    unproven = [
+        (condition.subject, condition.scope)
+        for condition in row.conditions
+        if _find_proof(condition, proofs, row) is None
+    ]
     # An unparsed sentence often mentions servers and guests regardless of its subject.
-    subjects = [name for name, _ in open_] or [name for name in row.subjects if name not in ("servers", "guests")]
-    near = [proof for proof in proved if proof.subject in subjects]
-    same = [proof for proof in near if any(name == proof.subject and scope in proof.scopes for name, scope in open_)]
-    return _sentences((same or near)[:_HINTS]) if near else None
+    subjects = [name for name, _ in unproven] or [name for name in row.subjects if name not in ("servers", "guests")]
+    same_subject = [proof for proof in proofs if proof.subject in subjects]
+    same_scope = [
+        proof
+        for proof in same_subject
+        if any(name == proof.subject and scope in proof.scopes for name, scope in unproven)
+    ]
+    return _format_proofs((same_scope or same_subject)[:_MAX_HINTS]) if same_subject else None
 
 
-def blocking(found: tuple[Answer, ...]) -> Iterator[Text]:
+def check_exclusion_criteria(answers: tuple[Answer, ...]) -> Iterator[Text]:
     """Yield a message for each requirement that blocks the bid, with advice on resolving it."""
-    for one in found:
-        if one.blocks:
-            name = _name(one.requirement)
-            if one.status is None and one.own:
+    for answer in answers:
+        if answer.blocks:
+            name = _requirement_name(answer.requirement)
+            if answer.status is None and answer.own:
                 yield Text(
                     "Exclusion criterion {name}: your answer does not say whether it is met. Start it with yes or no.",
                     name=name,
                 )
-            elif one.status is None:
+            elif answer.status is None:
                 yield Text("Exclusion criterion {name}: not answered", name=name)
             else:
                 yield Text("Exclusion criterion {name}: not met", name=name)
-    unclear = [one.requirement for one in found if one.requirement.klass == "unknown"]
-    if unclear:
-        names = listed([_name(one) for one in unclear])
-        if words := sorted({one.class_words for one in unclear if one.class_words}):
-            yield Text("Unknown classes: {words} (requirement {names}).", words=listed(words), names=names)
+    unclassified = [answer.requirement for answer in answers if answer.requirement.klass == "unknown"]
+    if unclassified:
+        names = abbreviate_names([_requirement_name(requirement) for requirement in unclassified])
+        if labels := sorted({requirement.class_words for requirement in unclassified if requirement.class_words}):
+            yield Text("Unknown classes: {words} (requirement {names}).", words=abbreviate_names(labels), names=names)
         yield Text(
             "It is unclear whether these are exclusion criteria: requirement {names}. Specify the column that "
             "indicates this, either in the window under “Map columns” or with --map class=HEADING. If there is none, "
@@ -212,5 +224,5 @@ def blocking(found: tuple[Answer, ...]) -> Iterator[Text]:
         )
 
 
-def _name(requirement: Requirement) -> str:
+def _requirement_name(requirement: Requirement) -> str:
     return requirement.id or str(requirement.row)

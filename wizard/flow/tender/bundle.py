@@ -14,40 +14,45 @@ from functools import cache, partial
 from pathlib import Path
 from typing import Any
 
-from wizard.assets import Assets, folder
+from wizard.assets import AssetKind, asset_folder
 from wizard.documents.blocks import Document
-from wizard.documents.buyers.file import Filled
+from wizard.documents.buyers.file import FilledFile
 from wizard.documents.files import ascii_name
-from wizard.documents.offer.branding import dress
+from wizard.documents.offer.branding import load_brand_style
 from wizard.documents.offer.document import offer_document
-from wizard.documents.offer.drill import DRILL
-from wizard.documents.offer.technical_data import proof_anchor
-from wizard.documents.pdf.document import document_pdf
+from wizard.documents.offer.drill import DRILL_ANCHOR
+from wizard.documents.offer.technical_data import technical_data_anchor
+from wizard.documents.pdf.document import render_pdf
 from wizard.documents.pdf.places import chapter_pages
 from wizard.documents.workbook.document import workbook
-from wizard.flow.export.preparing import whole_offer
+from wizard.flow.export.preparing import build_full_offer
 from wizard.flow.offer.positions import change_terms
-from wizard.flow.offer.remarks import by_reason
+from wizard.flow.offer.remarks import group_remarks_by_reason
 from wizard.flow.quoting import regional
-from wizard.flow.results.drill import drilled_offer
-from wizard.flow.tender.answers import CLASSES, answers, blocking, status_words
-from wizard.flow.tender.sheet import fill_list
+from wizard.flow.results.drill import offer_with_drill_results
+from wizard.flow.tender.answers import (
+    REQUIREMENT_CLASS_LABELS,
+    answer_requirements,
+    check_exclusion_criteria,
+    describe_answer_status,
+)
+from wizard.flow.tender.sheet import fill_requirement_list
 from wizard.importers.tender.read import read_requirements
 from wizard.model.assessment import Assessment
 from wizard.model.brand import Brand
-from wizard.model.commercial import UNSAID
-from wizard.model.names import joined
+from wizard.model.commercial import EMPTY_PARTICULARS
+from wizard.model.names import join_texts
 from wizard.model.offer import Offer
 from wizard.model.project import Project
 from wizard.model.tender import Answer, RequirementList
 from wizard.model.text import Language, Text
 from wizard.model.units import MB
 from wizard.persistence.reproducible import write_reproducible
-from wizard.process import Run, here
+from wizard.process import TaskRunner, run_in_process
 
 
 @dataclass(frozen=True, slots=True)
-class BundleFile:
+class BidFile:
     """One file of a bid."""
 
     name: str
@@ -55,12 +60,12 @@ class BundleFile:
 
 
 @dataclass(frozen=True, slots=True)
-class Bundle:
+class BidBundle:
     """A bid: its files, answers, blockers and remaining tasks."""
 
     offer: Offer
     answers: tuple[Answer, ...]
-    files: tuple[BundleFile, ...]
+    files: tuple[BidFile, ...]
     blockers: tuple[Text, ...]
     missing: tuple[Text, ...]
 
@@ -73,10 +78,10 @@ class Bundle:
 @cache
 def portal_rules() -> Mapping[str, Any]:
     """Return the portals' upload limits and the documents that buyers usually require with a bid."""
-    return tomllib.loads((folder(Assets.TEMPLATES) / "offer" / "portals.toml").read_text(encoding="utf-8"))
+    return tomllib.loads((asset_folder(AssetKind.TEMPLATES) / "offer" / "portals.toml").read_text(encoding="utf-8"))
 
 
-def make_bundle(
+def build_bid_bundle(
     project: Project,
     requirements: Path,
     size: Callable[[Project, date], Assessment],
@@ -85,8 +90,8 @@ def make_bundle(
     columns: Mapping[str, str] | None = None,
     progress: Callable[[int], None] = lambda percent: None,
     brand: Brand | None = None,
-    run: Run = here,
-) -> Bundle:
+    run: TaskRunner = run_in_process,
+) -> BidBundle:
     """Build a bid from a project and a buyer's requirement list.
 
     Parameters
@@ -119,52 +124,58 @@ def make_bundle(
     InputFault
         If there is no design to offer, or the buyer's file cannot be filled.
     """
-    listed = read_requirements(requirements, columns)
+    requirement_list = read_requirements(requirements, columns)
     progress(10)
     bid = change_terms(project, mode="tender")
-    offer = whole_offer(
-        bid, size(bid, on), size, on=on, usual=UNSAID if brand is None else brand.particulars(language.code)
+    offer = build_full_offer(
+        bid,
+        size(bid, on),
+        size,
+        on=on,
+        defaults=EMPTY_PARTICULARS if brand is None else brand.particulars(language.code),
     )
     progress(40)
-    return run(partial(_documents, offer, bid, requirements, listed, language, brand), progress)
+    return run(partial(_render_bid, offer, bid, requirements, requirement_list, language, brand), progress)
 
 
-def _documents(
+def _render_bid(
     offer: Offer,
     bid: Project,
     requirements: Path,
-    listed: RequirementList,
+    requirement_list: RequirementList,
     language: Language,
     brand: Brand | None,
     progress: Callable[[int], None],
-) -> Bundle:
+) -> BidBundle:
     """Render the files of a bid."""
-    offer, speech = drilled_offer(offer), regional(offer, language)
-    document, content = _branded(offer, speech, brand, lambda share: progress(40 + round(40 * share)))
+    offer, locale = offer_with_drill_results(offer), regional(offer, language)
+    document, content = _render_offer_pdf(offer, locale, brand, lambda share: progress(40 + round(40 * share)))
     stem = f"{ascii_name(offer.number, 40) or 'bid'}_Rev{offer.revision}"
-    pdf_name = f"{stem}_01_{_file_word('offer', language)}.pdf"
-    found = _with_evidence(answers(listed, offer, bid), chapter_pages(document, content), pdf_name, language)
+    pdf_name = f"{stem}_01_{_file_label('offer', language)}.pdf"
+    bid_answers = _with_evidence(
+        answer_requirements(requirement_list, offer, bid), chapter_pages(document, content), pdf_name, language
+    )
     progress(80)
-    filled = fill_list(requirements, listed, found, language)
+    filled = fill_requirement_list(requirements, requirement_list, bid_answers, language)
     progress(90)
     files = (
-        BundleFile(pdf_name, content),
-        BundleFile(
-            f"{stem}_02_{_file_word('prices', language)}.xlsx",
-            workbook(offer, speech, lambda share: progress(90 + round(5 * share))),
+        BidFile(pdf_name, content),
+        BidFile(
+            f"{stem}_02_{_file_label('prices', language)}.xlsx",
+            workbook(offer, locale, lambda share: progress(90 + round(5 * share))),
         ),
-        BundleFile(_buyer_name(stem, requirements, language), filled.content),
+        BidFile(_buyer_file_name(stem, requirements, language), filled.content),
     )
-    against = by_reason(remark for remark in offer.remarks if remark.level == "blocker")
-    blockers = (*against, *blocking(found), *other_sheets(listed))
-    missing = tuple(_missing(offer, listed, found, filled, files, language))
-    return Bundle(offer, found, files, blockers, missing)
+    offer_blockers = group_remarks_by_reason(remark for remark in offer.remarks if remark.level == "blocker")
+    blockers = (*offer_blockers, *check_exclusion_criteria(bid_answers), *check_other_sheets(requirement_list))
+    missing = tuple(_remaining_tasks(offer, requirement_list, bid_answers, filled, files, language))
+    return BidBundle(offer, bid_answers, files, blockers, missing)
 
 
-def other_sheets(listed: RequirementList) -> Iterator[Text]:
+def check_other_sheets(requirement_list: RequirementList) -> Iterator[Text]:
     """Yield a blocker for each other sheet whose unanswered requirements could exclude the bid."""
-    for other in listed.others:
-        if any(one.klass in ("exclusion", "unknown") for one in other.requirements):
+    for other in requirement_list.others:
+        if any(requirement.klass in ("exclusion", "unknown") for requirement in other.requirements):
             yield Text(
                 "Not answered with this list: {n:requirement|requirements} on sheet {sheet}",
                 sheet=other.sheet,
@@ -172,66 +183,66 @@ def other_sheets(listed: RequirementList) -> Iterator[Text]:
             )
 
 
-def _branded(
-    offer: Offer, speech: Language, brand: Brand | None, tell: Callable[[float], None]
+def _render_offer_pdf(
+    offer: Offer, language: Language, brand: Brand | None, on_progress: Callable[[float], None]
 ) -> tuple[Document, bytes]:
     """Return the offer's document and its PDF."""
-    dressed = dress(brand)
-    document = offer_document(offer, speech, dressed.look.measure, brand=brand)
-    return document, document_pdf(document, dressed=dressed, tell=tell)
+    style = load_brand_style(brand)
+    document = offer_document(offer, language, style.look.measure, brand=brand)
+    return document, render_pdf(document, brand_style=style, on_progress=on_progress)
 
 
-def _file_word(kind: str, language: Language) -> str:
-    words = {
+def _file_label(kind: str, language: Language) -> str:
+    labels = {
         "offer": Text("Offer"),
         "prices": Text("Price sheet"),
         "checklist": Text("checklist"),
         "list": Text("list"),
     }
-    return ascii_name(words[kind].render(language), 30)
+    return ascii_name(labels[kind].render(language), 30)
 
 
-def _buyer_name(stem: str, requirements: Path, language: Language) -> str:
-    longest = int(portal_rules()["default"]["name_length"])
+def _buyer_file_name(stem: str, requirements: Path, language: Language) -> str:
+    max_length = int(portal_rules()["default"]["name_length"])
     suffix = requirements.suffix.lower()
-    own = ascii_name(requirements.stem, longest - len(stem) - 4 - len(suffix))
-    return f"{stem}_03_{own or _file_word('list', language)}{suffix}"
+    original = ascii_name(requirements.stem, max_length - len(stem) - 4 - len(suffix))
+    return f"{stem}_03_{original or _file_label('list', language)}{suffix}"
 
 
 def _with_evidence(
-    found: tuple[Answer, ...], pages: Mapping[str, tuple[str, int]], name: str, language: Language
+    bid_answers: tuple[Answer, ...], pages: Mapping[str, tuple[str, int]], name: str, language: Language
 ) -> tuple[Answer, ...]:
     """Add references to the pages on which each answer's figures are printed."""
 
-    def proven(one: Answer) -> Answer:
-        places = dict.fromkeys(proof_anchor(proof.chapter) for proof in one.proofs)
-        if one.evidence or not places or not pages.keys() >= places.keys():
-            return one
-        if proof_anchor("failure") in places and DRILL in pages:
-            places[DRILL] = None
+    def add_evidence(answer: Answer) -> Answer:
+        anchors = dict.fromkeys(technical_data_anchor(proof.chapter) for proof in answer.proofs)
+        if answer.evidence or not anchors or not pages.keys() >= anchors.keys():
+            return answer
+        if technical_data_anchor("failure") in anchors and DRILL_ANCHOR in pages:
+            anchors[DRILL_ANCHOR] = None
         printed = (
             Text("p. {page}: {title}", page=page, title=" ".join(title.split()))
-            for title, page in (pages[place] for place in places)
+            for title, page in (pages[anchor] for anchor in anchors)
         )
-        return replace(one, evidence=Text("{file}, {pages}", file=name, pages=joined(printed)).render(language))
+        return replace(answer, evidence=Text("{file}, {pages}", file=name, pages=join_texts(printed)).render(language))
 
-    return tuple(proven(one) for one in found)
+    return tuple(add_evidence(answer) for answer in bid_answers)
 
 
-def _missing(
+def _remaining_tasks(
     offer: Offer,
-    listed: RequirementList,
-    found: tuple[Answer, ...],
-    filled: Filled,
-    files: tuple[BundleFile, ...],
+    requirement_list: RequirementList,
+    bid_answers: tuple[Answer, ...],
+    filled: FilledFile,
+    files: tuple[BidFile, ...],
     language: Language,
 ) -> Iterator[Text]:
     """Yield the tasks that the bidder still has to complete."""
-    for one in found:
-        lacking = one.status in ("not", "partly") or (one.status is None and "answer" not in one.kept)
-        if lacking and one.requirement.klass in ("evaluated", "unknown"):
-            name = one.requirement.id or str(one.requirement.row)
-            yield Text("Requirement {name}: {status}", name=name, status=status_words(one))
+    for answer in bid_answers:
+        unmet = answer.status in ("not", "partly") or (answer.status is None and "answer" not in answer.kept)
+        if unmet and answer.requirement.klass in ("evaluated", "unknown"):
+            name = answer.requirement.id or str(answer.requirement.row)
+            yield Text("Requirement {name}: {status}", name=name, status=describe_answer_status(answer))
     yield from (Text("Buyer’s file, {text}", text=reason) for reason in filled.refused)
     if filled.recalculated:
         yield Text(
@@ -244,13 +255,13 @@ def _missing(
         yield Text("The bidder’s name is missing.")
     if offer.project.offer.binding_until is None:
         yield Text("The bid validity date is missing.")
-    yield from _against_rules(files)
+    yield from _check_portal_limits(files)
     documents = portal_rules()["documents"]
     for name in documents.get(language.code, documents["en"]):
         yield Text("To enclose: {name}", name=name)
 
 
-def _against_rules(files: tuple[BundleFile, ...]) -> Iterator[Text]:
+def _check_portal_limits(files: tuple[BidFile, ...]) -> Iterator[Text]:
     rules = portal_rules()["default"]
     for file in files:
         if len(file.name) > rules["name_length"] or not file.name.isascii():
@@ -261,7 +272,9 @@ def _against_rules(files: tuple[BundleFile, ...]) -> Iterator[Text]:
             yield Text("{file}: many portals do not accept this file type", file=file.name)
 
 
-def write_bundle(bundle: Bundle, directory: Path, language: Language, *, draft: bool = False) -> tuple[Path, ...]:
+def write_bid_bundle(
+    bundle: BidBundle, directory: Path, language: Language, *, draft: bool = False
+) -> tuple[Path, ...]:
     """Write a bid's files to ``upload``, with a checklist next to that folder.
 
     A blocked bid is written to ``draft`` if a draft is requested; otherwise only its checklist is written.
@@ -275,9 +288,9 @@ def write_bundle(bundle: Bundle, directory: Path, language: Language, *, draft: 
     """
     contents = {}
     if bundle.releasable or draft:
-        place = directory / ("upload" if bundle.releasable else "draft")
-        contents = {place / file.name: file.content for file in bundle.files}
-    checklist = directory / f"{_file_word('checklist', language)}.txt"
+        target = directory / ("upload" if bundle.releasable else "draft")
+        contents = {target / file.name: file.content for file in bundle.files}
+    checklist = directory / f"{_file_label('checklist', language)}.txt"
     lines = "\r\n".join(checklist_lines(bundle, language))
     contents[checklist] = lines.encode("utf-8-sig")
     # Backups of earlier files are kept outside the upload folder.
@@ -285,15 +298,15 @@ def write_bundle(bundle: Bundle, directory: Path, language: Language, *, draft: 
     return tuple(contents)
 
 
-def checklist_lines(bundle: Bundle, language: Language) -> Iterator[str]:
+def checklist_lines(bundle: BidBundle, language: Language) -> Iterator[str]:
     """Yield the checklist: blockers, remaining tasks, files and answers."""
 
-    def say(text: Text) -> str:
+    def render(text: Text) -> str:
         return text.render(language)
 
     offer = bundle.offer
-    yield say(Text("Bid {number}, revision {revision}", number=offer.number, revision=offer.revision))
-    yield say(
+    yield render(Text("Bid {number}, revision {revision}", number=offer.number, revision=offer.revision))
+    yield render(
         Text(
             "Total over {years:year|years}, net: {total:money} {currency}",
             years=offer.years,
@@ -302,26 +315,33 @@ def checklist_lines(bundle: Bundle, language: Language) -> Iterator[str]:
         )
     )
     yield ""
-    yield say(Text("Blocks submission:"))
+    yield render(Text("Blocks submission:"))
     yield from (f"  [!] {text.render(language)}" for text in bundle.blockers)
     if not bundle.blockers:
-        yield f"  {say(Text('nothing'))}"
+        yield f"  {render(Text('nothing'))}"
     yield ""
-    yield say(Text("Still to do:"))
+    yield render(Text("Still to do:"))
     yield from (f"  [ ] {text.render(language)}" for text in bundle.missing)
     yield ""
-    yield say(Text("Files (without your own terms):"))
+    yield render(Text("Files (without your own terms):"))
     yield from (f"  {file.name}  {language.sold_size(len(file.content))}" for file in bundle.files)
     yield ""
-    yield say(Text("Answers:"))
-    for one in bundle.answers:
-        status = say(Text("{status} (manual answer)", status=status_words(one)) if one.own else status_words(one))
-        name, klass = one.requirement.id or str(one.requirement.row), CLASSES[one.requirement.klass].render(language)
-        told = one.comment or one.value
-        value = "" if told is None else told.render(language)
-        near = (
-            ""
-            if one.status is not None or one.hint is None
-            else say(Text("the design provides: {hint}", hint=one.hint))
+    yield render(Text("Answers:"))
+    for answer in bundle.answers:
+        status = render(
+            Text("{status} (manual answer)", status=describe_answer_status(answer))
+            if answer.own
+            else describe_answer_status(answer)
         )
-        yield " · ".join(part for part in (f"  {name} ({klass}): {status}", value or near, one.evidence) if part)
+        name, klass = (
+            answer.requirement.id or str(answer.requirement.row),
+            REQUIREMENT_CLASS_LABELS[answer.requirement.klass].render(language),
+        )
+        detail = answer.comment or answer.value
+        value = "" if detail is None else detail.render(language)
+        hint = (
+            ""
+            if answer.status is not None or answer.hint is None
+            else render(Text("the design provides: {hint}", hint=answer.hint))
+        )
+        yield " · ".join(part for part in (f"  {name} ({klass}): {status}", value or hint, answer.evidence) if part)

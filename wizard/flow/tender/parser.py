@@ -14,15 +14,21 @@ from functools import lru_cache
 from typing import Literal, cast, get_args
 from unicodedata import normalize
 
-from wizard.flow.tender.vocabulary import LEXICON, RULES, UNITS, WORDS, Rule
-from wizard.model.tender import Amount, Scope
+from wizard.flow.tender.vocabulary import LEXICON, SUBJECT_RULES, UNIT_PATTERNS, WORD_PATTERNS, SubjectRule
+from wizard.model.tender import Amount, AmountScope
 from wizard.model.units import HOURS_PER_DAY, SECONDS_PER_HOUR, SECONDS_PER_MINUTE
-from wizard.model.units import UNITS as SIZES
+from wizard.model.units import SIZE_UNITS as SIZES
 
-Comparison = Literal["at least", "more", "exactly", "at most", "less"]
-_DAY = HOURS_PER_DAY * SECONDS_PER_HOUR
-_TIMES = {"s": 1, "m": SECONDS_PER_MINUTE, "h": SECONDS_PER_HOUR, "d": _DAY, "w": 7 * _DAY}
-_TIME_WORDS = {"std": "h", "stu": "h", "tag": "d"}
+ComparisonOperator = Literal["at least", "more", "exactly", "at most", "less"]
+_SECONDS_PER_DAY = HOURS_PER_DAY * SECONDS_PER_HOUR
+_SECONDS_PER_UNIT = {
+    "s": 1,
+    "m": SECONDS_PER_MINUTE,
+    "h": SECONDS_PER_HOUR,
+    "d": _SECONDS_PER_DAY,
+    "w": 7 * _SECONDS_PER_DAY,
+}
+_GERMAN_TIME_UNITS = {"std": "h", "stu": "h", "tag": "d"}
 """Time units that their first letter does not identify."""
 _NUMBER_WORDS = {
     word: number
@@ -45,289 +51,314 @@ _NUMBER_WORDS = {
     for word in words.split()
 }
 _NUMBER = re.compile(r"\d+(?:[.,'’\u00a0 ]\d{3})*(?:[.,]\d+)?|" + "|".join(f"{word}(?!\\w)" for word in _NUMBER_WORDS))
-_ONE = re.compile(r"(?:eine?[rnsm]?|one|an?) (?=(?:tag|woche|monat|jahr|stunde|minute|day|week|month|year|hour)\w*)")
+_ARTICLE_AS_ONE = re.compile(
+    r"(?:eine?[rnsm]?|one|an?) (?=(?:tag|woche|monat|jahr|stunde|minute|day|week|month|year|hour)\w*)"
+)
 _LTO = re.compile(r"lto-? ?(\d+)(?!\w)")
-_ANY = re.compile(r"\w+|.")
+_ANY_TOKEN = re.compile(r"\w+|.")
 _TIMES_SIGN = re.compile(r"\s*(?:x|×|mal)\s*(?=\d)")
-_UNIT = re.compile(r"[\s\-\u00a0]*(?:" + "|".join(f"(?P<{unit}>{words})" for unit, words in UNITS.items()) + r")(?!\w)")
-_PORTS = re.compile(rf"\d+ ?(?:{UNITS['speed']})(?!\w)")
+_UNIT = re.compile(
+    r"[\s\-\u00a0]*(?:" + "|".join(f"(?P<{unit}>{words})" for unit, words in UNIT_PATTERNS.items()) + r")(?!\w)"
+)
+_PORT_SPEED = re.compile(rf"\d+ ?(?:{UNIT_PATTERNS['speed']})(?!\w)")
 _SKIPPED = re.compile(r"[\s\-\"'“”„«»‑]+")
-_BREAKS = re.compile(r"[,;:.!?()\[\]/–—•·]+")
+_CLAUSE_BREAKS = re.compile(r"[,;:.!?()\[\]/–—•·]+")
 _ENGLISH = re.compile(r"\b(the|of|at|must|shall|each|with|least|per|is|are|and|for)\b")
 _GERMAN = re.compile(r"\b(der|die|das|mit|je|pro|und|mindestens|höchstens|ist|sind|für|ein|eine|muss|von)\b")
-_LONGEST = 600
+_MAX_SENTENCE_LENGTH = 600
 """Longer sentences, in characters, are not parsed."""
 
 
 @dataclass(frozen=True, slots=True)
-class Condition:
+class RequirementCondition:
     """One condition. Without an amount it requires the feature itself or, with ``asks_figure``, asks its value."""
 
     subject: str
     amount: Amount | None = None
-    comparison: Comparison = "exactly"
-    scope: Scope = "total"
+    comparison: ComparisonOperator = "exactly"
+    scope: AmountScope = "total"
     kinds: frozenset[str] = frozenset()
-    speed: tuple[Comparison, Fraction] | None = None
+    speed: tuple[ComparisonOperator, Fraction] | None = None
     failures: int = 1
     """Number of failed servers, if the scope is the capacity left after a failure."""
     asks_figure: bool = False
 
 
 @dataclass(frozen=True, slots=True)
-class Reading:
+class ParsedSentence:
     """A parsed sentence: its conditions, if it was fully understood, and the subjects it mentions."""
 
-    conditions: tuple[Condition, ...]
+    conditions: tuple[RequirementCondition, ...]
     subjects: tuple[str, ...]
 
 
-_ALONE = {
-    "!no loss": Condition("loss", Amount("seconds", 0), "at most"),
-    "!ha": Condition("restart", kinds=frozenset(("automatic",))),
+_STANDALONE_CONDITIONS = {
+    "!no loss": RequirementCondition("loss", Amount("seconds", 0), "at most"),
+    "!ha": RequirementCondition("restart", kinds=frozenset(("automatic",))),
 }
 """Tokens that form a condition on their own, wherever they occur."""
 
 
 @dataclass(slots=True)
-class _Part:
+class _Clause:
     """The tokens and amounts of one clause of a sentence."""
 
     words: set[str] = field(default_factory=set)
     kinds: set[str] = field(default_factory=set)
     scopes: set[str] = field(default_factory=set)
     """Scopes, plus ``all`` for all servers, which means each server unless the sentence sums them."""
-    amounts: list[tuple[Comparison | None, Amount]] = field(default_factory=list)
-    speed: tuple[Comparison | None, Fraction] | None = None
-    comparison: Comparison | None = None
+    amounts: list[tuple[ComparisonOperator | None, Amount]] = field(default_factory=list)
+    speed: tuple[ComparisonOperator | None, Fraction] | None = None
+    pending_comparison: ComparisonOperator | None = None
     """A comparison that has not been followed by an amount yet."""
     failures: int = 1
-    binary: Fraction = Fraction(1)
+    binary_factor: Fraction = Fraction(1)
     """Converts the parsed size for memory, which is sold in GB but measured in GiB."""
     asks_figure: bool = False
-    clash: bool = False
+    has_conflict: bool = False
 
-    def joined(self, other: _Part) -> _Part:
+    def merged_with(self, other: _Clause) -> _Clause:
         """Return this clause merged with the next one."""
-        return _Part(
+        return _Clause(
             self.words | other.words,
             self.kinds | other.kinds,
             self.scopes | other.scopes,
             self.amounts + other.amounts,
             self.speed or other.speed,
-            self.comparison or other.comparison,
+            self.pending_comparison or other.pending_comparison,
             max(self.failures, other.failures),
-            max(self.binary, other.binary),
+            max(self.binary_factor, other.binary_factor),
             self.asks_figure or other.asks_figure,
-            self.clash or other.clash or bool(self.speed and other.speed),
+            self.has_conflict or other.has_conflict or bool(self.speed and other.speed),
         )
 
-    def compared(self, amount: Amount) -> None:
+    def add_amount(self, amount: Amount) -> None:
         """Add an amount with the comparison that precedes it."""
-        self.amounts.append((self.comparison, amount))
-        self.comparison = None
+        self.amounts.append((self.pending_comparison, amount))
+        self.pending_comparison = None
 
 
-def read(text: str) -> Reading:
+def parse_sentence(text: str) -> ParsedSentence:
     """Parse a requirement sentence; it yields no conditions if any word is unknown."""
-    return _read(text) if len(text) <= _LONGEST else Reading((), ())
+    return _parse_cached(text) if len(text) <= _MAX_SENTENCE_LENGTH else ParsedSentence((), ())
 
 
 @lru_cache(maxsize=4096)
-def _read(text: str) -> Reading:
-    plain = re.sub(r"(?<=[kMGT])b(?=/s|ps)", "bit", normalize("NFC", text))
-    parts, extra, whole = _parts(" ".join(plain.casefold().split()))
-    named = {word for part in parts for word in part.words}
-    subjects = tuple(rule.subject for rule in RULES if rule.needs <= named)
-    if not whole:
-        return Reading((), subjects)
-    said = [part for part in parts if part not in (_Part(), _Part(scopes={"total"}))]
+def _parse_cached(text: str) -> ParsedSentence:
+    normalised = re.sub(r"(?<=[kMGT])b(?=/s|ps)", "bit", normalize("NFC", text))
+    clauses, standalone, understood = _split_clauses(" ".join(normalised.casefold().split()))
+    words = {word for clause in clauses for word in clause.words}
+    subjects = tuple(rule.subject for rule in SUBJECT_RULES if rule.required <= words)
+    if not understood:
+        return ParsedSentence((), subjects)
+    non_empty = [clause for clause in clauses if clause not in (_Clause(), _Clause(scopes={"total"}))]
     # A clause that only names the failure event for "no data loss" is not a condition itself.
-    found = () if extra and all(part == _Part(scopes={"failed"}) for part in said) else _conditions(said, ())
-    if found is None or not (found or extra) or not _clear((*found, *extra), parts):
-        return Reading((), subjects)
-    return Reading((*found, *extra), subjects)
+    conditions = (
+        ()
+        if standalone and all(clause == _Clause(scopes={"failed"}) for clause in non_empty)
+        else _build_conditions(non_empty, ())
+    )
+    if conditions is None or not (conditions or standalone) or not _is_unambiguous((*conditions, *standalone), clauses):
+        return ParsedSentence((), subjects)
+    return ParsedSentence((*conditions, *standalone), subjects)
 
 
-def _clear(found: Sequence[Condition], parts: Iterable[_Part]) -> bool:
+def _is_unambiguous(conditions: Sequence[RequirementCondition], clauses: Iterable[_Clause]) -> bool:
     """Return whether the sentence specifies the machines meant and the event for moves, restarts and data loss.
 
     Migrating guests could also mean a service by the bidder; only live migration is unambiguous.
     """
-    subjects = {one.subject for one in found}
-    event = any("failed" in part.scopes or "failures" in part.words for part in parts)
-    event = event or any("guests" in part.words and "automatic" in part.kinds for part in parts)
-    unnamed = any(one.subject in ("loss", "restart") and one is not _ALONE["!ha"] for one in found)
-    at_rest = any(one.subject == "move" and "live" not in one.kinds for one in found)
-    return (event or not unnamed) and not at_rest and ("backup servers" not in subjects or len(subjects) == 1)
+    subjects = {condition.subject for condition in conditions}
+    has_event = any("failed" in clause.scopes or "failures" in clause.words for clause in clauses)
+    has_event = has_event or any("guests" in clause.words and "automatic" in clause.kinds for clause in clauses)
+    needs_event = any(
+        condition.subject in ("loss", "restart") and condition is not _STANDALONE_CONDITIONS["!ha"]
+        for condition in conditions
+    )
+    offline_move = any(condition.subject == "move" and "live" not in condition.kinds for condition in conditions)
+    return (
+        (has_event or not needs_event) and not offline_move and ("backup servers" not in subjects or len(subjects) == 1)
+    )
 
 
-def _parts(text: str) -> tuple[list[_Part], list[Condition], bool]:
+def _split_clauses(text: str) -> tuple[list[_Clause], list[RequirementCondition], bool]:
     """Return a sentence's clauses, its standalone conditions, and whether every word was understood."""
-    parts, extra, whole = [_Part()], list[Condition](), True
+    clauses, standalone, understood = [_Clause()], list[RequirementCondition](), True
     english = _ENGLISH.search(text) is not None and _GERMAN.search(text) is None
-    at = 0
-    while at < len(text):
-        if (gap := _SKIPPED.match(text, at)) is not None:
-            at = gap.end()
-        elif (one := _ONE.match(text, at)) is not None:
-            at = _amount(text, one.end(), Fraction(1), parts[-1])
-        elif (word := LEXICON.match(text, at)) is not None:
-            at = word.end()
-            _say(WORDS[int(str(word.lastgroup)[1:])][0], word[0], parts, extra)
-        elif (generation := _LTO.match(text, at)) is not None:
-            at = generation.end()
-            parts[-1].words.add("tape")
-            parts[-1].compared(Amount("generation", int(generation[1])))
-        elif (number := _NUMBER.match(text, at)) is not None:
-            amount = _decimal(number[0], english=english)
-            whole &= amount is not None
-            at = _amount(text, number.end(), amount or Fraction(0), parts[-1])
-        elif (pause := _BREAKS.match(text, at)) is not None:
-            at = pause.end()
-            parts.append(_Part())
+    position = 0
+    while position < len(text):
+        if (gap := _SKIPPED.match(text, position)) is not None:
+            position = gap.end()
+        elif (article := _ARTICLE_AS_ONE.match(text, position)) is not None:
+            position = _parse_amount(text, article.end(), Fraction(1), clauses[-1])
+        elif (word := LEXICON.match(text, position)) is not None:
+            position = word.end()
+            _apply_word(WORD_PATTERNS[int(str(word.lastgroup)[1:])][0], word[0], clauses, standalone)
+        elif (generation := _LTO.match(text, position)) is not None:
+            position = generation.end()
+            clauses[-1].words.add("tape")
+            clauses[-1].add_amount(Amount("generation", int(generation[1])))
+        elif (number := _NUMBER.match(text, position)) is not None:
+            amount = _parse_number(number[0], english=english)
+            understood &= amount is not None
+            position = _parse_amount(text, number.end(), amount or Fraction(0), clauses[-1])
+        elif (separator := _CLAUSE_BREAKS.match(text, position)) is not None:
+            position = separator.end()
+            clauses.append(_Clause())
         else:
-            whole = False
-            unknown = _ANY.match(text, at)
-            at = len(text) if unknown is None else unknown.end()
-    return parts, extra, whole
+            understood = False
+            unknown = _ANY_TOKEN.match(text, position)
+            position = len(text) if unknown is None else unknown.end()
+    return clauses, standalone, understood
 
 
-def _say(said: str, word: str, parts: list[_Part], extra: list[Condition]) -> None:
+def _apply_word(meaning: str, word: str, clauses: list[_Clause], standalone: list[RequirementCondition]) -> None:
     """Apply a word's meaning to the last clause."""
-    part = parts[-1]
-    if said in _ALONE:
-        extra.append(_ALONE[said])
+    clause = clauses[-1]
+    if meaning in _STANDALONE_CONDITIONS:
+        standalone.append(_STANDALONE_CONDITIONS[meaning])
         return
-    for one in re.split(r" (?=[+@])", said):
-        if one == "|":
-            parts.append(part := _Part())
-        elif one.startswith("="):
-            part.clash |= part.comparison is not None
-            part.comparison = one[1:]  # type: ignore[assignment]
-        elif one.startswith("<"):
-            part.clash |= not part.amounts or part.amounts[-1][0] is not None
-            part.amounts[-1:] = [(one[1:], amount) for _, amount in part.amounts[-1:]]  # type: ignore[misc]
-        elif one.startswith("@"):
-            part.scopes.add(one[1:])
-        elif one.startswith("+"):
-            part.kinds.add(one[1:])
-        elif one == "ask":
-            part.asks_figure = True
-        elif one:
-            part.words.add(one)
-    if said in ("@failed", "failures"):
-        numbers = (int(each) if each.isdigit() else _NUMBER_WORDS.get(each, 1) for each in re.findall(r"\w+", word))
-        part.failures = max((number for number in numbers if number > 1), default=1)
+    for token in re.split(r" (?=[+@])", meaning):
+        if token == "|":
+            clauses.append(clause := _Clause())
+        elif token.startswith("="):
+            clause.has_conflict |= clause.pending_comparison is not None
+            clause.pending_comparison = token[1:]  # type: ignore[assignment]
+        elif token.startswith("<"):
+            clause.has_conflict |= not clause.amounts or clause.amounts[-1][0] is not None
+            clause.amounts[-1:] = [(token[1:], amount) for _, amount in clause.amounts[-1:]]  # type: ignore[misc]
+        elif token.startswith("@"):
+            clause.scopes.add(token[1:])
+        elif token.startswith("+"):
+            clause.kinds.add(token[1:])
+        elif token == "ask":
+            clause.asks_figure = True
+        elif token:
+            clause.words.add(token)
+    if meaning in ("@failed", "failures"):
+        numbers = (int(piece) if piece.isdigit() else _NUMBER_WORDS.get(piece, 1) for piece in re.findall(r"\w+", word))
+        clause.failures = max((number for number in numbers if number > 1), default=1)
 
 
-def _decimal(written: str, *, english: bool) -> Fraction | None:
+def _parse_number(text: str, *, english: bool) -> Fraction | None:
     """Parse a number in English or German notation; None if its separator could mark thousands or decimals."""
-    if written in _NUMBER_WORDS:
-        return Fraction(_NUMBER_WORDS[written])
-    plain = re.sub(r"[\u00a0 '’]", "", written)
+    if text in _NUMBER_WORDS:
+        return Fraction(_NUMBER_WORDS[text])
+    digits = re.sub(r"[\u00a0 '’]", "", text)
     thousands, mark = (",", ".") if english else (".", ",")
-    if re.fullmatch(rf"\d{{1,3}}\{mark}\d{{3}}", plain):
+    if re.fullmatch(rf"\d{{1,3}}\{mark}\d{{3}}", digits):
         return None
-    if re.fullmatch(rf"\d+(\{thousands}\d{{3}})*(\{mark}\d+)?", plain):
-        return Fraction(plain.replace(thousands, "").replace(mark, "."))
-    return Fraction(plain.replace(",", ".")) if re.fullmatch(r"\d+[.,]\d+", plain) else None
+    if re.fullmatch(rf"\d+(\{thousands}\d{{3}})*(\{mark}\d+)?", digits):
+        return Fraction(digits.replace(thousands, "").replace(mark, "."))
+    return Fraction(digits.replace(",", ".")) if re.fullmatch(r"\d+[.,]\d+", digits) else None
 
 
-def _amount(text: str, at: int, number: Fraction, part: _Part) -> int:
+def _parse_amount(text: str, position: int, number: Fraction, clause: _Clause) -> int:
     """Add a number and its unit to the clause, and return the position after them."""
-    if (times := _TIMES_SIGN.match(text, at)) is not None:
-        part.compared(Amount("count", number))
-        if _PORTS.match(text, times.end()) is not None:
-            part.words.add("ports")
+    if (times := _TIMES_SIGN.match(text, position)) is not None:
+        clause.add_amount(Amount("count", number))
+        if _PORT_SPEED.match(text, times.end()) is not None:
+            clause.words.add("ports")
         return times.end()
-    unit = _UNIT.match(text, at)
+    unit = _UNIT.match(text, position)
     if unit is None:
-        part.compared(Amount("count", number))
-        return at
+        clause.add_amount(Amount("count", number))
+        return position
     kind, word = str(unit.lastgroup), unit[0].strip(" -\u00a0")
     if kind == "speed":
-        part.clash |= part.speed is not None
-        part.speed, part.comparison = (part.comparison, number), None
+        clause.has_conflict |= clause.speed is not None
+        clause.speed, clause.pending_comparison = (clause.pending_comparison, number), None
         if word in ("ge", "gbe"):
-            part.words.add("ports")
-            part.kinds.add("ethernet")
+            clause.words.add("ports")
+            clause.kinds.add("ethernet")
         return unit.end()
     factor = Fraction(1)
     if kind == "bytes":
-        name = next(name for name in SIZES if name.casefold() == _short(word))
+        name = next(name for name in SIZES if name.casefold() == _abbreviate_size_unit(word))
         factor = Fraction(SIZES[name])
-        part.binary = SIZES.get(name.upper().replace("B", "iB"), factor) / factor
+        clause.binary_factor = SIZES.get(name.upper().replace("B", "iB"), factor) / factor
     elif kind == "watts":
         factor = Fraction(1000 if word.startswith("k") else 1)
     elif kind == "seconds":
-        factor = Fraction(_TIMES[_TIME_WORDS.get(word[:3], word[:1])])
+        factor = Fraction(_SECONDS_PER_UNIT[_GERMAN_TIME_UNITS.get(word[:3], word[:1])])
     elif kind == "months":
         factor = Fraction(12 if word[:1] in "jy" else 1)
     elif kind == "units":
-        part.words.add("height")
-    part.compared(Amount(kind, number * factor))  # type: ignore[arg-type]
+        clause.words.add("height")
+    clause.add_amount(Amount(kind, number * factor))  # type: ignore[arg-type]
     return unit.end()
 
 
-def _short(unit: str) -> str:
+def _abbreviate_size_unit(unit: str) -> str:
     """Abbreviate a size unit: ``gbyte`` and ``gigabyte`` become ``gb``."""
     return {"giga": "gb", "tera": "tb"}.get(unit[:4], unit.replace("byte", "b").rstrip("s"))
 
 
-def _conditions(parts: Sequence[_Part], before: tuple[Condition, ...]) -> tuple[Condition, ...] | None:
+def _build_conditions(
+    clauses: Sequence[_Clause], previous: tuple[RequirementCondition, ...]
+) -> tuple[RequirementCondition, ...] | None:
     """Return the conditions of all clauses, merging as many clauses as can be parsed together, or None."""
-    if not parts:
-        return before
-    for count in range(len(parts), 0, -1):
-        first = parts[0]
-        for other in parts[1:count]:
-            first = first.joined(other)
-        found = _condition(first, before)
-        if found is not None and (rest := _conditions(parts[count:], (*before, found))) is not None:
+    if not clauses:
+        return previous
+    for count in range(len(clauses), 0, -1):
+        merged = clauses[0]
+        for other in clauses[1:count]:
+            merged = merged.merged_with(other)
+        condition = _build_condition(merged, previous)
+        if condition is not None and (rest := _build_conditions(clauses[count:], (*previous, condition))) is not None:
             return rest
     return None
 
 
-def _condition(part: _Part, before: tuple[Condition, ...]) -> Condition | None:
+def _build_condition(clause: _Clause, previous: tuple[RequirementCondition, ...]) -> RequirementCondition | None:
     """Return the condition of one clause; unspecified details are inherited from the previous conditions."""
-    fitting = [rule for rule in RULES if rule.needs <= part.words <= rule.needs | rule.may]
-    if len(fitting) != 1 or part.clash or part.comparison is not None or len(part.amounts) > 1:
+    matching = [rule for rule in SUBJECT_RULES if rule.required <= clause.words <= rule.required | rule.optional]
+    if len(matching) != 1 or clause.has_conflict or clause.pending_comparison is not None or len(clause.amounts) > 1:
         return None
-    rule = fitting[0]
-    scope = _scope(part, rule, before)
+    rule = matching[0]
+    scope = _resolve_scope(clause, rule, previous)
     if scope is None:
         return None
     subject = rule.subject
-    if subject == "cores" and "total" not in part.scopes and any(one.subject == "processors" for one in before):
+    if (
+        subject == "cores"
+        and "total" not in clause.scopes
+        and any(earlier.subject == "processors" for earlier in previous)
+    ):
         subject = "processor cores"
-    condition = Condition(subject, scope=scope, kinds=frozenset(part.kinds - {"usable"}), failures=part.failures)
-    if part.speed is not None:
+    condition = RequirementCondition(
+        subject, scope=scope, kinds=frozenset(clause.kinds - {"usable"}), failures=clause.failures
+    )
+    if clause.speed is not None:
         if rule.subject != "ports":
             return None
         kinds = condition.kinds | (frozenset[str]() if "fc" in condition.kinds else {"ethernet"})
-        condition = replace(condition, kinds=kinds, speed=(part.speed[0] or "exactly", part.speed[1]))
-    unsaid = {
+        condition = replace(condition, kinds=kinds, speed=(clause.speed[0] or "exactly", clause.speed[1]))
+    incomplete = {
         "ports": not condition.kinds & {"ethernet", "fc"},
         "drives": not condition.kinds,
         "quorum": scope != "failed",
     }
-    if unsaid.get(rule.subject, False):
+    if incomplete.get(rule.subject, False):
         return None  # the port type, drive type or failure event is missing
-    if rule.subject in ("failures", "quorum") and not part.amounts:
-        return replace(condition, amount=Amount("count", part.failures), comparison="at least", failures=1)
-    if not part.amounts:
-        return replace(condition, asks_figure=part.asks_figure) if part.asks_figure or rule.bare else None
-    comparison, amount = part.amounts[0]
+    if rule.subject in ("failures", "quorum") and not clause.amounts:
+        return replace(condition, amount=Amount("count", clause.failures), comparison="at least", failures=1)
+    if not clause.amounts:
+        return (
+            replace(condition, asks_figure=clause.asks_figure) if clause.asks_figure or rule.amount_optional else None
+        )
+    comparison, amount = clause.amounts[0]
     if amount.unit not in rule.units:
         return None
-    inherited: Comparison = next((one.comparison for one in reversed(before) if one.amount is not None), "exactly")
+    inherited: ComparisonOperator = next(
+        (earlier.comparison for earlier in reversed(previous) if earlier.amount is not None), "exactly"
+    )
     if rule.subject == "memory":
-        amount = Amount("bytes", amount.number * part.binary)
-    return _understood(replace(condition, amount=amount, comparison=comparison or inherited))
+        amount = Amount("bytes", amount.number * clause.binary_factor)
+    return _with_default_kinds(replace(condition, amount=amount, comparison=comparison or inherited))
 
 
-def _understood(condition: Condition) -> Condition:
+def _with_default_kinds(condition: RequirementCondition) -> RequirementCondition:
     """Fill in an unspecified kind with the stricter interpretation."""
     kinds = condition.kinds
     if condition.subject == "kept" and not kinds & {"daily", "monthly"}:
@@ -337,25 +368,25 @@ def _understood(condition: Condition) -> Condition:
     return condition
 
 
-def _scope(part: _Part, rule: Rule, before: Iterable[Condition]) -> Scope | None:
+def _resolve_scope(clause: _Clause, rule: SubjectRule, previous: Iterable[RequirementCondition]) -> AmountScope | None:
     """Return a condition's scope: as stated, else inherited from earlier clauses, else the stricter one."""
-    said = part.scopes
-    if "all" in said:
-        said = said - {"all"} if "total" in said else said - {"all"} | {"each"}
-    if said in ({"failed", "guests"}, {"failed", "total"}, {"failed", "total", "guests"}):
+    scopes = clause.scopes
+    if "all" in scopes:
+        scopes = scopes - {"all"} if "total" in scopes else scopes - {"all"} | {"each"}
+    if scopes in ({"failed", "guests"}, {"failed", "total"}, {"failed", "total", "guests"}):
         return "failed"
-    if said == {"total", "guests"}:
+    if scopes == {"total", "guests"}:
         return "guests"
-    if said == {"each", "total"}:
+    if scopes == {"each", "total"}:
         return "each"
-    if said == {"total"} and rule.scope == "each":
+    if scopes == {"total"} and rule.default_scope == "each":
         # "Each server has two processors with 64 cores in total": the total of a server.
-        return "each" if any(one.scope == "each" for one in before) else "total"
-    for name in get_args(Scope):
-        if said == {name}:
-            return cast("Scope", name)
-    if said:
+        return "each" if any(earlier.scope == "each" for earlier in previous) else "total"
+    for name in get_args(AmountScope):
+        if scopes == {name}:
+            return cast("AmountScope", name)
+    if scopes:
         return None
-    if rule.scope is None:
+    if rule.default_scope is None:
         return "total"
-    return next((one.scope for one in before if one.scope in ("each", "failed")), rule.scope)
+    return next((earlier.scope for earlier in previous if earlier.scope in ("each", "failed")), rule.default_scope)

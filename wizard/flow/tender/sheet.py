@@ -7,24 +7,26 @@ from collections.abc import Iterator, Mapping
 from pathlib import Path
 
 from wizard.documents.buyers.csv_file import fill_csv
-from wizard.documents.buyers.file import Filled, choices, fill_workbook
-from wizard.documents.buyers.sheet import REFERENCE, column_number
-from wizard.flow.tender.answers import STATUS_WORDS
-from wizard.flow.tender.rows import parse_row
+from wizard.documents.buyers.file import FilledFile, fill_workbook, read_dropdown_lists
+from wizard.documents.buyers.sheet import CELL_REFERENCE, column_number
+from wizard.flow.tender.answers import ANSWER_STATUS_LABELS
+from wizard.flow.tender.rows import parse_requirement_row
 from wizard.importers.files import csvtext, tables
-from wizard.importers.tender.answers import offered
-from wizard.model.faults import naming
-from wizard.model.tender import ANSWER_FIELDS, BUYERS_WORDS, Answer, AnswerStatus, RequirementField, RequirementList
+from wizard.importers.tender.answers import parse_choices
+from wizard.model.faults import with_fault_source
+from wizard.model.tender import ANSWER_FIELDS, STATUS_SYNONYMS, Answer, AnswerStatus, RequirementField, RequirementList
 from wizard.model.text import Language, Text
 
 _CROSS = "x"
-_SHEET = re.compile(r"(?:'?(?P<sheet>[^!]+?)'?!)?(?P<area>\$?[A-Z]{1,3}\$?\d+(?::\$?[A-Z]{1,3}\$?\d+)?)")
-_FREE = re.compile(r"antwort|angabe|answer|response", re.IGNORECASE)
+_RANGE_REFERENCE = re.compile(r"(?:'?(?P<sheet>[^!]+?)'?!)?(?P<area>\$?[A-Z]{1,3}\$?\d+(?::\$?[A-Z]{1,3}\$?\d+)?)")
+_FREE_TEXT_HEADING = re.compile(r"antwort|angabe|answer|response", re.IGNORECASE)
 """Headings of answer columns that may hold a requested figure."""
-_Words = tuple[str, ...]
+_AllowedValues = tuple[str, ...]
 
 
-def fill_list(path: Path, listed: RequirementList, found: tuple[Answer, ...], language: Language) -> Filled:
+def fill_requirement_list(
+    path: Path, requirement_list: RequirementList, answers: tuple[Answer, ...], language: Language
+) -> FilledFile:
     """Return the buyer's list with the answers filled in.
 
     Raises
@@ -33,130 +35,138 @@ def fill_list(path: Path, listed: RequirementList, found: tuple[Answer, ...], la
         If the file cannot be filled.
     """
     content = path.read_bytes()
-    in_workbook = content[:4] == b"PK\x03\x04"
+    is_workbook = content[:4] == b"PK\x03\x04"
     cells: dict[tuple[int, int], str] = {}
     refused: list[Text] = []
-    with naming(path.name):
-        lists = _Choices(path, content, listed) if in_workbook else None
-        for one in found:
-            for column, words in _cells(one, listed, lists, language):
-                if words is None:
-                    name = one.requirement.id or str(one.requirement.row)
+    with with_fault_source(path.name):
+        validations = _CellValidations(path, content, requirement_list) if is_workbook else None
+        for answer in answers:
+            for column, text in _answer_cells(answer, requirement_list, validations, language):
+                if text is None:
+                    name = answer.requirement.id or str(answer.requirement.row)
                     refused.append(Text("{name}: the buyer’s list has no matching option for this answer", name=name))
                 else:
-                    cells[one.requirement.row, column] = words
-        if in_workbook:
-            filled = fill_workbook(content, listed.sheet, cells)
+                    cells[answer.requirement.row, column] = text
+        if is_workbook:
+            filled = fill_workbook(content, requirement_list.sheet, cells)
         else:
-            filled = fill_csv(content, csvtext.delimiter(csvtext.decode(content))[0], cells)
+            filled = fill_csv(content, csvtext.detect_delimiter(csvtext.decode_text(content))[0], cells)
     filled.refused += refused
     return filled
 
 
-class _Choices:
+class _CellValidations:
     """The values that the workbook's drop-down validations allow in each cell."""
 
-    def __init__(self, path: Path, content: bytes, listed: RequirementList) -> None:
-        self._path, self._sheet = path, listed.sheet
-        self._lists = [(_places(area), formula) for area, formula in choices(content, listed.sheet)]
-        self._known: dict[str, _Words | None] = {}
+    def __init__(self, path: Path, content: bytes, requirement_list: RequirementList) -> None:
+        self._path, self._sheet = path, requirement_list.sheet
+        self._validations = [
+            (_parse_ranges(area), formula) for area, formula in read_dropdown_lists(content, requirement_list.sheet)
+        ]
+        self._cache: dict[str, _AllowedValues | None] = {}
 
-    def at(self, row: int, column: int) -> _Words | None:
+    def allowed_values(self, row: int, column: int) -> _AllowedValues | None:
         """Return the values allowed in a cell: empty if it is unrestricted, None if they cannot be determined."""
-        for places, formula in self._lists:
-            if any(top <= row <= bottom and left <= column <= right for top, left, bottom, right in places):
-                if formula not in self._known:
-                    self._known[formula] = self._words(formula)
-                return self._known[formula]
+        for ranges, formula in self._validations:
+            if any(top <= row <= bottom and left <= column <= right for top, left, bottom, right in ranges):
+                if formula not in self._cache:
+                    self._cache[formula] = self._resolve_formula(formula)
+                return self._cache[formula]
         return ()
 
-    def _words(self, formula: str) -> _Words | None:
+    def _resolve_formula(self, formula: str) -> _AllowedValues | None:
         if formula.startswith('"'):
             return tuple(word.strip() for word in formula.strip('"').split(","))
-        where = _SHEET.fullmatch(formula)
-        if where is None:
+        reference = _RANGE_REFERENCE.fullmatch(formula)
+        if reference is None:
             return None
-        name = where["sheet"] or self._sheet
-        table = next(iter(tables.read_workbook(self._path, frozenset({tables.fold_name(name)})).tables.values()), None)
+        name = reference["sheet"] or self._sheet
+        table = next(
+            iter(tables.read_workbook(self._path, frozenset({tables.normalise_sheet_name(name)})).tables.values()), None
+        )
         if table is None:
             return None
-        ((top, left, bottom, right),) = _places(where["area"].replace("$", ""))
-        head: tuple[int, list[tables.Cell]] = (table.rows[0][0] - 1 if table.rows else top, list(table.header))
-        words = (
+        ((top, left, bottom, right),) = _parse_ranges(reference["area"].replace("$", ""))
+        header_row: tuple[int, list[tables.Cell]] = (table.rows[0][0] - 1 if table.rows else top, list(table.header))
+        values = (
             str(cell).strip()
-            for row, cells in (head, *table.rows)
+            for row, cells in (header_row, *table.rows)
             if top <= row <= bottom
             for cell in cells[left : right + 1]
         )
-        return tuple(word for word in words if word) or None
+        return tuple(value for value in values if value) or None
 
 
-def _places(areas: str) -> list[tuple[int, int, int, int]]:
+def _parse_ranges(areas: str) -> list[tuple[int, int, int, int]]:
     """Return the first row, first column, last row and last column of each range."""
-    found = []
+    ranges = []
     for area in areas.split():
-        ends = [(int(each[2]), column_number(each[1])) for each in REFERENCE.finditer(area)]
-        if ends:
-            found.append((*ends[0], *ends[-1]))
-    return found
+        corners = [(int(match[2]), column_number(match[1])) for match in CELL_REFERENCE.finditer(area)]
+        if corners:
+            ranges.append((*corners[0], *corners[-1]))
+    return ranges
 
 
-def _cells(
-    one: Answer, listed: RequirementList, lists: _Choices | None, language: Language
+def _answer_cells(
+    answer: Answer, requirement_list: RequirementList, validations: _CellValidations | None, language: Language
 ) -> Iterator[tuple[int, str | None]]:
     """Yield an answer's columns and texts; the text is None if the buyer offers no matching choice."""
-    if one.status is None:
+    if answer.status is None:
         return
-    if listed.marks:
-        yield from _marks(one, one.status, listed.marks, lists)
+    if requirement_list.marks:
+        yield from _mark_cells(answer, answer.status, requirement_list.marks, validations)
     for field in ANSWER_FIELDS:
-        if field not in listed.columns or field in one.kept:
+        if field not in requirement_list.columns or field in answer.kept:
             continue
-        column = listed.columns[field]
+        column = requirement_list.columns[field]
         if field == "answer":
-            admitted = () if lists is None else lists.at(one.requirement.row, column)
-            yield column, _status(one, admitted, listed.headings[field], language)
-        elif words := _words(one, field, listed.columns, language):
-            yield column, words
+            allowed = () if validations is None else validations.allowed_values(answer.requirement.row, column)
+            yield column, _status_text(answer, allowed, requirement_list.headings[field], language)
+        elif text := _field_text(answer, field, requirement_list.columns, language):
+            yield column, text
 
 
-def _marks(
-    one: Answer, status: AnswerStatus, marks: Mapping[AnswerStatus, int], lists: _Choices | None
+def _mark_cells(
+    answer: Answer, status: AnswerStatus, marks: Mapping[AnswerStatus, int], validations: _CellValidations | None
 ) -> Iterator[tuple[int, str | None]]:
     """Yield the answer's cross unless it is already there, and clear conflicting manual crosses."""
-    written = one.requirement.written
+    written = answer.requirement.written
     crosses = frozenset[AnswerStatus]() if written is None else written.crosses
     if written is not None and crosses and written.status == status:
         return
     heading: AnswerStatus = "fulfilled" if status == "equivalent" and status not in marks else status
     column = marks.get(heading)
-    words = () if lists is None or column is None else lists.at(one.requirement.row, column)
-    yield (column or 0), (None if column is None or words is None else words[0] if words else _CROSS)
+    allowed = (
+        () if validations is None or column is None else validations.allowed_values(answer.requirement.row, column)
+    )
+    yield (column or 0), (None if column is None or allowed is None else allowed[0] if allowed else _CROSS)
     yield from ((marks[other], "") for other in crosses if other != heading)
 
 
-def _status(one: Answer, admitted: _Words | None, heading: str, language: Language) -> str | None:
+def _status_text(answer: Answer, allowed: _AllowedValues | None, heading: str, language: Language) -> str | None:
     """Return the status in the buyer's wording, from the cell's list or the heading, else the default label."""
-    if admitted is None or one.status is None:
+    if allowed is None or answer.status is None:
         return None
-    known = admitted or offered(heading)
-    if known:
-        folded = {word.casefold(): word for word in known}
-        return next((folded[word] for word in BUYERS_WORDS[one.status] if word in folded), None)
-    figure_wanted = any(condition.asks_figure for condition in parse_row(one.requirement).conditions)
-    if figure_wanted and one.value is not None and _FREE.search(heading):
-        return one.value.render(language)
-    return STATUS_WORDS[one.status].render(language)
+    options = allowed or parse_choices(heading)
+    if options:
+        by_casefold = {word.casefold(): word for word in options}
+        return next((by_casefold[word] for word in STATUS_SYNONYMS[answer.status] if word in by_casefold), None)
+    figure_wanted = any(condition.asks_figure for condition in parse_requirement_row(answer.requirement).conditions)
+    if figure_wanted and answer.value is not None and _FREE_TEXT_HEADING.search(heading):
+        return answer.value.render(language)
+    return ANSWER_STATUS_LABELS[answer.status].render(language)
 
 
-def _words(one: Answer, field: RequirementField, columns: Mapping[RequirementField, int], language: Language) -> str:
+def _field_text(
+    answer: Answer, field: RequirementField, columns: Mapping[RequirementField, int], language: Language
+) -> str:
     """Return the comment, value or evidence; a value or evidence without its own column joins the comment."""
-    value = "" if one.value is None else one.value.render(language)
+    value = "" if answer.value is None else answer.value.render(language)
     if field != "comment":
-        return value if field == "value" else one.evidence
-    comment = "" if one.comment is None else one.comment.render(language)
+        return value if field == "value" else answer.evidence
+    comment = "" if answer.comment is None else answer.comment.render(language)
     if "value" not in columns and not all(figure in comment for figure in value.split(", ")):
         comment = f"{comment} ({value})" if comment else value
-    if "evidence" not in columns and one.evidence:
-        comment = f"{comment} ({one.evidence})" if comment else one.evidence
+    if "evidence" not in columns and answer.evidence:
+        comment = f"{comment} ({answer.evidence})" if comment else answer.evidence
     return comment

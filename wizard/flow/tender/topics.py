@@ -9,14 +9,15 @@ import re
 from typing import Final
 from unicodedata import normalize
 
-_ALL: Final = "compute storage network failure backup running"
+_ALL_CHAPTERS: Final = "compute storage network failure backup running"
 _TOPICS: Final = {
     r"((virtualisierungs|virtuali[sz]ation|compute|cluster|hypervisor|proxmox|hci|rack) ?)?"
-    r"(servers?|servern|hosts?|nodes?|knoten)( ?(hardware|systeme?|systems|infrastruktur|virtualisierung))?": _ALL,
+    r"(servers?|servern|hosts?|nodes?|knoten)"
+    r"( ?(hardware|systeme?|systems|infrastruktur|virtualisierung))?": _ALL_CHAPTERS,
     r"((virtualisierungs|virtuali[sz]ation|gesamt|proxmox) ?)?"
-    r"(platt?form|cluster|lösung|solution|system|umgebung|environment|infrastru(ktur|cture))": _ALL,
+    r"(platt?form|cluster|lösung|solution|system|umgebung|environment|infrastru(ktur|cture))": _ALL_CHAPTERS,
     r"hardware|software|hypervisor|virtualisierung|virtuali[sz]ation|architektur|architecture|technik|funktion(en)?|"
-    r"features?|leistung|performance|kapazität|capacity|sizing|dimensionierung|vms?": _ALL,
+    r"features?|leistung|performance|kapazität|capacity|sizing|dimensionierung|vms?": _ALL_CHAPTERS,
     r"compute|rechenleistung|cpus?|prozessor(en)?|processors?|kerne|cores|ram|memory|"
     r"(arbeits|haupt)speicher": "compute",
     r"(daten|massen)?speicher(platz|kapazität)?|storage( capacity)?": "storage failure",
@@ -48,8 +49,8 @@ def topic_chapters(label: str) -> frozenset[str] | None:
     words = _FILLER.sub(" ", re.sub(r"[\s\-–:.()]+", " ", normalize("NFC", label).casefold()))
     chapters: set[str] = set()
     for phrase in filter(None, (" ".join(part.split()) for part in _SEPARATOR.split(words))):
-        admitted = next((names for pattern, names in _TOPICS.items() if re.fullmatch(pattern, phrase)), None)
-        if admitted is None:
+        allowed = next((names for pattern, names in _TOPICS.items() if re.fullmatch(pattern, phrase)), None)
+        if allowed is None:
             return None
-        chapters.update(admitted.split())
-    return frozenset(chapters or _ALL.split())
+        chapters.update(allowed.split())
+    return frozenset(chapters or _ALL_CHAPTERS.split())

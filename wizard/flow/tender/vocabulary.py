@@ -11,10 +11,10 @@ import re
 from collections.abc import Mapping
 from dataclasses import dataclass
 
-from wizard.model.tender import Scope
+from wizard.model.tender import AmountScope
 
 _SERVER = r"(?:servers?|servern|knotens?|hosts?|nodes?|virtualisierungs(?:servers?|hosts?|knotens?)|clusterknotens?)"
-_FAILS = (
+_SERVER_FAILURE = (
     r"(?:ausfalls?|verlusts?|failure|loss|outage) (?:eines|einer|von einem|von|zweier|of a|of an|of any|of) "
     r"?(?:one |two |three |\d |zwei |drei |beliebigen |einzelnen |single |any )*" + _SERVER
 )
@@ -22,19 +22,19 @@ _GUESTS = (
     r"(?:virtuelle[nr]? (?:maschinen?|server[ns]?)|vms?|gästen?|gastsystemen?|virtual (?:machines?|servers?)|guests?)"
 )
 
-WORDS: tuple[tuple[str, str], ...] = (
+WORD_PATTERNS: tuple[tuple[str, str], ...] = (
     # Scopes.
     (
         "@failed",
         r"(?:auch )?(?:nach|beim?|trotz|im falle|after|following|despite|during|in case of|with)"
-        r" (?:dem |einem |des |the |a )?" + _FAILS,
+        r" (?:dem |einem |des |the |a )?" + _SERVER_FAILURE,
     ),
     (
         "@failed",
         r"(?:bei|beim|nach|im falle)(?: einem| eines)? (?:server|host|knoten)-?ausfall(?:s|es)?|"
         r"(?:in the event of|after|during|despite) an? (?:server|host|node) (?:failure|outage)",
     ),
-    ("failures", _FAILS),
+    ("failures", _SERVER_FAILURE),
     ("failures", r"n ?\+ ?\d(?:[- ]redundan(?:z|cy))?"),
     ("per processor", r"(?:je|pro|per) (?:prozessor|cpu|processor|socket|sockel)"),
     ("@each", r"(?:(?:für |in |an |for |in )?(?:jede[rnms]?|each|every)|je|pro|per) (?:angebotene[rn]? )?" + _SERVER),
@@ -298,12 +298,12 @@ WORDS: tuple[tuple[str, str], ...] = (
     ("|", r"und|sowie|mit|and|as well as|with|wobei|davon"),
 )
 
-LEXICON = re.compile("|".join(f"(?P<t{place}>{words})(?!\\w)" for place, (_, words) in enumerate(WORDS)))
+LEXICON = re.compile("|".join(f"(?P<t{index}>{pattern})(?!\\w)" for index, (_, pattern) in enumerate(WORD_PATTERNS)))
 
-SIZES = r"[kmgtp]i?b|[kmgtp]ib?yte|gigabytes?|terabytes?"
-UNITS: Mapping[str, str] = {
+_SIZE_UNITS = r"[kmgtp]i?b|[kmgtp]ib?yte|gigabytes?|terabytes?"
+UNIT_PATTERNS: Mapping[str, str] = {
     "speed": r"gbit/s|gbits?|gbps|gbe|ge|gigabit(?:/s| ethernet)?|g(?=[ -](?:ethernet|ports?|anschl))",
-    "bytes": SIZES,
+    "bytes": _SIZE_UNITS,
     "watts": r"kw|kilowatts?|w|watts?",
     "btu": r"btu/h",
     "units": r"he|höheneinheiten|rack units?|ru|u",
@@ -315,28 +315,34 @@ UNITS: Mapping[str, str] = {
 
 
 @dataclass(frozen=True, slots=True)
-class Rule:
+class SubjectRule:
     """The required and optional words that form a condition on a subject."""
 
     subject: str
-    needs: frozenset[str]
-    may: frozenset[str] = frozenset()
+    required: frozenset[str]
+    optional: frozenset[str] = frozenset()
     units: tuple[str, ...] = ()
-    bare: bool = False
+    amount_optional: bool = False
     """Whether the condition is valid without an amount."""
-    scope: Scope | None = None
+    default_scope: AmountScope | None = None
     """The scope if none is stated; for servers this is the stricter one, each server."""
 
 
 def _rule(
-    subject: str, needs: str = "", may: str = "", units: str = "", *, bare: bool = False, scope: Scope | None = None
-) -> Rule:
+    subject: str,
+    needs: str = "",
+    may: str = "",
+    units: str = "",
+    *,
+    bare: bool = False,
+    scope: AmountScope | None = None,
+) -> SubjectRule:
     """Build a rule; multi-word tokens are written with ``_``."""
     needed, allowed = (frozenset(word.replace("_", " ") for word in words.split()) for words in (needs or subject, may))
-    return Rule(subject, needed, allowed, tuple(units.split()), bare, scope)
+    return SubjectRule(subject, needed, allowed, tuple(units.split()), bare, scope)
 
 
-RULES = (
+SUBJECT_RULES = (
     _rule("servers", units="count"),
     _rule("guests", units="count"),
     _rule("cores", may="servers", units="count", scope="each"),

@@ -15,9 +15,9 @@ from itertools import zip_longest
 from typing import Any, NamedTuple, TypeVar
 
 from wizard.checkpoint import checkpoint
-from wizard.importers.files.tables import Cell, Table
-from wizard.model.numerals import readings
-from wizard.model.progress import counted
+from wizard.importers.files.tables import Cell, RawTable
+from wizard.model.numerals import parse_numbers
+from wizard.model.progress import iter_with_progress
 from wizard.model.text import Text
 
 _TRUE = frozenset(
@@ -26,14 +26,14 @@ _TRUE = frozenset(
 _FALSE = frozenset({"false", "0", "0.0", "no", "n", "", "falsch", "nein", "faux", "non", "falso", "fałsz"})
 
 # Spaces of every width and the apostrophes of Swiss thousands.
-_FILLERS = dict.fromkeys(map(ord, " \t\u00a0\u2007\u2009\u202f'’"))
+_GROUP_SEPARATORS = dict.fromkeys(map(ord, " \t\u00a0\u2007\u2009\u202f'’"))
 _THOUSANDS_OR_PLAIN = re.compile(r"-?\d{1,3}(?:[.,]\d{3})*")
 _DECIMAL = re.compile(r"-?\d*[.,]\d+")
 _THOUSANDTHS = re.compile(r"0?[.,]\d{3}")
 
-_ASIDE = re.compile(r"[^\w#%]|_")
+_PUNCTUATION = re.compile(r"[^\w#%]|_")
 
-ROWS_SHOWN = 12
+MAX_ROWS_SHOWN = 12
 T = TypeVar("T")
 R = TypeVar("R")
 
@@ -41,19 +41,19 @@ Number = int | Fraction
 """An exact number. Most values are whole and stay ``int``, which is cheaper than ``Fraction``."""
 
 
-def squash(heading: str) -> str:
+def normalise_heading(heading: str) -> str:
     """Normalise a heading so that spellings match: ``Free % `` and ``free %``, ``In Use`` and ``InUse``."""
-    return _ASIDE.sub("", heading.casefold())
+    return _PUNCTUATION.sub("", heading.casefold())
 
 
-def rows_text(numbers: Iterable[int]) -> str:
+def format_row_numbers(numbers: Iterable[int]) -> str:
     """Format the first few row numbers for an audit entry."""
-    listed = sorted(numbers)
-    shown = ", ".join(map(str, listed[:ROWS_SHOWN]))
-    return shown if len(listed) <= ROWS_SHOWN else f"{shown} … (+{len(listed) - ROWS_SHOWN})"
+    ordered = sorted(numbers)
+    shown = ", ".join(map(str, ordered[:MAX_ROWS_SHOWN]))
+    return shown if len(ordered) <= MAX_ROWS_SHOWN else f"{shown} … (+{len(ordered) - MAX_ROWS_SHOWN})"
 
 
-def truth(cell: Cell) -> bool | None:
+def parse_bool(cell: Cell) -> bool | None:
     """Parse a boolean in any of the languages Excel writes; None if the cell is not one."""
     if isinstance(cell, bool):
         return cell
@@ -61,22 +61,22 @@ def truth(cell: Cell) -> bool | None:
     return True if folded in _TRUE else False if folded in _FALSE else None
 
 
-def each_once(read: Callable[[T], R], values: Sequence[T]) -> list[R]:
+def map_distinct(convert: Callable[[T], R], values: Sequence[T]) -> list[R]:
     """Map ``convert`` over the values, calling it once per distinct value, since many guests are alike."""
     checkpoint()
-    different = set(values)
-    return list(map(dict(zip(different, map(read, different), strict=True)).__getitem__, values))
+    distinct = set(values)
+    return list(map(dict(zip(distinct, map(convert, distinct), strict=True)).__getitem__, values))
 
 
-class Row(NamedTuple):
+class SheetRow(NamedTuple):
     """A sheet row: its row number in the file, its cells, and its index in the table."""
 
     number: int
     cells: list[Cell]
-    at: int
+    position: int
 
 
-class Sheet:
+class FieldSheet:
     """A table whose columns are looked up by field name.
 
     Parameters
@@ -88,107 +88,115 @@ class Sheet:
         heading (``vInfoCPUs`` on the sheet ``vInfo``) is matched without the sheet name.
     """
 
-    def __init__(self, table: Table, fields: Mapping[str, tuple[str, ...]], prefix: str) -> None:
+    def __init__(self, table: RawTable, fields: Mapping[str, tuple[str, ...]], prefix: str) -> None:
         self.table = table
         self.notes: list[Text] = list(table.notes)
         self.headings: dict[str, int] = {}
-        twice: list[str] = []
+        duplicates: list[str] = []
         for index, heading in enumerate(table.header):
-            key = squash(heading)
+            key = normalise_heading(heading)
             if key.startswith(prefix) and key != prefix:
                 key = key.removeprefix(prefix)
             if key and self.headings.setdefault(key, index) != index:
-                twice.append(heading)
+                duplicates.append(heading)
         self.columns = {
             field: [self.headings[name] for name in names if name in self.headings] for field, names in fields.items()
         }
-        known = {index for columns in self.columns.values() for index in columns}
-        if doubled := sorted({heading for heading in twice if self.headings.get(squash(heading)) in known}):
+        mapped = {index for columns in self.columns.values() for index in columns}
+        if ambiguous := sorted(
+            {heading for heading in duplicates if self.headings.get(normalise_heading(heading)) in mapped}
+        ):
             self.notes.append(
                 Text(
-                    "the heading {headings} appears twice: the first column is used", headings=", ".join(doubled)[:200]
+                    "the heading {headings} appears twice: the first column is used",
+                    headings=", ".join(ambiguous)[:200],
                 )
             )
-        self._marks: dict[int, str] = {}
+        self._decimal_marks: dict[int, str] = {}
         self._thousandths: dict[str, bool] = {}
-        self._rows = [Row(number, cells, at) for at, (number, cells) in enumerate(table.rows)]
+        self._rows = [SheetRow(number, cells, position) for position, (number, cells) in enumerate(table.rows)]
         # Each column is parsed once and cached.
-        self._laid: list[tuple[Cell, ...]] = list(zip_longest(*(cells for _, cells in table.rows), fillvalue=""))
-        self._nothing: Sequence[None] = [None] * len(self._rows)
+        self._cells_by_column: list[tuple[Cell, ...]] = list(
+            zip_longest(*(cells for _, cells in table.rows), fillvalue="")
+        )
+        self._no_numbers: Sequence[None] = [None] * len(self._rows)
         self._cells: dict[str, Sequence[Cell]] = {}
         self._texts: dict[str, Sequence[str]] = {}
         self._numbers: dict[str, Sequence[Number | None]] = {}
 
-    def __iter__(self) -> Iterator[Row]:
-        return counted(self._rows)
+    def __iter__(self) -> Iterator[SheetRow]:
+        return iter_with_progress(self._rows)
 
     def __len__(self) -> int:
         return len(self.table.rows)
 
-    def has(self, field: str) -> bool:
+    def has_field(self, field: str) -> bool:
         """Whether the table has a column for this field."""
         return bool(self.columns.get(field))
 
     def heading(self, field: str) -> str:
         """Return the heading of a field as written in the file."""
-        return self.table.header[self.columns[field][0]].strip() if self.has(field) else ""
+        return self.table.header[self.columns[field][0]].strip() if self.has_field(field) else ""
 
     def cells(self, field: str) -> Sequence[Cell]:
         """Return, for each row, the first non-empty cell among the field's columns."""
         if field not in self._cells:
-            found: Sequence[Cell] = ()
+            merged: Sequence[Cell] = ()
             for index in reversed(self.columns.get(field, ())):
-                column = self._column(index)
-                if found and "" in column:
-                    column = [old if cell == "" else cell for old, cell in zip(found, column, strict=True)]
-                found = column
-            self._cells[field] = found or [""] * len(self._rows)
+                column = self._column_cells(index)
+                if merged and "" in column:
+                    column = [fallback if cell == "" else cell for fallback, cell in zip(merged, column, strict=True)]
+                merged = column
+            self._cells[field] = merged or [""] * len(self._rows)
         return self._cells[field]
 
-    def _column(self, index: int) -> Sequence[Cell]:
+    def _column_cells(self, index: int) -> Sequence[Cell]:
         checkpoint()
-        return self._laid[index] if index < len(self._laid) else [""] * len(self._rows)
+        return self._cells_by_column[index] if index < len(self._cells_by_column) else [""] * len(self._rows)
 
-    def cell(self, row: Row, field: str) -> Cell:
+    def cell(self, row: SheetRow, field: str) -> Cell:
         """Return the row's first non-empty cell among the field's columns."""
-        return self.cells(field)[row.at]
+        return self.cells(field)[row.position]
 
-    def text(self, row: Row, field: str) -> str | None:
+    def text(self, row: SheetRow, field: str) -> str | None:
         """Return a cell as text. A whole number (an identifier converted by Excel) has no decimal point."""
-        return (self._texts.get(field) or self.texts(field))[row.at] or None
+        return (self._texts.get(field) or self.texts(field))[row.position] or None
 
     def texts(self, field: str) -> Sequence[str]:
         """Return for each row the text of this field, which may be empty."""
         if field not in self._texts:
-            self._texts[field] = [cell.strip() if type(cell) is str else _text(cell) for cell in self.cells(field)]
+            self._texts[field] = [cell.strip() if type(cell) is str else _cell_text(cell) for cell in self.cells(field)]
         return self._texts[field]
 
-    def number(self, row: Row, field: str) -> Number | None:
+    def number(self, row: SheetRow, field: str) -> Number | None:
         """Return a cell as an exact number, or None if it is empty or not numeric."""
-        return (self._numbers.get(field) or self.numbers(field))[row.at]
+        return (self._numbers.get(field) or self.numbers(field))[row.position]
 
     def numbers(self, field: str) -> Sequence[Number | None]:
         """Return the field's number for each row; None for an empty or non-numeric cell."""
         if field not in self._numbers:
-            found: Sequence[Number | None] = self._nothing
+            merged: Sequence[Number | None] = self._no_numbers
             for index in reversed(self.columns.get(field, ())):
-                column = self._column(index)
-                kinds = set(map(type, column))
-                mark = self._mark(index) if str in kinds else "."
-                if bool in kinds:  # A bool is not a number, but compares equal to one.
+                column = self._column_cells(index)
+                types = set(map(type, column))
+                mark = self._column_decimal_mark(index) if str in types else "."
+                if bool in types:  # A bool is not a number, but compares equal to one.
                     column = [str(cell) if type(cell) is bool else cell for cell in column]
-                read = each_once(partial(number_of, mark=mark), column)
-                if str in kinds:
-                    read = [old if cell == "" else new for old, cell, new in zip(found, column, read, strict=True)]
-                found = read
-            self._numbers[field] = found
+                parsed = map_distinct(partial(parse_cell_number, mark=mark), column)
+                if str in types:
+                    parsed = [
+                        fallback if cell == "" else number
+                        for fallback, cell, number in zip(merged, column, parsed, strict=True)
+                    ]
+                merged = parsed
+            self._numbers[field] = merged
         return self._numbers[field]
 
-    def amount(self, row: Row, field: str) -> Number | None:
+    def money_amount(self, row: SheetRow, field: str) -> Number | None:
         """Parse a cell as money: ``30.000`` is thousands in a column with ``12.50``, but not with ``0.125``."""
         value, cell = self.number(row, field), self.cell(row, field)
-        found = readings(cell) if isinstance(cell, str) else ()
-        if len(found) < 2 or value == found[0] or self._has_thousandths(field):
+        candidates = parse_numbers(cell) if isinstance(cell, str) else ()
+        if len(candidates) < 2 or value == candidates[0] or self._has_thousandths(field):
             return value
         heading = self.heading(field)[:60]
         note = Text(
@@ -196,9 +204,11 @@ class Sheet:
             heading=heading,
             example=str(cell)[:30],
         )
-        if not any(known.template == note.template and known.values[0] == note.values[0] for known in self.notes):
+        if not any(
+            existing.template == note.template and existing.values[0] == note.values[0] for existing in self.notes
+        ):
             self.notes.append(note)
-        return found[0]
+        return candidates[0]
 
     def _has_thousandths(self, field: str) -> bool:
         if field not in self._thousandths:
@@ -206,26 +216,28 @@ class Sheet:
             self._thousandths[field] = any(map(_THOUSANDTHS.fullmatch, cells))
         return self._thousandths[field]
 
-    def unreadable(self, field: str) -> list[int]:
+    def non_numeric_rows(self, field: str) -> list[int]:
         """Return the numbers of the rows whose cell is neither empty nor numeric."""
-        read = zip(self._rows, self.cells(field), self.numbers(field), strict=True)
-        return [row.number for row, cell, number in read if number is None and cell != ""]
+        parsed = zip(self._rows, self.cells(field), self.numbers(field), strict=True)
+        return [row.number for row, cell, number in parsed if number is None and cell != ""]
 
-    def rows_with(self, values: Iterable[object], wrong: Callable[[Any], bool]) -> list[int]:
+    def invalid_rows(self, values: Iterable[object], is_invalid: Callable[[Any], bool]) -> list[int]:
         """Return the numbers of the rows with an invalid value, testing each distinct value once."""
         values = list(values)
-        found = {value for value in set(values) if wrong(value)}
-        return [row.number for row, value in zip(self._rows, values, strict=True) if value in found] if found else []
+        invalid = {value for value in set(values) if is_invalid(value)}
+        return (
+            [row.number for row, value in zip(self._rows, values, strict=True) if value in invalid] if invalid else []
+        )
 
-    def _mark(self, index: int) -> str:
-        if index not in self._marks:
-            column = self._column(index)
-            written = [cell.translate(_FILLERS) for cell in column if isinstance(cell, str) and cell]
-            mark, sure = decimal_mark(written)
-            self._marks[index] = mark
+    def _column_decimal_mark(self, index: int) -> str:
+        if index not in self._decimal_marks:
+            column = self._column_cells(index)
+            texts = [cell.translate(_GROUP_SEPARATORS) for cell in column if isinstance(cell, str) and cell]
+            mark, certain = detect_decimal_mark(texts)
+            self._decimal_marks[index] = mark
             heading = self.table.header[index].strip()[:60] if index < len(self.table.header) else ""
-            if not sure:
-                example = next(one for one in written if "." in one or "," in one)[:30]
+            if not certain:
+                example = next(text for text in texts if "." in text or "," in text)[:30]
                 self.notes.append(
                     Text(
                         "“{heading}”: {example} may contain a decimal or a thousands separator; read as thousands",
@@ -233,7 +245,7 @@ class Sheet:
                         example=example,
                     )
                 )
-            elif any("." in one or "," in one for one in written):
+            elif any("." in text or "," in text for text in texts):
                 self.notes.append(
                     Text(
                         "“{heading}”: numbers are stored as text; “{mark}” is read as the decimal separator",
@@ -241,45 +253,46 @@ class Sheet:
                         mark=mark,
                     )
                 )
-        return self._marks[index]
+        return self._decimal_marks[index]
 
 
-def _text(cell: Cell) -> str:
+def _cell_text(cell: Cell) -> str:
     return str(int(cell) if isinstance(cell, float) and cell.is_integer() else cell)
 
 
-def decimal_mark(written: list[str]) -> tuple[str, bool]:
+def detect_decimal_mark(texts: list[str]) -> tuple[str, bool]:
     """Return the decimal mark of a column of numbers written as text, and whether it is certain.
 
     Examples
     --------
-    >>> decimal_mark(["1.234", "16.384", "512"]), decimal_mark(["1.234,5"]), decimal_mark(["8192.5"])
+    >>> (detect_decimal_mark(["1.234", "16.384", "512"]), detect_decimal_mark(["1.234,5"]),
+    ...  detect_decimal_mark(["8192.5"]))
     ((',', True), (',', True), ('.', True))
-    >>> decimal_mark(["1.234"])
+    >>> detect_decimal_mark(["1.234"])
     (',', False)
     """
-    marked = [one for one in written if "." in one or "," in one]
-    for one in marked:
-        point, comma = one.rfind("."), one.rfind(",")
+    marked = [text for text in texts if "." in text or "," in text]
+    for text in marked:
+        point, comma = text.rfind("."), text.rfind(",")
         if point >= 0 and comma >= 0:
             return ("." if point > comma else ","), True
         mark = "." if point >= 0 else ","
         other = "," if mark == "." else "."
-        if one.count(mark) > 1:
+        if text.count(mark) > 1:
             return other, True
-        if _DECIMAL.fullmatch(one) and not _THOUSANDS_OR_PLAIN.fullmatch(one):
+        if _DECIMAL.fullmatch(text) and not _THOUSANDS_OR_PLAIN.fullmatch(text):
             return mark, True
-        if one.lstrip("-").startswith("0"):
+        if text.lstrip("-").startswith("0"):
             return mark, True
     if not marked:
         return ".", True
     mark = "." if "." in marked[0] else ","
     # Every separator looks like a thousands separator. That is uncertain if equally long numbers have none.
-    unmarked = any(len(one) > 3 and one.lstrip("-").isdigit() for one in written)
+    unmarked = any(len(text) > 3 and text.lstrip("-").isdigit() for text in texts)
     return ("," if mark == "." else "."), len(marked) > 1 and not unmarked
 
 
-def number_of(cell: Cell, mark: str) -> Number | None:
+def parse_cell_number(cell: Cell, mark: str) -> Number | None:
     """Parse a cell as an exact number, given its column's decimal mark; None if it is not numeric."""
     if isinstance(cell, bool):
         return None
@@ -289,6 +302,6 @@ def number_of(cell: Cell, mark: str) -> Number | None:
         if cell.is_integer():
             return int(cell)
         return Fraction(str(cell)) if math.isfinite(cell) else None
-    found = readings(cell)
+    candidates = parse_numbers(cell)
     # An ambiguous cell (thousands or a fraction) follows its column's decimal mark.
-    return None if not found else found[-1 if mark in cell else 0]
+    return None if not candidates else candidates[-1 if mark in cell else 0]

@@ -10,30 +10,30 @@ from unicodedata import normalize
 
 from wizard.checkpoint import with_checkpoints
 from wizard.importers.files import limits
-from wizard.importers.files.html_text import is_page, page_rows, spoken_rows
-from wizard.importers.files.json_text import BEGINNING
+from wizard.importers.files.html_text import is_html_table, parse_html_rows, parse_prose_rows
+from wizard.importers.files.json_text import JSON_START
 from wizard.model.faults import FileFault
-from wizard.model.progress import counted
+from wizard.model.progress import iter_with_progress
 from wizard.model.text import Text
 
 _BOMS = ((b"\xef\xbb\xbf", "utf-8-sig"), (b"\xff\xfe", "utf-16"), (b"\xfe\xff", "utf-16"))
 _DELIMITERS = ",;\t"
 _BINARY_SAMPLE = 4096
-_GAP = re.compile(r"^.*\S {2,}\S.*$", re.MULTILINE)
-_NO_TEXT = re.compile(r"\x1b\[[\d;]*m|```\w*")
+_LINE_WITH_GAP = re.compile(r"^.*\S {2,}\S.*$", re.MULTILINE)
+_MARKUP = re.compile(r"\x1b\[[\d;]*m|```\w*")
 """Terminal colour codes and Markdown code fences."""
-_DRAWN = dict.fromkeys(range(0x2500, 0x2580), "-") | dict.fromkeys(map(ord, "│┃║"), "|")
+_BOX_DRAWING = dict.fromkeys(range(0x2500, 0x2580), "-") | dict.fromkeys(map(ord, "│┃║"), "|")
 _UNDERLINE = re.compile(r"^ *-{2,}(?: +-{2,})+ *\r?$", re.MULTILINE)
-_LINES = 60
-_GAPS = re.compile(r" {2,}")
+_SAMPLE_LINES = 60
+_COLUMN_GAP = re.compile(r" {2,}")
 _WORD = re.compile(r"\S+")
-_BARS = re.compile(r"^[ \t]*[|│┃║].*[|│┃║][ \t\r]*$", re.MULTILINE)
-_RULE = re.compile(r"[\s|+:=-]*")
-_HEAD = 1 << 16
+_PIPE_ROW = re.compile(r"^[ \t]*[|│┃║].*[|│┃║][ \t\r]*$", re.MULTILINE)
+_SEPARATOR_LINE = re.compile(r"[\s|+:=-]*")
+_SAMPLE_CHARS = 1 << 16
 """Number of characters searched for the delimiter."""
 
 
-def decode(content: bytes) -> str:
+def decode_text(content: bytes) -> str:
     """Decode by the byte order mark, else as UTF-8, else as Windows-1252.
 
     The text is normalised to NFC: macOS stores accents as combining characters, which breaks word matching.
@@ -43,12 +43,12 @@ def decode(content: bytes) -> str:
     FileFault
         If it is binary.
     """
-    return _NO_TEXT.sub("", normalize("NFC", _decode(content)))
+    return _MARKUP.sub("", normalize("NFC", _decode_bytes(content)))
 
 
-def _decode(content: bytes) -> str:
-    for mark, encoding in _BOMS:
-        if content.startswith(mark):
+def _decode_bytes(content: bytes) -> str:
+    for bom, encoding in _BOMS:
+        if content.startswith(bom):
             return content.decode(encoding, errors="replace")
     if b"\x00" in content[:_BINARY_SAMPLE]:
         raise FileFault.inside(Text("is neither a workbook nor text: choose an .xlsx or .csv file"))
@@ -58,19 +58,19 @@ def _decode(content: bytes) -> str:
         return content.decode("cp1252", errors="replace")
 
 
-def is_page_of(head: bytes) -> bool:
+def looks_like_html_table(head: bytes) -> bool:
     """Whether the first bytes of a file belong to an HTML page with a table."""
     return b"<table" in head.replace(b"\0", b"").lower()
 
 
-def is_document(head: bytes) -> bool:
+def looks_like_json_or_xml(head: bytes) -> bool:
     """Whether the first bytes are JSON or XML, possibly after a shell prompt, and not a table."""
     # Skip the byte order mark and the zero bytes of UTF-16, which PowerShell uses for redirected output.
     text = head.replace(b"\0", b"").lstrip(b"\xef\xbb\xbf\xff\xfe \t\r\n").decode("latin-1")
-    return not is_page_of(head) and (text.startswith(("{", "[", "<")) or BEGINNING.search(text) is not None)
+    return not looks_like_html_table(head) and (text.startswith(("{", "[", "<")) or JSON_START.search(text) is not None)
 
 
-def delimiter(text: str) -> tuple[str, int]:
+def detect_delimiter(text: str) -> tuple[str, int]:
     """Return the delimiter and the offset of the table, which may follow Excel's ``sep=`` line."""
     first = text[:32].splitlines()[:1]
     if first and len(first[0]) == len("sep=;") and first[0].casefold().startswith("sep="):
@@ -78,27 +78,27 @@ def delimiter(text: str) -> tuple[str, int]:
     counts = dict.fromkeys(_DELIMITERS, 0)
     first_counts: dict[str, int] = {}
     quoted = False
-    for sign in f"{text[:_HEAD]}\n":
-        if sign == '"':
+    for char in f"{text[:_SAMPLE_CHARS]}\n":
+        if char == '"':
             quoted = not quoted
-        elif sign in "\r\n" and not quoted:
+        elif char in "\r\n" and not quoted:
             if max(counts.values()) > 1:
                 break
             # A line with at most one delimiter may be a title containing a comma.
             first_counts = first_counts or (counts if any(counts.values()) else {})
             counts = dict.fromkeys(_DELIMITERS, 0)
-        elif sign in counts and not quoted:
-            counts[sign] += 1
-    found = counts if any(counts.values()) else first_counts or counts
-    sign = max(_DELIMITERS, key=lambda sign: found[sign])
+        elif char in counts and not quoted:
+            counts[char] += 1
+    line_counts = counts if any(counts.values()) else first_counts or counts
+    char = max(_DELIMITERS, key=lambda char: line_counts[char])
     # A title may have several commas, and the table below it none.
-    lines = re.sub(r'"[^"]*"', "", text[:_HEAD]).splitlines()[:_LINES]
-    divided = {one: sum(one in line for line in lines) for one in f"{_DELIMITERS}|"}
-    most = max(divided, key=divided.__getitem__)
-    return most if divided[most] > 2 * divided[sign] else sign, 0
+    lines = re.sub(r'"[^"]*"', "", text[:_SAMPLE_CHARS]).splitlines()[:_SAMPLE_LINES]
+    lines_containing = {candidate: sum(candidate in line for line in lines) for candidate in f"{_DELIMITERS}|"}
+    most_common = max(lines_containing, key=lines_containing.__getitem__)
+    return most_common if lines_containing[most_common] > 2 * lines_containing[char] else char, 0
 
 
-def parse(content: bytes) -> tuple[Iterator[tuple[int, list[str | int | float | bool]]], Text | None]:
+def parse_csv(content: bytes) -> tuple[Iterator[tuple[int, list[str | int | float | bool]]], Text | None]:
     """Return the numbered records, and a note if the file has unbalanced quotes.
 
     Raises
@@ -106,87 +106,97 @@ def parse(content: bytes) -> tuple[Iterator[tuple[int, list[str | int | float | 
     FileFault
         If it is binary, or a field or the table is larger than any real export.
     """
-    text = decode(content).replace("\u00a0", " ")  # from web pages and e-mails
-    if is_page(text[:_HEAD]):
-        return enumerate([list[str | int | float | bool](row) for row in page_rows(text)], 1), None
-    if records := aligned(text) or [list(row) for row in spoken_rows(text[:_HEAD])]:
+    text = decode_text(content).replace("\u00a0", " ")  # from web pages and e-mails
+    if is_html_table(text[:_SAMPLE_CHARS]):
+        return enumerate([list[str | int | float | bool](row) for row in parse_html_rows(text)], 1), None
+    if records := parse_aligned_table(text) or [list(row) for row in parse_prose_rows(text[:_SAMPLE_CHARS])]:
         return enumerate(records, 1), None
-    sign, start = delimiter(text)
+    separator, start = detect_delimiter(text)
     try:
-        records = _records(text[start:], sign, strict=True)
+        records = _read_records(text[start:], separator, strict=True)
         note = None
     except csv.Error:
         try:
-            records = _records(text[start:], sign, strict=False)
+            records = _read_records(text[start:], separator, strict=False)
         except csv.Error as error:
             raise FileFault.inside(Text("cannot be read as a CSV table ({detail})", detail=str(error))) from error
         note = Text("the file has unmatched quotation marks: rows may be missing or merged; export it again")
-    if text.startswith('"') and _in_one_column(records):
-        return parse("\n".join(str(record[0]) if record else "" for record in records).encode(errors="replace"))
+    if text.startswith('"') and _is_single_quoted_column(records):
+        return parse_csv("\n".join(str(record[0]) if record else "" for record in records).encode(errors="replace"))
     # The remainder of a ``sep=`` line is an empty record, so row numbers are right with or without it.
     return enumerate(records, 1), note
 
 
-def _in_one_column(records: list[list[str | int | float | bool]]) -> bool:
+def _is_single_quoted_column(records: list[list[str | int | float | bool]]) -> bool:
     """Whether each line is one quoted cell, as after saving in a spreadsheet with another locale."""
     first = str(records[0][0]) if len(records) > 1 and records[0] else ""
-    alone = all(len(record) <= 1 for record in records)
-    return alone and '"' not in first and any(first.count(sign) > 1 for sign in _DELIMITERS)
+    single_column = all(len(record) <= 1 for record in records)
+    return single_column and '"' not in first and any(first.count(separator) > 1 for separator in _DELIMITERS)
 
 
-def aligned(text: str) -> list[list[str | int | float | bool]]:
+def parse_aligned_table(text: str) -> list[list[str | int | float | bool]]:
     """Return the records of a table aligned with spaces or pipes; empty if the text is not one.
 
     Programs and wikis print such tables, and e-mails preserve them. Lines above and below become one-cell records.
     """
-    if len(_BARS.findall(text[:_HEAD])) > 1:
-        return [_barred(line.translate(_DRAWN)) for line in text.splitlines()]
-    if under := _UNDERLINE.search(text[:_HEAD]):  # as PowerShell prints
-        above, below = text[: under.start()].splitlines(), text[under.end() :].splitlines()
-        if above and (cells := _between_rivers([above[-1], *below])):
+    if len(_PIPE_ROW.findall(text[:_SAMPLE_CHARS])) > 1:
+        return [_split_pipe_row(line.translate(_BOX_DRAWING)) for line in text.splitlines()]
+    if underline := _UNDERLINE.search(text[:_SAMPLE_CHARS]):  # as PowerShell prints
+        above, below = text[: underline.start()].splitlines(), text[underline.end() :].splitlines()
+        if above and (cells := _split_fixed_width([above[-1], *below])):
             return [list(row) for row in ([[line] for line in above[:-1]] + cells)]
-    first = _GAP.search(text[:_HEAD])
-    if first is None or any(sign in first[0] for sign in _DELIMITERS):
+    first = _LINE_WITH_GAP.search(text[:_SAMPLE_CHARS])
+    if first is None or any(separator in first[0] for separator in _DELIMITERS):
         return []
     lines = text.splitlines()
-    inside = [_GAP.match(line) is not None for line in lines]
-    begin = inside.index(True)
-    end = next((number for number in range(begin, len(lines)) if not inside[number]), len(lines))
+    in_table = [_LINE_WITH_GAP.match(line) is not None for line in lines]
+    begin = in_table.index(True)
+    end = next((index for index in range(begin, len(lines)) if not in_table[index]), len(lines))
     if end - begin < 2:
         return []
     table = lines[begin:end]
     words = [line.split() for line in table]
     # A name wider than its column shifts the rest of its line.
-    whole = words if len({len(line) for line in words}) == 1 else [_GAPS.split(line.strip()) for line in table]
-    cells = _between_rivers(table) or whole
-    return [list(row) for row in ([[line.strip()] for line in lines[:begin]] + cells + [[one] for one in lines[end:]])]
+    split_cells = (
+        words if len({len(line) for line in words}) == 1 else [_COLUMN_GAP.split(line.strip()) for line in table]
+    )
+    cells = _split_fixed_width(table) or split_cells
+    return [
+        list(row) for row in ([[line.strip()] for line in lines[:begin]] + cells + [[line] for line in lines[end:]])
+    ]
 
 
-def _barred(line: str) -> list[str | int | float | bool]:
+def _split_pipe_row(line: str) -> list[str | int | float | bool]:
     """Return the cells of a pipe-delimited line; a separator line has none."""
-    if _RULE.fullmatch(line):
+    if _SEPARATOR_LINE.fullmatch(line):
         return []
     return [cell.strip() for cell in line.strip().removeprefix("|").removesuffix("|").split("|")]
 
 
-def _between_rivers(lines: list[str]) -> list[list[str]]:
+def _split_fixed_width(lines: list[str]) -> list[list[str]]:
     """Split lines at columns that are blank throughout and precede a heading; empty if cells would merge."""
     width = max(map(len, lines))
-    written = bytearray(width)
+    occupied = bytearray(width)
     for line in with_checkpoints(lines):
         for word in _WORD.finditer(line):
-            written[word.start() : word.end()] = b"x" * (word.end() - word.start())
-    starts = [match.start() for match in re.finditer(rb"x+", written) if _begins(lines[0], match.start(), match.end())]
-    rows = [[line[at:to].strip() for at, to in zip(starts, [*starts[1:], width], strict=True)] for line in lines]
-    return [] if any(_GAPS.search(cell) for row in rows for cell in row) or len(starts) < 2 else rows
+            occupied[word.start() : word.end()] = b"x" * (word.end() - word.start())
+    starts = [
+        match.start() for match in re.finditer(rb"x+", occupied) if _has_heading(lines[0], match.start(), match.end())
+    ]
+    rows = [
+        [line[start:end].strip() for start, end in zip(starts, [*starts[1:], width], strict=True)] for line in lines
+    ]
+    return [] if any(_COLUMN_GAP.search(cell) for row in rows for cell in row) or len(starts) < 2 else rows
 
 
-def _begins(heading: str, start: int, end: int) -> bool:
+def _has_heading(heading: str, start: int, end: int) -> bool:
     return bool(heading[start:end].strip())
 
 
-def _records(text: str, sign: str, *, strict: bool) -> list[list[str | int | float | bool]]:
-    reader = csv.reader(counted(io.StringIO(text, newline="").readlines()), delimiter=sign, strict=strict)
+def _read_records(text: str, separator: str, *, strict: bool) -> list[list[str | int | float | bool]]:
+    reader = csv.reader(
+        iter_with_progress(io.StringIO(text, newline="").readlines()), delimiter=separator, strict=strict
+    )
     records: list[list[str | int | float | bool]] = []
     cells = 0
     for record in reader:

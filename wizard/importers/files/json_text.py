@@ -9,11 +9,11 @@ from typing import Any
 from wizard.model.faults import FileFault
 from wizard.model.text import Text
 
-BEGINNING = re.compile(r'^(?:```\w*)?[ \t]*(?:\[\s*)?\{\s*"[^"\n]+"\s*:', re.MULTILINE)
-DAMAGED = Text("is damaged or incomplete JSON: export it again")
+JSON_START = re.compile(r'^(?:```\w*)?[ \t]*(?:\[\s*)?\{\s*"[^"\n]+"\s*:', re.MULTILINE)
+DAMAGED_JSON = Text("is damaged or incomplete JSON: export it again")
 
 
-def json_in(text: str, file: str) -> Any:
+def extract_json(text: str, file: str) -> Any:
     """Return the single JSON value in the output of a command.
 
     Raises
@@ -23,19 +23,19 @@ def json_in(text: str, file: str) -> Any:
 
     Examples
     --------
-    >>> json_in('[root@a ~]# ceph df -f json\n{"pools": []}[root@a ~]# ', "df.txt")
+    >>> extract_json('[root@a ~]# ceph df -f json\n{"pools": []}[root@a ~]# ', "df.txt")
     {'pools': []}
     """
     text = text.lstrip("\ufeff")
-    begins = BEGINNING.search(text)
-    text = text[begins.start() if begins else 0 :].lstrip()
+    start = JSON_START.search(text)
+    text = text[start.start() if start else 0 :].lstrip()
     try:
-        found, end = json.JSONDecoder().raw_decode(text)
+        value, end = json.JSONDecoder().raw_decode(text)
     except (ValueError, RecursionError) as error:
-        raise FileFault(file, [DAMAGED]) from error
+        raise FileFault(file, [DAMAGED_JSON]) from error
     rest = text[end:].lstrip()
     if rest.startswith((",", "]", "}")):  # a fragment whose beginning was not copied
-        raise FileFault(file, [DAMAGED])
-    if BEGINNING.search(rest):
+        raise FileFault(file, [DAMAGED_JSON])
+    if JSON_START.search(rest):
         raise FileFault(file, [Text("contains the output of several commands: save each to a separate file")])
-    return found
+    return value

@@ -5,11 +5,11 @@ _MIB, _GIB = 1 << 20, 1 << 30
 
 FILE_BYTES = 512 * _MIB
 """Size of a workbook on disk."""
-OLD_BYTES = 64 * _MIB
+XLS_BYTES = 64 * _MIB
 """Size of a legacy .xls workbook, which is not compressed."""
 EXPANDED_BYTES = _GIB
 """Total uncompressed size of all entries of a workbook."""
-ENTRIES = 5_000
+ZIP_ENTRIES = 5_000
 DIRECTORY_BYTES = 2 * _MIB
 """Size of the zip directory, which is loaded whole and so is checked first."""
 SHEET_CELLS = 20_000_000

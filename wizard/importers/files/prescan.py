@@ -28,7 +28,7 @@ class RefusedError(Exception):
         self.values = values
 
 
-FAULTS: Final = (
+ARCHIVE_ERRORS: Final = (
     zipfile.BadZipFile,
     zlib.error,
     EOFError,
@@ -41,27 +41,27 @@ FAULTS: Final = (
 """Exceptions that reading a damaged or incomplete archive may raise."""
 _END_OF_DIRECTORY = b"PK\x05\x06"
 _END_BYTES, _LONGEST_COMMENT = 22, 65_535
-_CHUNK = 1 << 20
+_CHUNK_BYTES = 1 << 20
 _ENCRYPTED_FLAG = 0x1
 
 # Matches a row or cell tag. Groups: kind, column letters and row number if given, whether it is self-closing, and
 # whether a closing tag follows at once. The reader keeps only cells with content, so only those count.
-_ELEMENT = re.compile(
+_ROW_OR_CELL_TAG = re.compile(
     rb"""<(?:[\w.-]+:)?(row|c)(?=[\s/>])(?:\s(?:[^<>]*?\s)?r\s*=\s*["']([A-Za-z]{0,3})(\d{1,7})["'])?[^<>]*?(/?)>(</)?"""
 )
 # The cell syntax that all common programs write.
 _PLAIN_COLUMN = re.compile(rb'<c r="([A-Z]{1,3})\d')
 _PLAIN_ROW = re.compile(rb'<c r="[A-Z]{1,3}(\d{1,7})"')
-_ROW = re.compile(rb"<(?:[\w.-]+:)?row\s[^<>]*>")
+_ROW_TAG = re.compile(rb"<(?:[\w.-]+:)?row\s[^<>]*>")
 _HIDDEN = re.compile(rb"""\shidden\s*=\s*["'](?:1|true)["']""")
-_NUMBER = re.compile(rb"""\sr\s*=\s*["'](\d{1,7})["']""")
-_LISTS = ("xl/workbook.xml", "xl/_rels/workbook.xml.rels")
-_TAG = re.compile(rb"<(?:[\w.-]+:)?(?:sheet|Relationship)\s[^<>]*>")
+_ROW_NUMBER = re.compile(rb"""\sr\s*=\s*["'](\d{1,7})["']""")
+_SHEET_INDEX_PARTS = ("xl/workbook.xml", "xl/_rels/workbook.xml.rels")
+_SHEET_INDEX_TAG = re.compile(rb"<(?:[\w.-]+:)?(?:sheet|Relationship)\s[^<>]*>")
 _ATTRIBUTE = re.compile(rb"""(?:[\w.-]+:)?(\w+)\s*=\s*["']([^"'<]*)["']""")
 _DECLARATION = re.compile(rb"<!(?:DOCTYPE|ENTITY)", re.IGNORECASE)
 
 
-def check(file: IO[bytes]) -> dict[str, list[int]]:
+def validate_xlsx(file: IO[bytes]) -> dict[str, list[int]]:
     """Reject a malformed or oversized workbook; return the hidden rows of each sheet.
 
     Raises
@@ -69,13 +69,13 @@ def check(file: IO[bytes]) -> dict[str, list[int]]:
     RefusedError
         With the reason.
     """
-    with opened(file) as archive:
-        hidden = {entry.filename: _check_entry(archive, entry) for entry in archive.infolist()}
+    with open_archive(file) as archive:
+        hidden = {entry.filename: _scan_entry(archive, entry) for entry in archive.infolist()}
         return {name: hidden[part] for name, part in sheet_parts(archive).items() if hidden.get(part)}
 
 
 @contextmanager
-def opened(file: IO[bytes]) -> Iterator[zipfile.ZipFile]:
+def open_archive(file: IO[bytes]) -> Iterator[zipfile.ZipFile]:
     """Open a workbook as a zip archive; damage found while reading it becomes a rejection.
 
     Raises
@@ -83,32 +83,32 @@ def opened(file: IO[bytes]) -> Iterator[zipfile.ZipFile]:
     RefusedError
         With the reason.
     """
-    _check_directory(file)
+    _validate_directory(file)
     try:
         with zipfile.ZipFile(file) as archive:
-            _check_entries(archive.infolist())
+            _validate_entries(archive.infolist())
             yield archive
-    except FAULTS as error:
+    except ARCHIVE_ERRORS as error:
         raise RefusedError("damaged", detail=str(error)[:120]) from error
 
 
-def _check_directory(file: IO[bytes]) -> None:
+def _validate_directory(file: IO[bytes]) -> None:
     """Check the size of the zip directory before ``zipfile`` loads all of it."""
     size = file.seek(0, io.SEEK_END)
     file.seek(max(0, size - _END_BYTES - _LONGEST_COMMENT))
     tail = file.read()
-    found = tail.rfind(_END_OF_DIRECTORY)
-    if found < 0 or len(tail) - found < _END_BYTES:
+    offset = tail.rfind(_END_OF_DIRECTORY)
+    if offset < 0 or len(tail) - offset < _END_BYTES:
         raise RefusedError("damaged", detail="no zip directory at its end")
-    entries = int.from_bytes(tail[found + 10 : found + 12], "little")
-    directory = int.from_bytes(tail[found + 12 : found + 16], "little")
-    if entries > limits.ENTRIES or directory > limits.DIRECTORY_BYTES:
+    entries = int.from_bytes(tail[offset + 10 : offset + 12], "little")
+    directory_bytes = int.from_bytes(tail[offset + 12 : offset + 16], "little")
+    if entries > limits.ZIP_ENTRIES or directory_bytes > limits.DIRECTORY_BYTES:
         raise RefusedError("parts", entries=entries)
 
 
-def _check_entries(entries: list[zipfile.ZipInfo]) -> None:
+def _validate_entries(entries: list[zipfile.ZipInfo]) -> None:
     names = {entry.filename.casefold() for entry in entries}
-    if len(entries) > limits.ENTRIES:
+    if len(entries) > limits.ZIP_ENTRIES:
         raise RefusedError("parts", entries=len(entries))
     if any(name.endswith("workbook.bin") for name in names):
         raise RefusedError("binary")
@@ -125,11 +125,11 @@ def _check_entries(entries: list[zipfile.ZipInfo]) -> None:
 
 def sheet_parts(archive: zipfile.ZipFile) -> dict[str, str]:
     """Map each sheet name to the archive part that holds the sheet."""
-    listed = []
-    for name in _LISTS:
+    documents = []
+    for name in _SHEET_INDEX_PARTS:
         with archive.open(name) as stream:
-            listed.append(stream.read(_CHUNK))
-    sheets, links = ([dict(_ATTRIBUTE.findall(tag)) for tag in _TAG.findall(xml)] for xml in listed)
+            documents.append(stream.read(_CHUNK_BYTES))
+    sheets, links = ([dict(_ATTRIBUTE.findall(tag)) for tag in _SHEET_INDEX_TAG.findall(xml)] for xml in documents)
     parts = {link.get(b"Id"): link[b"Target"].decode() for link in links if b"Target" in link}
     return {
         unescape(sheet[b"name"].decode()): "xl/" + parts[sheet[b"id"]].removeprefix("/xl/")
@@ -138,7 +138,7 @@ def sheet_parts(archive: zipfile.ZipFile) -> dict[str, str]:
     }
 
 
-def _check_entry(archive: zipfile.ZipFile, entry: zipfile.ZipInfo) -> list[int]:
+def _scan_entry(archive: zipfile.ZipFile, entry: zipfile.ZipInfo) -> list[int]:
     """Read an entry to its end, which verifies its checksum, and measure its cell range if it is XML.
 
     Returns its hidden rows.
@@ -146,33 +146,36 @@ def _check_entry(archive: zipfile.ZipFile, entry: zipfile.ZipInfo) -> list[int]:
     hidden: list[int] = []
     with archive.open(entry) as stream:
         if not entry.filename.casefold().endswith((".xml", ".rels")):
-            while stream.read(_CHUNK):
+            while stream.read(_CHUNK_BYTES):
                 pass
             return hidden
-        box = _Box()
-        for text in _pieces(stream):
+        box = _BoundingBox()
+        for text in _iter_xml_chunks(stream):
             if b"<!" in text and _DECLARATION.search(text):
                 raise RefusedError("entities")
-            box.add_quickly(text)
+            box.add_all_cells(text)
             if b"hidden=" in text:
                 hidden += [
-                    int(row) for tag in _ROW.findall(text) if _HIDDEN.search(tag) for row in _NUMBER.findall(tag)
+                    int(row)
+                    for tag in _ROW_TAG.findall(text)
+                    if _HIDDEN.search(tag)
+                    for row in _ROW_NUMBER.findall(tag)
                 ]
-    if box.cells() > limits.SHEET_CELLS:
+    if box.cell_count() > limits.SHEET_CELLS:
         # The fast scan also counts empty cells, and users often format whole columns, so rescan precisely.
         with archive.open(entry) as stream:
-            box = _Box()
-            for text in _pieces(stream):
-                box.add(text)
-        box.judge()
+            box = _BoundingBox()
+            for text in _iter_xml_chunks(stream):
+                box.add_filled_cells(text)
+        box.reject_if_too_large()
     return hidden
 
 
-def _pieces(stream: IO[bytes]) -> Iterator[bytes]:
+def _iter_xml_chunks(stream: IO[bytes]) -> Iterator[bytes]:
     """Yield the XML in chunks that do not split a tag."""
     rest = b""
     first = True
-    while chunk := stream.read(_CHUNK):
+    while chunk := stream.read(_CHUNK_BYTES):
         if first and chunk[:2] in (b"\xff\xfe", b"\xfe\xff", b"<\x00", b"\x00<"):
             raise RefusedError("letters")
         first = False
@@ -181,7 +184,7 @@ def _pieces(stream: IO[bytes]) -> Iterator[bytes]:
         cut = chunk.rfind(b"<")
         while cut > 0 and chunk[cut + 1 : cut + 2] in (b"/", b""):
             cut = chunk.rfind(b"<", 0, cut)
-        if cut <= 0 or len(chunk) - cut > _CHUNK:
+        if cut <= 0 or len(chunk) - cut > _CHUNK_BYTES:
             if cut >= 0 and b">" not in chunk[cut:]:
                 raise RefusedError("damaged", detail="a tag without an end")
             cut = len(chunk)
@@ -190,58 +193,58 @@ def _pieces(stream: IO[bytes]) -> Iterator[bytes]:
     yield rest
 
 
-class _Box:
+class _BoundingBox:
     """The rectangle from A1 that encloses a sheet's non-empty cells; the reader iterates over all of it."""
 
     def __init__(self) -> None:
         self.bottom = self.right = self.row = self.column = 0
-        self.columns: dict[bytes, int] = {}
+        self.column_numbers: dict[bytes, int] = {}
 
-    def add_quickly(self, text: bytes) -> None:
+    def add_all_cells(self, text: bytes) -> None:
         """Extend the box by all cells of a chunk, including empty ones, for a fast upper bound."""
         letters, digits = _PLAIN_COLUMN.findall(text), _PLAIN_ROW.findall(text)
         if not len(letters) == len(digits) == text.count(b"<c") or b":c" in text or b":row" in text:
-            self.add(text)
+            self.add_filled_cells(text)
         elif letters:
-            columns, rows = [self._number(one) for one in set(letters)], [int(one) for one in set(digits)]
-            self._include(max(rows), max(columns))
-            self.row, self.column = int(digits[-1]), self._number(letters[-1])
+            columns, rows = [self._column_number(column) for column in set(letters)], [int(row) for row in set(digits)]
+            self._extend_to(max(rows), max(columns))
+            self.row, self.column = int(digits[-1]), self._column_number(letters[-1])
 
-    def add(self, text: bytes) -> None:
+    def add_filled_cells(self, text: bytes) -> None:
         """Extend the box by the non-empty cells of a chunk."""
-        for kind, letters, digits, closed, closes in _ELEMENT.findall(text):
+        for kind, letters, digits, self_closing, closing_tag in _ROW_OR_CELL_TAG.findall(text):
             if kind == b"row":
                 self.row = int(digits) if digits else self.row + 1
                 self.column = 0
                 continue
             if letters:
-                self.row, self.column = int(digits), self._number(letters)
+                self.row, self.column = int(digits), self._column_number(letters)
             else:
                 self.column += 1
-            if closed or closes:
+            if self_closing or closing_tag:
                 continue
-            self._include(self.row, self.column)
+            self._extend_to(self.row, self.column)
 
-    def _include(self, row: int, column: int) -> None:
+    def _extend_to(self, row: int, column: int) -> None:
         if row > self.bottom:
             self.bottom = row
         if column > self.right:
             self.right = column
 
-    def _number(self, letters: bytes) -> int:
-        number = self.columns.get(letters)
+    def _column_number(self, letters: bytes) -> int:
+        number = self.column_numbers.get(letters)
         if number is None:
             number = 0
             for letter in letters.upper():
                 number = number * 26 + letter - 64
-            self.columns[letters] = number
+            self.column_numbers[letters] = number
         return number
 
-    def cells(self) -> int:
+    def cell_count(self) -> int:
         return self.bottom * self.right
 
-    def judge(self) -> None:
+    def reject_if_too_large(self) -> None:
         """Reject the sheet if its bounding box is too large."""
-        cells = self.cells()
+        cells = self.cell_count()
         if cells > limits.SHEET_CELLS:
             raise RefusedError("sparse", cells=cells, limit=limits.SHEET_CELLS)

@@ -9,7 +9,7 @@ from collections.abc import Mapping
 
 from wizard.model.text import Text
 
-REFUSALS: Mapping[str, Text] = {
+REJECTION_MESSAGES: Mapping[str, Text] = {
     "damaged": Text("the workbook is damaged or incomplete ({detail}): copy or export it again"),
     "old": Text("is in the legacy .xls format and cannot be read: save it as .xlsx and import that"),
     "parts": Text(

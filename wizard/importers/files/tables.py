@@ -19,28 +19,28 @@ from typing import Any, Final
 
 from wizard.checkpoint import checkpoint, with_checkpoints
 from wizard.importers.files import csvtext, limits, worker
-from wizard.importers.files.refusals import REFUSALS
-from wizard.model.faults import FileFault, naming
-from wizard.model.progress import reached
+from wizard.importers.files.refusals import REJECTION_MESSAGES
+from wizard.model.faults import FileFault, with_fault_source
+from wizard.model.progress import report_progress
 from wizard.model.text import Text
-from wizard.process import FROZEN_SWITCH
+from wizard.process import WORKBOOK_READER_FLAG
 
-ANY_SHEET: Final = frozenset({worker.ANY})
+ANY_SHEET: Final = frozenset({worker.SHEET_WILDCARD})
 """Selects all sheets if the workbook has none of those requested by name."""
 Cell = str | int | float | bool
 """An empty cell is an empty string."""
 
-_TOO_LONG: Final = getattr(signal, "SIGXCPU", 24)
+_CPU_LIMIT_SIGNAL: Final = getattr(signal, "SIGXCPU", 24)
 """The signal that ends a process at its CPU limit. Windows has no signals and no negative exit status."""
-_MOMENT: Final = 0.2
+_POLL_SECONDS: Final = 0.2
 """Interval between checks for cancellation."""
-_ROWS_SHOWN: Final = 12
-_SHOWN: Final = 40
+_MAX_ROWS_SHOWN: Final = 12
+_EXCERPT_CHARS: Final = 40
 """Number of characters quoted from a text that no format recognises."""
 
 
 @dataclass(frozen=True)
-class Table:
+class RawTable:
     """A sheet or CSV file: a header and the non-empty rows, each with its row number in the file."""
 
     name: str
@@ -50,11 +50,11 @@ class Table:
 
 
 @dataclass(frozen=True)
-class Source:
+class ImportSource:
     """The content of one imported file or folder."""
 
     name: str
-    tables: dict[str, Table]
+    tables: dict[str, RawTable]
     """The tables requested by any format, by case-folded name."""
     sheets: tuple[str, ...]
     """The names of all sheets or files, for error messages."""
@@ -64,39 +64,39 @@ class Source:
     """The whole content of a non-tabular file, such as JSON."""
     notes: tuple[Text, ...] = ()
     """Notes on content that was skipped before parsing."""
-    given: Mapping[str, str] = field(default_factory=dict)
+    column_overrides: Mapping[str, str] = field(default_factory=dict)
     """The user's column mapping: a heading for each field, optionally followed by a unit."""
-    own: Mapping[str, Sequence[str]] = field(default_factory=dict)
+    own_headings: Mapping[str, Sequence[str]] = field(default_factory=dict)
     """The headings of the application's own table, by field, for rows pasted back from a spreadsheet."""
 
 
-def fold_name(name: str) -> str:
+def normalise_sheet_name(name: str) -> str:
     """Normalise a sheet name for lookup: older RVTools versions wrote ``tabvInfo`` for ``vInfo``."""
     folded = name.strip().casefold()
     return folded.removeprefix("tab") if folded.startswith(("tabv", "tabdv")) else folded
 
 
-def table(name: str, rows: Iterable[tuple[int, list[Cell]]]) -> Table:
+def build_table(name: str, rows: Iterable[tuple[int, list[Cell]]]) -> RawTable:
     """Build a table from rows, dropping blank ones; the first non-empty row is the header."""
     kept = [(number, row) for number, row in rows if any(row) or row.count("") < len(row)]
     if not kept:
-        return Table(name, (), ())
-    return Table(name, tuple(str(cell) for cell in kept[0][1]), tuple(kept[1:]))
+        return RawTable(name, (), ())
+    return RawTable(name, tuple(str(cell) for cell in kept[0][1]), tuple(kept[1:]))
 
 
-def digest(paths: Iterable[Path]) -> str:
+def hash_files(paths: Iterable[Path]) -> str:
     """Return a SHA-256 hash of the content of the files."""
-    whole = hashlib.sha256()
+    combined = hashlib.sha256()
     for path in paths:
         with path.open("rb") as file:
-            whole.update(hashlib.file_digest(file, "sha256").digest())
-    return whole.hexdigest()
+            combined.update(hashlib.file_digest(file, "sha256").digest())
+    return combined.hexdigest()
 
 
 # --- CSV -------------------------------------------------------------------------------------------------------------
 
 
-def read_csv(path: Path, name: str) -> Table:
+def read_csv(path: Path, name: str) -> RawTable:
     """Return a CSV file as a table.
 
     Raises
@@ -105,14 +105,14 @@ def read_csv(path: Path, name: str) -> Table:
         If the file is too large or binary.
     """
     if path.stat().st_size > limits.CSV_BYTES:
-        raise _too_large(path, limits.CSV_BYTES)
-    with naming(path.name):
-        records, broken = csvtext.parse(path.read_bytes())
-    found = table(name, records)
-    return replace(found, notes=(broken,)) if broken else found
+        raise _too_large_fault(path, limits.CSV_BYTES)
+    with with_fault_source(path.name):
+        records, quote_note = csvtext.parse_csv(path.read_bytes())
+    table = build_table(name, records)
+    return replace(table, notes=(quote_note,)) if quote_note else table
 
 
-def read_text(path: Path) -> Source:
+def read_text_source(path: Path) -> ImportSource:
     """Read a non-tabular text file.
 
     Raises
@@ -121,16 +121,18 @@ def read_text(path: Path) -> Source:
         If the file is too large or binary.
     """
     if path.stat().st_size > limits.CSV_BYTES:
-        raise _too_large(path, limits.CSV_BYTES)
-    with naming(path.name):
-        text = csvtext.decode(path.read_bytes())
-    return Source(path.name, {}, (" ".join(text[:_SHOWN].split()),), digest((path,)), text)
+        raise _too_large_fault(path, limits.CSV_BYTES)
+    with with_fault_source(path.name):
+        text = csvtext.decode_text(path.read_bytes())
+    return ImportSource(path.name, {}, (" ".join(text[:_EXCERPT_CHARS].split()),), hash_files((path,)), text)
 
 
 # --- workbooks -------------------------------------------------------------------------------------------------------
 
 
-def read_workbook(path: Path, wanted: frozenset[str], left_out: Mapping[str, Iterable[int]] | None = None) -> Source:
+def read_workbook(
+    path: Path, wanted: frozenset[str], skipped_columns: Mapping[str, Iterable[int]] | None = None
+) -> ImportSource:
     """Read the requested sheets of a workbook in a child process.
 
     Parameters
@@ -139,7 +141,7 @@ def read_workbook(path: Path, wanted: frozenset[str], left_out: Mapping[str, Ite
         The workbook.
     wanted
         Sheet names normalised by :func:`normalise_sheet_name`, and :data:`ANY_SHEET`.
-    left_out
+    skipped_columns
         Zero-based indices of unused columns, by sheet; they are omitted from the tables.
 
     Raises
@@ -148,13 +150,13 @@ def read_workbook(path: Path, wanted: frozenset[str], left_out: Mapping[str, Ite
         If the file is damaged, password-protected, malicious or too large.
     """
     if path.stat().st_size > limits.FILE_BYTES:
-        raise _too_large(path, limits.FILE_BYTES)
-    numbers = {name: ",".join(map(str, columns)) for name, columns in (left_out or {}).items()}
-    spellings = [f"{tab}{name}:{numbers.get(name, '')}" for name in sorted(wanted) for tab in ("", "tab")]
-    with _reader(path, spellings) as reader:
+        raise _too_large_fault(path, limits.FILE_BYTES)
+    column_lists = {name: ",".join(map(str, columns)) for name, columns in (skipped_columns or {}).items()}
+    spellings = [f"{tab}{name}:{column_lists.get(name, '')}" for name in sorted(wanted) for tab in ("", "tab")]
+    with _start_reader(path, spellings) as reader:
         try:
-            with naming(path.name):
-                return _source(path, _said(reader))
+            with with_fault_source(path.name):
+                return _build_source(path, _reader_messages(reader))
         finally:
             reader.kill()
 
@@ -162,14 +164,16 @@ def read_workbook(path: Path, wanted: frozenset[str], left_out: Mapping[str, Ite
 def child_command() -> list[str]:
     """Return the command that starts this program as the workbook reader; it is defined only here."""
     if getattr(sys, "frozen", False):
-        return [sys.executable, FROZEN_SWITCH]
+        return [sys.executable, WORKBOOK_READER_FLAG]
     return [sys.executable, "-P", "-m", worker.__name__]
 
 
-def _reader(path: Path, sheets: list[str]) -> subprocess.Popen[bytes]:
+def _start_reader(path: Path, sheets: list[str]) -> subprocess.Popen[bytes]:
     # The working directory may hold customer files: -P keeps it off sys.path, and PYTHONPATH locates the package.
-    home = str(Path(__file__).resolve().parents[3])
-    environment = dict(os.environ) | {"PYTHONPATH": os.pathsep.join(filter(None, (home, os.environ.get("PYTHONPATH"))))}
+    package_root = str(Path(__file__).resolve().parents[3])
+    environment = dict(os.environ) | {
+        "PYTHONPATH": os.pathsep.join(filter(None, (package_root, os.environ.get("PYTHONPATH"))))
+    }
     flags = getattr(subprocess, "CREATE_NO_WINDOW", 0)
     return subprocess.Popen(
         [*child_command(), str(path.resolve()), *sheets],
@@ -181,60 +185,60 @@ def _reader(path: Path, sheets: list[str]) -> subprocess.Popen[bytes]:
     )
 
 
-def _said(reader: subprocess.Popen[bytes]) -> Iterator[dict[str, Any]]:
+def _reader_messages(reader: subprocess.Popen[bytes]) -> Iterator[dict[str, Any]]:
     """Yield the reader's messages as they arrive; raise a ``FileFault`` if it exits with an error."""
     lines: SimpleQueue[bytes] = SimpleQueue()
 
-    def listen() -> None:  # Windows cannot wait on a pipe with a timeout.
+    def pump_stdout() -> None:  # Windows cannot wait on a pipe with a timeout.
         with suppress(OSError, ValueError):  # the pipe is closed when the read is cancelled
             for line in reader.stdout or ():
                 lines.put(line)
         lines.put(b"")
 
-    Thread(target=listen, daemon=True).start()
+    Thread(target=pump_stdout, daemon=True).start()
     last: dict[str, Any] = {}
-    while (line := _next_line(lines, reader.pid)).endswith(b"\n"):
+    while (line := _wait_for_line(lines, reader.pid)).endswith(b"\n"):
         yield (last := json.loads(line))
     if status := reader.wait():
-        raise FileFault.inside(_refusal(last, status))
+        raise FileFault.inside(_failure_message(last, status))
 
 
-def _next_line(lines: SimpleQueue[bytes], process: int) -> bytes:
+def _wait_for_line(lines: SimpleQueue[bytes], pid: int) -> bytes:
     """Wait for the reader's next line.
 
     This can take long on a busy machine. While the reader makes progress, only its own CPU limit or cancellation ends
     the wait.
     """
-    before, since = None, monotonic()
+    last_ticks, since = None, monotonic()
     while True:
         checkpoint()
         with suppress(Empty):
-            return lines.get(timeout=_MOMENT)
+            return lines.get(timeout=_POLL_SECONDS)
         if monotonic() - since > limits.CHILD_SECONDS:
-            worked = _work_of(process)
-            if worked == before:
+            ticks = _cpu_ticks(pid)
+            if ticks == last_ticks:
                 reason = Text(
                     "reading the workbook took longer than {seconds:second|seconds} and was stopped: try a smaller "
                     "export, or CSV",
                     seconds=limits.CHILD_SECONDS,
                 )
                 raise FileFault.inside(reason)
-            before, since = worked, monotonic()
+            last_ticks, since = ticks, monotonic()
 
 
-def _work_of(process: int) -> int | None:
+def _cpu_ticks(pid: int) -> int | None:
     """Return the CPU time of a process in clock ticks, or None if the system does not report it."""
     try:
-        fields = Path(f"/proc/{process}/stat").read_text(encoding="ascii", errors="replace").rpartition(")")[2].split()
+        fields = Path(f"/proc/{pid}/stat").read_text(encoding="ascii", errors="replace").rpartition(")")[2].split()
     except OSError:
         return None
     return int(fields[11]) + int(fields[12])
 
 
-def _refusal(last: Mapping[str, Any], status: int) -> Text:
+def _failure_message(last: Mapping[str, Any], status: int) -> Text:
     if "refused" in last:
-        return REFUSALS[last["refused"]].filled(**last["values"])
-    if status == -_TOO_LONG:
+        return REJECTION_MESSAGES[last["refused"]].filled(**last["values"])
+    if status == -_CPU_LIMIT_SIGNAL:
         return Text(
             "reading the workbook takes more than {seconds:second|seconds} of processing time",
             seconds=limits.CHILD_SECONDS,
@@ -246,34 +250,34 @@ def _refusal(last: Mapping[str, Any], status: int) -> Text:
     )
 
 
-def _source(path: Path, said: Iterable[dict[str, Any]]) -> Source:
+def _build_source(path: Path, messages: Iterable[dict[str, Any]]) -> ImportSource:
     names: tuple[str, ...] = ()
     sheets: dict[str, tuple[list[list[Cell]], list[int]]] = {}
     rows: list[list[Cell]] = []
     hidden: list[int] = []
-    for line in said:
-        names = tuple(line.get("sheets", names))
-        if "sheet" in line:
-            rows, hidden = sheets[line["sheet"]] = [], []
-        rows += line.get("rows", ())
-        hidden += line.get("hidden", ())
-        reached(line.get("done", 0))
-    tables: dict[str, Table] = {}
+    for message in messages:
+        names = tuple(message.get("sheets", names))
+        if "sheet" in message:
+            rows, hidden = sheets[message["sheet"]] = [], []
+        rows += message.get("rows", ())
+        hidden += message.get("hidden", ())
+        report_progress(message.get("done", 0))
+    tables: dict[str, RawTable] = {}
     for name, (rows, hidden) in with_checkpoints(sheets.items()):
-        tables.setdefault(fold_name(name), _with_hidden(table(name, enumerate(rows, 1)), hidden))
-    return Source(path.name, tables, names, digest((path,)))
+        tables.setdefault(normalise_sheet_name(name), _note_hidden_rows(build_table(name, enumerate(rows, 1)), hidden))
+    return ImportSource(path.name, tables, names, hash_files((path,)))
 
 
-def _with_hidden(found: Table, hidden: Iterable[int]) -> Table:
+def _note_hidden_rows(table: RawTable, hidden: Iterable[int]) -> RawTable:
     """Add a note listing the rows that are hidden in the file but still counted."""
-    concealed = set(hidden)
-    rows = [number for number, _ in found.rows if number in concealed] if concealed else []
+    hidden_rows = set(hidden)
+    rows = [number for number, _ in table.rows if number in hidden_rows] if hidden_rows else []
     if not rows:
-        return found
-    listed = ", ".join(map(str, rows[:_ROWS_SHOWN])) + (" …" if len(rows) > _ROWS_SHOWN else "")
-    note = Text("hidden or filtered rows, still counted: {count}; rows {rows}", count=len(rows), rows=listed)
-    return replace(found, notes=(*found.notes, note))
+        return table
+    shown = ", ".join(map(str, rows[:_MAX_ROWS_SHOWN])) + (" …" if len(rows) > _MAX_ROWS_SHOWN else "")
+    note = Text("hidden or filtered rows, still counted: {count}; rows {rows}", count=len(rows), rows=shown)
+    return replace(table, notes=(*table.notes, note))
 
 
-def _too_large(path: Path, limit: int) -> FileFault:
+def _too_large_fault(path: Path, limit: int) -> FileFault:
     return FileFault(path.name, [Text("is too large: the limit is {limit:size}", limit=limit)])

@@ -4,7 +4,7 @@ A sheet name may be followed by a colon and the columns to skip: ``vinfo:3,27``.
 
 The reader is native code whose allocation failures cannot be caught and end the process. It therefore runs here, under
 a memory limit, so that the parent survives. The result is streamed as JSON lines on standard output: the names of all
-``sheets``, then for each requested one its name as ``sheet`` and, in batches, its ``rows`` and which of them are
+``sheets``, then for each requested one its name as ``sheet`` and, in batches, its ``send_rows`` and which of them are
 ``hidden``. If a sheet is announced again, its earlier rows are discarded. Any line may report the fraction of the work
 that is ``done``. If the file is rejected, the last line gives the reason as ``refused``.
 """
@@ -23,126 +23,127 @@ from typing import IO, Any
 from unicodedata import normalize
 
 from wizard.importers.files import limits, prescan, xls_prescan, xlsx_fast
-from wizard.importers.files.xlsx_trim import thinned
+from wizard.importers.files.xlsx_trim import trim_workbook
 
-Wanted = Mapping[str, Sequence[int]]
+SheetSelection = Mapping[str, Sequence[int]]
 """The columns to skip, by normalised name of each requested sheet."""
-Hidden = Mapping[str, list[int]]
+HiddenRows = Mapping[str, list[int]]
 """The numbers of the hidden rows, by sheet."""
-_AS_IT_IS = frozenset({float, bool})
-_CELLS_AT_ONCE, _ROWS_AT_ONCE = 1_000, 100
-REFUSED = 3
+_PASSTHROUGH_TYPES = frozenset({float, bool})
+_CELLS_PER_LINE, _ROWS_PER_BATCH = 1_000, 100
+EXIT_REFUSED = 3
 """Exit status for a rejected file; the last output line gives the reason."""
-ANY = "*"
+SHEET_WILDCARD = "*"
 """Selects every sheet if none of those requested by name exists. It is not a valid sheet name."""
 
 
-class _Answer:
+class _ResultWriter:
     """Write JSON lines to the parent process and enforce the limits on their size."""
 
     def __init__(self, stream: IO[str]) -> None:
         self.stream = stream
-        self.written = self.cells = 0
+        self.bytes_written = self.cells_written = 0
 
-    def say(self, **what: object) -> None:
+    def send(self, **message: object) -> None:
         """Send one JSON line."""
-        print(json.dumps(what), file=self.stream, flush=True)
+        print(json.dumps(message), file=self.stream, flush=True)
 
-    def rows(self, rows: Sequence[Sequence[Any]], done: float) -> None:
+    def send_rows(self, send_rows: Sequence[Sequence[Any]], done: float) -> None:
         """Send rows in small batches: the parent loads each line whole and has no memory limit."""
-        step = max(1, _CELLS_AT_ONCE // max(1, *map(len, rows)))
-        for start in range(0, len(rows), step):
-            some = rows[start : start + step]
-            line = json.dumps({"rows": some, "done": done}, check_circular=False)
-            self.written += len(line)
-            self.cells += sum(map(len, some))
-            if self.written > limits.RESULT_BYTES or self.cells > limits.RESULT_CELLS:
+        step = max(1, _CELLS_PER_LINE // max(1, *map(len, send_rows)))
+        for start in range(0, len(send_rows), step):
+            batch = send_rows[start : start + step]
+            line = json.dumps({"rows": batch, "done": done}, check_circular=False)
+            self.bytes_written += len(line)
+            self.cells_written += sum(map(len, batch))
+            if self.bytes_written > limits.RESULT_BYTES or self.cells_written > limits.RESULT_CELLS:
                 raise prescan.RefusedError("too much", cells=limits.RESULT_CELLS, limit=limits.RESULT_BYTES)
             print(line, file=self.stream, flush=True)
 
 
 def main(arguments: Sequence[str]) -> int:
     """Write the result to standard output; the exit status tells success from rejection."""
-    _limit_work()
+    _set_resource_limits()
     gc.disable()  # No reference cycles are created here, and collection takes a tenth of the run time.
     sys.stdout.reconfigure(encoding="utf-8", newline="\n")  # type: ignore[union-attr]
-    answer = _Answer(sys.stdout)
-    asked = (one.partition(":") for one in arguments[1:])
-    wanted = {name: [int(column) for column in columns.split(",") if column] for name, _, columns in asked}
+    writer = _ResultWriter(sys.stdout)
+    requested = (argument.partition(":") for argument in arguments[1:])
+    wanted = {name: [int(column) for column in columns.split(",") if column] for name, _, columns in requested}
     try:
         with Path(arguments[0]).open("rb") as file:
-            old = file.read(len(xls_prescan.MAGIC)) == xls_prescan.MAGIC
+            is_xls = file.read(len(xls_prescan.MAGIC)) == xls_prescan.MAGIC
             file.seek(0)
-            if any(wanted.values()) and not old:
-                _read_known(file, wanted, answer)
+            if any(wanted.values()) and not is_xls:
+                _read_known_columns(file, wanted, writer)
             else:
-                _read(file, wanted, answer, (xls_prescan if old else prescan).check(file))
+                validate = xls_prescan.validate_xls if is_xls else prescan.validate_xlsx
+                _read_with_calamine(file, wanted, writer, validate(file))
     except prescan.RefusedError as refused:
-        answer.say(refused=refused.reason, values=refused.values)
-        return REFUSED
+        writer.send(refused=refused.reason, values=refused.values)
+        return EXIT_REFUSED
     except MemoryError:
-        return REFUSED
+        return EXIT_REFUSED
     return 0
 
 
-def _limit_work() -> None:
+def _set_resource_limits() -> None:
     try:
         import resource
     except ImportError:  # On Windows the prescan is the only guard.
         return
-    wanted = {
+    rlimits = {
         resource.RLIMIT_AS: limits.CHILD_MEMORY,
         resource.RLIMIT_CPU: limits.CHILD_SECONDS,
         resource.RLIMIT_CORE: 0,  # running out of memory is expected and needs no core dump
     }
-    for kind, limit in wanted.items():
+    for kind, limit in rlimits.items():
         # macOS rejects an address space limit below the size already mapped; the prescan is the guard there too.
         with suppress(ValueError, OSError):
             _, hard = resource.getrlimit(kind)
             resource.setrlimit(kind, (limit if hard == resource.RLIM_INFINITY else min(limit, hard), hard))
 
 
-def _read_known(book: IO[bytes], wanted: Wanted, answer: _Answer) -> None:
+def _read_known_columns(book: IO[bytes], wanted: SheetSelection, writer: _ResultWriter) -> None:
     """Send sheets with known columns, using the fast reader for plain sheets and calamine for the rest."""
-    with prescan.opened(book) as archive:
+    with prescan.open_archive(book) as archive:
         parts = prescan.sheet_parts(archive)
-        rest = {folded: name for name in parts if (folded := name.strip().casefold()) in wanted}
-        answer.say(sheets=list(parts))
-        done, whole = 0, sum(archive.getinfo(parts[name]).file_size for name in rest.values())
-        with suppress(*xlsx_fast.NOT_PLAIN):
-            plain = xlsx_fast.PlainBook(archive)
-            for folded, name in list(rest.items()):
-                with suppress(*xlsx_fast.NOT_PLAIN):
-                    answer.say(sheet=name)
-                    for piece in plain.rows(parts[name], wanted[folded]):
-                        done += piece.size
-                        answer.say(hidden=piece.hidden)
-                        answer.rows(piece.rows, done / whole)
-                    del rest[folded]
-    if rest:
-        others = {folded: wanted[folded] for folded in rest}
-        small = thinned(book, others)
-        _read(small, others, answer, prescan.check(small))
+        remaining = {folded: name for name in parts if (folded := name.strip().casefold()) in wanted}
+        writer.send(sheets=list(parts))
+        done, total_bytes = 0, sum(archive.getinfo(parts[name]).file_size for name in remaining.values())
+        with suppress(*xlsx_fast.FALLBACK_ERRORS):
+            reader = xlsx_fast.FastXlsxReader(archive)
+            for folded, name in list(remaining.items()):
+                with suppress(*xlsx_fast.FALLBACK_ERRORS):
+                    writer.send(sheet=name)
+                    for batch in reader.iter_batches(parts[name], wanted[folded]):
+                        done += batch.size
+                        writer.send(hidden=batch.hidden)
+                        writer.send_rows(batch.rows, done / total_bytes)
+                    del remaining[folded]
+    if remaining:
+        others = {folded: wanted[folded] for folded in remaining}
+        trimmed = trim_workbook(book, others)
+        _read_with_calamine(trimmed, others, writer, prescan.validate_xlsx(trimmed))
 
 
-def _read(book: IO[bytes], wanted: Wanted, answer: _Answer, hidden: Hidden) -> None:
+def _read_with_calamine(book: IO[bytes], wanted: SheetSelection, writer: _ResultWriter, hidden: HiddenRows) -> None:
     import python_calamine
 
     book.seek(0)
     try:
         workbook = python_calamine.CalamineWorkbook.from_filelike(book)
         names = workbook.sheet_names
-        answer.say(sheets=names)
-        known = [name for name in names if name.strip().casefold() in wanted]
-        read = known or (names if ANY in wanted else [])
-        for at, name in enumerate(read):
+        writer.send(sheets=names)
+        matching = [name for name in names if name.strip().casefold() in wanted]
+        selected = matching or (names if SHEET_WILDCARD in wanted else [])
+        for index, name in enumerate(selected):
             sheet = workbook.get_sheet_by_name(name)
             done, height = 0, (sheet.end or (0, 0))[0] + 1
-            answer.say(sheet=name, hidden=hidden.get(name, []))
-            rows = _rows(sheet, wanted.get(name.strip().casefold(), ()))
-            while some := list(islice(rows, _ROWS_AT_ONCE)):
-                done += len(some)
-                answer.rows(some, (at + done / height) / len(read))
+            writer.send(sheet=name, hidden=hidden.get(name, []))
+            rows = _iter_rows(sheet, wanted.get(name.strip().casefold(), ()))
+            while batch := list(islice(rows, _ROWS_PER_BATCH)):
+                done += len(batch)
+                writer.send_rows(batch, (index + done / height) / len(selected))
     except python_calamine.CalamineError as error:
         raise prescan.RefusedError("damaged", detail=str(error)[:120]) from error
     except (prescan.RefusedError, MemoryError):
@@ -152,19 +153,19 @@ def _read(book: IO[bytes], wanted: Wanted, answer: _Answer, hidden: Hidden) -> N
         raise prescan.RefusedError("damaged", detail=f"{type(error).__name__}: {error}"[:120]) from error
 
 
-def _rows(sheet: Any, left_out: Sequence[int]) -> Iterator[list[Any]]:
+def _iter_rows(sheet: Any, skipped: Sequence[int]) -> Iterator[list[Any]]:
     """Yield the rows of a sheet starting at cell A1, including blank ones."""
     if not sheet.start:
         return
     # The reader omits empty columns on the left, but not empty rows at the top.
     first, last = sheet.start[1], sheet.end[1]
-    margin = [""] * sum(column not in left_out for column in range(first))
-    kept = [column not in left_out for column in range(first, last + 1)]
+    margin = [""] * sum(column not in skipped for column in range(first))
+    kept = [column not in skipped for column in range(first, last + 1)]
     for row in sheet.iter_rows():
-        yield margin + [cell if type(cell) in _AS_IT_IS else _plain(cell) for cell in compress(row, kept)]
+        yield margin + [cell if type(cell) in _PASSTHROUGH_TYPES else _json_cell(cell) for cell in compress(row, kept)]
 
 
-def _plain(cell: Any) -> Any:
+def _json_cell(cell: Any) -> Any:
     if isinstance(cell, str):
         return (cell if cell.isascii() else normalize("NFC", cell))[: limits.CELL_CHARACTERS]
     if isinstance(cell, datetime | date | time):

@@ -18,29 +18,29 @@ from unicodedata import normalize
 
 from wizard.importers.files import limits
 
-_CHUNK = 1 << 19
-_MOST_COLUMNS = 300
+_CHUNK_BYTES = 1 << 19
+_MAX_COLUMNS = 300
 _ROW_END = b"</row>"
-_PLACE = re.compile(rb'<c r="([A-Z]{1,2})\d')
+_COLUMN_REFERENCE = re.compile(rb'<c r="([A-Z]{1,2})\d')
 _HIDDEN = re.compile(rb'hidden="(?:1|true)"')
 _ESCAPED = re.compile(r"_x[0-9A-Fa-f]{4}_")
-_STRING = re.compile(r"<si><t[^<>]*+(?:(?<=/)>|>([^<]*+)</t>)</si>")
-_FORMAT = re.compile(rb"<xf\s[^<>]*?numFmtId=\"(\d+)\"")
-_NUMBERS = frozenset({0, 1, 2, 3, 4, 9, 10, 11, 37, 38, 39, 40, 48, 49})
+_SHARED_STRING = re.compile(r"<si><t[^<>]*+(?:(?<=/)>|>([^<]*+)</t>)</si>")
+_NUMBER_FORMAT_ID = re.compile(rb"<xf\s[^<>]*?numFmtId=\"(\d+)\"")
+_NON_DATE_FORMATS = frozenset({0, 1, 2, 3, 4, 9, 10, 11, 37, 38, 39, 40, 48, 49})
 """Built-in number formats that show no date or time."""
-_VALUE = r"(?:(?<=/)>|>(?:<(?:v|is><t[^<>]*+)>([^<]*+)</(?:v|t></is)>)?+</c>)"
-_ANY = "(?:<v>[^<]*+</v></c>|(?<=/>)|</c>|<is><t[^<]*+</t></is></c>)"
+_CAPTURED_VALUE = r"(?:(?<=/)>|>(?:<(?:v|is><t[^<>]*+)>([^<]*+)</(?:v|t></is)>)?+</c>)"
+_SKIPPED_VALUE = "(?:<v>[^<]*+</v></c>|(?<=/>)|</c>|<is><t[^<]*+</t></is></c>)"
 
 
 class UnusualError(ValueError):
     """The sheet uses markup that the fast reader does not support."""
 
 
-NOT_PLAIN = (ValueError, IndexError)
+FALLBACK_ERRORS = (ValueError, IndexError)
 """Exceptions after which a sheet is handed to the general workbook reader."""
 
 
-class Piece(NamedTuple):
+class RowBatch(NamedTuple):
     """A batch of rows, the numbers of the hidden ones, and the size of their XML in bytes."""
 
     rows: list[Sequence[Any]]
@@ -48,15 +48,15 @@ class Piece(NamedTuple):
     size: int
 
 
-class PlainBook:
+class FastXlsxReader:
     """Streaming reader for the plain sheets of a workbook."""
 
     def __init__(self, book: zipfile.ZipFile) -> None:
         self._book = book
-        self._strings = _strings(book)
-        self._dated = _dated(book)
+        self._strings = _read_shared_strings(book)
+        self._date_styles = _find_date_styles(book)
 
-    def rows(self, part: str, left_out: Collection[int]) -> Iterator[Piece]:
+    def iter_batches(self, part: str, skipped: Collection[int]) -> Iterator[RowBatch]:
         """Yield the rows of a sheet in batches, without the ``skipped`` columns.
 
         Raises
@@ -67,17 +67,17 @@ class PlainBook:
         last = 0
         pattern: re.Pattern[bytes] | None = None
         with self._book.open(part) as stream:
-            for text in _whole_rows(stream):
+            for text in _iter_row_chunks(stream):
                 if pattern is None and b"<!" in text[: text.find(b"<row")]:
                     raise UnusualError
-                pattern = pattern or _pattern(text, left_out)
-                found = pattern.findall(text)
-                if len(found) != text.count(b"<row "):
+                pattern = pattern or _compile_row_pattern(text, skipped)
+                matches = pattern.findall(text)
+                if len(matches) != text.count(b"<row "):
                     raise UnusualError
-                if not found:
+                if not matches:
                     continue
-                numbers, shown, *cells = zip(*found, strict=True)
-                columns = [self._read(*pair) for pair in zip(cells[::2], cells[1::2], strict=True)]
+                numbers, attributes, *cells = zip(*matches, strict=True)
+                columns = [self._parse_column(*pair) for pair in zip(cells[::2], cells[1::2], strict=True)]
                 rows: list[Sequence[Any]] = []
                 for number, row in zip(map(int, numbers), zip(*columns, strict=True), strict=True):
                     if not last < number <= limits.SHEET_ROWS:
@@ -85,66 +85,68 @@ class PlainBook:
                     rows += [()] * (number - 1 - last)
                     rows.append(row)
                     last = number
-                hidden = [int(number) for number in compress(numbers, map(_HIDDEN.search, shown))]
-                yield Piece(rows, hidden, len(text))
+                hidden = [int(number) for number in compress(numbers, map(_HIDDEN.search, attributes))]
+                yield RowBatch(rows, hidden, len(text))
         if not last:
             raise UnusualError
 
-    def _read(self, kinds: Sequence[bytes], texts: Sequence[bytes]) -> Iterable[Any]:
+    def _parse_column(self, kinds: Sequence[bytes], texts: Sequence[bytes]) -> Iterable[Any]:
         """Parse the cells of a column; usually all have one type and many are equal."""
-        readers = {kind: self._reader(kind) for kind in set(compress(kinds, texts))}
-        if len(readers) != 1:
-            return [readers[kind](text) if text else "" for kind, text in zip(kinds, texts, strict=True)]
-        (read,) = readers.values()
-        return map({text: read(text) if text else "" for text in set(texts)}.__getitem__, texts)
+        parsers = {kind: self._cell_parser(kind) for kind in set(compress(kinds, texts))}
+        if len(parsers) != 1:
+            return [parsers[kind](text) if text else "" for kind, text in zip(kinds, texts, strict=True)]
+        (parse,) = parsers.values()
+        return map({text: parse(text) if text else "" for text in set(texts)}.__getitem__, texts)
 
-    def _reader(self, kind: bytes) -> Callable[[bytes], Any]:
+    def _cell_parser(self, kind: bytes) -> Callable[[bytes], Any]:
         """Return the parser for cells with the given attributes."""
-        said = dict(re.findall(rb'(\w+)="(\w*)"', kind))
-        match said.get(b"t", b"n"):
+        attributes = dict(re.findall(rb'(\w+)="(\w*)"', kind))
+        match attributes.get(b"t", b"n"):
             case b"s":
-                return lambda text: _words(self._strings[int(text)])
-            case b"n" if said.get(b"s", b"0") not in self._dated:
+                return lambda text: _unescape_text(self._strings[int(text)])
+            case b"n" if attributes.get(b"s", b"0") not in self._date_styles:
                 return float
             case b"b":
                 return lambda text: text == b"1"
             case b"str" | b"inlineStr":
-                return lambda text: _words(text.decode())
+                return lambda text: _unescape_text(text.decode())
         raise UnusualError
 
 
-def _words(text: str) -> str:
+def _unescape_text(text: str) -> str:
     if "_x" in text and _ESCAPED.search(text):
         raise UnusualError
     return normalize("NFC", unescape(text) if "&" in text else text)[: limits.CELL_CHARACTERS]
 
 
-def _strings(book: zipfile.ZipFile) -> list[str]:
+def _read_shared_strings(book: zipfile.ZipFile) -> list[str]:
     if "xl/sharedStrings.xml" not in book.namelist():
         return []
     if book.getinfo("xl/sharedStrings.xml").file_size > limits.RESULT_BYTES:
         raise UnusualError
     text = book.read("xl/sharedStrings.xml").decode()
-    found = _STRING.findall(text)
-    if len(found) != text.count("<si") or "<!" in text:
+    strings = _SHARED_STRING.findall(text)
+    if len(strings) != text.count("<si") or "<!" in text:
         raise UnusualError
-    return found
+    return strings
 
 
-def _dated(book: zipfile.ZipFile) -> frozenset[bytes]:
+def _find_date_styles(book: zipfile.ZipFile) -> frozenset[bytes]:
     """Return the indices of the styles that may show a date."""
     if "xl/styles.xml" not in book.namelist():
         return frozenset()
     styles = book.read("xl/styles.xml").partition(b"<cellXfs")[2].partition(b"</cellXfs>")[0]
-    formats = _FORMAT.findall(styles)
+    formats = _NUMBER_FORMAT_ID.findall(styles)
     if len(formats) != styles.count(b"<xf"):
         raise UnusualError
-    return frozenset(str(at).encode() for at, known in enumerate(formats) if int(known) not in _NUMBERS)
+    return frozenset(
+        str(index).encode() for index, format_id in enumerate(formats) if int(format_id) not in _NON_DATE_FORMATS
+    )
 
 
-def _whole_rows(stream: IO[bytes]) -> Iterator[bytes]:
+def _iter_row_chunks(stream: IO[bytes]) -> Iterator[bytes]:
     rest = b""
-    while chunk := stream.read(_CHUNK):
+    while chunk := stream.read(_CHUNK_BYTES):
         cut = chunk.rfind(_ROW_END) + len(_ROW_END)
         if cut < len(_ROW_END):
             rest += chunk
@@ -154,22 +156,25 @@ def _whole_rows(stream: IO[bytes]) -> Iterator[bytes]:
     yield rest
 
 
-def _first(name: str) -> str:
+def _column_prefix(name: str) -> str:
     return name[:-1]
 
 
-def _pattern(text: bytes, left_out: Collection[int]) -> re.Pattern[bytes]:
+def _compile_row_pattern(text: bytes, skipped_columns: Collection[int]) -> re.Pattern[bytes]:
     """Compile a pattern for a row's number and attributes, and each kept cell's attributes and value."""
     names = [*ascii_uppercase, *(f"{first}{last}" for first in ascii_uppercase for last in ascii_uppercase)]
-    width = 1 + max((names.index(name.decode()) for name in set(_PLACE.findall(text))), default=0)
-    if width > _MOST_COLUMNS:
+    width = 1 + max((names.index(name.decode()) for name in set(_COLUMN_REFERENCE.findall(text))), default=0)
+    if width > _MAX_COLUMNS:
         raise UnusualError
     cells = []
-    for skipped, group in groupby(range(width), key=left_out.__contains__):
-        columns = [names[at] for at in group]
+    for skipped, group in groupby(range(width), key=skipped_columns.__contains__):
+        columns = [names[index] for index in group]
         if skipped:
-            letters = (f"{first}[{''.join(name[-1] for name in same)}]" for first, same in groupby(columns, _first))
-            cells.append(rf'(?:<c r="(?:{"|".join(letters)})\d[^<]*+{_ANY})*+')
+            letters = (
+                f"{prefix}[{''.join(name[-1] for name in members)}]"
+                for prefix, members in groupby(columns, _column_prefix)
+            )
+            cells.append(rf'(?:<c r="(?:{"|".join(letters)})\d[^<]*+{_SKIPPED_VALUE})*+')
         else:
-            cells += [rf'(?:<c r="{name}\1"([^<>]*+){_VALUE})?+' for name in columns]
+            cells += [rf'(?:<c r="{name}\1"([^<>]*+){_CAPTURED_VALUE})?+' for name in columns]
     return re.compile(rf'<row r="(\d++)"([^<>]*+)(?:(?<=/)>|>{"".join(cells)}</row>)'.encode())

@@ -15,12 +15,12 @@ from typing import IO
 
 from wizard.importers.files import prescan
 
-_CHUNK = 1 << 20
-_CELL = b'<c r="'
-_XML = (".xml", ".rels")
+_CHUNK_BYTES = 1 << 20
+_CELL_START = b'<c r="'
+_XML_SUFFIXES = (".xml", ".rels")
 
 
-def thinned(file: IO[bytes], wanted: Mapping[str, Collection[int]]) -> IO[bytes]:
+def trim_workbook(file: IO[bytes], wanted: Mapping[str, Collection[int]]) -> IO[bytes]:
     """Return a copy with only the sheets in ``wanted`` (by normalised name), minus the listed columns.
 
     Raises
@@ -28,38 +28,38 @@ def thinned(file: IO[bytes], wanted: Mapping[str, Collection[int]]) -> IO[bytes]
     RefusedError
         If the file is not a valid workbook.
     """
-    small = io.BytesIO()
-    with prescan.opened(file) as book, zipfile.ZipFile(small, "w") as out:
+    trimmed = io.BytesIO()
+    with prescan.open_archive(file) as book, zipfile.ZipFile(trimmed, "w") as out:
         sheets = {part: wanted.get(name.strip().casefold()) for name, part in prescan.sheet_parts(book).items()}
         for entry in book.infolist():
             columns = sheets.get(entry.filename, ())
-            if columns is None or not entry.filename.endswith(_XML):
+            if columns is None or not entry.filename.endswith(_XML_SUFFIXES):
                 continue
-            cells = _cells_of(columns)
+            pattern = _compile_cell_pattern(columns)
             with book.open(entry) as source, out.open(entry.filename, "w", force_zip64=True) as target:
-                for text in _whole_cells(source):
-                    target.write(cells.sub(b"", text) if columns else text)
-    small.seek(0)
-    return small
+                for text in _iter_cell_chunks(source):
+                    target.write(pattern.sub(b"", text) if columns else text)
+    trimmed.seek(0)
+    return trimmed
 
 
-def _whole_cells(source: IO[bytes]) -> Iterator[bytes]:
+def _iter_cell_chunks(source: IO[bytes]) -> Iterator[bytes]:
     """Yield the XML in chunks that start at a cell: one missed cell would make the sheet wide again."""
     rest = b""
-    while chunk := source.read(_CHUNK):
-        cut = chunk.rfind(_CELL)
+    while chunk := source.read(_CHUNK_BYTES):
+        cut = chunk.rfind(_CELL_START)
         yield rest + chunk[: max(cut, 0)]
         rest = chunk[max(cut, 0) :]
     yield rest
 
 
-def _cells_of(columns: Iterable[int]) -> re.Pattern[bytes]:
+def _compile_cell_pattern(columns: Iterable[int]) -> re.Pattern[bytes]:
     """Compile a pattern for the plain cells of ``columns``: with a value, an inline string or empty."""
-    last: dict[str, str] = {}
+    letters_by_prefix: dict[str, str] = {}
     for first, letter in (divmod(column, len(ascii_uppercase)) for column in columns):
         if first <= len(ascii_uppercase):
-            before = ascii_uppercase[first - 1] if first else ""
-            last[before] = last.get(before, "") + ascii_uppercase[letter]
-    places = "|".join(f"{before}[{letters}]" for before, letters in last.items())
+            prefix = ascii_uppercase[first - 1] if first else ""
+            letters_by_prefix[prefix] = letters_by_prefix.get(prefix, "") + ascii_uppercase[letter]
+    references = "|".join(f"{prefix}[{letters}]" for prefix, letters in letters_by_prefix.items())
     ends = "<v>[^<]*+</v></c>|(?<=/>)|<is><t[^<]*+</t></is></c>|</c>"
-    return re.compile(rf"{_CELL.decode()}(?:{places})\d[^<]*+(?:{ends})".encode())
+    return re.compile(rf"{_CELL_START.decode()}(?:{references})\d[^<]*+(?:{ends})".encode())

@@ -12,14 +12,14 @@ from dataclasses import dataclass
 from enum import IntEnum
 from importlib import import_module
 
-from wizard.importers.columns.rows import headed
-from wizard.importers.files.tables import ANY_SHEET, Source, Table
-from wizard.importers.inventory.merging import Part
-from wizard.model.names import joined
+from wizard.importers.columns.rows import locate_header
+from wizard.importers.files.tables import ANY_SHEET, ImportSource, RawTable
+from wizard.importers.inventory.merging import InventoryPart
+from wizard.model.names import join_texts
 from wizard.model.text import Text
 
 
-class Match(IntEnum):
+class FormatMatch(IntEnum):
     """A format's confidence that it recognises a file."""
 
     NO = 0
@@ -28,69 +28,71 @@ class Match(IntEnum):
     YES = 2
 
 
-def _everything(sheet: str, heading: str) -> bool:
+def _use_every_column(sheet: str, heading: str) -> bool:
     return True
 
 
-def _no_sheet(file: str, headings: tuple[str, ...]) -> str | None:
+def _no_csv_sheet(file: str, headings: tuple[str, ...]) -> str | None:
     return None
 
 
 @dataclass(frozen=True)
-class Format:
+class InventoryFormat:
     """The declaration of an inventory format."""
 
     name: Text
     """The display name, such as that of the program that writes the format."""
-    endings: tuple[str, ...]
+    extensions: tuple[str, ...]
     """File extensions such as ``xlsx``, for the file dialog and messages. Detection uses the content."""
-    match: Callable[[Source], Match]
+    match: Callable[[ImportSource], FormatMatch]
     """Rates a source by its content. During a drag, the source holds only the start of the file."""
-    read: Callable[[Source], Part]
+    read: Callable[[ImportSource], InventoryPart]
     """Parses a source. Missing values are None; skipped, filled-in or doubtful data produces a note."""
-    lacks: Text
+    missing_data: Text
     """One sentence for the audit, naming the sizing inputs that this format never provides."""
     sheets: frozenset[str] = ANY_SHEET
     """The normalised names of the workbook sheets that the format reads."""
-    reads: Callable[[str, str], bool] = _everything
+    uses_column: Callable[[str, str], bool] = _use_every_column
     """Whether a column is used, given its sheet and heading; other columns are not loaded."""
-    csv_sheet: Callable[[str, tuple[str, ...]], str | None] = _no_sheet
+    csv_sheet: Callable[[str, tuple[str, ...]], str | None] = _no_csv_sheet
     """For exports made of several CSV files: the sheet that a file represents, given its name and headings."""
 
 
-def formats() -> tuple[Format, ...]:
+def all_formats() -> tuple[InventoryFormat, ...]:
     """Return every format, importing the modules on first use."""
     names = sorted(module.name for module in pkgutil.iter_modules(__path__))
     return tuple(import_module(f"{__name__}.{name}").FORMAT for name in names)
 
 
-def best(source: Source) -> tuple[Format | None, Match]:
+def detect_format(source: ImportSource) -> tuple[InventoryFormat | None, FormatMatch]:
     """Return the best-matching format and its confidence; the format is None if none matches."""
-    found: tuple[Format | None, Match] = (None, Match.NO)
+    best: tuple[InventoryFormat | None, FormatMatch] = (None, FormatMatch.NO)
     # Try formats with many named sheets first: they decide quickly, while others inspect every heading.
-    for one in sorted(formats(), key=lambda each: -len(each.sheets)):
-        match = one.match(source)
-        if match is Match.YES:
-            return one, match
-        if match > found[1]:
-            found = one, match
-    return found
+    for candidate in sorted(all_formats(), key=lambda entry: -len(entry.sheets)):
+        match = candidate.match(source)
+        if match is FormatMatch.YES:
+            return candidate, match
+        if match > best[1]:
+            best = candidate, match
+    return best
 
 
-def csv_sheet(name: str, headings: tuple[str, ...]) -> str | None:
+def detect_csv_sheet(name: str, headings: tuple[str, ...]) -> str | None:
     """Return the export sheet that a CSV file represents, or None for a standalone file."""
-    return next((sheet for one in formats() if (sheet := one.csv_sheet(name, headings))), None)
+    return next((sheet for candidate in all_formats() if (sheet := candidate.csv_sheet(name, headings))), None)
 
 
-def headed_sheets(found: Mapping[str, Table]) -> dict[str, Table]:
+def identify_sheets(tables: Mapping[str, RawTable]) -> dict[str, RawTable]:
     """Trim each table to its header row and key it by the sheet name that its headings indicate."""
-    named: dict[str, Table] = {}
-    for name, table in found.items():
-        whole = headed(table)
-        named.setdefault(csv_sheet("", whole.header) or name, whole)
+    named: dict[str, RawTable] = {}
+    for name, table in tables.items():
+        trimmed = locate_header(table)
+        named.setdefault(detect_csv_sheet("", trimmed.header) or name, trimmed)
     return named
 
 
-def understood() -> Text:
+def describe_formats() -> Text:
     """List the names of all formats with their file extensions."""
-    return joined(Text("{name} ({endings})", name=one.name, endings=", ".join(one.endings)) for one in formats())
+    return join_texts(
+        Text("{name} ({endings})", name=entry.name, endings=", ".join(entry.extensions)) for entry in all_formats()
+    )

@@ -2,16 +2,16 @@
 
 from __future__ import annotations
 
-from wizard.importers.files.tables import Source
-from wizard.importers.inventory.guests import Machine
-from wizard.importers.inventory.known_exports import Tool, tool_format
-from wizard.importers.inventory.merging import Audit
+from wizard.importers.files.tables import ImportSource
+from wizard.importers.inventory.guests import MachineRow
+from wizard.importers.inventory.known_exports import ToolProfile, build_tool_format
+from wizard.importers.inventory.merging import ImportAudit
 from wizard.model.text import Text
 
 _STATISTICS = frozenset({"last", "avg", "average", "max", "maximum", "min", "minimum", "current"})
 
 
-def _written(heading: str) -> str:
+def _strip_heading(heading: str) -> str:
     """Strip the leading object type and the trailing statistic from a heading."""
     parts = [part.strip() for part in heading.split("|")]
     if parts[0].casefold() in ("vm", "virtual machine") and len(parts) > 1:
@@ -21,22 +21,22 @@ def _written(heading: str) -> str:
     return "|".join(parts)
 
 
-def _newest(found: list[Machine], source: Source, audit: Audit) -> None:
+def _keep_latest_rows(machines: list[MachineRow], source: ImportSource, audit: ImportAudit) -> None:
     """Keep the last row of each guest: a view with an interval has one row per hour or day."""
-    last = {(machine.name, machine.texts.get("cluster")): machine for machine in found}
-    repeated = len(found) - len(last)
+    last = {(machine.name, machine.texts.get("cluster")): machine for machine in machines}
+    repeated = len(machines) - len(last)
     if repeated:
-        found[:] = last.values()
+        machines[:] = last.values()
         text = Text(
             "rows that repeat a VM at another point in time: {count}; the last row for each VM is used", count=repeated
         )
         audit.add("warning", "", text)
 
 
-FORMAT = tool_format(
-    Tool(
+FORMAT = build_tool_format(
+    ToolProfile(
         name="Aria Operations",
-        signs=("Name",),
+        signature=("Name",),
         columns={
             "name": ("Name", "Object Name"),
             "vcpus": (
@@ -77,10 +77,10 @@ FORMAT = tool_format(
             ),
         },
         units={"memory": "KB", "disk": "GB", "provisioned": "GB", "used": "GB"},
-        between="|",
-        written=_written,
-        finish=_newest,
+        heading_separator="|",
+        clean_heading=_strip_heading,
+        postprocess=_keep_latest_rows,
     ),
-    lacks=Text("the utilisation in the view is not imported: sizing uses the VMs’ allocated resources"),
-    endings=("csv", "xlsx"),
+    missing_data=Text("the utilisation in the view is not imported: sizing uses the VMs’ allocated resources"),
+    extensions=("csv", "xlsx"),
 )

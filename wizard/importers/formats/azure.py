@@ -2,23 +2,23 @@
 
 from __future__ import annotations
 
-from wizard.importers.files.tables import Source
-from wizard.importers.inventory.guests import Machine
-from wizard.importers.inventory.known_exports import Tool, tool_format
-from wizard.importers.inventory.merging import Audit
+from wizard.importers.files.tables import ImportSource
+from wizard.importers.inventory.guests import MachineRow
+from wizard.importers.inventory.known_exports import ToolProfile, build_tool_format
+from wizard.importers.inventory.merging import ImportAudit
 from wizard.model.text import Text
 
 
-def _running(found: list[Machine], source: Source, audit: Audit) -> None:
+def _assume_powered_on(machines: list[MachineRow], source: ImportSource, audit: ImportAudit) -> None:
     """Treat machines without a power state as running, since the file lists measured machines."""
-    for machine in found:
+    for machine in machines:
         machine.texts.setdefault("power", "on")
 
 
-FORMAT = tool_format(
-    Tool(
+FORMAT = build_tool_format(
+    ToolProfile(
         name="Azure Migrate",
-        signs=("Cores", "Memory (in MB)"),
+        signature=("Cores", "Memory (in MB)"),
         columns={
             "name": ("Server name", "Machine Name", "Machine"),
             "power": ("Power Stats", "Power Status"),
@@ -32,8 +32,8 @@ FORMAT = tool_format(
             "memory_use": ("Memory utilization percentage", "Memory Utilization (in %)", "Memory usage(%)"),
         },
         units={"memory": "MB"},
-        numbered="Disk size",
-        finish=_running,
+        numbered_disk_heading="Disk size",
+        postprocess=_assume_powered_on,
     ),
-    lacks=Text("IOPS from Azure Migrate are not imported: enter them for I/O-intensive VMs"),
+    missing_data=Text("IOPS from Azure Migrate are not imported: enter them for I/O-intensive VMs"),
 )

@@ -2,35 +2,35 @@
 
 from __future__ import annotations
 
-from wizard.importers.columns.cells import truth
-from wizard.importers.files.tables import Source
-from wizard.importers.inventory.guests import Machine
-from wizard.importers.inventory.known_exports import Tool, tool_format
-from wizard.importers.inventory.merging import Audit
+from wizard.importers.columns.cells import parse_bool
+from wizard.importers.files.tables import ImportSource
+from wizard.importers.inventory.guests import MachineRow
+from wizard.importers.inventory.known_exports import ToolProfile, build_tool_format
+from wizard.importers.inventory.merging import ImportAudit
 from wizard.model.text import Text
 from wizard.model.units import TIB
 
 
-def _dynamic(found: list[Machine], source: Source, audit: Audit) -> None:
+def _apply_dynamic_memory(machines: list[MachineRow], source: ImportSource, audit: ImportAudit) -> None:
     """Size a guest with dynamic memory at its maximum, if one is configured."""
     unset = []
-    for machine in found:
-        most = machine.figures.get("most_memory")
-        if not most or not truth(machine.texts.get("dynamic", "")):
+    for machine in machines:
+        maximum = machine.amounts.get("most_memory")
+        if not maximum or not parse_bool(machine.texts.get("dynamic", "")):
             continue
-        if most >= TIB:  # the unchanged default
+        if maximum >= TIB:  # the unchanged default
             unset.append(machine.row)
         else:
-            machine.figures["memory"] = most
+            machine.amounts["memory"] = maximum
     if unset:
         text = Text("VMs with dynamic memory and no limit: {count}; sized on their startup memory", count=len(unset))
         audit.add("warning", "", text, unset)
 
 
-FORMAT = tool_format(
-    Tool(
+FORMAT = build_tool_format(
+    ToolProfile(
         name="Hyper-V",
-        signs=("ProcessorCount", "MemoryStartup"),
+        signature=("ProcessorCount", "MemoryStartup"),
         columns={
             "name": ("VMName", "Name"),
             "identity": ("VMId", "Id"),
@@ -42,8 +42,8 @@ FORMAT = tool_format(
             "host": ("ComputerName",),
         },
         units={"memory": "B", "most_memory": "B"},
-        finish=_dynamic,
+        postprocess=_apply_dynamic_memory,
     ),
-    lacks=Text("Get-VM does not list disks: enter their size"),
-    endings=("csv",),
+    missing_data=Text("Get-VM does not list disks: enter their size"),
+    extensions=("csv",),
 )

@@ -2,17 +2,17 @@
 
 from __future__ import annotations
 
-from wizard.importers.inventory.known_exports import Tool, tool_format
+from wizard.importers.inventory.known_exports import ToolProfile, build_tool_format
 from wizard.model.text import Text
 
 # The VMs sheet lists only each guest's first disk.
-_DISKS = {"name": ("VM Name",), "identity": ("MOB ID",), "disk": ("Capacity",), "used": ("Used",)}
-_LOAD = {"name": ("VM Name",), "identity": ("MOB ID",), "cpu_use": ("Average vCPU %",)}
+_DISK_COLUMNS = {"name": ("VM Name",), "identity": ("MOB ID",), "disk": ("Capacity",), "used": ("Used",)}
+_LOAD_COLUMNS = {"name": ("VM Name",), "identity": ("MOB ID",), "cpu_use": ("Average vCPU %",)}
 
-FORMAT = tool_format(
-    Tool(
+FORMAT = build_tool_format(
+    ToolProfile(
         name="Live Optics",
-        signs=("VM Name", "Virtual CPU"),
+        signature=("VM Name", "Virtual CPU"),
         columns={
             "name": ("VM Name",),
             "identity": ("MOB ID",),
@@ -28,8 +28,8 @@ FORMAT = tool_format(
             "memory_used": ("Consumed Memory",),
         },
         units={"memory": "MiB", "disk": "MiB", "used": "MiB", "memory_used": "MiB"},
-        beside=((("VM Name", "Capacity"), _DISKS), (("VM Name", "Average vCPU %"), _LOAD)),
-        hosts=(
+        extra_sheets=((("VM Name", "Capacity"), _DISK_COLUMNS), (("VM Name", "Average vCPU %"), _LOAD_COLUMNS)),
+        host_sheet=(
             ("Host Name", "CPU Sockets"),
             {
                 "name": ("Host Name",),
@@ -42,5 +42,5 @@ FORMAT = tool_format(
             },
         ),
     ),
-    lacks=Text("IOPS measured by Live Optics are not imported: enter them for I/O-intensive VMs"),
+    missing_data=Text("IOPS measured by Live Optics are not imported: enter them for I/O-intensive VMs"),
 )

@@ -4,35 +4,48 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from wizard.importers.columns.headings import GUESTS
-from wizard.importers.columns.rows import lists_in
-from wizard.importers.files.tables import Source
-from wizard.importers.formats import Format, Match
-from wizard.importers.inventory.column_detection import FIELDS, Columns, understand, understood
-from wizard.importers.inventory.guests import Listed, guests, machines, note_left_out
-from wizard.importers.inventory.merging import Audit, Part
-from wizard.importers.inventory.utilisation import days_measured
+from wizard.importers.columns.headings import GUEST_HEADINGS
+from wizard.importers.columns.rows import split_machine_lists
+from wizard.importers.files.tables import ImportSource
+from wizard.importers.formats import FormatMatch, InventoryFormat
+from wizard.importers.inventory.column_detection import (
+    FIELD_LABELS,
+    ColumnDetection,
+    detect_columns,
+    summarise_detection,
+)
+from wizard.importers.inventory.guests import MachineList, expand_to_guests, note_excluded_rows, read_machines
+from wizard.importers.inventory.merging import ImportAudit, InventoryPart
+from wizard.importers.inventory.utilisation import find_measured_days
 from wizard.model.inventory import SourceFile
-from wizard.model.progress import in_stages, stage
+from wizard.model.progress import map_with_progress, progress_stage
 from wizard.model.text import Text
-from wizard.model.understood import ColumnMeaning, OpenQuestions, Sureness
+from wizard.model.understood import ColumnCertainty, ColumnMeaning, OpenQuestions
 
-_SIZED = frozenset({"vcpus", "memory", "disk", "used"})
+_SIZE_FIELDS = frozenset({"vcpus", "memory", "disk", "used"})
 
 
-def match(source: Source) -> Match:
+def match_source(source: ImportSource) -> FormatMatch:
     """Accept any table that lists machines and their resources."""
-    return Match.PERHAPS if _lists(source) else Match.NO
+    return FormatMatch.PERHAPS if _find_machine_lists(source) else FormatMatch.NO
 
 
-def _lists(source: Source) -> list[Columns]:
+def _find_machine_lists(source: ImportSource) -> list[ColumnDetection]:
     """Return the tables that have a size column and a name column, which may still be ambiguous."""
-    tables = [one for table in source.tables.values() for one in lists_in(table)]
-    found = [understand(table, source.given, (GUESTS, source.own)) for table in tables if table.rows]
-    return [one for one in found if any(map(one.knows, _SIZED)) and one.knows("name")]
+    tables = [machine_list for table in source.tables.values() for machine_list in split_machine_lists(table)]
+    detected = [
+        detect_columns(table, source.column_overrides, (GUEST_HEADINGS, source.own_headings))
+        for table in tables
+        if table.rows
+    ]
+    return [
+        columns
+        for columns in detected
+        if any(map(columns.may_have_field, _SIZE_FIELDS)) and columns.may_have_field("name")
+    ]
 
 
-def read(source: Source) -> Part:
+def read_source(source: ImportSource) -> InventoryPart:
     """Read the machines from every table that lists any.
 
     Raises
@@ -40,65 +53,69 @@ def read(source: Source) -> Part:
     OpenQuestions
         If the user must answer questions about the columns first.
     """
-    audit = Audit(source.name)
-    found = _lists(source)
-    with stage(0, 0.7):
-        listed = in_stages(lambda columns: machines(columns, audit), found)
-    _each_once(listed, audit)
-    days = days_measured(source.tables.values())
-    for machine in (machine for one in listed for machine in one.machines):
-        machine.days = days
+    audit = ImportAudit(source.name)
+    detected = _find_machine_lists(source)
+    with progress_stage(0, 0.7):
+        sheets = map_with_progress(lambda columns: read_machines(columns, audit), detected)
+    _drop_repeated_rows(sheets, audit)
+    days = find_measured_days(source.tables.values())
+    for machine in (machine for sheet in sheets for machine in sheet.machines):
+        machine.measured_days = days
     tables = tuple(
-        understood(columns, one.sums, sum(machine.count for machine in one.machines if machine.excluded is None))
-        for columns, one in zip(found, listed, strict=True)
+        summarise_detection(
+            columns, sheet.sums, sum(machine.count for machine in sheet.machines if machine.excluded is None)
+        )
+        for columns, sheet in zip(detected, sheets, strict=True)
     )
     if any(table.questions for table in tables):
         raise OpenQuestions(source.name, tables)
-    for sheet in listed:
-        note_left_out(((machine.row, machine.excluded) for machine in sheet.machines), sheet.name, audit)
-    for columns in found:
-        for one in columns.found.values():
-            if one.sure is Sureness.LIKELY:
-                audit.add("warning", columns.table.name, _guess(one))
-    return Part(
+    for sheet in sheets:
+        note_excluded_rows(((machine.row, machine.excluded) for machine in sheet.machines), sheet.name, audit)
+    for columns in detected:
+        for column in columns.assignments.values():
+            if column.sure is ColumnCertainty.LIKELY:
+                audit.add("warning", columns.table.name, _describe_guess(column))
+    return InventoryPart(
         file=SourceFile(name=source.name, format="list"),
         digest=source.digest,
         created=None,
-        rows=sum(one.rows for one in listed),
-        unnamed=sum(one.unnamed for one in listed),
-        guests=tuple(guest for one in listed for guest in guests(one.machines, source.digest)),
+        rows=sum(sheet.rows for sheet in sheets),
+        unnamed=sum(sheet.unnamed for sheet in sheets),
+        guests=tuple(guest for sheet in sheets for guest in expand_to_guests(sheet.machines, source.digest)),
         hosts=None,
         notes=tuple(audit.notes),
         tables=tables,
     )
 
 
-def _guess(one: ColumnMeaning) -> Text:
+def _describe_guess(column: ColumnMeaning) -> Text:
     """Describe how an uncertain column was interpreted."""
-    if one.field in FIELDS:
-        text = Text("“{heading}” is read as the {what}: {reason}", what=FIELDS[one.field])
+    if column.field in FIELD_LABELS:
+        text = Text("“{heading}” is read as the {what}: {reason}", what=FIELD_LABELS[column.field])
     else:
         text = Text("“{heading}” is ignored: {reason}")
-    return text.filled(heading=one.heading, reason=one.reason or "")
+    return text.filled(heading=column.heading, reason=column.reason or "")
 
 
-def _each_once(listed: Sequence[Listed], audit: Audit) -> None:
+def _drop_repeated_rows(sheets: Sequence[MachineList], audit: ImportAudit) -> None:
     """Drop rows that an earlier sheet also has: workbooks often contain copies and extracts."""
     seen: set[tuple[object, ...]] = set()
-    for one in listed:
-        own = {id(machine): (machine.name.casefold(), *sorted(machine.figures.items())) for machine in one.machines}
-        repeated = [machine.row for machine in one.machines if own[id(machine)] in seen]
+    for sheet in sheets:
+        fingerprints = {
+            id(machine): (machine.name.casefold(), *sorted(machine.amounts.items())) for machine in sheet.machines
+        }
+        repeated = [machine.row for machine in sheet.machines if fingerprints[id(machine)] in seen]
         if repeated:
             text = Text("skipped: rows already on an earlier sheet ({count})", count=len(repeated))
-            audit.add("warning", one.name, text, repeated)
-            one.machines = [machine for machine in one.machines if own[id(machine)] not in seen]
-        seen.update(own.values())
+            audit.add("warning", sheet.name, text, repeated)
+            sheet.machines = [machine for machine in sheet.machines if fingerprints[id(machine)] not in seen]
+        seen.update(fingerprints.values())
 
 
-FORMAT = Format(
+FORMAT = InventoryFormat(
     name=Text("VM tables with name, CPU, memory and disk"),
-    endings=("xlsx", "csv", "txt"),
-    match=match,
-    read=read,
-    lacks=Text("a list has no measured IOPS: enter them for I/O-intensive VMs"),
+    extensions=("xlsx", "csv", "txt"),
+    match=match_source,
+    read=read_source,
+    missing_data=Text("a list has no measured IOPS: enter them for I/O-intensive VMs"),
 )

@@ -2,17 +2,17 @@
 
 from __future__ import annotations
 
-from wizard.importers.inventory.known_exports import Tool, tool_format
+from wizard.importers.inventory.known_exports import ToolProfile, build_tool_format
 from wizard.model.text import Text
 
-_BUSIEST = ("95th Percentile % (recommended)", "95th Percentile %")
-_PLACE = {"name": ("VM Name",), "identity": ("MOID",)}
+_PERCENTILE_HEADINGS = ("95th Percentile % (recommended)", "95th Percentile %")
+_KEY_COLUMNS = {"name": ("VM Name",), "identity": ("MOID",)}
 
-FORMAT = tool_format(
-    Tool(
+FORMAT = build_tool_format(
+    ToolProfile(
         name="Nutanix Collector",
-        signs=("VM Name", "Power State", "MOID"),
-        columns=_PLACE
+        signature=("VM Name", "Power State", "MOID"),
+        columns=_KEY_COLUMNS
         | {
             "power": ("Power State",),
             "template": ("Template",),
@@ -25,12 +25,12 @@ FORMAT = tool_format(
             "os": ("Guest OS",),
         },
         units={"memory": "MiB", "disk": "MiB", "used": "MiB"},
-        beside=(
-            (("MOID", "vCPUs"), _PLACE | {"vcpus": ("vCPUs",), "cpu_use": _BUSIEST}),
-            (("MOID", "Size"), _PLACE | {"memory": ("Size",), "memory_use": _BUSIEST}),
+        extra_sheets=(
+            (("MOID", "vCPUs"), _KEY_COLUMNS | {"vcpus": ("vCPUs",), "cpu_use": _PERCENTILE_HEADINGS}),
+            (("MOID", "Size"), _KEY_COLUMNS | {"memory": ("Size",), "memory_use": _PERCENTILE_HEADINGS}),
         ),
     ),
-    lacks=Text("IOPS from Nutanix Collector are not imported: enter them for I/O-intensive VMs"),
-    endings=("xlsx",),
+    missing_data=Text("IOPS from Nutanix Collector are not imported: enter them for I/O-intensive VMs"),
+    extensions=("xlsx",),
     sheets=frozenset({"vinfo", "vcpu", "vmemory", "vmlist", "vhosts"}),
 )

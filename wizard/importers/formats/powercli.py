@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
-from wizard.importers.inventory.known_exports import Tool, tool_format
+from wizard.importers.inventory.known_exports import ToolProfile, build_tool_format
 from wizard.model.text import Text
 
-FORMAT = tool_format(
-    Tool(
+FORMAT = build_tool_format(
+    ToolProfile(
         name="PowerCLI",
-        signs=("Name", "NumCpu"),
+        signature=("Name", "NumCpu"),
         columns={
             "name": ("Name",),
             "identity": ("PersistentId", "Id"),
@@ -22,6 +22,6 @@ FORMAT = tool_format(
         },
         units={"memory": "GB", "provisioned": "GB", "used": "GB"},
     ),
-    lacks=Text("the PowerCLI list has no measured IOPS: enter them for I/O-intensive VMs"),
-    endings=("csv",),
+    missing_data=Text("the PowerCLI list has no measured IOPS: enter them for I/O-intensive VMs"),
+    extensions=("csv",),
 )

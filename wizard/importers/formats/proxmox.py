@@ -6,15 +6,21 @@ import re
 from fractions import Fraction
 from typing import Any
 
-from wizard.importers.columns.amounts import MOST_BYTES
-from wizard.importers.columns.cells import Number, number_of
-from wizard.importers.files.json_text import json_in
-from wizard.importers.files.tables import Source
-from wizard.importers.formats import Format, Match
-from wizard.importers.inventory.equipment import MOST_SOCKETS, MOST_THREADS, installed
-from wizard.importers.inventory.guests import Machine, guests, machines, note_left_out, plain_name
-from wizard.importers.inventory.known_exports import Tool, columns_of
-from wizard.importers.inventory.merging import Audit, FoundHost, Part, Reason, key
+from wizard.importers.columns.amounts import MAX_BYTES
+from wizard.importers.columns.cells import Number, parse_cell_number
+from wizard.importers.files.json_text import extract_json
+from wizard.importers.files.tables import ImportSource
+from wizard.importers.formats import FormatMatch, InventoryFormat
+from wizard.importers.inventory.equipment import MAX_SOCKETS, MAX_THREADS, round_up_to_gib
+from wizard.importers.inventory.guests import (
+    MachineRow,
+    expand_to_guests,
+    note_excluded_rows,
+    read_machines,
+    sanitise_name,
+)
+from wizard.importers.inventory.known_exports import ToolProfile, map_tool_columns
+from wizard.importers.inventory.merging import ExclusionReason, ImportAudit, ImportedHost, InventoryPart, hashed_key
 from wizard.model.cluster import Cluster, Node, Status, Store
 from wizard.model.inventory import SourceFile
 from wizard.model.project import Server
@@ -22,13 +28,13 @@ from wizard.model.text import Text
 from wizard.model.units import GIB
 
 _NAME = "Proxmox VE"
-_KINDS = {"qemu": "vm", "lxc": "container"}
-_TYPES = {*_KINDS, "", "node", "storage", "pool", "sdn", "network"}
-_SIGNS = (("vmid", "maxmem"), ("node", "maxcpu"), ("node", "plugintype"), ("cpuinfo", "sockets"))
-_OF_GUESTS = {"images", "rootdir"}
-_LIST = Tool(
+_GUEST_KINDS = {"qemu": "vm", "lxc": "container"}
+_RESOURCE_TYPES = {*_GUEST_KINDS, "", "node", "storage", "pool", "sdn", "network"}
+_SIGNATURES = (("vmid", "maxmem"), ("node", "maxcpu"), ("node", "plugintype"), ("cpuinfo", "sockets"))
+_GUEST_CONTENT_TYPES = {"images", "rootdir"}
+_CLI_LIST = ToolProfile(
     name=_NAME,
-    signs=("VMID", "Name", "Status"),
+    signature=("VMID", "Name", "Status"),
     columns={
         "name": ("Name",),
         "identity": ("VMID",),
@@ -40,14 +46,14 @@ _LIST = Tool(
 )
 
 
-def match(source: Source) -> Match:
+def match_source(source: ImportSource) -> FormatMatch:
     """Recognise the fields of the API or the headings of the command-line lists."""
-    if any(all(f'"{sign}"' in source.text for sign in signs) for signs in _SIGNS):
-        return Match.YES
-    return Match.YES if _LIST.main(source) else Match.NO
+    if any(all(f'"{field}"' in source.text for field in signature) for signature in _SIGNATURES):
+        return FormatMatch.YES
+    return FormatMatch.YES if _CLI_LIST.find_guest_table(source) else FormatMatch.NO
 
 
-def read(source: Source) -> Part:
+def read_source(source: ImportSource) -> InventoryPart:
     """Return the guests and nodes of a cluster.
 
     Raises
@@ -55,134 +61,138 @@ def read(source: Source) -> Part:
     FileFault
         If the JSON is damaged.
     """
-    audit = Audit(source.name)
-    table = _LIST.main(source)
-    rows = _resources(source) if table is None else []
+    audit = ImportAudit(source.name)
+    table = _CLI_LIST.find_guest_table(source)
+    rows = _parse_resources(source) if table is None else []
     if table is None:
-        found = [_machine(number, row) for number, row in enumerate(rows, 1) if row.get("vmid") is not None]
+        guest_rows = [_parse_machine(number, row) for number, row in enumerate(rows, 1) if row.get("vmid") is not None]
     else:
-        found = machines(columns_of(table, _LIST), audit).machines
-    note_left_out(((one.row, one.excluded) for one in found), "", audit)
-    _note_types(rows, audit)
-    if any(one.figures.get("disk") for one in found):
+        guest_rows = read_machines(map_tool_columns(table, _CLI_LIST), audit).machines
+    note_excluded_rows(((machine.row, machine.excluded) for machine in guest_rows), "", audit)
+    _note_unknown_types(rows, audit)
+    if any(machine.amounts.get("disk") for machine in guest_rows):
         audit.add("warning", "", Text("only the first disk of each VM is listed: add the others"))
-    cluster = _cluster(rows, source.name)
-    return Part(
+    cluster = _parse_cluster(rows, source.name)
+    return InventoryPart(
         file=SourceFile(name=source.name, format=_NAME),
         digest=source.digest,
         created=None,
-        rows=len(found),
+        rows=len(guest_rows),
         unnamed=0,
-        guests=tuple(guests(found, source.digest)),
-        hosts=tuple(map(_host, cluster.nodes)) or None,
+        guests=tuple(expand_to_guests(guest_rows, source.digest)),
+        hosts=tuple(map(_node_to_host, cluster.nodes)) or None,
         cluster=cluster,
         notes=tuple(audit.notes),
     )
 
 
-def _resources(source: Source) -> list[dict[str, Any]]:
+def _parse_resources(source: ImportSource) -> list[dict[str, Any]]:
     """Return the resource records, unwrapping the API's ``data`` envelope."""
-    found = json_in(source.text, source.name)
-    listed = found.get("data", found) if isinstance(found, dict) else found
-    return [row for row in (listed if isinstance(listed, list) else [listed]) if isinstance(row, dict)]
+    data = extract_json(source.text, source.name)
+    records = data.get("data", data) if isinstance(data, dict) else data
+    return [row for row in (records if isinstance(records, list) else [records]) if isinstance(row, dict)]
 
 
-def _note_types(rows: list[dict[str, Any]], audit: Audit) -> None:
-    unknown = [(number, row) for number, row in enumerate(rows, 1) if _text(row, "type") not in _TYPES]
-    for guest, words in (
+def _note_unknown_types(rows: list[dict[str, Any]], audit: ImportAudit) -> None:
+    unknown = [(number, row) for number, row in enumerate(rows, 1) if _text_field(row, "type") not in _RESOURCE_TYPES]
+    for is_guest, message in (
         (False, Text("skipped because the type “{name}” is unknown")),
         (True, Text("counted as VMs, although the type “{name}” is unknown")),
     ):
-        if types := {number: _text(row, "type") for number, row in unknown if (row.get("vmid") is not None) == guest}:
-            audit.add("warning", "", words.filled(name=", ".join(sorted(set(types.values())))[:200]), types)
+        if types := {
+            number: _text_field(row, "type") for number, row in unknown if (row.get("vmid") is not None) == is_guest
+        }:
+            audit.add("warning", "", message.filled(name=", ".join(sorted(set(types.values())))[:200]), types)
 
 
-def _machine(number: int, row: dict[str, Any]) -> Machine:
+def _parse_machine(number: int, row: dict[str, Any]) -> MachineRow:
     texts = {"power": str(row.get("status", "")), "host": str(row.get("node", "")), "identity": str(row["vmid"])}
-    if isinstance(busy := row.get("cpu"), float) and 0 < busy <= 1:
-        texts["cpu_use"] = f"{100 * busy:.2f}"
-    texts["kind"] = _KINDS.get(str(row.get("type")), "vm")
-    excluded: Reason | None = "template" if row.get("template") in (1, "1", True) else None
+    if isinstance(cpu_load := row.get("cpu"), float) and 0 < cpu_load <= 1:
+        texts["cpu_use"] = f"{100 * cpu_load:.2f}"
+    texts["kind"] = _GUEST_KINDS.get(str(row.get("type")), "vm")
+    excluded: ExclusionReason | None = "template" if row.get("template") in (1, "1", True) else None
     # “disk” is the used space and is always 0 for a VM.
     figures: dict[str, Number | None] = {
-        "vcpus": _whole(row, "maxcpu") or _whole(row, "cpus"),
-        "memory": _whole(row, "maxmem"),
+        "vcpus": _int_field(row, "maxcpu") or _int_field(row, "cpus"),
+        "memory": _int_field(row, "maxmem"),
     }
-    figures |= {"disk": _whole(row, "maxdisk"), "memory_used": _whole(row, "mem")}
-    return Machine(number, str(row.get("name") or row["vmid"])[:200], texts, figures, excluded, days=0)
+    figures |= {"disk": _int_field(row, "maxdisk"), "memory_used": _int_field(row, "mem")}
+    return MachineRow(number, str(row.get("name") or row["vmid"])[:200], texts, figures, excluded, measured_days=0)
 
 
-def _host(node: Node) -> FoundHost:
+def _node_to_host(node: Node) -> ImportedHost:
     # A node's “maxcpu” counts threads, so its core count is unknown.
-    return FoundHost(key("host", node.name.casefold()), None, None, node.memory_bytes)
+    return ImportedHost(hashed_key("host", node.name.casefold()), None, None, node.memory_bytes)
 
 
-def _cluster(rows: list[dict[str, Any]], file: str) -> Cluster:
+def _parse_cluster(rows: list[dict[str, Any]], file: str) -> Cluster:
     nodes = (row for row in rows if row.get("type", "node") == "node" and "node" in row and "vmid" not in row)
     return Cluster(
-        nodes=tuple(map(_node, nodes)),
-        statuses=tuple(filter(None, (_status(row, file) for row in rows))),
-        stores=tuple(filter(None, (_store(row) for row in rows if row.get("type") == "storage"))),
+        nodes=tuple(map(_parse_node, nodes)),
+        statuses=tuple(filter(None, (_parse_status(row, file) for row in rows))),
+        stores=tuple(filter(None, (_parse_storage(row) for row in rows if row.get("type") == "storage"))),
     )
 
 
-def _node(row: dict[str, Any]) -> Node:
-    sizes = _whole(row, "maxcpu", MOST_THREADS), _whole(row, "maxmem")
-    return Node(_text(row, "node"), *sizes, _text(row, "level"), online=row.get("status", "online") == "online")
+def _parse_node(row: dict[str, Any]) -> Node:
+    sizes = _int_field(row, "maxcpu", MAX_THREADS), _int_field(row, "maxmem")
+    return Node(
+        _text_field(row, "node"), *sizes, _text_field(row, "level"), online=row.get("status", "online") == "online"
+    )
 
 
-def _status(row: dict[str, Any], file: str) -> Status | None:
+def _parse_status(row: dict[str, Any], file: str) -> Status | None:
     cpu, memory = row.get("cpuinfo"), row.get("memory")
     if not isinstance(cpu, dict) or not isinstance(memory, dict):
         return None
     # “cores” is the total over all sockets.
-    cores, total = _whole(cpu, "cores", MOST_THREADS), _whole(memory, "total")
+    cores, total = _int_field(cpu, "cores", MAX_THREADS), _int_field(memory, "total")
     if not cores or not total:
         return None
     server = Server(
         count=1,
-        cpu=_text(cpu, "model") or None,
-        sockets=_whole(cpu, "sockets", MOST_SOCKETS),
+        cpu=_text_field(cpu, "model") or None,
+        sockets=_int_field(cpu, "sockets", MAX_SOCKETS),
         cores=cores,
-        threads=_whole(cpu, "cpus", MOST_THREADS),
-        memory=installed(total),
+        threads=_int_field(cpu, "cpus", MAX_THREADS),
+        memory=round_up_to_gib(total),
     )
-    version = re.search(r"\d+(\.\d+)*", _text(row, "pveversion"))
+    version = re.search(r"\d+(\.\d+)*", _text_field(row, "pveversion"))
     return Status(file, server, tuple(map(int, version[0].split("."))) if version else ())
 
 
-def _store(row: dict[str, Any]) -> Store | None:
-    content, plugin = set(_text(row, "content").split(",")), _text(row, "plugintype")
+def _parse_storage(row: dict[str, Any]) -> Store | None:
+    content, plugin = set(_text_field(row, "content").split(",")), _text_field(row, "plugintype")
     # An iSCSI target stores no guests itself, but identifies the backing of a shared volume group.
-    if not content & _OF_GUESTS and plugin != "iscsi":
+    if not content & _GUEST_CONTENT_TYPES and plugin != "iscsi":
         return None
-    size, used = _whole(row, "maxdisk") or 0, _whole(row, "disk") or 0
+    size, used = _int_field(row, "maxdisk") or 0, _int_field(row, "disk") or 0
     size = size if size >= GIB else 0  # anything smaller cannot hold a guest
     return Store(
-        _text(row, "storage"),
-        _text(row, "node"),
+        _text_field(row, "storage"),
+        _text_field(row, "node"),
         plugin,
-        bool(_whole(row, "shared")),
+        bool(_int_field(row, "shared")),
         size,
         used,
-        content <= _OF_GUESTS,
+        content <= _GUEST_CONTENT_TYPES,
     )
 
 
-def _text(row: dict[str, Any], name: str) -> str:
-    return plain_name(str(row.get(name) or "")[:200])
+def _text_field(row: dict[str, Any], name: str) -> str:
+    return sanitise_name(str(row.get(name) or "")[:200])
 
 
-def _whole(row: dict[str, Any], name: str, most: int = MOST_BYTES) -> int | None:
+def _int_field(row: dict[str, Any], name: str, maximum: int = MAX_BYTES) -> int | None:
     value = row.get(name)
-    value = number_of(value, ".") if isinstance(value, str) else value
-    return int(value) if isinstance(value, int | float | Fraction) and 1 <= value <= most else None
+    value = parse_cell_number(value, ".") if isinstance(value, str) else value
+    return int(value) if isinstance(value, int | float | Fraction) and 1 <= value <= maximum else None
 
 
-FORMAT = Format(
+FORMAT = InventoryFormat(
     name=Text("Proxmox VE"),
-    endings=("json", "txt"),
-    match=match,
-    read=read,
-    lacks=Text("Proxmox VE lists have no measured IOPS: enter them for I/O-intensive VMs"),
+    extensions=("json", "txt"),
+    match=match_source,
+    read=read_source,
+    missing_data=Text("Proxmox VE lists have no measured IOPS: enter them for I/O-intensive VMs"),
 )

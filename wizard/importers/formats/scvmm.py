@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
-from wizard.importers.inventory.known_exports import Tool, tool_format
+from wizard.importers.inventory.known_exports import ToolProfile, build_tool_format
 from wizard.model.text import Text
 
-FORMAT = tool_format(
-    Tool(
+FORMAT = build_tool_format(
+    ToolProfile(
         name="SCVMM",
-        signs=("CPUCount", "Memory", "Name"),
+        signature=("CPUCount", "Memory", "Name"),
         columns={
             "name": ("Name",),
             "identity": ("VMId", "ID"),
@@ -21,6 +21,6 @@ FORMAT = tool_format(
         },
         units={"memory": "MB", "disk": "B"},
     ),
-    lacks=Text("SCVMM reports no IOPS and usually no disks: enter the missing values"),
-    endings=("csv",),
+    missing_data=Text("SCVMM reports no IOPS and usually no disks: enter the missing values"),
+    extensions=("csv",),
 )

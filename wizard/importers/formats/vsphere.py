@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
-from wizard.importers.inventory.known_exports import Tool, tool_format
+from wizard.importers.inventory.known_exports import ToolProfile, build_tool_format
 from wizard.model.text import Text
 
-FORMAT = tool_format(
-    Tool(
+FORMAT = build_tool_format(
+    ToolProfile(
         name="vSphere Client",
-        signs=("Name", "State", "Provisioned Space"),
+        signature=("Name", "State", "Provisioned Space"),
         # “Host CPU” and “Host Mem” are a guest's current usage, not its allocation.
         columns={
             "name": ("Name",),
@@ -23,6 +23,6 @@ FORMAT = tool_format(
         },
         units={"memory": "MB", "provisioned": "GB", "used": "GB"},
     ),
-    lacks=Text("the list includes vCPUs and memory only if the “CPUs” and “Memory Size” columns are shown"),
-    endings=("csv",),
+    missing_data=Text("the list includes vCPUs and memory only if the “CPUs” and “Memory Size” columns are shown"),
+    extensions=("csv",),
 )

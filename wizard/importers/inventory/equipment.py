@@ -7,65 +7,68 @@ from collections import Counter
 from collections.abc import Iterable
 from fractions import Fraction
 
-from wizard.importers.columns.amounts import MOST_BYTES
-from wizard.importers.columns.cells import Sheet, truth
+from wizard.importers.columns.amounts import MAX_BYTES
+from wizard.importers.columns.cells import FieldSheet, parse_bool
 from wizard.model.project import ServerDrives, ServerPorts
 from wizard.model.units import GIB, MIB
 
-PORTS = {
+PORT_COLUMNS = {
     "host": ("host", "hostname"),
     "vcenter": ("visdkuuid", "vcenteruuid", "visdkserver"),
     "device": ("networkdevice", "pnicname"),
     "speed": ("speed", "pnicspeedmbsec", "pnicspeed"),
 }
-DRIVES = {
+DRIVE_COLUMNS = {
     "host": ("host",),
     "name": ("diskname",),
     "model": ("diskmodel",),
     "size": ("diskcapacitymib",),
     "flash": ("ssd",),
 }
-MOST_THREADS, MOST_SOCKETS = 100_000, 64
-_MOST_PARTS = 100
+MAX_THREADS, MAX_SOCKETS = 100_000, 64
+_MAX_DEVICES = 100
 """The most ports or drives that a project accepts for a server; no real server has more."""
-_MBPS = 1000
-_LOCAL = re.compile(r"local |t10\.(nvme|ata)", re.IGNORECASE)
-_NO_DRIVE = re.compile(r"perc|raid|logical|virtual|boss|ns204|usb|cd-rom|sd.?card|dual sd|idsdm", re.IGNORECASE)
+_MBPS_PER_GBPS = 1000
+_LOCAL_DRIVE = re.compile(r"local |t10\.(nvme|ata)", re.IGNORECASE)
+_NOT_A_DATA_DRIVE = re.compile(r"perc|raid|logical|virtual|boss|ns204|usb|cd-rom|sd.?card|dual sd|idsdm", re.IGNORECASE)
 """Controller volumes and boot devices."""
 
 
-def installed(memory_bytes: int) -> int:
+def round_up_to_gib(memory_bytes: int) -> int:
     """Round reported memory up to whole GiB, restoring the part that the system reserves."""
     return -(-memory_bytes // GIB) * GIB
 
 
-def together(drives: Iterable[ServerDrives]) -> tuple[ServerDrives, ...]:
+def group_drives(drives: Iterable[ServerDrives]) -> tuple[ServerDrives, ...]:
     """Group identical drives into entries with a count, largest first."""
-    alike = Counter(sorted(drives, key=lambda one: (-one.size, one.kind or ""))[:_MOST_PARTS])
-    return tuple(one.model_copy(update={"count": count}) for one, count in alike.items())
+    counts = Counter(sorted(drives, key=lambda drive: (-drive.size, drive.kind or ""))[:_MAX_DEVICES])
+    return tuple(drive.model_copy(update={"count": count}) for drive, count in counts.items())
 
 
-def ports_of(sheet: Sheet) -> dict[tuple[str, str], tuple[ServerPorts, ...]]:
+def read_host_ports(sheet: FieldSheet) -> dict[tuple[str, str], tuple[ServerPorts, ...]]:
     """Return the ports by management server and host. A port without a link has no speed and is skipped."""
-    found: dict[tuple[str, str], dict[str | int, Fraction]] = {}
+    speeds: dict[tuple[str, str], dict[str | int, Fraction]] = {}
     for row in sheet:
-        vcenter, host, device = ((sheet.text(row, one) or "").casefold() for one in ("vcenter", "host", "device"))
+        vcenter, host, device = ((sheet.text(row, field) or "").casefold() for field in ("vcenter", "host", "device"))
         speed = sheet.number(row, "speed") or 0
-        if _MBPS <= speed <= _MBPS * _MBPS and "usb" not in device:
-            found.setdefault((vcenter, host), {})[device or row.number] = Fraction(speed) / _MBPS
-    counted = {host: Counter(sorted(ports.values(), reverse=True)[:_MOST_PARTS]) for host, ports in found.items()}
+        if _MBPS_PER_GBPS <= speed <= _MBPS_PER_GBPS * _MBPS_PER_GBPS and "usb" not in device:
+            speeds.setdefault((vcenter, host), {})[device or row.number] = Fraction(speed) / _MBPS_PER_GBPS
+    counts_by_host = {
+        host: Counter(sorted(ports.values(), reverse=True)[:_MAX_DEVICES]) for host, ports in speeds.items()
+    }
     return {
-        host: tuple(ServerPorts(count=n, gbps=gbps) for gbps, n in alike.items()) for host, alike in counted.items()
+        host: tuple(ServerPorts(count=n, gbps=gbps) for gbps, n in counts.items())
+        for host, counts in counts_by_host.items()
     }
 
 
-def drives_of(sheet: Sheet) -> dict[str, tuple[ServerDrives, ...]]:
+def read_host_drives(sheet: FieldSheet) -> dict[str, tuple[ServerDrives, ...]]:
     """Return each host's local drives, identified by name because the list also includes array LUNs."""
-    found: dict[str, list[ServerDrives]] = {}
+    drives_by_host: dict[str, list[ServerDrives]] = {}
     for row in sheet:
-        host, name, model = (sheet.text(row, one) or "" for one in ("host", "name", "model"))
-        size, flash = round((sheet.number(row, "size") or 0) * MIB), truth(sheet.cell(row, "flash"))
-        if GIB <= size <= MOST_BYTES and _LOCAL.match(name) and not _NO_DRIVE.search(f"{name} {model}"):
+        host, name, model = (sheet.text(row, field) or "" for field in ("host", "name", "model"))
+        size, flash = round((sheet.number(row, "size") or 0) * MIB), parse_bool(sheet.cell(row, "flash"))
+        if GIB <= size <= MAX_BYTES and _LOCAL_DRIVE.match(name) and not _NOT_A_DATA_DRIVE.search(f"{name} {model}"):
             drive = ServerDrives(count=1, size=size, kind=None if flash is None else "flash" if flash else "disk")
-            found.setdefault(host.casefold(), []).append(drive)
-    return {host: together(drives) for host, drives in found.items()}
+            drives_by_host.setdefault(host.casefold(), []).append(drive)
+    return {host: group_drives(drives) for host, drives in drives_by_host.items()}

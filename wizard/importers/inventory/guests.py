@@ -9,28 +9,28 @@ from fractions import Fraction
 from functools import lru_cache
 from typing import Any, Final, Literal
 
-from wizard.importers.columns.amounts import Sizes, is_unknown
-from wizard.importers.columns.cells import Number, squash, truth
-from wizard.importers.columns.headings import POWER
-from wizard.importers.columns.rows import Sums, is_sum, is_sum_word, repeats
+from wizard.importers.columns.amounts import SizeParser, is_unknown
+from wizard.importers.columns.cells import Number, normalise_heading, parse_bool
+from wizard.importers.columns.headings import POWER_STATES
+from wizard.importers.columns.rows import RunningTotals, is_total_label, is_total_row, repeats_header
 from wizard.importers.files.tables import Cell
-from wizard.importers.inventory.column_detection import COUNTS, SIZES, Columns, count_of
-from wizard.importers.inventory.merging import Audit, FoundGuest, Reason, key
-from wizard.importers.inventory.utilisation import percent
+from wizard.importers.inventory.column_detection import COUNT_FIELDS, SIZE_FIELDS, ColumnDetection, parse_count
+from wizard.importers.inventory.merging import ExclusionReason, ImportAudit, ImportedGuest, hashed_key
+from wizard.importers.inventory.utilisation import parse_percent
 from wizard.model.inventory import Guest
-from wizard.model.progress import counted
+from wizard.model.progress import iter_with_progress
 from wizard.model.text import Text
 from wizard.model.understood import SumCompared
 from wizard.model.units import MIB
 
-MOST_VCPUS: Final = 4_096
-_MOST_OF_ONE_ROW: Final = 10_000
-_LEAST_MEMORY: Final = 64 * MIB
-_LONGEST_NAME: Final = 10_000
-_CONTROLS: Final = dict.fromkeys((*range(32), 127), " ")
+MAX_VCPUS: Final = 4_096
+_MAX_GUESTS_PER_ROW: Final = 10_000
+_MIN_PLAUSIBLE_MEMORY: Final = 64 * MIB
+_MAX_NAME_LENGTH: Final = 10_000
+_CONTROL_CHARACTERS: Final = dict.fromkeys((*range(32), 127), " ")
 _VCLS: Final = re.compile(r"vcls([-_ (]|$)", re.IGNORECASE)
-Power = Literal["on", "off", "suspended"]
-_LEFT_OUT: Final[Mapping[Reason, Text]] = {
+PowerState = Literal["on", "off", "suspended"]
+_EXCLUSION_NOTES: Final[Mapping[ExclusionReason, Text]] = {
     "template": Text("excluded: templates ({count})"),
     "placeholder": Text("excluded: Site Recovery Manager placeholders ({count}); the VM is counted at its own site"),
     "vcls": Text("excluded: vCLS VMs ({count}); VMware cluster services are not migrated"),
@@ -43,138 +43,143 @@ def is_vcls(name: str) -> bool:
     return _VCLS.match(name) is not None
 
 
-def plain_name(name: str) -> str:
+def sanitise_name(name: str) -> str:
     """Replace control characters in a name and truncate it to the length a project accepts."""
-    return (name if name.isprintable() else name.translate(_CONTROLS))[:_LONGEST_NAME].strip()
+    return (name if name.isprintable() else name.translate(_CONTROL_CHARACTERS))[:_MAX_NAME_LENGTH].strip()
 
 
-def short_name(host: str) -> str:
+def short_host_name(host: str) -> str:
     """Return a host name without its domain, or an empty string for an IP address."""
     first = host.partition(".")[0]
     return "" if first.isdigit() or ":" in host else first
 
 
-def note_left_out(rows: Iterable[tuple[int, Reason | None]], sheet: str, audit: Audit) -> None:
+def note_excluded_rows(rows: Iterable[tuple[int, ExclusionReason | None]], sheet: str, audit: ImportAudit) -> None:
     """Report which rows are excluded from sizing, and why."""
-    by_reason: dict[Reason | None, list[int]] = {}
+    by_reason: dict[ExclusionReason | None, list[int]] = {}
     for row, reason in rows:
         by_reason.setdefault(reason, []).append(row)
-    for known, text in _LEFT_OUT.items():
-        if found := by_reason.get(known):
-            audit.add("info", sheet, text.filled(count=len(found)), found)
+    for exclusion, text in _EXCLUSION_NOTES.items():
+        if numbers := by_reason.get(exclusion):
+            audit.add("info", sheet, text.filled(count=len(numbers)), numbers)
 
 
 @lru_cache(maxsize=1024, typed=True)
-def power_of(cell: Cell) -> Power | None:
+def parse_power_state(cell: Cell) -> PowerState | None:
     """Parse a cell as on, off or suspended."""
-    return POWER.get(squash(str(cell)))  # type: ignore[return-value]
+    return POWER_STATES.get(normalise_heading(str(cell)))  # type: ignore[return-value]
 
 
 @dataclass
-class Machine:
+class MachineRow:
     """A parsed row of a machine list."""
 
     row: int
     name: str
     texts: dict[str, str]
     """Text values such as power state and cluster, by field."""
-    figures: dict[str, Number | None]
+    amounts: dict[str, Number | None]
     """The vCPU count and the sizes in exact bytes, by field."""
-    excluded: Reason | None = None
+    excluded: ExclusionReason | None = None
     count: int = 1
-    days: int | None = None
+    measured_days: int | None = None
     """The number of days over which the load was measured."""
 
 
 @dataclass
-class Listed:
+class MachineList:
     """The machines of one table, with its row counts and total comparisons."""
 
     name: str
-    machines: list[Machine]
+    machines: list[MachineRow]
     rows: int = 0
     unnamed: int = 0
     sums: tuple[SumCompared, ...] = ()
 
 
-def machines(columns: Columns, audit: Audit) -> Listed:
+def read_machines(columns: ColumnDetection, audit: ImportAudit) -> MachineList:
     """Read the machines of a table; other rows are skipped and reported in the audit."""
-    sizes = {
-        at: Sizes([cells[at] for _, cells in columns.table.rows if at < len(cells)], one.unit)
-        for at, one in columns.found.items()
-        if one.field in SIZES
+    parsers = {
+        column: SizeParser([cells[column] for _, cells in columns.table.rows if column < len(cells)], meaning.unit)
+        for column, meaning in columns.assignments.items()
+        if meaning.field in SIZE_FIELDS
     }
-    header = [squash(text) for text in columns.table.header]
-    found, left = Listed(columns.table.name, []), _Left()
-    sums = Sums()
-    for number, cells in counted(columns.table.rows):
-        found.rows += 1
-        machine = _machine(number, cells, columns, sizes)
-        if is_sum(cells) or (machine.name and _adds_up(machine, sums)):
-            sums.compare(number, _stated(cells, columns, sizes))
-        elif repeats(cells, header):
-            left.headings.append(number)
-        elif found.machines and _is_another_disk(machine, sums):
-            above = found.machines[-1]
-            above.figures["disk"] = (above.figures["disk"] or 0) + (machine.figures["disk"] or 0)
-            sums.add(machine.figures, above.count)
-            left.disks.append(number)
+    header = [normalise_heading(text) for text in columns.table.header]
+    result, issues = MachineList(columns.table.name, []), _RowIssues()
+    totals = RunningTotals()
+    for number, cells in iter_with_progress(columns.table.rows):
+        result.rows += 1
+        machine = _parse_row(number, cells, columns, parsers)
+        if is_total_row(cells) or (machine.name and _is_labelled_total(machine, totals)):
+            totals.compare_total_row(number, _total_row_values(cells, columns, parsers))
+        elif repeats_header(cells, header):
+            issues.headings.append(number)
+        elif result.machines and _is_extra_disk_row(machine, totals):
+            above = result.machines[-1]
+            above.amounts["disk"] = (above.amounts["disk"] or 0) + (machine.amounts["disk"] or 0)
+            totals.add_row(machine.amounts, above.count)
+            issues.disks.append(number)
         elif not machine.name:
-            found.unnamed += 1
-            left.unnamed.append(number)
-        elif sum(cell != "" for cell in cells) == 1 < len(columns.found):
-            left.titles.append(number)
+            result.unnamed += 1
+            issues.unnamed.append(number)
+        elif sum(cell != "" for cell in cells) == 1 < len(columns.assignments):
+            issues.titles.append(number)
         else:
-            found.machines.append(machine)
-            left.unread(number, cells, columns, machine)
-            sums.add(machine.figures, machine.count)
+            result.machines.append(machine)
+            issues.record_unreadable_cells(number, cells, columns, machine)
+            totals.add_row(machine.amounts, machine.count)
     for note in columns.table.notes:
         audit.add("warning", columns.table.name, note)
-    sums.note(columns.table.name, audit)
-    left.note(columns.table.name, audit)
-    _note_doubts(found, audit)
-    found.sums = tuple(sums.compared)
-    return found
+    totals.report_to_audit(columns.table.name, audit)
+    issues.report_to_audit(columns.table.name, audit)
+    _note_suspicious_rows(result, audit)
+    result.sums = tuple(totals.comparisons)
+    return result
 
 
-def _adds_up(machine: Machine, sums: Sums) -> bool:
+def _is_labelled_total(machine: MachineRow, totals: RunningTotals) -> bool:
     """Whether a row is labelled as a total and has no machine-specific text.
 
     “Summe IT” may be a machine; it counts as a total if it equals the sum of the rows above.
     """
     if any(text for name, text in machine.texts.items() if name != "name"):
         return False
-    if is_sum_word(machine.name):
+    if is_total_label(machine.name):
         return True
     words = machine.name.split()
-    named = len(words) > 1 and any(map(is_sum_word, words))
-    return named and (sums.explain(machine.figures) or sums.rows[-1:] == [machine.row - 1])
+    named = len(words) > 1 and any(map(is_total_label, words))
+    return named and (totals.matches_totals(machine.amounts) or totals.rows[-1:] == [machine.row - 1])
 
 
-def _is_another_disk(machine: Machine, sums: Sums) -> bool:
+def _is_extra_disk_row(machine: MachineRow, totals: RunningTotals) -> bool:
     """Whether a row has only a disk, as when its other cells are merged with the row above."""
-    if machine.name or [name for name, figure in machine.figures.items() if figure] != ["disk"]:
+    if machine.name or [name for name, amount in machine.amounts.items() if amount] != ["disk"]:
         return False
-    return not sums.explain(machine.figures)
+    return not totals.matches_totals(machine.amounts)
 
 
-def _note_doubts(found: Listed, audit: Audit) -> None:
+def _note_suspicious_rows(machine_list: MachineList, audit: ImportAudit) -> None:
     """Report rows that are imported as written but may be mistakes."""
-    every = found.machines
-    if rows := [one.row for one in every if not one.count]:
-        audit.add("info", found.name, Text("skipped: rows with a VM count of 0"), rows)
-    if rows := [one.row for one in every if 0 < (one.figures.get("memory") or 0) <= _LEAST_MEMORY]:
-        text = Text("memory of {least:size} or less: check whether GB is meant", least=_LEAST_MEMORY)
-        audit.add("warning", found.name, text, rows)
-    last = {name: figure for name, figure in every[-1].figures.items() if figure} if len(every) > 2 else {}
-    if len(last) > 1 and all(sum(one.figures.get(name) or 0 for one in every[:-1]) == last[name] for name in last):
+    machines = machine_list.machines
+    if rows := [machine.row for machine in machines if not machine.count]:
+        audit.add("info", machine_list.name, Text("skipped: rows with a VM count of 0"), rows)
+    if rows := [
+        machine.row for machine in machines if 0 < (machine.amounts.get("memory") or 0) <= _MIN_PLAUSIBLE_MEMORY
+    ]:
+        text = Text("memory of {least:size} or less: check whether GB is meant", least=_MIN_PLAUSIBLE_MEMORY)
+        audit.add("warning", machine_list.name, text, rows)
+    last = {name: amount for name, amount in machines[-1].amounts.items() if amount} if len(machines) > 2 else {}
+    if len(last) > 1 and all(
+        sum(machine.amounts.get(name) or 0 for machine in machines[:-1]) == last[name] for name in last
+    ):
         text = Text(
-            "“{name}” is as large as all the others combined: delete it if it is their total", name=every[-1].name[:60]
+            "“{name}” is as large as all the others combined: delete it if it is their total",
+            name=machines[-1].name[:60],
         )
-        audit.add("warning", found.name, text, [every[-1].row])
+        audit.add("warning", machine_list.name, text, [machines[-1].row])
 
 
-class _Left:
+class _RowIssues:
     """Skipped rows and unreadable cells, collected for the audit."""
 
     def __init__(self) -> None:
@@ -182,17 +187,19 @@ class _Left:
         self.unnamed: list[int] = []
         self.disks: list[int] = []
         self.titles: list[int] = []
-        self.strange: dict[str, list[int]] = {}
+        self.unreadable: dict[str, list[int]] = {}
 
-    def unread(self, number: int, cells: Sequence[Cell], columns: Columns, machine: Machine) -> None:
+    def record_unreadable_cells(
+        self, number: int, cells: Sequence[Cell], columns: ColumnDetection, machine: MachineRow
+    ) -> None:
         """Record the cells of a row that are invalid for their column."""
-        for name, figure in machine.figures.items():
-            for at in columns.of(name) if figure is None else ():
-                if at < len(cells) and not is_unknown(cells[at]) and str(cells[at]) not in ("0", "0.0"):
-                    self.strange.setdefault(columns.found[at].heading, []).append(number)
+        for name, amount in machine.amounts.items():
+            for column in columns.columns_for(name) if amount is None else ():
+                if column < len(cells) and not is_unknown(cells[column]) and str(cells[column]) not in ("0", "0.0"):
+                    self.unreadable.setdefault(columns.assignments[column].heading, []).append(number)
 
-    def note(self, sheet: str, audit: Audit) -> None:
-        for heading, rows in self.strange.items():
+    def report_to_audit(self, sheet: str, audit: ImportAudit) -> None:
+        for heading, rows in self.unreadable.items():
             audit.add("warning", sheet, Text("“{heading}”: not a number, treated as unknown", heading=heading), rows)
         if self.headings:
             audit.add("info", sheet, Text("skipped: repeated headings"), self.headings)
@@ -205,89 +212,100 @@ class _Left:
             audit.add("warning", sheet, Text("skipped: rows with a single cell, such as titles"), self.titles)
 
 
-def _stated(
-    cells: Sequence[Cell], columns: Columns, sizes: Mapping[int, Sizes]
+def _total_row_values(
+    cells: Sequence[Cell], columns: ColumnDetection, parsers: Mapping[int, SizeParser]
 ) -> dict[str, tuple[str, Number | None]]:
     """Return the values of a total row, omitting fields that span several columns."""
     return {
-        one.field: (one.heading, sizes[at].bytes(cells[at]) if at in sizes else count_of(cells[at]))
-        for at, one in columns.found.items()
-        if at < len(cells) and (at in sizes or one.field == "vcpus") and len(columns.of(one.field)) == 1
+        meaning.field: (
+            meaning.heading,
+            parsers[column].parse_bytes(cells[column]) if column in parsers else parse_count(cells[column]),
+        )
+        for column, meaning in columns.assignments.items()
+        if column < len(cells)
+        and (column in parsers or meaning.field == "vcpus")
+        and len(columns.columns_for(meaning.field)) == 1
     }
 
 
-def _machine(number: int, cells: Sequence[Cell], columns: Columns, sizes: Mapping[int, Sizes]) -> Machine:
+def _parse_row(
+    number: int, cells: Sequence[Cell], columns: ColumnDetection, parsers: Mapping[int, SizeParser]
+) -> MachineRow:
     texts: dict[str, str] = {}
-    figures: dict[str, Number | None] = {}
-    for at, one in columns.found.items():
-        cell = cells[at] if at < len(cells) else ""
-        if at in sizes:
-            size = sizes[at].bytes(cell)
-            figures[one.field] = size if figures.get(one.field) is None else (figures[one.field] or 0) + (size or 0)
-        elif one.field in COUNTS:
-            figures[one.field] = count_of(cell) if one.field == "count" else count_of(cell) or None
+    amounts: dict[str, Number | None] = {}
+    for column, meaning in columns.assignments.items():
+        cell = cells[column] if column < len(cells) else ""
+        if column in parsers:
+            size = parsers[column].parse_bytes(cell)
+            amounts[meaning.field] = (
+                size if amounts.get(meaning.field) is None else (amounts[meaning.field] or 0) + (size or 0)
+            )
+        elif meaning.field in COUNT_FIELDS:
+            amounts[meaning.field] = parse_count(cell) if meaning.field == "count" else parse_count(cell) or None
         else:
-            texts[one.field] = str(int(cell) if isinstance(cell, float) and cell.is_integer() else cell).strip()
-    name = plain_name(texts.get("name", ""))
-    if figures.get("vcpus") is None and (sockets := figures.get("sockets")):
-        figures["vcpus"] = sockets * (figures.get("cores_per_socket") or 1)
-    excluded: Reason | None = "template" if truth(texts.get("template", "")) else "vcls" if is_vcls(name) else None
-    count = 1 if (stated := figures.get("count")) is None else min(int(stated), _MOST_OF_ONE_ROW)
-    return Machine(number, name, texts, figures, excluded, count)
+            texts[meaning.field] = str(int(cell) if isinstance(cell, float) and cell.is_integer() else cell).strip()
+    name = sanitise_name(texts.get("name", ""))
+    if amounts.get("vcpus") is None and (sockets := amounts.get("sockets")):
+        amounts["vcpus"] = sockets * (amounts.get("cores_per_socket") or 1)
+    excluded: ExclusionReason | None = (
+        "template" if parse_bool(texts.get("template", "")) else "vcls" if is_vcls(name) else None
+    )
+    count = 1 if (quantity := amounts.get("count")) is None else min(int(quantity), _MAX_GUESTS_PER_ROW)
+    return MachineRow(number, name, texts, amounts, excluded, count)
 
 
-def guests(found: Iterable[Machine], digest: str, origin: str = "") -> Iterator[FoundGuest]:
+def expand_to_guests(machines: Iterable[MachineRow], digest: str, origin: str = "") -> Iterator[ImportedGuest]:
     """Yield the machines as inventory guests, expanding a row with a count into separate guests."""
-    for machine in found:
-        guest = _guest(machine, digest, origin)
+    for machine in machines:
+        guest = _build_guest(machine, digest, origin)
         if machine.count == 1:
             yield guest
             continue
         for number in range(1, machine.count + 1):
-            own = {"name": f"{machine.name} {number}", "key": f"{guest.guest.key}{number}"}
-            yield replace(guest, guest=guest.guest.model_copy(update=own))
+            updates = {"name": f"{machine.name} {number}", "key": f"{guest.guest.key}{number}"}
+            yield replace(guest, guest=guest.guest.model_copy(update=updates))
 
 
-def _use(machine: Machine) -> dict[str, Any]:
+def _utilisation_fields(machine: MachineRow) -> dict[str, Any]:
     """Return a machine's utilisation if it was measured while running; zero memory means unmeasured."""
-    memory, held = machine.figures.get("memory"), machine.figures.get("memory_used") or None
-    share = percent(machine.texts.get("memory_use", ""))
-    if held is None and memory and share:
-        held = memory * share / 100
-    busy = percent(machine.texts.get("cpu_use", ""))
-    if power_of(machine.texts.get("power", "")) in ("off", "suspended") or not (busy or held):
+    memory, memory_used = machine.amounts.get("memory"), machine.amounts.get("memory_used") or None
+    memory_percent = parse_percent(machine.texts.get("memory_use", ""))
+    if memory_used is None and memory and memory_percent:
+        memory_used = memory * memory_percent / 100
+    cpu_percent = parse_percent(machine.texts.get("cpu_use", ""))
+    if parse_power_state(machine.texts.get("power", "")) in ("off", "suspended") or not (cpu_percent or memory_used):
         return {}
     return {
-        "cpu_percent": busy,
-        "memory_used_bytes": held and round(min(held, memory or held)),
-        "measured_days": machine.days,
+        "cpu_percent": cpu_percent,
+        "memory_used_bytes": memory_used and round(min(memory_used, memory or memory_used)),
+        "measured_days": machine.measured_days,
     }
 
 
-def _guest(machine: Machine, digest: str, origin: str) -> FoundGuest:
-    exact, texts = machine.figures, machine.texts
-    figures = {name: None if figure is None else round(figure) for name, figure in exact.items()}
-    vcpus, used = figures.get("vcpus"), figures.get("used")
-    provisioned = "provisioned" if "provisioned" in figures else "disk"
+def _build_guest(machine: MachineRow, digest: str, origin: str) -> ImportedGuest:
+    exact, texts = machine.amounts, machine.texts
+    rounded = {name: None if amount is None else round(amount) for name, amount in exact.items()}
+    vcpus, used = rounded.get("vcpus"), rounded.get("used")
+    provisioned = "provisioned" if "provisioned" in rounded else "disk"
     guest = Guest(
         name=machine.name,
-        key=key("guest", digest, str(machine.row), machine.name),
-        power=power_of(texts.get("power", "")),
-        vcpus=vcpus if vcpus and vcpus <= MOST_VCPUS else None,
-        memory_bytes=figures.get("memory") or None,
-        provisioned_bytes=figures.get(provisioned),
+        key=hashed_key("guest", digest, str(machine.row), machine.name),
+        power=parse_power_state(texts.get("power", "")),
+        vcpus=vcpus if vcpus and vcpus <= MAX_VCPUS else None,
+        memory_bytes=rounded.get("memory") or None,
+        provisioned_bytes=rounded.get(provisioned),
         used_bytes=used,
-        disk_bytes=figures.get("disk"),
+        disk_bytes=rounded.get("disk"),
         os=texts.get("os") or None,
         cluster=texts.get("cluster") or None,
-        host=short_name(texts.get("host", "")) or None,
+        host=short_host_name(texts.get("host", "")) or None,
         kind="container" if texts.get("kind") == "container" else "vm",
-        **_use(machine),
+        **_utilisation_fields(machine),
     )
-    identity = key("id", origin, texts["identity"]) if origin and texts.get("identity") else None
-    lost = {
-        name: Fraction(figure) - round(figure)
-        for name, of in (("memory", "memory"), ("provisioned", provisioned), ("used", "used"))
-        if isinstance(figure := exact.get(of), Fraction)
+    identity = hashed_key("id", origin, texts["identity"]) if origin and texts.get("identity") else None
+    rounding_errors = {
+        name: Fraction(amount) - round(amount)
+        for name, source_field in (("memory", "memory"), ("provisioned", provisioned), ("used", "used"))
+        if isinstance(amount := exact.get(source_field), Fraction)
     }
-    return FoundGuest(guest, machine.row, machine.excluded, used, identity, origin, lost)
+    return ImportedGuest(guest, machine.row, machine.excluded, used, identity, origin, rounding_errors)

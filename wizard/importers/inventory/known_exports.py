@@ -6,167 +6,198 @@ import re
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 
-from wizard.importers.columns.cells import Number, Sheet, squash
-from wizard.importers.columns.headings import bare, forms, meanings
-from wizard.importers.files.tables import ANY_SHEET, Source, Table
-from wizard.importers.formats import Format, Match
-from wizard.importers.inventory.column_detection import Columns, understood
-from wizard.importers.inventory.equipment import DRIVES, PORTS, drives_of, ports_of
-from wizard.importers.inventory.guests import Listed, Machine, guests, machines, note_left_out
-from wizard.importers.inventory.merging import Audit, FoundHost, Part, key
-from wizard.importers.inventory.utilisation import days_measured
+from wizard.importers.columns.cells import FieldSheet, Number, normalise_heading
+from wizard.importers.columns.headings import heading_variants, match_headings, split_unit
+from wizard.importers.files.tables import ANY_SHEET, ImportSource, RawTable
+from wizard.importers.formats import FormatMatch, InventoryFormat
+from wizard.importers.inventory.column_detection import ColumnDetection, summarise_detection
+from wizard.importers.inventory.equipment import DRIVE_COLUMNS, PORT_COLUMNS, read_host_drives, read_host_ports
+from wizard.importers.inventory.guests import (
+    MachineList,
+    MachineRow,
+    expand_to_guests,
+    note_excluded_rows,
+    read_machines,
+)
+from wizard.importers.inventory.merging import ImportAudit, ImportedHost, InventoryPart, hashed_key
+from wizard.importers.inventory.utilisation import find_measured_days
 from wizard.model.inventory import SourceFile
 from wizard.model.text import Text
-from wizard.model.understood import Sureness
+from wizard.model.understood import ColumnCertainty
 
-Headings = Mapping[str, Sequence[str]]
+ToolHeadings = Mapping[str, Sequence[str]]
 """A tool's headings by field, preferred first; units may be omitted."""
 
 
-def _nothing(found: list[Machine], source: Source, audit: Audit) -> None:
+def _no_postprocessing(machines: list[MachineRow], source: ImportSource, audit: ImportAudit) -> None:
     """Leave the rows unchanged."""
 
 
 @dataclass(frozen=True)
-class Tool:
+class ToolProfile:
     """The table layout of one tool's exports."""
 
     name: str
-    signs: tuple[str, ...]
+    signature: tuple[str, ...]
     """A combination of headings that no other table has."""
-    columns: Headings
+    columns: ToolHeadings
     units: Mapping[str, str] = field(default_factory=dict)
     """The unit of unitless numbers by field, used if the heading names none."""
-    beside: tuple[tuple[tuple[str, ...], Headings], ...] = ()
+    extra_sheets: tuple[tuple[tuple[str, ...], ToolHeadings], ...] = ()
     """The signature and headings of other sheets whose rows are summed into fields of the guest."""
-    hosts: tuple[tuple[str, ...], Headings] | None = None
+    host_sheet: tuple[tuple[str, ...], ToolHeadings] | None = None
     """The signature and headings of the sheet that lists the hosts."""
-    numbered: str = ""
+    numbered_disk_heading: str = ""
     """The heading, without its number, of numbered columns that are summed to give the disk size."""
-    between: str = ""
+    heading_separator: str = ""
     """The separator within the tool's headings; at least two headings must contain it."""
-    written: Callable[[str], str] = str
+    clean_heading: Callable[[str], str] = str
     """Strips the tool's prefixes and suffixes from a heading."""
-    moment: bool = False
+    is_snapshot: bool = False
     """Whether the load is a point-in-time value, not a measurement over days."""
-    finish: Callable[[list[Machine], Source, Audit], None] = _nothing
+    postprocess: Callable[[list[MachineRow], ImportSource, ImportAudit], None] = _no_postprocessing
     """Applies tool-specific adjustments to the rows."""
 
-    def plain(self, table: Table) -> Table:
+    def with_clean_headings(self, table: RawTable) -> RawTable:
         """Return the table with cleaned headings."""
-        return replace(table, header=tuple(map(self.written, table.header))) if self.between else table
+        return replace(table, header=tuple(map(self.clean_heading, table.header))) if self.heading_separator else table
 
-    def main(self, source: Source) -> Table | None:
+    def find_guest_table(self, source: ImportSource) -> RawTable | None:
         """Return the table that lists the guests; if several do, the most complete one, as they overlap."""
-        joined = (table for table in source.tables.values() if sum(self.between in one for one in table.header) > 1)
-        fitting = [table for table in map(self.plain, joined) if has(table, self.signs)]
-        return max(fitting, key=lambda one: (len(columns_of(one, self).found), len(one.rows)), default=None)
+        candidates = (
+            table
+            for table in source.tables.values()
+            if sum(self.heading_separator in heading for heading in table.header) > 1
+        )
+        matching = [table for table in map(self.with_clean_headings, candidates) if has_headings(table, self.signature)]
+        return max(
+            matching, key=lambda table: (len(map_tool_columns(table, self).assignments), len(table.rows)), default=None
+        )
 
 
-def has(table: Table, signs: Iterable[str]) -> bool:
+def has_headings(table: RawTable, headings: Iterable[str]) -> bool:
     """Whether a table has all of these headings."""
-    found = {form for heading in table.header for form, _ in forms(heading)}
-    return all(squash(sign) in found for sign in signs)
+    present = {form for heading in table.header for form, _ in heading_variants(heading)}
+    return all(normalise_heading(heading) in present for heading in headings)
 
 
-def columns_of(table: Table, tool: Tool, headings: Headings | None = None) -> Columns:
+def map_tool_columns(table: RawTable, tool: ToolProfile, headings: ToolHeadings | None = None) -> ColumnDetection:
     """Map the columns of a table using a tool's known headings."""
-    columns = Columns(table)
+    columns = ColumnDetection(table)
     reason = Text("a heading used by {tool}", tool=tool.name)
-    words = {name: tuple(map(squash, known)) for name, known in (headings or tool.columns).items()}
-    for number, one in enumerate(meanings(table.header, words)):
-        if one is not None:
-            unit = one.unit or tool.units.get(one.field, "")
-            columns.take(number, one.field, reason, Sureness.CERTAIN, unit)
-    for number, heading in enumerate(table.header if tool.numbered and not columns.of("disk") else ()):
-        plain, unit = bare(re.sub(r"\d+", "", heading))
-        if plain == squash(tool.numbered):
-            columns.take(number, "disk", reason, Sureness.CERTAIN, unit)
+    vocabulary = {
+        name: tuple(map(normalise_heading, spellings)) for name, spellings in (headings or tool.columns).items()
+    }
+    for column, meaning in enumerate(match_headings(table.header, vocabulary)):
+        if meaning is not None:
+            unit = meaning.unit or tool.units.get(meaning.field, "")
+            columns.assign(column, meaning.field, reason, ColumnCertainty.CERTAIN, unit)
+    for column, heading in enumerate(
+        table.header if tool.numbered_disk_heading and not columns.columns_for("disk") else ()
+    ):
+        stem, unit = split_unit(re.sub(r"\d+", "", heading))
+        if stem == normalise_heading(tool.numbered_disk_heading):
+            columns.assign(column, "disk", reason, ColumnCertainty.CERTAIN, unit)
     return columns
 
 
-def tool_format(
-    tool: Tool, lacks: Text, endings: tuple[str, ...] = ("csv", "xlsx"), sheets: frozenset[str] = ANY_SHEET
-) -> Format:
+def build_tool_format(
+    tool: ToolProfile,
+    missing_data: Text,
+    extensions: tuple[str, ...] = ("csv", "xlsx"),
+    sheets: frozenset[str] = ANY_SHEET,
+) -> InventoryFormat:
     """Build the inventory format for a tool profile."""
 
-    def match(source: Source) -> Match:
-        return Match.YES if tool.main(source) else Match.NO
+    def match(source: ImportSource) -> FormatMatch:
+        return FormatMatch.YES if tool.find_guest_table(source) else FormatMatch.NO
 
-    def read(source: Source) -> Part:
-        return _read(tool, source)
+    def read(source: ImportSource) -> InventoryPart:
+        return _read_export(tool, source)
 
-    return Format(Text("{tool}", tool=tool.name), endings, match, read, lacks, sheets)
+    return InventoryFormat(Text("{tool}", tool=tool.name), extensions, match, read, missing_data, sheets)
 
 
-def _read(tool: Tool, source: Source) -> Part:
-    table = tool.main(source)
+def _read_export(tool: ToolProfile, source: ImportSource) -> InventoryPart:
+    table = tool.find_guest_table(source)
     assert table is not None  # guaranteed by match()
-    audit = Audit(source.name)
-    columns = columns_of(table, tool)
-    listed = machines(columns, audit)
-    for signs, headings in tool.beside:
+    audit = ImportAudit(source.name)
+    columns = map_tool_columns(table, tool)
+    machine_list = read_machines(columns, audit)
+    for signature, headings in tool.extra_sheets:
         for other in source.tables.values():
-            if other is not table and has(other, signs):
-                _add(listed.machines, machines(columns_of(other, tool, headings), Audit(source.name)))
-    days = 0 if tool.moment else days_measured(source.tables.values())
-    for machine in listed.machines:
-        machine.days = days
-    tool.finish(listed.machines, source, audit)
-    note_left_out(((one.row, one.excluded) for one in listed.machines), table.name, audit)
-    return Part(
+            if other is not table and has_headings(other, signature):
+                _merge_extra_sheet(
+                    machine_list.machines,
+                    read_machines(map_tool_columns(other, tool, headings), ImportAudit(source.name)),
+                )
+    days = 0 if tool.is_snapshot else find_measured_days(source.tables.values())
+    for machine in machine_list.machines:
+        machine.measured_days = days
+    tool.postprocess(machine_list.machines, source, audit)
+    note_excluded_rows(((machine.row, machine.excluded) for machine in machine_list.machines), table.name, audit)
+    return InventoryPart(
         file=SourceFile(name=source.name, format=tool.name),
         digest=source.digest,
         created=None,
-        rows=listed.rows,
-        unnamed=listed.unnamed,
-        guests=tuple(guests(listed.machines, source.digest)),
-        hosts=_hosts(tool, source),
+        rows=machine_list.rows,
+        unnamed=machine_list.unnamed,
+        guests=tuple(expand_to_guests(machine_list.machines, source.digest)),
+        hosts=_read_hosts(tool, source),
         notes=tuple(audit.notes),
-        tables=(understood(columns, listed.sums),),
+        tables=(summarise_detection(columns, machine_list.sums),),
     )
 
 
-def _add(found: Sequence[Machine], other: Listed) -> None:
+def _merge_extra_sheet(machines: Sequence[MachineRow], other: MachineList) -> None:
     """Sum the rows of another sheet for each guest, matching by identifier, else by name."""
     sums: dict[str, dict[str, Number]] = {}
     loads: dict[str, dict[str, str]] = {}
     for row in other.machines:
-        whose = row.texts.get("identity") or row.name
-        own = sums.setdefault(whose, {})
-        loads[whose] = {name: text for name, text in row.texts.items() if name in ("cpu_use", "memory_use")}
-        for name, figure in row.figures.items():
-            if figure is not None:
-                own[name] = own.get(name, 0) + figure
-    for machine in found:
-        whose = machine.texts.get("identity") or machine.name
-        machine.figures |= sums.get(whose, {})
-        machine.texts |= loads.get(whose, {})
+        guest_key = row.texts.get("identity") or row.name
+        guest_sums = sums.setdefault(guest_key, {})
+        loads[guest_key] = {name: text for name, text in row.texts.items() if name in ("cpu_use", "memory_use")}
+        for name, amount in row.amounts.items():
+            if amount is not None:
+                guest_sums[name] = guest_sums.get(name, 0) + amount
+    for machine in machines:
+        guest_key = machine.texts.get("identity") or machine.name
+        machine.amounts |= sums.get(guest_key, {})
+        machine.texts |= loads.get(guest_key, {})
 
 
-def _hosts(tool: Tool, source: Source) -> tuple[FoundHost, ...] | None:
-    if tool.hosts is None:
+def _read_hosts(tool: ToolProfile, source: ImportSource) -> tuple[ImportedHost, ...] | None:
+    if tool.host_sheet is None:
         return None
-    signs, headings = tool.hosts
-    table = next((one for one in source.tables.values() if has(one, signs)), None)
+    signature, headings = tool.host_sheet
+    table = next((candidate for candidate in source.tables.values() if has_headings(candidate, signature)), None)
     if table is None:
         return None
-    rows = machines(columns_of(table, tool, headings), Audit(source.name)).machines
+    rows = read_machines(map_tool_columns(table, tool, headings), ImportAudit(source.name)).machines
     tables = source.tables.values()
-    adapters = (Sheet(one, PORTS, "") for one in tables if has(one, ("Host", "PNIC Name")))
-    disks = (Sheet(one, DRIVES, "") for one in tables if has(one, ("Host", "Disk Name", "SSD")))
-    ports = {host: found for sheet in adapters for (_, host), found in ports_of(sheet).items()}
-    drives = {host: found for sheet in disks for host, found in drives_of(sheet).items()}
+    adapters = (
+        FieldSheet(candidate, PORT_COLUMNS, "")
+        for candidate in tables
+        if has_headings(candidate, ("Host", "PNIC Name"))
+    )
+    disks = (
+        FieldSheet(candidate, DRIVE_COLUMNS, "")
+        for candidate in tables
+        if has_headings(candidate, ("Host", "Disk Name", "SSD"))
+    )
+    ports = {host: host_ports for sheet in adapters for (_, host), host_ports in read_host_ports(sheet).items()}
+    drives = {host: host_drives for sheet in disks for host, host_drives in read_host_drives(sheet).items()}
     return tuple(
-        replace(_host(row), ports=ports.get(row.name.casefold(), ()), drives=drives.get(row.name.casefold(), ()))
+        replace(_build_host(row), ports=ports.get(row.name.casefold(), ()), drives=drives.get(row.name.casefold(), ()))
         for row in rows
     )
 
 
-def _host(row: Machine) -> FoundHost:
+def _build_host(row: MachineRow) -> ImportedHost:
     sizes = (
-        None if one is None else round(one) for one in map(row.figures.get, ("sockets", "cores", "memory", "vcpus"))
+        None if amount is None else round(amount)
+        for amount in map(row.amounts.get, ("sockets", "cores", "memory", "vcpus"))
     )
     sockets, cores, memory, threads = sizes
     cpu, model = row.texts.get("cpu", ""), row.texts.get("model", "")
-    return FoundHost(key("host", row.name.casefold()), sockets, cores, memory, threads, cpu=cpu, model=model)
+    return ImportedHost(hashed_key("host", row.name.casefold()), sockets, cores, memory, threads, cpu=cpu, model=model)

@@ -9,70 +9,70 @@ from dataclasses import dataclass, field
 from fractions import Fraction
 from typing import Literal
 
-from wizard.importers.columns.cells import Sheet, rows_text
-from wizard.importers.inventory.cluster import with_cluster
-from wizard.importers.inventory.equipment import MOST_SOCKETS, MOST_THREADS, installed
+from wizard.importers.columns.cells import FieldSheet, format_row_numbers
+from wizard.importers.inventory.cluster import merge_cluster
+from wizard.importers.inventory.equipment import MAX_SOCKETS, MAX_THREADS, round_up_to_gib
 from wizard.model.cluster import Cluster
 from wizard.model.inventory import AuditEntry, Excluded, Guest, Hosts, Inventory, SourceFile, Totals
-from wizard.model.measured import Sample, sum_of
+from wizard.model.measured import Sample, sum_samples
 from wizard.model.project import Existing, Server, ServerDrives, ServerPorts
 from wizard.model.text import ENGLISH, Language, Text
-from wizard.model.understood import Understood
+from wizard.model.understood import TableInterpretation
 
-Reason = Literal["template", "placeholder", "vcls", "ft_secondary"]
-Level = Literal["info", "warning", "error"]
+ExclusionReason = Literal["template", "placeholder", "vcls", "ft_secondary"]
+AuditLevel = Literal["info", "warning", "error"]
 
 
 @dataclass(frozen=True)
-class Note:
+class AuditNote:
     """An audit entry that has not yet been rendered in a language."""
 
-    level: Level
+    level: AuditLevel
     text: Text
     where: str
 
 
 @dataclass
-class Audit:
+class ImportAudit:
     """Collects the notes shown to the user about one imported file."""
 
     file: str
-    notes: list[Note] = field(default_factory=list)
+    notes: list[AuditNote] = field(default_factory=list)
 
-    def add(self, level: Level, sheet: str, template: Text, rows: Iterable[int] = ()) -> None:
+    def add(self, level: AuditLevel, sheet: str, template: Text, rows: Iterable[int] = ()) -> None:
         """Add a note about a sheet and, optionally, some of its rows."""
-        listed = rows_text(rows)
+        row_list = format_row_numbers(rows)
         # Each CSV file is its own sheet, and several may form one source.
         where = sheet if sheet in self.file.split(", ") else ", ".join(filter(None, (self.file, sheet)))
         self.notes.append(
-            Note(level, Text("{text}; rows {rows}", text=template, rows=listed) if listed else template, where)
+            AuditNote(level, Text("{text}; rows {rows}", text=template, rows=row_list) if row_list else template, where)
         )
 
-    def take(self, sheet: Sheet) -> None:
+    def add_sheet_notes(self, sheet: FieldSheet) -> None:
         """Add a sheet's notes on how its columns were interpreted."""
         for text in sheet.notes:
             self.add("warning", sheet.table.name, text)
 
 
 @dataclass(frozen=True, slots=True)
-class FoundGuest:
+class ImportedGuest:
     """A guest from a named row, with its exclusion reason and identity."""
 
     guest: Guest
     row: int
-    excluded: Reason | None = None
-    used_stated: int | None = None
+    excluded: ExclusionReason | None = None
+    reported_used_bytes: int | None = None
     """The used space reported in the file; ``guest.used_bytes`` may come from a fallback."""
     identity: str | None = None
     """An identifier that is stable across files, if there is one."""
     origin: str = ""
     """The management server that issued the identity."""
-    rounded: Mapping[str, Fraction] = field(default_factory=dict)
+    rounding_errors: Mapping[str, Fraction] = field(default_factory=dict)
     """The fraction lost by rounding to whole bytes, by field; it is added back in totals."""
 
 
 @dataclass(frozen=True)
-class FoundHost:
+class ImportedHost:
     """A machine that runs guests."""
 
     key: str
@@ -87,7 +87,7 @@ class FoundHost:
 
 
 @dataclass(frozen=True)
-class Part:
+class InventoryPart:
     """The parsed content of one file or folder."""
 
     file: SourceFile
@@ -95,172 +95,179 @@ class Part:
     created: str | None
     rows: int
     unnamed: int
-    guests: tuple[FoundGuest, ...]
-    hosts: tuple[FoundHost, ...] | None
+    guests: tuple[ImportedGuest, ...]
+    hosts: tuple[ImportedHost, ...] | None
     """None if the file has no host list; empty if the list has no rows."""
-    notes: tuple[Note, ...]
-    tables: tuple[Understood, ...] = ()
+    notes: tuple[AuditNote, ...]
+    tables: tuple[TableInterpretation, ...] = ()
     """The detected column mappings, for tables whose headings alone do not determine them."""
     cluster: Cluster = field(default_factory=Cluster)
 
 
-def key(*parts: str) -> str:
+def hashed_key(*parts: str) -> str:
     """Return a unique but opaque identifier, since the parts may be addresses and names."""
     return hashlib.sha256("\0".join(parts).encode(errors="surrogatepass")).hexdigest()[:20]
 
 
-def merge(parts: Sequence[Part], language: Language = ENGLISH) -> Inventory:
+def merge_parts(parts: Sequence[InventoryPart], language: Language = ENGLISH) -> Inventory:
     """Merge several files into one inventory, deduplicating files, guests and hosts."""
-    notes: list[Note] = []
-    kept = _each_file_once(parts, notes)
-    guests = _each_guest_once(kept, notes)
-    _note_gone(kept, notes)
-    found_hosts = _each_host_once(kept, notes)
-    sized = [found for found in guests if found.excluded is None]
-    _note_same_names(sized, notes)
+    notes: list[AuditNote] = []
+    kept = _deduplicate_files(parts, notes)
+    guests = _deduplicate_guests(kept, notes)
+    _note_removed_guests(kept, notes)
+    found_hosts = _deduplicate_hosts(kept, notes)
+    sized = [imported for imported in guests if imported.excluded is None]
+    _note_duplicate_names(sized, notes)
     notes = [note for part in kept for note in part.notes] + notes
     cluster = sum((part.cluster for part in kept), Cluster())
-    nodes, assumed = with_cluster(Existing(), cluster)
-    notes += (Note("warning", text, "Proxmox VE") for text in assumed)
-    left_out = Counter(str(found.excluded) for found in guests if found.excluded is not None)
+    nodes, assumptions = merge_cluster(Existing(), cluster)
+    notes += (AuditNote("warning", text, "Proxmox VE") for text in assumptions)
+    exclusions = Counter(str(imported.excluded) for imported in guests if imported.excluded is not None)
     return Inventory(
         files=tuple(part.file for part in kept),
-        totals=_totals(sized, sum(part.rows for part in kept)),
-        excluded=Excluded(**left_out, unnamed=sum(part.unnamed for part in kept)),
-        hosts=_hosts(found_hosts, notes),
-        servers=(*_servers(found_hosts or ()), *nodes.servers),
+        totals=_guest_totals(sized, sum(part.rows for part in kept)),
+        excluded=Excluded(**exclusions, unnamed=sum(part.unnamed for part in kept)),
+        hosts=_host_totals(found_hosts, notes),
+        servers=(*_hosts_to_servers(found_hosts or ()), *nodes.servers),
         cluster=cluster,
-        audit=tuple(AuditEntry(level=n.level, text=n.text.render(language), where=n.where) for n in notes),
-        guests=tuple(found.guest for found in sized),
+        audit=tuple(AuditEntry(level=note.level, text=note.text.render(language), where=note.where) for note in notes),
+        guests=tuple(imported.guest for imported in sized),
         tables=tuple(table for part in kept for table in part.tables),
     )
 
 
-def known_sum(values: Iterable[int | None]) -> int | None:
+def sum_known(values: Iterable[int | None]) -> int | None:
     """Sum the known values; None if all are unknown, 0 if there are no values."""
-    listed = list(values)
-    known = [value for value in listed if value is not None]
-    return sum(known) if known or not listed else None
+    all_values = list(values)
+    known = [value for value in all_values if value is not None]
+    return sum(known) if known or not all_values else None
 
 
-def _each_file_once(parts: Sequence[Part], notes: list[Note]) -> list[Part]:
-    kept: dict[str, Part] = {}
+def _deduplicate_files(parts: Sequence[InventoryPart], notes: list[AuditNote]) -> list[InventoryPart]:
+    kept: dict[str, InventoryPart] = {}
     for part in parts:
         if (first := kept.setdefault(part.digest, part)) is not part:
             text = Text("has the same content as {first} and is counted once", first=first.file.name)
-            notes.append(Note("info", text, part.file.name))
+            notes.append(AuditNote("info", text, part.file.name))
     return list(kept.values())
 
 
-def _each_guest_once(parts: Sequence[Part], notes: list[Note]) -> list[FoundGuest]:
+def _deduplicate_guests(parts: Sequence[InventoryPart], notes: list[AuditNote]) -> list[ImportedGuest]:
     """Drop guests that an earlier file has; if both exports are dated, keep the newer data."""
     if len(parts) == 1:
         return list(parts[0].guests)
-    kept: list[FoundGuest] = []
-    at: dict[str, list[tuple[int, Part]]] = {}
+    kept: list[ImportedGuest] = []
+    by_identity: dict[str, list[tuple[int, InventoryPart]]] = {}
     for part in parts:
         repeated: list[int] = []
-        before = {identity: list(places) for identity, places in at.items()}
-        for found in part.guests:
-            place = next((p for p in before.get(found.identity or "", ()) if _same(kept[p[0]], found)), None)
-            if place is None:
-                if found.identity:
-                    at.setdefault(found.identity, []).append((len(kept), part))
-                kept.append(found)
+        earlier = {identity: list(entries) for identity, entries in by_identity.items()}
+        for imported in part.guests:
+            previous = next(
+                (
+                    entry
+                    for entry in earlier.get(imported.identity or "", ())
+                    if _is_same_guest(kept[entry[0]], imported)
+                ),
+                None,
+            )
+            if previous is None:
+                if imported.identity:
+                    by_identity.setdefault(imported.identity, []).append((len(kept), part))
+                kept.append(imported)
                 continue
-            repeated.append(found.row)
-            if part.created and place[1].created and part.created > place[1].created:
-                kept[place[0]] = found
+            repeated.append(imported.row)
+            if part.created and previous[1].created and part.created > previous[1].created:
+                kept[previous[0]] = imported
         if repeated:
             text = Text(
                 "VMs also found in an earlier file, counted once: {count} (from the newer export if both are dated, "
                 "otherwise from the first file); rows {rows}",
                 count=len(repeated),
-                rows=rows_text(repeated),
+                rows=format_row_numbers(repeated),
             )
-            notes.append(Note("warning", text, part.file.name))
+            notes.append(AuditNote("warning", text, part.file.name))
     return kept
 
 
-def _note_gone(parts: Sequence[Part], notes: list[Note]) -> None:
+def _note_removed_guests(parts: Sequence[InventoryPart], notes: list[AuditNote]) -> None:
     """Report guests missing from a newer export of the same server, as they may have been deleted."""
-    newest: dict[str, Part] = {}
-    for part in sorted((part for part in parts if part.created), key=lambda one: one.created or ""):
-        newest |= dict.fromkeys({found.origin for found in part.guests if found.origin}, part)
-    there = {found.identity for part in newest.values() for found in part.guests}
+    newest: dict[str, InventoryPart] = {}
+    for part in sorted((part for part in parts if part.created), key=lambda part: part.created or ""):
+        newest |= dict.fromkeys({imported.origin for imported in part.guests if imported.origin}, part)
+    current = {imported.identity for part in newest.values() for imported in part.guests}
     for part in parts:
-        gone = [
-            found
-            for found in part.guests
-            if found.excluded is None
-            and found.identity
-            and found.identity not in there
+        removed = [
+            imported
+            for imported in part.guests
+            if imported.excluded is None
+            and imported.identity
+            and imported.identity not in current
             and part.created
-            and newest.get(found.origin, part) is not part
+            and newest.get(imported.origin, part) is not part
         ]
-        if gone:
+        if removed:
             text = Text(
                 "VMs missing from the newer export, still counted: {count} ({names})",
-                count=len(gone),
-                names=", ".join(found.guest.name[:60] for found in gone[:8]),
+                count=len(removed),
+                names=", ".join(imported.guest.name[:60] for imported in removed[:8]),
             )
-            notes.append(Note("warning", text, part.file.name))
+            notes.append(AuditNote("warning", text, part.file.name))
 
 
-def _same(one: FoundGuest, other: FoundGuest) -> bool:
+def _is_same_guest(first: ImportedGuest, second: ImportedGuest) -> bool:
     """Whether guests with one identity are the same. Across servers, only an equal name means a move."""
-    if one.origin and one.origin == other.origin:
+    if first.origin and first.origin == second.origin:
         return True
-    return one.guest.name.casefold() == other.guest.name.casefold()
+    return first.guest.name.casefold() == second.guest.name.casefold()
 
 
-def _note_same_names(guests: Sequence[FoundGuest], notes: list[Note]) -> None:
-    names = Counter(found.guest.name.casefold() for found in guests)
-    doubled = sorted({found.guest.name for found in guests if names[found.guest.name.casefold()] > 1})
-    if doubled:
+def _note_duplicate_names(guests: Sequence[ImportedGuest], notes: list[AuditNote]) -> None:
+    names = Counter(imported.guest.name.casefold() for imported in guests)
+    duplicates = sorted({imported.guest.name for imported in guests if names[imported.guest.name.casefold()] > 1})
+    if duplicates:
         text = Text(
             "names shared by several VMs, all counted: {count} ({names})",
-            count=len(doubled),
-            names=", ".join(name[:60] for name in doubled[:8]),
+            count=len(duplicates),
+            names=", ".join(name[:60] for name in duplicates[:8]),
         )
-        notes.append(Note("warning", text, ""))
+        notes.append(AuditNote("warning", text, ""))
 
 
-def _each_host_once(parts: Sequence[Part], notes: list[Note]) -> tuple[FoundHost, ...] | None:
-    listed = [part.hosts for part in parts if part.hosts is not None]
-    if not listed:
+def _deduplicate_hosts(parts: Sequence[InventoryPart], notes: list[AuditNote]) -> tuple[ImportedHost, ...] | None:
+    host_lists = [part.hosts for part in parts if part.hosts is not None]
+    if not host_lists:
         return None
-    hosts: dict[str, FoundHost] = {}
+    hosts: dict[str, ImportedHost] = {}
     repeated = 0
-    for host in (host for part in listed for host in part):
+    for host in (host for part in host_lists for host in part):
         repeated += host.key in hosts
         hosts.setdefault(host.key, host)
     if repeated:
-        notes.append(Note("info", Text("hosts listed more than once, counted once: {count}", count=repeated), ""))
+        notes.append(AuditNote("info", Text("hosts listed more than once, counted once: {count}", count=repeated), ""))
     return tuple(hosts.values())
 
 
-def _servers(hosts: Iterable[FoundHost]) -> tuple[Server, ...]:
+def _hosts_to_servers(hosts: Iterable[ImportedHost]) -> tuple[Server, ...]:
     """Convert the hosts to existing servers, grouping identical models."""
-    alike = Counter(
+    counts = Counter(
         Server(
             name=host.model,
             count=1,
             cpu=host.cpu or None,
-            sockets=host.sockets if (host.sockets or 0) <= MOST_SOCKETS else None,
+            sockets=host.sockets if (host.sockets or 0) <= MAX_SOCKETS else None,
             cores=host.cores,
-            threads=host.threads if host.cores <= (host.threads or 0) <= MOST_THREADS else None,
-            memory=installed(host.memory_bytes),
+            threads=host.threads if host.cores <= (host.threads or 0) <= MAX_THREADS else None,
+            memory=round_up_to_gib(host.memory_bytes),
             ports=host.ports,
             drives=host.drives,
         )
         for host in hosts
-        if host.cores and host.cores <= MOST_THREADS and host.memory_bytes
+        if host.cores and host.cores <= MAX_THREADS and host.memory_bytes
     )
-    return tuple(server.model_copy(update={"count": number}) for server, number in alike.items())
+    return tuple(server.model_copy(update={"count": number}) for server, number in counts.items())
 
 
-def _hosts(hosts: Sequence[FoundHost] | None, notes: list[Note]) -> Hosts:
+def _host_totals(hosts: Sequence[ImportedHost] | None, notes: list[AuditNote]) -> Hosts:
     if hosts is None:
         return Hosts()
     columns = {
@@ -275,40 +282,40 @@ def _hosts(hosts: Sequence[FoundHost] | None, notes: list[Note]) -> Hosts:
                 "hosts that do not report their {what}: {unknown} of {count}; the total covers only the others",
                 unknown=unknown,
                 count=len(values),
-                what=_WHAT[name],
+                what=_FIELD_LABELS[name],
             )
-            notes.append(Note("warning", text, ""))
-    return Hosts(count=len(hosts), **{name: known_sum(values) if values else None for name, values in columns.items()})
+            notes.append(AuditNote("warning", text, ""))
+    return Hosts(count=len(hosts), **{name: sum_known(values) if values else None for name, values in columns.items()})
 
 
-_WHAT = {"sockets": Text("sockets"), "cores": Text("cores"), "memory_bytes": Text("memory")}
+_FIELD_LABELS = {"sockets": Text("sockets"), "cores": Text("cores"), "memory_bytes": Text("memory")}
 
 
-def _totals(guests: Sequence[FoundGuest], rows: int) -> Totals:
-    power = Counter(found.guest.power for found in guests)
-    says_power = not guests or len(power) > (None in power)
+def _guest_totals(guests: Sequence[ImportedGuest], rows: int) -> Totals:
+    power = Counter(imported.guest.power for imported in guests)
+    has_power_states = not guests or len(power) > (None in power)
 
     def total(name: str, values: Iterable[int | None]) -> int | None:
-        known = known_sum(values)
-        lost = sum(found.rounded[name] for found in guests if name in found.rounded)
-        return None if known is None else known + round(lost)
+        known = sum_known(values)
+        rounding_error = sum(imported.rounding_errors[name] for imported in guests if name in imported.rounding_errors)
+        return None if known is None else known + round(rounding_error)
 
     return Totals(
         rows=rows,
         guests=len(guests),
-        powered_on=power["on"] if says_power else None,
-        powered_off=power["off"] if says_power else None,
-        suspended=power["suspended"] if says_power else None,
-        vcpus=known_sum(found.guest.vcpus for found in guests),
-        memory_bytes=total("memory", (found.guest.memory_bytes for found in guests)),
-        provisioned_bytes=total("provisioned", (found.guest.provisioned_bytes for found in guests)),
-        used_bytes=total("used", (found.used_stated for found in guests)),
-        measured=sum_of(_samples(guests)),
+        powered_on=power["on"] if has_power_states else None,
+        powered_off=power["off"] if has_power_states else None,
+        suspended=power["suspended"] if has_power_states else None,
+        vcpus=sum_known(imported.guest.vcpus for imported in guests),
+        memory_bytes=total("memory", (imported.guest.memory_bytes for imported in guests)),
+        provisioned_bytes=total("provisioned", (imported.guest.provisioned_bytes for imported in guests)),
+        used_bytes=total("used", (imported.reported_used_bytes for imported in guests)),
+        measured=sum_samples(_utilisation_samples(guests)),
     )
 
 
-def _samples(guests: Iterable[FoundGuest]) -> Iterator[Sample]:
-    for guest in (found.guest for found in guests):
+def _utilisation_samples(guests: Iterable[ImportedGuest]) -> Iterator[Sample]:
+    for guest in (imported.guest for imported in guests):
         if guest.cpu_percent is not None or guest.memory_used_bytes is not None:
-            given, used = (guest.vcpus, guest.memory_bytes), (guest.cpu_percent, guest.memory_used_bytes)
-            yield Sample(1, *given, *used, guest.measured_days)
+            allocated, used = (guest.vcpus, guest.memory_bytes), (guest.cpu_percent, guest.memory_used_bytes)
+            yield Sample(1, *allocated, *used, guest.measured_days)

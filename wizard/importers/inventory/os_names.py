@@ -8,14 +8,14 @@ from collections.abc import Mapping
 from functools import lru_cache
 from typing import Final
 
-from wizard.assets import Assets, folder
+from wizard.assets import AssetKind, asset_folder
 
-_WORDS: Final = tomllib.loads((folder(Assets.RESOURCES) / "guest_systems.toml").read_text(encoding="utf-8"))
-_ROLES: Final[Mapping[str, re.Pattern[str]]] = {
-    role: re.compile(pattern, re.IGNORECASE) for role, pattern in _WORDS["roles"].items()
+_PATTERNS: Final = tomllib.loads((asset_folder(AssetKind.RESOURCES) / "guest_systems.toml").read_text(encoding="utf-8"))
+_ROLE_PATTERNS: Final[Mapping[str, re.Pattern[str]]] = {
+    role: re.compile(pattern, re.IGNORECASE) for role, pattern in _PATTERNS["roles"].items()
 }
-_KINDS: Final[Mapping[str, re.Pattern[str]]] = {
-    kind: re.compile("|".join(_WORDS[kind]), re.IGNORECASE) for kind in ("windows_server", "old")
+_OS_PATTERNS: Final[Mapping[str, re.Pattern[str]]] = {
+    kind: re.compile("|".join(_PATTERNS[kind]), re.IGNORECASE) for kind in ("windows_server", "old")
 }
 
 
@@ -28,27 +28,27 @@ def is_windows_server(system: str) -> bool:
     >>> [is_windows_server(f"Microsoft Windows {name} (64-bit)") for name in ("Server 2022", "10")]
     [True, False]
     """
-    return _KINDS["windows_server"].search(system) is not None
+    return _OS_PATTERNS["windows_server"].search(system) is not None
 
 
 @lru_cache(maxsize=1024)
-def is_old(system: str) -> bool:
+def is_legacy_os(system: str) -> bool:
     """Whether an operating system predates current KVM guest drivers; “or later” versions do not count.
 
     Examples
     --------
-    >>> [is_old(name) for name in ("Microsoft Windows Server 2008 R2 (64-bit)", "CentOS 4/5 or later (64-bit)")]
+    >>> [is_legacy_os(name) for name in ("Microsoft Windows Server 2008 R2 (64-bit)", "CentOS 4/5 or later (64-bit)")]
     [True, False]
     """
-    return "later" not in system and _KINDS["old"].search(system) is not None
+    return "later" not in system and _OS_PATTERNS["old"].search(system) is not None
 
 
-def role_of(name: str) -> str:
+def guess_role(name: str) -> str:
     """Guess a guest's role from its name, as one short word.
 
     Examples
     --------
-    >>> [role_of(name) for name in ("MUC-SQL01", "srv-dc-02", "Adler", "4 vCPU, 16 GiB")]
+    >>> [guess_role(name) for name in ("MUC-SQL01", "srv-dc-02", "Adler", "4 vCPU, 16 GiB")]
     ['db', 'dc', 'vm', 'vm']
     """
-    return next((role for role, pattern in _ROLES.items() if pattern.search(name)), "vm")
+    return next((role for role, pattern in _ROLE_PATTERNS.items() if pattern.search(name)), "vm")

@@ -10,27 +10,35 @@ from contextlib import contextmanager
 from dataclasses import replace
 from pathlib import Path
 
-from wizard.importers.columns.rows import headed
+from wizard.importers.columns.rows import locate_header
 from wizard.importers.files import csvtext, limits, prescan, tables
-from wizard.importers.files.tables import ANY_SHEET, Source, Table
+from wizard.importers.files.tables import ANY_SHEET, ImportSource, RawTable
 from wizard.importers.files.xls_prescan import MAGIC
-from wizard.importers.formats import Format, Match, best, csv_sheet, formats, headed_sheets, understood
+from wizard.importers.formats import (
+    FormatMatch,
+    InventoryFormat,
+    all_formats,
+    describe_formats,
+    detect_csv_sheet,
+    detect_format,
+    identify_sheets,
+)
 from wizard.importers.inventory import merging, preview
-from wizard.importers.inventory.merging import Note, Part
-from wizard.model.faults import FileFault, system_reason
+from wizard.importers.inventory.merging import AuditNote, InventoryPart
+from wizard.model.faults import FileFault, describe_os_error
 from wizard.model.inventory import Inventory
-from wizard.model.progress import in_stages, stage
+from wizard.model.progress import map_with_progress, progress_stage
 from wizard.model.text import ENGLISH, Language, Text
 
-_WORKBOOKS = (b"PK", MAGIC)
-_Loose = tuple[Path, str, Table]
+_WORKBOOK_SIGNATURES = (b"PK", MAGIC)
+_CsvSheet = tuple[Path, str, RawTable]
 """A CSV file's path, sheet name and table."""
-_HEAD = 1 << 14
-_TABLES = frozenset({".csv", ".xlsx", ".xls", ".xlsm", ".txt", ".json"})
+_HEAD_BYTES = 1 << 14
+_EXPORT_SUFFIXES = frozenset({".csv", ".xlsx", ".xls", ".xlsm", ".txt", ".json"})
 
 
 def import_files(
-    paths: Sequence[Path], language: Language = ENGLISH, given: Mapping[str, str] | None = None
+    paths: Sequence[Path], language: Language = ENGLISH, overrides: Mapping[str, str] | None = None
 ) -> Inventory:
     """Import files and folders into one merged inventory.
 
@@ -42,40 +50,40 @@ def import_files(
         If one of them cannot be used.
     """
     try:
-        with _no_collecting():
-            with stage(0, 0.55):
-                sources = [replace(source, given=given or {}) for source in open_sources(paths)]
-            with stage(0.55, 0.95):
-                parts = in_stages(_part, sources)
+        with _gc_paused():
+            with progress_stage(0, 0.55):
+                sources = [replace(source, column_overrides=overrides or {}) for source in open_sources(paths)]
+            with progress_stage(0.55, 0.95):
+                parts = map_with_progress(_parse_source, sources)
             del sources  # otherwise the next garbage collection traverses all their cells
-            with stage(0.95, 1):
-                return merging.merge(parts, language)
+            with progress_stage(0.95, 1):
+                return merging.merge_parts(parts, language)
     except OSError as error:
         name = Path(str(error.filename or paths[0])).name
-        raise FileFault(name, [Text("cannot be read ({detail})", detail=system_reason(error))]) from error
+        raise FileFault(name, [Text("cannot be read ({detail})", detail=describe_os_error(error))]) from error
 
 
 @contextmanager
-def _no_collecting() -> Iterator[None]:
+def _gc_paused() -> Iterator[None]:
     """Pause garbage collection: the hundred thousand new cells and guests have no reference cycles."""
-    was = gc.isenabled()
+    was_enabled = gc.isenabled()
     gc.disable()
     try:
         yield
     finally:
-        if was:
+        if was_enabled:
             gc.enable()
 
 
-def _part(source: Source) -> Part:
+def _parse_source(source: ImportSource) -> InventoryPart:
     """Parse a source and add a note on the data that its format never provides."""
-    known = format_of(source)
-    part = known.read(source)
-    notes = (Note("warning", text, source.name) for text in source.notes)
-    return replace(part, notes=(*notes, *part.notes, Note("info", known.lacks, source.name)))
+    source_format = require_format(source)
+    part = source_format.read(source)
+    notes = (AuditNote("warning", text, source.name) for text in source.notes)
+    return replace(part, notes=(*notes, *part.notes, AuditNote("info", source_format.missing_data, source.name)))
 
 
-def format_of(source: Source) -> Format:
+def require_format(source: ImportSource) -> InventoryFormat:
     """Return the format that recognises a source.
 
     Raises
@@ -83,64 +91,72 @@ def format_of(source: Source) -> Format:
     FileFault
         If none does; the message lists the content found and the supported formats.
     """
-    known, _ = best(source)
-    if known is None:
-        found = ", ".join(name[:40] for name in source.sheets[:12]) or "–"
+    source_format, _ = detect_format(source)
+    if source_format is None:
+        sheet_names = ", ".join(name[:40] for name in source.sheets[:12]) or "–"
         raise FileFault(
             source.name,
-            [Text("has an unknown format: found {found}; expected {formats}", found=found, formats=understood())],
+            [
+                Text(
+                    "has an unknown format: found {found}; expected {formats}",
+                    found=sheet_names,
+                    formats=describe_formats(),
+                )
+            ],
         )
-    return known
+    return source_format
 
 
-def open_sources(paths: Sequence[Path]) -> list[Source]:
+def open_sources(paths: Sequence[Path]) -> list[ImportSource]:
     """Open files and folders; CSV files in one folder that complement each other form one source."""
-    sources: list[Source] = []
-    loose: list[_Loose] = []
-    for at, path in enumerate(paths):
-        with stage(at, at + 1, of=len(paths)):
+    sources: list[ImportSource] = []
+    csv_sheets: list[_CsvSheet] = []
+    for index, path in enumerate(paths):
+        with progress_stage(index, index + 1, total=len(paths)):
             if path.is_dir():
-                sources += _folder(path)
+                sources += _open_folder(path)
             elif (kind := file_kind(path)) == "csv":
-                loose.append((path, *_csv(path)))
+                csv_sheets.append((path, *_open_csv(path)))
             elif kind == "text":
-                sources.append(tables.read_text(path))
+                sources.append(tables.read_text_source(path))
             else:
-                sources.append(_workbook(path))
-    return sources + _grouped(loose)
+                sources.append(_open_workbook(path))
+    return sources + _group_csv_sheets(csv_sheets)
 
 
-def _workbook(path: Path) -> Source:
+def _open_workbook(path: Path) -> ImportSource:
     """Read the sheets that a format knows by name, or all sheets if those do not identify the format."""
-    unread = _unread(path)
-    source = tables.read_workbook(path, _wanted(), unread)
-    if best(source)[1] is Match.YES:
+    unused = _unused_columns(path)
+    source = tables.read_workbook(path, _known_sheet_names(), unused)
+    if detect_format(source)[1] is FormatMatch.YES:
         return source
-    if unread or len(source.tables) < len(source.sheets):
+    if unused or len(source.tables) < len(source.sheets):
         source = tables.read_workbook(path, ANY_SHEET)
-    return replace(source, tables=headed_sheets(source.tables))
+    return replace(source, tables=identify_sheets(source.tables))
 
 
-def _unread(path: Path) -> dict[str, list[int]]:
+def _unused_columns(path: Path) -> dict[str, list[int]]:
     """Return, by sheet, the columns that the workbook's format does not use, judging by a preview."""
     try:
         with zipfile.ZipFile(path) as book:
-            glance = preview.of_workbook(path.name, book)
-    except prescan.FAULTS:
+            sample = preview.preview_workbook(path.name, book)
+    except prescan.ARCHIVE_ERRORS:
         return {}
-    known, match = best(glance)
-    if known is None or match is not Match.YES or known.sheets == ANY_SHEET:
+    source_format, match = detect_format(sample)
+    if source_format is None or match is not FormatMatch.YES or source_format.sheets == ANY_SHEET:
         return {}
     return {
         name: [
-            at for at, heading in enumerate(glance.tables[name].header) if heading and not known.reads(name, heading)
+            column
+            for column, heading in enumerate(sample.tables[name].header)
+            if heading and not source_format.uses_column(name, heading)
         ]
-        for name in known.sheets & glance.tables.keys()
+        for name in source_format.sheets & sample.tables.keys()
     }
 
 
-def _wanted() -> frozenset[str]:
-    return frozenset(sheet for one in formats() for sheet in one.sheets)
+def _known_sheet_names() -> frozenset[str]:
+    return frozenset(sheet for entry in all_formats() for sheet in entry.sheets)
 
 
 def file_kind(path: Path) -> str:
@@ -156,17 +172,17 @@ def file_kind(path: Path) -> str:
     if not path.is_file():
         raise FileFault(path.name, [Text("is not a file")])
     with path.open("rb") as file:
-        head = file.read(_HEAD)
+        head = file.read(_HEAD_BYTES)
         if not head:
             raise FileFault(path.name, [Text("is empty")])
-    if head.startswith(_WORKBOOKS):
+    if head.startswith(_WORKBOOK_SIGNATURES):
         return "workbook"
-    return "text" if csvtext.is_document(head) and path.suffix.casefold() != ".csv" else "csv"
+    return "text" if csvtext.looks_like_json_or_xml(head) and path.suffix.casefold() != ".csv" else "csv"
 
 
-def _folder(path: Path) -> list[Source]:
+def _open_folder(path: Path) -> list[ImportSource]:
     """Open the exports in a folder: workbooks, or CSV files that may come from several servers."""
-    files = sorted(file for file in path.iterdir() if file.is_file() and file.suffix.casefold() in _TABLES)
+    files = sorted(file for file in path.iterdir() if file.is_file() and file.suffix.casefold() in _EXPORT_SUFFIXES)
     files = [file for file in files if not file.name.startswith(("~$", "."))]
     if not files:
         reason = Text("the folder contains no CSV files or workbooks: choose the folder with the export")
@@ -178,47 +194,49 @@ def _folder(path: Path) -> list[Source]:
         )
         raise FileFault(path.name, [reason])
     sources = open_sources(files)
-    known = [source for source in sources if best(source)[0] is not None]
-    if not known or len(known) == len(sources):
+    recognised = [source for source in sources if detect_format(source)[0] is not None]
+    if not recognised or len(recognised) == len(sources):
         return sources
-    strange = ", ".join(source.name for source in sources if source not in known)
-    note = Text("files in the folder that are not inventories were skipped: {files}", files=strange[:200])
-    return [replace(known[0], notes=(note,)), *known[1:]]
+    unrecognised = ", ".join(source.name for source in sources if source not in recognised)
+    note = Text("files in the folder that are not inventories were skipped: {files}", files=unrecognised[:200])
+    return [replace(recognised[0], notes=(note,)), *recognised[1:]]
 
 
-def _csv(path: Path) -> tuple[str, Table]:
+def _open_csv(path: Path) -> tuple[str, RawTable]:
     """Read a CSV file and return its sheet name and table."""
     if file_kind(path) == "workbook":
         raise FileFault(
             path.name, [Text("is named as a CSV file but is a workbook: rename it to .xlsx and import that")]
         )
-    table = headed(tables.read_csv(path, path.name))
-    sheet = csv_sheet(path.name, table.header)
+    table = locate_header(tables.read_csv(path, path.name))
+    sheet = detect_csv_sheet(path.name, table.header)
     return (sheet, replace(table, name=sheet)) if sheet else (path.name.casefold(), table)
 
 
-def _grouped(read: Sequence[_Loose]) -> list[Source]:
+def _group_csv_sheets(csv_sheets: Sequence[_CsvSheet]) -> list[ImportSource]:
     """Group the CSV files of a folder that are sheets of one export.
 
     A sheet that occurs twice means several exports; the rest of the file name then determines the group.
     """
-    groups: list[tuple[tuple[Path, str], dict[str, Table], list[Path]]] = []
-    times = Counter((path.resolve().parent, sheet) for path, sheet, _ in read)
-    several = {folder for (folder, _), count in times.items() if count > 1}
-    for path, sheet, table in read:
+    groups: list[tuple[tuple[Path, str], dict[str, RawTable], list[Path]]] = []
+    counts = Counter((path.resolve().parent, sheet) for path, sheet, _ in csv_sheets)
+    multi_export_folders = {folder for (folder, _), count in counts.items() if count > 1}
+    for path, sheet, table in csv_sheets:
         folder = path.resolve().parent
-        place = (folder, path.stem.casefold().replace(sheet, "") if folder in several else "")
-        group = next((one for one in groups if one[0] == place and sheet not in one[1]), None)
+        export_key = (folder, path.stem.casefold().replace(sheet, "") if folder in multi_export_folders else "")
+        group = next(
+            (candidate for candidate in groups if candidate[0] == export_key and sheet not in candidate[1]), None
+        )
         if group is None:
-            groups.append((place, {sheet: table}, [path]))
+            groups.append((export_key, {sheet: table}, [path]))
         else:
             group[1][sheet] = table
             group[2].append(path)
-    return [_csv_source(found, files) for _, found, files in groups]
+    return [_build_csv_source(sheets, files) for _, sheets, files in groups]
 
 
-def _csv_source(found: dict[str, Table], files: list[Path]) -> Source:
+def _build_csv_source(sheets: dict[str, RawTable], files: list[Path]) -> ImportSource:
     """Combine CSV files into one source; a single file is described by its headings."""
     names = tuple(file.name for file in files)
-    seen = next(iter(found.values())).header if len(files) == 1 else names
-    return Source(", ".join(names)[:120], found, seen, tables.digest(files))
+    labels = next(iter(sheets.values())).header if len(files) == 1 else names
+    return ImportSource(", ".join(names)[:120], sheets, labels, tables.hash_files(files))

@@ -8,37 +8,39 @@ from fractions import Fraction
 from itertools import islice
 from typing import Final
 
-from wizard.importers.columns.cells import squash
-from wizard.importers.files.tables import Cell, Table
-from wizard.model.numerals import measures
+from wizard.importers.columns.cells import normalise_heading
+from wizard.importers.files.tables import Cell, RawTable
+from wizard.model.numerals import parse_quantities
 
-_PERIODS: Final = frozenset(
+_PERIOD_LABELS: Final = frozenset(
     ("performancehistory", "performanceduration", "duration", "collectionduration", "projectduration", "timerange")
 )
 _PERIOD: Final = re.compile(r"(\d+(?:[.,]\d+)?)\s*(hour|day|week|month)s?", re.IGNORECASE)
-_DAYS: Final = {"hour": Fraction(1, 24), "day": Fraction(1), "week": Fraction(7), "month": Fraction(30)}
-_LINES: Final = 60
+_DAYS_PER_UNIT: Final = {"hour": Fraction(1, 24), "day": Fraction(1), "week": Fraction(7), "month": Fraction(30)}
+_SEARCH_ROWS: Final = 60
 
 
-def percent(cell: Cell) -> Fraction | None:
+def parse_percent(cell: Cell) -> Fraction | None:
     """Parse a cell as a percentage from 0 to 100, or return None.
 
     Examples
     --------
-    >>> [str(percent(cell)) for cell in ("12,5 %", 7.25, "", "120")]
+    >>> [str(parse_percent(cell)) for cell in ("12,5 %", 7.25, "", "120")]
     ['25/2', '29/4', 'None', 'None']
     """
     if isinstance(cell, bool):
         return None
-    found = [one for one in measures(str(cell), "%") if 0 <= one <= 100]
-    return found[-1] if found else None
+    values = [value for value in parse_quantities(str(cell), "%") if 0 <= value <= 100]
+    return values[-1] if values else None
 
 
-def days_measured(tables: Iterable[Table]) -> int | None:
+def find_measured_days(tables: Iterable[RawTable]) -> int | None:
     """Return the measurement period in days from an export's settings, if given; 0 means under a day."""
     for table in tables:
-        for cells in (table.header, *(cells for _, cells in islice(table.rows, _LINES))):
-            stated = len(cells) > 1 and squash(str(cells[0])) in _PERIODS and _PERIOD.search(str(cells[1]))
-            if stated:
-                return int(Fraction(stated[1].replace(",", ".")) * _DAYS[stated[2].casefold()])
+        for cells in (table.header, *(cells for _, cells in islice(table.rows, _SEARCH_ROWS))):
+            period = (
+                len(cells) > 1 and normalise_heading(str(cells[0])) in _PERIOD_LABELS and _PERIOD.search(str(cells[1]))
+            )
+            if period:
+                return int(Fraction(period[1].replace(",", ".")) * _DAYS_PER_UNIT[period[2].casefold()])
     return None

@@ -8,73 +8,78 @@ from __future__ import annotations
 import re
 from collections.abc import Mapping
 
-from wizard.importers.tender.classes import ticked
-from wizard.model.tender import BUYERS_WORDS, MET, AnswerStatus, RequirementField, Written
+from wizard.importers.tender.classes import parse_tick
+from wizard.model.tender import MET_STATUSES, STATUS_SYNONYMS, AnswerStatus, ManualEntry, RequirementField
 
-_STATUS: Mapping[str, AnswerStatus] = {
-    word: status for status, words in reversed(list(BUYERS_WORDS.items())) for word in words
+_STATUS_BY_WORD: Mapping[str, AnswerStatus] = {
+    word: status for status, words in reversed(list(STATUS_SYNONYMS.items())) for word in words
 }
-_LEADING = {word for word in _STATUS if len(word) > len("ja")} | {"ja", "no"}
+_LEADING_ANSWERS = {word for word in _STATUS_BY_WORD if len(word) > len("ja")} | {"ja", "no"}
 """Answers that may be followed by a comma and more text; shorter ones could be initials or units."""
-_BEGINS = re.compile(
-    f"({'|'.join(re.escape(word) for word in sorted(_LEADING - {'no', 'nicht'}, key=len, reverse=True))})(?!\\w)"
+_ANSWER_PREFIX = re.compile(
+    f"("
+    f"{'|'.join(re.escape(word) for word in sorted(_LEADING_ANSWERS - {'no', 'nicht'}, key=len, reverse=True))})(?!\\w)"
 )
 """Answers that may start a sentence, such as ``erfüllt durch``, but not ``no single point of failure``."""
-_CLAUSE = re.compile(r"[,;:!(\n]|\s[-–—]\s")
-_DOUBT = re.compile(
+_CLAUSE_BREAK = re.compile(r"[,;:!(\n]|\s[-–—]\s")
+_QUALIFIER = re.compile(
     r"\?|\b(aber|jedoch|nur|erst|nicht|außer|ausser|teilweise|bedingt|sofern|falls|wenn|geplant|voraussichtlich|"
     r"but|however|only|not|except|partly|partially|unless|if|cannot|planned)\b"
 )
 """Words that may qualify or retract a yes."""
-_BOX = re.compile(r"([☐☑☒✓✔])\s*([^☐☑☒✓✔]+)")
-_SAYS = re.compile(r"[^\W_]|[✓✔☑☒●•]")
-_ASKS = re.compile(
+_CHECKBOX = re.compile(r"([☐☑☒✓✔])\s*([^☐☑☒✓✔]+)")
+_HAS_CONTENT = re.compile(r"[^\W_]|[✓✔☑☒●•]")
+_PLACEHOLDER = re.compile(
     r"\W*((bitte|please)\b[^.]{0,40}\b((aus)?wählen|ausfüllen|eintragen|angeben|ankreuzen|choose|select|enter|fill)\b"
     r"[^.]{0,30}|(vom bieter )?(auszufüllen|einzutragen)|to be (filled in|completed)( by the bidder)?)\W*"
 )
 """Placeholder text that buyers put in an unanswered cell."""
 
 
-def offered(words: str) -> tuple[str, ...]:
+def parse_choices(text: str) -> tuple[str, ...]:
     """Return the answer options listed in a text such as ``Fulfilled (yes/no)``.
 
     Examples
     --------
-    >>> offered("Fulfilled (yes/no)"), offered("Yes, see page 3")
+    >>> parse_choices("Fulfilled (yes/no)"), parse_choices("Yes, see page 3")
     (('yes', 'no'), ())
     """
-    for said in (*re.findall(r"[\[(]([^\])]+)[\])]", words), words):
-        parts = tuple(part.strip(" ?:") for part in re.split(r"[/|,;]|\boder\b|\bor\b", said))
-        if len(parts) > 1 and all(part.casefold() in _STATUS for part in parts):
+    for fragment in (*re.findall(r"[\[(]([^\])]+)[\])]", text), text):
+        parts = tuple(part.strip(" ?:") for part in re.split(r"[/|,;]|\boder\b|\bor\b", fragment))
+        if len(parts) > 1 and all(part.casefold() in _STATUS_BY_WORD for part in parts):
             return parts
     return ()
 
 
-def status_said(words: str) -> AnswerStatus | None:
+def parse_status(text: str) -> AnswerStatus | None:
     """Return the answer status that a text expresses, or None if it is unclear.
 
     Examples
     --------
-    >>> status_said("Ja"), status_said("erfüllt durch Ceph"), status_said("No, not yet"), status_said("teilweise")
+    >>> parse_status("Ja"), parse_status("erfüllt durch Ceph"), parse_status("No, not yet"), parse_status("teilweise")
     ('fulfilled', 'fulfilled', 'not', 'partly')
-    >>> status_said("Ja, aber erst 2028"), status_said("No single point of failure"), status_said("128")
+    >>> parse_status("Ja, aber erst 2028"), parse_status("No single point of failure"), parse_status("128")
     (None, None, None)
     """
-    folded = words.casefold().strip(" .!\n")
-    if folded in _STATUS:
-        return _STATUS[folded]
-    if not folded.isdigit() and (said := ticked(folded)) is not None:
-        return "fulfilled" if said else "not"
-    first = _CLAUSE.split(folded, maxsplit=1)[0].strip()
-    if first not in _LEADING:
-        begun = _BEGINS.match(folded)
-        if begun is None:
+    folded = text.casefold().strip(" .!\n")
+    if folded in _STATUS_BY_WORD:
+        return _STATUS_BY_WORD[folded]
+    if not folded.isdigit() and (is_ticked := parse_tick(folded)) is not None:
+        return "fulfilled" if is_ticked else "not"
+    first = _CLAUSE_BREAK.split(folded, maxsplit=1)[0].strip()
+    if first not in _LEADING_ANSWERS:
+        prefix = _ANSWER_PREFIX.match(folded)
+        if prefix is None:
             return None
-        first = begun[1]
-    return None if _STATUS[first] in MET and _DOUBT.search(folded[len(first) :]) else _STATUS[first]
+        first = prefix[1]
+    return (
+        None
+        if _STATUS_BY_WORD[first] in MET_STATUSES and _QUALIFIER.search(folded[len(first) :])
+        else _STATUS_BY_WORD[first]
+    )
 
 
-def read_written(cells: Mapping[RequirementField, str], marks: Mapping[AnswerStatus, str]) -> Written | None:
+def read_bidder_answer(cells: Mapping[RequirementField, str], marks: Mapping[AnswerStatus, str]) -> ManualEntry | None:
     """Return the bidder's answer to a requirement, or None.
 
     Parameters
@@ -84,32 +89,36 @@ def read_written(cells: Mapping[RequirementField, str], marks: Mapping[AnswerSta
     marks
         The content of the columns whose headings are themselves answers.
     """
-    words = {field: said for field, cell in cells.items() if (said := _without_choices(cell))}
-    crossed = {status: said for status, cell in marks.items() if (said := _without_choices(cell)) and _stands(said)}
-    if not words and not crossed:
+    texts = {field: text for field, cell in cells.items() if (text := _strip_placeholders(cell))}
+    marked = {
+        status: text for status, cell in marks.items() if (text := _strip_placeholders(cell)) and _is_marked(text)
+    }
+    if not texts and not marked:
         return None
-    answers = {status if ticked(said) or status_said(said) == status else None for status, said in crossed.items()}
-    if (answer := status_said(words.get("answer", ""))) is not None:
+    answers = {status if parse_tick(mark) or parse_status(mark) == status else None for status, mark in marked.items()}
+    if (answer := parse_status(texts.get("answer", ""))) is not None:
         answers.add(answer)
-    if not crossed and "answer" not in words:
-        answers.add(status_said(words.get("comment", "")))
+    if not marked and "answer" not in texts:
+        answers.add(parse_status(texts.get("comment", "")))
     status = answers.pop() if len(answers) == 1 else None
-    doubtful = any(_DOUBT.search(said.casefold()) for said in words.values())
-    unclear = status is None and (bool(crossed) or "answer" in words or doubtful)
-    return Written(words, frozenset(crossed), status, open=unclear)
+    is_qualified = any(_QUALIFIER.search(entry.casefold()) for entry in texts.values())
+    unclear = status is None and (bool(marked) or "answer" in texts or is_qualified)
+    return ManualEntry(texts, frozenset(marked), status, open=unclear)
 
 
-def _stands(said: str) -> bool:
+def _is_marked(text: str) -> bool:
     """Whether a cell under an answer heading is marked; an unticked checkbox holds ``FALSE``."""
-    return ticked(said) is not False or said.casefold() in _STATUS
+    return parse_tick(text) is not False or text.casefold() in _STATUS_BY_WORD
 
 
-def _without_choices(cell: str) -> str:
+def _strip_placeholders(cell: str) -> str:
     """Return the bidder's text or selection, ignoring the buyer's placeholders and option lists."""
-    said = cell.strip()
-    if "☐" in said:
-        return ", ".join(words.strip() for box, words in _BOX.findall(said) if box != "☐")
-    if not _SAYS.search(said) or _ASKS.fullmatch(said.casefold()):
+    text = cell.strip()
+    if "☐" in text:
+        return ", ".join(label.strip() for box, label in _CHECKBOX.findall(text) if box != "☐")
+    if not _HAS_CONTENT.search(text) or _PLACEHOLDER.fullmatch(text.casefold()):
         return ""
-    choice = {_STATUS[one.casefold()] for one in offered(said)} if not re.search("[,;]", said) else set()
-    return said if len(choice) <= 1 else ""
+    statuses = (
+        {_STATUS_BY_WORD[option.casefold()] for option in parse_choices(text)} if not re.search("[,;]", text) else set()
+    )
+    return text if len(statuses) <= 1 else ""

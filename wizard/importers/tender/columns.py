@@ -7,84 +7,90 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Final
 
-from wizard.importers.columns.cells import squash
-from wizard.importers.columns.headings import REQUIREMENTS, meanings
-from wizard.importers.columns.rows import headed
-from wizard.importers.files.tables import Table
-from wizard.model.tender import BUYERS_WORDS, AnswerStatus, RequirementField
+from wizard.importers.columns.cells import normalise_heading
+from wizard.importers.columns.headings import REQUIREMENT_HEADINGS, match_headings
+from wizard.importers.columns.rows import locate_header
+from wizard.importers.files.tables import RawTable
+from wizard.model.tender import STATUS_SYNONYMS, AnswerStatus, RequirementField
 
-_KNOWN: Final = frozenset(word for words in REQUIREMENTS.values() for word in words)
+_KNOWN_HEADINGS: Final = frozenset(word for words in REQUIREMENT_HEADINGS.values() for word in words)
 _BRACKETS: Final = re.compile(r"[\[(].*?[\])]")
-_LONG: Final = 7
+_MIN_PREFIX_LENGTH: Final = 7
 """Minimum length of a known heading for it to match as a prefix."""
-_HEADING: Final = 40
+_MAX_HEADING_LENGTH: Final = 40
 """Maximum length of a heading; longer text is a sentence."""
 
 
 @dataclass(frozen=True, slots=True)
-class Head:
+class RequirementHeader:
     """The header row of a requirement list and its column mapping."""
 
-    words: tuple[str, ...] = ()
+    headings: tuple[str, ...] = ()
     columns: dict[RequirementField, int] = field(default_factory=dict)
-    marks: dict[AnswerStatus, int] = field(default_factory=dict)
+    status_columns: dict[AnswerStatus, int] = field(default_factory=dict)
     """Columns whose headings are the answers, such as yes, no and partly."""
 
     @property
-    def known(self) -> int:
+    def mapped_count(self) -> int:
         """The number of mapped columns."""
-        return len(self.columns) + len(self.marks)
+        return len(self.columns) + len(self.status_columns)
 
     @property
-    def is_answered(self) -> bool:
+    def is_answerable(self) -> bool:
         """Whether the list has a requirement column and columns for answers."""
-        return "text" in self.columns and bool({"answer", "comment"} & set(self.columns) or self.marks)
+        return "text" in self.columns and bool({"answer", "comment"} & set(self.columns) or self.status_columns)
 
 
-def from_heading(table: Table, given: Mapping[str, str]) -> tuple[Table, Head]:
+def split_header(table: RawTable, overrides: Mapping[str, str]) -> tuple[RawTable, RequirementHeader]:
     """Find the header row; return the table from there on and its column mapping."""
-    found = headed(table, lambda words: head_of(words, given).known)
-    return found, head_of(found.header, given)
+    trimmed = locate_header(table, lambda headings: parse_header(headings, overrides).mapped_count)
+    return trimmed, parse_header(trimmed.header, overrides)
 
 
-def head_of(header: Sequence[str], given: Mapping[str, str]) -> Head:
+def parse_header(header: Sequence[str], overrides: Mapping[str, str]) -> RequirementHeader:
     """Map a header row to fields. An empty override marks the column as absent."""
-    words = tuple(word.strip() for word in header)
-    marks = _status_columns(words) if "answer" not in given else {}
+    headings = tuple(heading.strip() for heading in header)
+    status_columns = _find_status_columns(headings) if "answer" not in overrides else {}
     columns: dict[RequirementField, int] = {}
-    keys = [squash(word) for word in words]
-    for name in REQUIREMENTS:
-        if (said := squash(given.get(name, ""))) and said in keys:
-            columns[name] = keys.index(said)
-    taken = {*columns.values(), *marks.values()}
-    free = ["" if at in taken else _plain(word) for at, word in enumerate(words)]
-    open_yet = {name: known for name, known in REQUIREMENTS.items() if name not in given}
-    columns |= {one.field: at for at, one in enumerate(meanings(free, open_yet)) if one is not None}
-    return Head(words, columns, marks)
+    keys = [normalise_heading(heading) for heading in headings]
+    for name in REQUIREMENT_HEADINGS:
+        if (override := normalise_heading(overrides.get(name, ""))) and override in keys:
+            columns[name] = keys.index(override)
+    taken = {*columns.values(), *status_columns.values()}
+    free = ["" if column in taken else _known_part(heading) for column, heading in enumerate(headings)]
+    unassigned = {name: spellings for name, spellings in REQUIREMENT_HEADINGS.items() if name not in overrides}
+    columns |= {
+        meaning.field: column for column, meaning in enumerate(match_headings(free, unassigned)) if meaning is not None
+    }
+    return RequirementHeader(headings, columns, status_columns)
 
 
-def _plain(heading: str) -> str:
+def _known_part(heading: str) -> str:
     """Return the recognised part of a heading: all of it, the text outside brackets, or a prefix."""
-    if squash(heading) in _KNOWN:
+    if normalise_heading(heading) in _KNOWN_HEADINGS:
         return heading
-    bare = squash(_BRACKETS.sub("", heading))
-    if bare in _KNOWN or len(bare) > _HEADING:
-        return bare
-    return max((word for word in _KNOWN if len(word) >= _LONG and bare.startswith(word)), key=len, default="")
+    stripped = normalise_heading(_BRACKETS.sub("", heading))
+    if stripped in _KNOWN_HEADINGS or len(stripped) > _MAX_HEADING_LENGTH:
+        return stripped
+    return max(
+        (word for word in _KNOWN_HEADINGS if len(word) >= _MIN_PREFIX_LENGTH and stripped.startswith(word)),
+        key=len,
+        default="",
+    )
 
 
-def _status_columns(words: Sequence[str]) -> dict[AnswerStatus, int]:
+def _find_status_columns(header: Sequence[str]) -> dict[AnswerStatus, int]:
     """Return the columns whose headings are the answers."""
-    headings = [word.casefold().strip(" ?:") for word in words]
+    headings = [word.casefold().strip(" ?:") for word in header]
     statuses = {
         column: status
         for column, heading in enumerate(headings)
-        for status, names in reversed(list(BUYERS_WORDS.items()))
+        for status, names in reversed(list(STATUS_SYNONYMS.items()))
         if heading in names and len(heading) > 1
     }
-    found: dict[AnswerStatus, int] = {}
+    columns: dict[AnswerStatus, int] = {}
     for column, status in statuses.items():
         # "No" is the row number column, unless it is adjacent to answer columns that include "Yes".
         if headings[column] != "no" or ("yes" in headings and statuses.keys() & {column - 1, column + 1}):
-            found.setdefault(status, column)
-    return found if {"fulfilled", "not"} <= set(found) else {}
+            columns.setdefault(status, column)
+    return columns if {"fulfilled", "not"} <= set(columns) else {}

@@ -10,76 +10,82 @@ from PySide6.QtCore import QPointF, QRect, QRectF, Qt, Signal
 from PySide6.QtGui import QFocusEvent, QFont, QKeyEvent, QPainter, QPaintEvent, QPen, QRegion, QResizeEvent
 from PySide6.QtWidgets import QAbstractButton, QWidget
 
-from wizard.documents.drawings.lines import Style, styles
+from wizard.documents.drawings.lines import LineStyle, network_styles
 from wizard.model.failures import Device, Failure, NodeGuests
 from wizard.ui import theme
-from wizard.ui.drill.layout import INSET, REACH, Layout, Spot
-from wizard.ui.runtime.guarding import guarded
-from wizard.ui.text.i18n import shown, tip, tr
-from wizard.ui.widgets.base import check
+from wizard.ui.drill.layout import CLICK_TOLERANCE, INSET, BoardLayout, PlacedDevice
+from wizard.ui.runtime.guarding import guard_exceptions
+from wizard.ui.text.i18n import escape_tooltip, localise, tr
+from wizard.ui.widgets.base import set_checked_silently
 from wizard.ui.widgets.scroll import ScrollArea
 
-_ACROSS: Final[Mapping[int, int]] = {Qt.Key.Key_Left: -1, Qt.Key.Key_Right: 1}
-_WITHIN: Final[Mapping[int, int]] = {Qt.Key.Key_Up: -1, Qt.Key.Key_Down: 1}
-_LINE: Final = 18
+_HORIZONTAL_KEYS: Final[Mapping[int, int]] = {Qt.Key.Key_Left: -1, Qt.Key.Key_Right: 1}
+_VERTICAL_KEYS: Final[Mapping[int, int]] = {Qt.Key.Key_Up: -1, Qt.Key.Key_Down: 1}
+_LINE_HEIGHT: Final = 18
 
 
 def _guest_lines(guests: NodeGuests) -> list[str]:
-    own = guests.own
+    hosted = guests.own
     lines = (
-        (own.run, tr("{n:VM|VMs}", n=own.run)),
+        (hosted.run, tr("{n:VM|VMs}", n=hosted.run)),
         (guests.taken, tr("+ {n} failed over", n=guests.taken)),
-        (own.restart, tr("{n} migrated", n=own.restart)),
-        (own.down, tr("{n} stopped", n=own.down)),
+        (hosted.restart, tr("{n} migrated", n=hosted.restart)),
+        (hosted.down, tr("{n} stopped", n=hosted.down)),
     )
-    return [words for number, words in lines if number]
+    return [text for count, text in lines if count]
 
 
-def _purpose(device: Device) -> list[str]:
+def _purpose_lines(device: Device) -> list[str]:
     return {"witness": [tr("Tie-breaker")], "backup-server": [tr("Stores backups")]}.get(device.what, [])
 
 
 class DeviceButton(QAbstractButton):
     """A device in the diagram; checked while it is failed."""
 
-    reached = Signal()
+    focused = Signal()
 
-    def __init__(self, spot: Spot, device: Device, line: Style | None, parent: QWidget) -> None:
+    def __init__(self, placement: PlacedDevice, device: Device, cable_style: LineStyle | None, parent: QWidget) -> None:
         super().__init__(parent)
-        self.spot, self._device, self._line = spot, device, line
-        self.dark = False
-        self.lines: list[str] = []
-        self._stopped = False
+        self.placement, self._device, self._cable_style = placement, device, cable_style
+        self.is_off = False
+        self.status_lines: list[str] = []
+        self._has_stopped_guests = False
         self.setCheckable(True)
-        self.setObjectName(spot.key)
+        self.setObjectName(placement.key)
         self.setAccessibleName(tr("{device} fails", device=device.title))
         self.setAttribute(Qt.WidgetAttribute.WA_Hover)
         self.setCursor(Qt.CursorShape.PointingHandCursor)
         self.setFocusPolicy(Qt.FocusPolicy.ClickFocus)
-        self.setGeometry(spot.box)
-        if spot.way:
+        self.setGeometry(placement.box)
+        if placement.route:
             region = QRegion()
-            for start, end in pairwise(spot.way):
-                region = region.united(QRect.span(start, end).adjusted(-REACH, -REACH, REACH, REACH))
+            for start, end in pairwise(placement.route):
+                region = region.united(
+                    QRect.span(start, end).adjusted(
+                        -CLICK_TOLERANCE, -CLICK_TOLERANCE, CLICK_TOLERANCE, CLICK_TOLERANCE
+                    )
+                )
             self.setMask(region)
             self.lower()
 
-    def tell(self, failure: Failure) -> None:
+    def show_failure(self, failure: Failure) -> None:
         """Show the effect of a failure on this device."""
-        key = self.spot.key
-        guests = next((one for one in failure.nodes if one.device == key), None)
-        check(self, key in failure.devices)
-        self.dark = any(one in failure.dark for one in (key, *self.spot.owners))
-        self.lines = _guest_lines(guests) if guests else [] if self.dark else _purpose(self._device)
-        self._stopped = guests is not None and guests.own.down > 0
-        self.setAccessibleDescription(", ".join([tr("is down")] * self.dark + self.lines))
-        taken = ", ".join(guests.taken_names[:20]) + " …" * (len(guests.taken_names) > 20) if guests else ""
-        self.setToolTip(tip("\n".join(filter(None, (shown(self._device.title), *self.lines, taken)))))
+        key = self.placement.key
+        guests = next((node for node in failure.nodes if node.device == key), None)
+        set_checked_silently(self, key in failure.devices)
+        self.is_off = any(device_key in failure.dark for device_key in (key, *self.placement.owners))
+        self.status_lines = _guest_lines(guests) if guests else [] if self.is_off else _purpose_lines(self._device)
+        self._has_stopped_guests = guests is not None and guests.own.down > 0
+        self.setAccessibleDescription(", ".join([tr("is down")] * self.is_off + self.status_lines))
+        taken_over = ", ".join(guests.taken_names[:20]) + " …" * (len(guests.taken_names) > 20) if guests else ""
+        self.setToolTip(
+            escape_tooltip("\n".join(filter(None, (localise(self._device.title), *self.status_lines, taken_over))))
+        )
         self.update()
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
         """Treat Enter as a click and pass arrow keys on to the board."""
-        if event.key() in (*_ACROSS, *_WITHIN):
+        if event.key() in (*_HORIZONTAL_KEYS, *_VERTICAL_KEYS):
             event.ignore()
         elif event.key() in (Qt.Key.Key_Return, Qt.Key.Key_Enter):
             self.click()
@@ -89,45 +95,47 @@ class DeviceButton(QAbstractButton):
     def focusInEvent(self, event: QFocusEvent) -> None:
         """Notify the board that this device has the focus."""
         super().focusInEvent(event)
-        self.reached.emit()
+        self.focused.emit()
 
-    @guarded
+    @guard_exceptions
     def paintEvent(self, event: QPaintEvent) -> None:
         """Draw the device."""
         with QPainter(self) as painter:
             painter.setRenderHint(QPainter.RenderHint.Antialiasing)
-            if self._line is not None:
-                self._draw_cable(painter, self._line)
+            if self._cable_style is not None:
+                self._draw_cable(painter, self._cable_style)
             else:
                 self._draw_box(painter)
-                self._draw_words(painter)
+                self._draw_labels(painter)
 
-    def _draw_cable(self, painter: QPainter, line: Style) -> None:
-        way = [QPointF(one) for one in self.spot.way]
+    def _draw_cable(self, painter: QPainter, style: LineStyle) -> None:
+        points = [QPointF(point) for point in self.placement.route]
         if self.hasFocus() or self.underMouse():
-            painter.setPen(QPen(theme.colour("accent-mid"), 2 * REACH - 2))
-            painter.drawPolyline(way)
-        pen = QPen(theme.colour("line" if self.dark else line[0]), 2, c=Qt.PenCapStyle.FlatCap)
-        pen.setDashPattern((1, 2) if self.dark else [length * 0.75 for length in line[1]])
+            painter.setPen(QPen(theme.colour("accent-mid"), 2 * CLICK_TOLERANCE - 2))
+            painter.drawPolyline(points)
+        pen = QPen(theme.colour("line" if self.is_off else style[0]), 2, c=Qt.PenCapStyle.FlatCap)
+        pen.setDashPattern((1, 2) if self.is_off else [length * 0.75 for length in style[1]])
         painter.setPen(pen)
-        painter.drawPolyline(way)
-        for end in (way[0], way[-1]):
+        painter.drawPolyline(points)
+        for end in (points[0], points[-1]):
             painter.fillRect(QRectF(end.x() - 3, end.y() - 3, 6, 6), pen.color())
         if self.isChecked():
-            near = way[0] + (way[1] - way[0]) * min(INSET / (way[1] - way[0]).manhattanLength(), 0.5)
-            cut = (way[1] + way[2]) / 2 if way[2:] else near
+            near_start = points[0] + (points[1] - points[0]) * min(
+                INSET / (points[1] - points[0]).manhattanLength(), 0.5
+            )
+            cross_centre = (points[1] + points[2]) / 2 if points[2:] else near_start
             painter.setPen(QPen(theme.colour("red"), 2.5))
             for arm in (QPointF(4, 4), QPointF(4, -4)):
-                painter.drawLine(cut - arm, cut + arm)
+                painter.drawLine(cross_centre - arm, cross_centre + arm)
 
     def _draw_box(self, painter: QPainter) -> None:
-        kind = self.spot.kind
+        kind = self.placement.kind
         fill, edge = {"site": ("copies", "slate"), "chip": ("paper", "line"), "bar": ("hover", "line")}.get(
             kind, ("paper", "slate")
         )
-        if self.dark:
+        if self.is_off:
             fill, edge = "off", "red" if self.isChecked() else "faint"
-        elif self._stopped:
+        elif self._has_stopped_guests:
             fill, edge = "red-soft", "red"
         elif self._device.what == "node":
             fill, edge = "accent-soft", "accent"
@@ -138,95 +146,111 @@ class DeviceButton(QAbstractButton):
         margin, radius = (2.5, 2) if kind == "drive" else (1.5, 11 if kind == "chip" else 6)
         painter.drawRoundedRect(QRectF(self.rect()).adjusted(margin, margin, -margin, -margin), radius, radius)
 
-    def _draw_words(self, painter: QPainter) -> None:
-        machine, title = self.spot.kind == "machine", self.spot.title
-        place = QRect(INSET, 8 if machine else 0, self.width() - INSET - 4, _LINE if machine else self.height())
-        weight = QFont.Weight.DemiBold if self.spot.kind in ("machine", "site") else QFont.Weight.Normal
-        painter.setPen(theme.colour("on-off" if self.dark else "ink"))
-        painter.setFont(theme.font(13 if machine else 12, weight))
-        off = f"{title} {tr('is down')}"
-        if self.dark and painter.fontMetrics().horizontalAdvance(off) <= place.width():
-            title = off
-        for words in (title, *self.lines[:1], ", ".join(self.lines[1:])):
-            cut = painter.fontMetrics().elidedText(words, Qt.TextElideMode.ElideMiddle, place.width())
-            painter.drawText(place, Qt.AlignmentFlag.AlignVCenter, cut)
+    def _draw_labels(self, painter: QPainter) -> None:
+        is_machine, title = self.placement.kind == "machine", self.placement.title
+        rect = QRect(
+            INSET, 8 if is_machine else 0, self.width() - INSET - 4, _LINE_HEIGHT if is_machine else self.height()
+        )
+        weight = QFont.Weight.DemiBold if self.placement.kind in ("machine", "site") else QFont.Weight.Normal
+        painter.setPen(theme.colour("on-off" if self.is_off else "ink"))
+        painter.setFont(theme.font(13 if is_machine else 12, weight))
+        off_title = f"{title} {tr('is down')}"
+        if self.is_off and painter.fontMetrics().horizontalAdvance(off_title) <= rect.width():
+            title = off_title
+        for text in (title, *self.status_lines[:1], ", ".join(self.status_lines[1:])):
+            elided = painter.fontMetrics().elidedText(text, Qt.TextElideMode.ElideMiddle, rect.width())
+            painter.drawText(rect, Qt.AlignmentFlag.AlignVCenter, elided)
             painter.setFont(theme.font(12))
-            place.translate(0, _LINE)
+            rect.translate(0, _LINE_HEIGHT)
 
 
-class Board(ScrollArea):
+class DeviceBoard(ScrollArea):
     """The device diagram, a single Tab stop.
 
     Left and Right move between devices, Up and Down through their drives and cables.
     """
 
-    switched = Signal(str)
+    device_toggled = Signal(str)
 
     def __init__(self) -> None:
         super().__init__()
         self.setAccessibleName(tr("Devices"))
         self.setAccessibleDescription(tr("Arrow keys select a device, drive or cable; Space switches it off or on."))
         self.setAlignment(Qt.AlignmentFlag.AlignCenter)
-        self._ground = QWidget()
-        self.setWidget(self._ground)
-        for part in (self.viewport(), self._ground):
-            part.setAutoFillBackground(False)
+        self._canvas = QWidget()
+        self.setWidget(self._canvas)
+        for widget in (self.viewport(), self._canvas):
+            widget.setAutoFillBackground(False)
         self.buttons: list[DeviceButton] = []
-        self.networks: dict[str, Style] = {}
-        self._layout: Layout | None = None
+        self.network_styles: dict[str, LineStyle] = {}
+        self._layout: BoardLayout | None = None
         self._devices: Mapping[str, Device] = {}
         self._failure: Failure | None = None
-        self._at = 0
+        self._focus_index = 0
 
-    def show_layout(self, layout: Layout, devices: Mapping[str, Device]) -> None:
+    def show_layout(self, layout: BoardLayout, devices: Mapping[str, Device]) -> None:
         """Replace the displayed devices."""
         self._layout, self._devices = layout, devices
-        self._arrange()
+        self._rebuild_buttons()
 
-    def tell(self, failure: Failure) -> None:
+    def show_failure(self, failure: Failure) -> None:
         """Show which devices are off and where the guests run."""
         self._failure = failure
-        for one in self.buttons:
-            one.tell(failure)
+        for button in self.buttons:
+            button.show_failure(failure)
 
-    @guarded
+    @guard_exceptions
     def resizeEvent(self, event: QResizeEvent) -> None:
         """Lay the devices out for the new width."""
         super().resizeEvent(event)
-        self._arrange()
+        self._rebuild_buttons()
 
-    def _arrange(self) -> None:
-        spots = [] if self._layout is None else self._layout.spots(self.width() - 2 * theme.SCROLL_BAR)
-        if spots == [one.spot for one in self.buttons]:
+    def _rebuild_buttons(self) -> None:
+        placements = (
+            [] if self._layout is None else self._layout.place_devices(self.width() - 2 * theme.SCROLL_BAR_WIDTH)
+        )
+        if placements == [button.placement for button in self.buttons]:
             return
-        old, self.networks = self.buttons, styles(one.network for one in spots if one.network)
+        old_buttons, self.network_styles = (
+            self.buttons,
+            network_styles(placement.network for placement in placements if placement.network),
+        )
         # Red is reserved for failures here.
-        self.networks |= {name: ("slate", dash) for name, (role, dash) in self.networks.items() if role == "red"}
-        self.buttons = [self._button(spot) for spot in spots]
-        self._at = min(self._at, len(spots) - 1)
-        if any(one.hasFocus() for one in old):
-            self.buttons[self._at].setFocus()
-        for one in old:
-            one.hide()
-            one.deleteLater()
-        self._ground.resize(max(one.box.right() for one in spots) + 1, max(one.box.bottom() for one in spots) + 1)
+        self.network_styles |= {
+            name: ("slate", dash) for name, (role, dash) in self.network_styles.items() if role == "red"
+        }
+        self.buttons = [self._create_button(placement) for placement in placements]
+        self._focus_index = min(self._focus_index, len(placements) - 1)
+        if any(button.hasFocus() for button in old_buttons):
+            self.buttons[self._focus_index].setFocus()
+        for button in old_buttons:
+            button.hide()
+            button.deleteLater()
+        self._canvas.resize(
+            max(placement.box.right() for placement in placements) + 1,
+            max(placement.box.bottom() for placement in placements) + 1,
+        )
         if self._failure is not None:
-            self.tell(self._failure)
+            self.show_failure(self._failure)
 
-    def _button(self, spot: Spot) -> DeviceButton:
-        made = DeviceButton(spot, self._devices[spot.key], self.networks.get(spot.network), self._ground)
-        made.toggled.connect(lambda _: self.switched.emit(spot.key))
-        made.reached.connect(self._on_reached)
-        made.show()
-        return made
+    def _create_button(self, placement: PlacedDevice) -> DeviceButton:
+        button = DeviceButton(
+            placement, self._devices[placement.key], self.network_styles.get(placement.network), self._canvas
+        )
+        button.toggled.connect(lambda _: self.device_toggled.emit(placement.key))
+        button.focused.connect(self._on_button_focused)
+        button.show()
+        return button
 
-    def _on_reached(self) -> None:
-        self._at = next((number for number, one in enumerate(self.buttons) if one.hasFocus()), self._at)
+    def _on_button_focused(self) -> None:
+        self._focus_index = next(
+            (index for index, button in enumerate(self.buttons) if button.hasFocus()), self._focus_index
+        )
 
     def focusInEvent(self, event: QFocusEvent) -> None:
         """Restore the focus to the device that had it last."""
         if self.buttons and event.reason() in (Qt.FocusReason.TabFocusReason, Qt.FocusReason.BacktabFocusReason):
-            self._go(self.buttons[self._at])
+            self._focus_button(self.buttons[self._focus_index])
 
     def focusNextPrevChild(self, forward: bool) -> bool:
         """Make Tab leave the board from the board's own position in the tab order."""
@@ -235,17 +259,19 @@ class Board(ScrollArea):
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
         """Move the focus with the arrow keys."""
-        step = _ACROSS.get(event.key()) or _WITHIN.get(event.key())
+        step = _HORIZONTAL_KEYS.get(event.key()) or _VERTICAL_KEYS.get(event.key())
         if step is None or not self.buttons:
             super().keyPressEvent(event)
             return
-        at = self.buttons[self._at]
-        owner = next((one for one in self.buttons if (one.spot.key,) == at.spot.owners[:1]), at)
-        ring = [owner, *(one for one in self.buttons if one.spot.owners[:1] == (owner.spot.key,))]
-        if event.key() in _ACROSS or len(ring) == 1:
-            ring, at = [one for one in self.buttons if not one.spot.owners], owner
-        self._go(ring[(ring.index(at) + (0 if self.hasFocus() else step)) % len(ring)])
+        current = self.buttons[self._focus_index]
+        owner = next(
+            (button for button in self.buttons if (button.placement.key,) == current.placement.owners[:1]), current
+        )
+        ring = [owner, *(button for button in self.buttons if button.placement.owners[:1] == (owner.placement.key,))]
+        if event.key() in _HORIZONTAL_KEYS or len(ring) == 1:
+            ring, current = [button for button in self.buttons if not button.placement.owners], owner
+        self._focus_button(ring[(ring.index(current) + (0 if self.hasFocus() else step)) % len(ring)])
 
-    def _go(self, to: DeviceButton) -> None:
-        to.setFocus(Qt.FocusReason.TabFocusReason)
-        self.ensureWidgetVisible(to)
+    def _focus_button(self, button: DeviceButton) -> None:
+        button.setFocus(Qt.FocusReason.TabFocusReason)
+        self.ensureWidgetVisible(button)

@@ -5,45 +5,49 @@ from __future__ import annotations
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QGridLayout, QHBoxLayout, QProgressBar, QVBoxLayout, QWidget
 
-from wizard.documents.drill_words import LEFT_OUT, MINUTES, cause_minutes
+from wizard.documents.drill_words import DOWNTIME_HEADING, EXCLUDED_HEADING, format_cause_minutes
 from wizard.model.failures import Downtime
 from wizard.ui.state.session import Session
 from wizard.ui.text import screen_reader
-from wizard.ui.text.i18n import shown, tr
-from wizard.ui.widgets.base import GAP, Card, button, clear, label
+from wizard.ui.text.i18n import localise, tr
+from wizard.ui.widgets.base import CARD_GAP, Card, clear_layout, create_button, create_label
 from wizard.ui.widgets.fields.rules import RulesCard
 from wizard.ui.widgets.scroll import ScrollPage
 
 
-class MinutesPage(ScrollPage):
+class DowntimePage(ScrollPage):
     """The downtime estimate with its editable parameters.
 
     The parameters are project rules, so the offer has the same figures and lists each change.
     """
 
-    def __init__(self, session: Session, found: Downtime) -> None:
+    def __init__(self, session: Session, downtime: Downtime) -> None:
         super().__init__()
-        self.setAccessibleName(shown(MINUTES))
-        self.range, self._words, self._causes = label("", "title", wrap=True), label("", wrap=True), QGridLayout()
-        self.model = button(tr("Show the model"), name="downtime-model")
-        self._causes.setHorizontalSpacing(GAP)
-        self._causes.setColumnStretch(0, 1)
-        result, without = Card(shown(MINUTES)), Card(shown(LEFT_OUT))
-        result.head.addWidget(self.model)
-        result.add(self.range)
-        result.add(self._words)
+        self.setAccessibleName(localise(DOWNTIME_HEADING))
+        self.range_label, self._description, self._causes_grid = (
+            create_label("", "title", wrap=True),
+            create_label("", wrap=True),
+            QGridLayout(),
+        )
+        self.model_button = create_button(tr("Show the model"), name="downtime-model")
+        self._causes_grid.setHorizontalSpacing(CARD_GAP)
+        self._causes_grid.setColumnStretch(0, 1)
+        result, exclusions = Card(localise(DOWNTIME_HEADING)), Card(localise(EXCLUDED_HEADING))
+        result.header.addWidget(self.model_button)
+        result.add(self.range_label)
+        result.add(self._description)
         result.body.addSpacing(6)
-        result.body.addLayout(self._causes)
-        for text in found.left_out:
-            without.add(label(shown(text), wrap=True))
-        self.rules = RulesCard(session, session.services.rulebook(), found.parameters)
+        result.body.addLayout(self._causes_grid)
+        for text in downtime.left_out:
+            exclusions.add(create_label(localise(text), wrap=True))
+        self.rules = RulesCard(session, session.services.rulebook(), downtime.parameters)
         self.rules.refresh()
         session.project_changed.connect(self.rules.refresh)
         inner = QWidget()
         row = QHBoxLayout(inner)
         row.setContentsMargins(0, 0, 0, 0)
-        row.setSpacing(GAP)
-        for cards, stretch in (((result, without), 2), ((self.rules,), 3)):
+        row.setSpacing(CARD_GAP)
+        for cards, stretch in (((result, exclusions), 2), ((self.rules,), 3)):
             column = QVBoxLayout()
             for card in cards:
                 column.addWidget(card)
@@ -51,26 +55,26 @@ class MinutesPage(ScrollPage):
             row.addLayout(column, stretch)
         self.setWidget(inner)
 
-    def tell(self, found: Downtime) -> None:
+    def show_downtime(self, downtime: Downtime) -> None:
         """Show the latest downtime estimate."""
-        minutes = found.minutes_per_year
-        self.say(tr("{low} to {high} min", low=minutes.low, high=minutes.high), shown(found.text))
-        self.model.setEnabled(True)
-        whole = sum(one.minutes for one in found.causes) or 1
-        for row, one in enumerate(found.causes):
-            bar = QProgressBar(textVisible=False, value=round(100 * one.minutes / whole))
+        minutes = downtime.minutes_per_year
+        self.show_message(tr("{low} to {high} min", low=minutes.low, high=minutes.high), localise(downtime.text))
+        self.model_button.setEnabled(True)
+        total_minutes = sum(cause.minutes for cause in downtime.causes) or 1
+        for row, cause in enumerate(downtime.causes):
+            bar = QProgressBar(textVisible=False, value=round(100 * cause.minutes / total_minutes))
             bar.setFixedWidth(90)
-            bar.setAccessibleName(shown(one.title))
-            self._causes.addWidget(label(shown(one.title), wrap=True), row, 0)
-            self._causes.addWidget(bar, row, 1)
-            amount = label(tr("{minutes} min", minutes=cause_minutes(one)), "amount")
-            self._causes.addWidget(amount, row, 2, Qt.AlignmentFlag.AlignRight)
+            bar.setAccessibleName(localise(cause.title))
+            self._causes_grid.addWidget(create_label(localise(cause.title), wrap=True), row, 0)
+            self._causes_grid.addWidget(bar, row, 1)
+            amount = create_label(tr("{minutes} min", minutes=format_cause_minutes(cause)), "amount")
+            self._causes_grid.addWidget(amount, row, 2, Qt.AlignmentFlag.AlignRight)
 
-    def say(self, headline: str, words: str) -> None:
+    def show_message(self, headline: str, description: str) -> None:
         """Show a headline and description, and clear the causes."""
-        self.range.setText(headline)
-        self._words.setText(words)
-        self.model.setEnabled(False)
-        clear(self._causes)
+        self.range_label.setText(headline)
+        self._description.setText(description)
+        self.model_button.setEnabled(False)
+        clear_layout(self._causes_grid)
         if self.isVisible():
-            screen_reader.say(headline, "downtime")
+            screen_reader.announce(headline, "downtime")

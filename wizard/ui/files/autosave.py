@@ -19,28 +19,28 @@ from wizard.model.faults import Fault, FileFault
 from wizard.model.text import Text
 from wizard.persistence.home import recovery_folder
 from wizard.persistence.recovery import (
-    KeptText,
-    Recovery,
-    make_recovery_folder,
+    RecoveryCopy,
+    UnparsedInput,
+    create_recovery_folder,
     read_recovery,
     write_recovery,
 )
-from wizard.ui.runtime.worker import Answer, Worker
-from wizard.ui.state.services import fault_lines
+from wizard.ui.runtime.worker import Worker, WorkResult
+from wizard.ui.state.services import error_lines
 from wizard.ui.state.session import Session
-from wizard.ui.state.undoing import Draft
+from wizard.ui.state.undoing import InputDraft
 from wizard.ui.text import i18n
-from wizard.ui.text.i18n import shown
+from wizard.ui.text.i18n import localise
 
-SECONDS: Final = 3
+AUTOSAVE_SECONDS: Final = 3
 
 
 @dataclass(frozen=True)
-class Left:
+class OrphanedAutosave:
     """An autosave left by a crash. Its lock is held so that no other window offers it too."""
 
     file: Path
-    recovery: Recovery
+    recovery: RecoveryCopy
     lock: QLockFile
 
 
@@ -55,91 +55,93 @@ class Autosave(QObject):
         self._session = session
         self._file = recovery_folder() / f"{uuid4().hex}.json"
         self._lock: QLockFile | None = None
-        self._left: list[Left] = []
+        self._orphans: list[OrphanedAutosave] = []
         self.unreadable: list[FileFault] = []
         """Errors of autosaves that are corrupt or from another version."""
-        self._told = False
+        self._error_reported = False
         self._worker = Worker(session.services.faults, self)
-        self._worker.answered.connect(self._on_answered)
-        self._timer = QTimer(self, singleShot=True, interval=SECONDS * 1000)
-        self._timer.timeout.connect(self._on_due)
-        self._waits = False
+        self._worker.result_ready.connect(self._on_result)
+        self._timer = QTimer(self, singleShot=True, interval=AUTOSAVE_SECONDS * 1000)
+        self._timer.timeout.connect(self._on_timeout)
+        self._deferred = False
         session.state_changed.connect(self._on_changed)
         session.assessed.connect(self._on_assessed)
 
     def save(self) -> None:
         """Write the autosave in the background, or remove it if there are no unsaved changes."""
-        self._waits = False
+        self._deferred = False
         if not self._session.dirty:
-            self._remove()
+            self._remove_file()
             return
-        recovery, file = self._copy(), self._file
-        self._claim()
+        recovery, file = self._build_recovery(), self._file
+        self._acquire_lock()
 
-        def work() -> datetime:
+        def write() -> datetime:
             write_recovery(recovery, file)
             return recovery.saved_at
 
-        self._worker.ask(work)
+        self._worker.submit(write)
 
-    def finish(self) -> None:
+    def shut_down(self) -> None:
         """Remove the autosave and release the locks on a clean exit."""
         self._timer.stop()
-        self._worker.finish()
-        self._remove()
-        for left in self._left:
-            left.lock.unlock()
+        self._worker.shut_down()
+        self._remove_file()
+        for orphan in self._orphans:
+            orphan.lock.unlock()
 
     # --- crash recovery ---------------------------------------------------------------------------------------------
 
-    def left(self) -> list[Left]:
+    def find_orphans(self) -> list[OrphanedAutosave]:
         """Return the unlocked autosaves, newest first. Unreadable ones are recorded and left on disk."""
         self.unreadable.clear()
         for file in recovery_folder().glob("*.json"):
-            lock = _lock_of(file)
+            lock = _create_lock(file)
             if not lock.tryLock(0):
                 continue
             try:
-                self._left.append(Left(file, read_recovery(file), lock))
+                self._orphans.append(OrphanedAutosave(file, read_recovery(file), lock))
             except FileFault as fault:
                 self.unreadable.append(fault)
                 lock.unlock()
-        return sorted(self._left, key=lambda left: left.recovery.saved_at, reverse=True)
+        return sorted(self._orphans, key=lambda orphan: orphan.recovery.saved_at, reverse=True)
 
-    def restore(self, left: Left) -> None:
+    def restore(self, orphan: OrphanedAutosave) -> None:
         """Open an orphaned autosave; it is deleted only after this window has written its own."""
-        recovery = left.recovery
+        recovery = orphan.recovery
         path = Path(recovery.path) if recovery.path else None
         self._session.open(recovery.project, path, version=recovery.version, saved=False)
-        for key, kept in recovery.texts.items():
-            self._session.keep_draft(key, Draft(kept.text, kept.message, Text("{name}", name=kept.name)))
+        for key, saved_text in recovery.texts.items():
+            self._session.store_draft(
+                key, InputDraft(saved_text.text, saved_text.message, Text("{name}", name=saved_text.name))
+            )
         self._session.project_changed.emit()
-        self._claim()
+        self._acquire_lock()
         try:
-            write_recovery(self._copy(), self._file)
+            write_recovery(self._build_recovery(), self._file)
         except self._session.services.faults as fault:
-            self._tell(self._reason(fault))
+            self._report_error_once(self._describe_error(fault))
         else:
-            self.discard(left)
+            self.discard(orphan)
 
-    def discard(self, left: Left) -> None:
+    def discard(self, orphan: OrphanedAutosave) -> None:
         """Delete an orphaned autosave."""
-        self._left.remove(left)
+        self._orphans.remove(orphan)
         with suppress(OSError):
-            left.file.unlink(missing_ok=True)
-        left.lock.unlock()
+            orphan.file.unlink(missing_ok=True)
+        orphan.lock.unlock()
 
     # --- this window's autosave -------------------------------------------------------------------------------------
 
-    def _copy(self) -> Recovery:
+    def _build_recovery(self) -> RecoveryCopy:
         session = self._session
         texts = {
-            key: KeptText(text=draft.text, message=draft.message, name=shown(draft.name))
+            key: UnparsedInput(text=draft.text, message=draft.message, name=localise(draft.name))
             for key, draft in session.drafts.items()
         }
         path = None if session.path is None else str(session.path.absolute())
         # Skip validation and copying: the project is immutable and may be large.
-        return Recovery.model_construct(
+        return RecoveryCopy.model_construct(
             format="rackwright-recovery/1",
             saved_at=datetime.now(UTC),
             path=path,
@@ -148,18 +150,18 @@ class Autosave(QObject):
             texts=texts,
         )
 
-    def _claim(self) -> None:
+    def _acquire_lock(self) -> None:
         if self._lock is None:
             with suppress(OSError):
-                make_recovery_folder()
-            self._lock = _lock_of(self._file)
+                create_recovery_folder()
+            self._lock = _create_lock(self._file)
             self._lock.tryLock(0)
 
-    def _remove(self) -> None:
+    def _remove_file(self) -> None:
         self._worker.cancel()
         if self._lock is None:
             return
-        self._worker.finish()
+        self._worker.shut_down()
         with suppress(OSError):
             self._file.unlink(missing_ok=True)
         self._lock.unlock()
@@ -170,37 +172,37 @@ class Autosave(QObject):
         if not self._timer.isActive():
             self._timer.start()
 
-    def _on_due(self) -> None:
+    def _on_timeout(self) -> None:
         """Save now, or right after a running sizing: doing both at once would delay the result."""
-        if self._session.busy and not self._waits:
-            self._waits = True
+        if self._session.busy and not self._deferred:
+            self._deferred = True
             self._timer.start()  # defer only once, however long the sizing takes
         else:
             self.save()
 
     def _on_assessed(self) -> None:
-        if self._waits:
+        if self._deferred:
             self._timer.stop()
             self.save()
 
-    def _on_answered(self, answer: Answer) -> None:
-        if answer.value is not None:
-            self._told = False
-            self.saved.emit(answer.value)
+    def _on_result(self, result: WorkResult) -> None:
+        if result.value is not None:
+            self._error_reported = False
+            self.saved.emit(result.value)
         else:
-            self._tell(self._reason(answer.fault) if answer.fault else str(answer.report))
+            self._report_error_once(self._describe_error(result.fault) if result.fault else str(result.bug_trace))
 
-    def _reason(self, fault: Fault | OSError) -> str:
+    def _describe_error(self, fault: Fault | OSError) -> str:
         # Omit the autosave's file name, which is meaningless to the user.
-        return fault_lines(fault, i18n.current(), self._file.name)[0]
+        return error_lines(fault, i18n.current_language(), self._file.name)[0]
 
-    def _tell(self, reason: str) -> None:
-        if not self._told:
-            self._told = True
+    def _report_error_once(self, reason: str) -> None:
+        if not self._error_reported:
+            self._error_reported = True
             self.failed.emit(reason)
 
 
-def _lock_of(file: Path) -> QLockFile:
+def _create_lock(file: Path) -> QLockFile:
     lock = QLockFile(str(file.with_suffix(".lock")))
     # The lock never expires by age, only when its process has ended.
     lock.setStaleLockTime(0)

@@ -12,20 +12,20 @@ from PySide6.QtGui import QColor, QDesktopServices
 from PySide6.QtWidgets import QColorDialog, QFileDialog, QInputDialog, QLineEdit, QMessageBox, QWidget
 
 from wizard.persistence.log import write_log
-from wizard.ui.help.bug_report import ReportDialog, report_text
-from wizard.ui.offering.send_dialog import SendDialog, Sending
-from wizard.ui.text.i18n import shown, tr
-from wizard.ui.theme import dress
+from wizard.ui.help.bug_report import BugReportDialog, format_bug_report
+from wizard.ui.offering.send_dialog import SendDialog, SendSummary
+from wizard.ui.text.i18n import localise, tr
+from wizard.ui.theme import apply_style_sheet
 
 if TYPE_CHECKING:
-    from wizard.flow.export.conflicts import OtherVersion
+    from wizard.flow.export.conflicts import SaveConflict
 
 PROJECT_SUFFIX = ".rackwright"
 """File extension registered by the installers; older projects end in ``.json``."""
 PDF_SUFFIX = ".pdf"
 
 
-class Unsaved(Enum):
+class UnsavedChoice(Enum):
     """The user's choice about unsaved changes."""
 
     SAVE = auto()
@@ -33,7 +33,7 @@ class Unsaved(Enum):
     CANCEL = auto()
 
 
-class Counts(Enum):
+class ConflictChoice(Enum):
     """The user's choice of which version to keep in a save conflict."""
 
     BOTH = auto()
@@ -45,81 +45,81 @@ class Counts(Enum):
 class Dialogs:
     """The application's modal dialogs. Tests override those that need a native dialog."""
 
-    def open_project(self, parent: QWidget) -> Path | None:
+    def ask_project_to_open(self, parent: QWidget) -> Path | None:
         """Ask for a project file."""
-        kinds = f"{tr('Projects')} (*{PROJECT_SUFFIX} *.json *.pdf);;{tr('All files')} (*)"
-        name, _ = QFileDialog.getOpenFileName(parent, tr("Open project"), "", kinds)
+        filters = f"{tr('Projects')} (*{PROJECT_SUFFIX} *.json *.pdf);;{tr('All files')} (*)"
+        name, _ = QFileDialog.getOpenFileName(parent, tr("Open project"), "", filters)
         return Path(name) if name else None
 
-    def save_project(self, parent: QWidget, proposal: str) -> Path | None:
+    def ask_project_save_path(self, parent: QWidget, default_name: str) -> Path | None:
         """Ask where to save a project."""
-        kinds = f"{tr('Projects')} (*{PROJECT_SUFFIX} *.json)"
+        filters = f"{tr('Projects')} (*{PROJECT_SUFFIX} *.json)"
         # No overwrite prompt: an existing file is compared before it is replaced, which asks its own question.
         name, _ = QFileDialog.getSaveFileName(
             parent,
             tr("Save project"),
-            proposal + PROJECT_SUFFIX,
-            kinds,
+            default_name + PROJECT_SUFFIX,
+            filters,
             options=QFileDialog.Option.DontConfirmOverwrite,
         )
         return Path(name) if name else None
 
-    def inventories(self, parent: QWidget) -> list[Path]:
+    def ask_inventory_files(self, parent: QWidget) -> list[Path]:
         """Ask for the files of an inventory."""
-        from wizard.flow.inventory.importing import inventory_endings
+        from wizard.flow.inventory.importing import inventory_file_extensions
 
-        endings = " ".join(f"*.{ending}" for ending in inventory_endings())
-        kinds = f"{tr('Inventories')} ({endings});;{tr('All files')} (*)"
-        names, _ = QFileDialog.getOpenFileNames(parent, tr("Import inventory"), "", kinds)
+        patterns = " ".join(f"*.{extension}" for extension in inventory_file_extensions())
+        filters = f"{tr('Inventories')} ({patterns});;{tr('All files')} (*)"
+        names, _ = QFileDialog.getOpenFileNames(parent, tr("Import inventory"), "", filters)
         return [Path(name) for name in names]
 
-    def folder(self, parent: QWidget, title: str) -> Path | None:
+    def ask_folder(self, parent: QWidget, title: str) -> Path | None:
         """Ask for a folder."""
         name = QFileDialog.getExistingDirectory(parent, title)
         return Path(name) if name else None
 
-    def price_list(self, parent: QWidget) -> Path | None:
+    def ask_price_list(self, parent: QWidget) -> Path | None:
         """Ask for a supplier's price list."""
-        kinds = f"{tr('Price lists')} (*.xlsx *.csv *.txt);;{tr('All files')} (*)"
-        name, _ = QFileDialog.getOpenFileName(parent, tr("Choose a price list"), "", kinds)
+        filters = f"{tr('Price lists')} (*.xlsx *.csv *.txt);;{tr('All files')} (*)"
+        name, _ = QFileDialog.getOpenFileName(parent, tr("Choose a price list"), "", filters)
         return Path(name) if name else None
 
-    def catalogue(self, parent: QWidget) -> Path | None:
+    def ask_catalogue_to_open(self, parent: QWidget) -> Path | None:
         """Ask for a catalogue."""
         name, _ = QFileDialog.getOpenFileName(parent, tr("Open catalogue"), "", f"{tr('Catalogues')} (*.json)")
         return Path(name) if name else None
 
-    def save_catalogue(self, parent: QWidget, proposal: str) -> Path | None:
+    def ask_catalogue_save_path(self, parent: QWidget, default_path: str) -> Path | None:
         """Ask where to save a catalogue."""
-        kinds = f"{tr('Catalogues')} (*.json)"
-        name, _ = QFileDialog.getSaveFileName(parent, tr("Save catalogue"), proposal, kinds)
+        filters = f"{tr('Catalogues')} (*.json)"
+        name, _ = QFileDialog.getSaveFileName(parent, tr("Save catalogue"), default_path, filters)
         return Path(name) if name else None
 
-    def file(self, parent: QWidget, title: str, endings: str) -> Path | None:
+    def ask_file(self, parent: QWidget, title: str, patterns: str) -> Path | None:
         """Ask for a file matching ``patterns``, such as ``*.p12``."""
-        name, _ = QFileDialog.getOpenFileName(parent, title, "", f"{endings} ({endings});;{tr('All files')} (*)")
+        name, _ = QFileDialog.getOpenFileName(parent, title, "", f"{patterns} ({patterns});;{tr('All files')} (*)")
         return Path(name) if name else None
 
-    def passphrase(self, parent: QWidget, name: str) -> str | None:
+    def ask_passphrase(self, parent: QWidget, name: str) -> str | None:
         """Ask for a certificate's passphrase, which is never stored."""
         box = QInputDialog(parent)
-        dress(box)
+        apply_style_sheet(box)
         box.setWindowTitle(tr("Signature"))
         box.setLabelText(tr("Passphrase for {name}. It is not stored, so you will be asked each time.", name=name))
         box.setTextEchoMode(QLineEdit.EchoMode.Password)
         return box.textValue() if box.exec() else None
 
-    def figure(self, parent: QWidget, lines: Sequence[str]) -> str | None:
+    def ask_missing_figure(self, parent: QWidget, lines: Sequence[str]) -> str | None:
         """Ask for a figure that an inventory does not state."""
         box = QInputDialog(parent)
-        dress(box)
+        apply_style_sheet(box)
         box.setWindowTitle(tr("Import inventory"))
         box.setLabelText("\n".join(lines))
         return box.textValue() if box.exec() else None
 
     def confirm(self, parent: QWidget, title: str, lines: Sequence[str], action: str) -> bool:
         """Ask for confirmation of an irreversible action."""
-        box = _box(parent)
+        box = _create_message_box(parent)
         box.setIcon(QMessageBox.Icon.Question)
         box.setWindowTitle(title)
         box.setText(title)
@@ -131,26 +131,28 @@ class Dialogs:
         box.exec()
         return box.clickedButton() is yes
 
-    def send(self, parent: QWidget, sending: Sending) -> Path | None:
+    def confirm_send(self, parent: QWidget, summary: SendSummary) -> Path | None:
         """Confirm freezing an offer; return the folder for its files, or None if cancelled."""
         title = tr("Output folder")
-        box = SendDialog(sending, lambda above: self.folder(above, title), parent)
+        box = SendDialog(summary, lambda dialog: self.ask_folder(dialog, title), parent)
         return box.folder if box.exec() else None
 
-    def colour(self, parent: QWidget, colour: str) -> str | None:
+    def ask_colour(self, parent: QWidget, ask_colour: str) -> str | None:
         """Ask for a colour; return it as hex, such as ``#0B6B63``."""
-        chosen = QColorDialog.getColor(QColor(colour), parent, tr("Choose a colour"))
+        chosen = QColorDialog.getColor(QColor(ask_colour), parent, tr("Choose a colour"))
         return chosen.name().upper() if chosen.isValid() else None
 
-    def unsaved(self, parent: QWidget, unreadable: Sequence[str] = (), words: str = "") -> Unsaved:
+    def ask_unsaved_changes(
+        self, parent: QWidget, invalid_inputs: Sequence[str] = (), message: str = ""
+    ) -> UnsavedChoice:
         """Ask how to handle unsaved changes; ``invalid_inputs`` are entries that cannot be saved."""
-        box = _box(parent)
+        box = _create_message_box(parent)
         box.setIcon(QMessageBox.Icon.Question)
         box.setWindowTitle(tr("Unsaved changes"))
-        box.setText(words or tr("The project has unsaved changes."))
-        if unreadable:
-            lost = tr("These entries are not valid yet and cannot be saved. Choose “Cancel” to correct them:")
-            box.setInformativeText("\n".join([lost, *unreadable[:5]]))
+        box.setText(message or tr("The project has unsaved changes."))
+        if invalid_inputs:
+            warning = tr("These entries are not valid yet and cannot be saved. Choose “Cancel” to correct them:")
+            box.setInformativeText("\n".join([warning, *invalid_inputs[:5]]))
         save = box.addButton(tr("Save"), QMessageBox.ButtonRole.AcceptRole)
         discard = box.addButton(tr("Discard"), QMessageBox.ButtonRole.DestructiveRole)
         cancel = box.addButton(tr("Cancel"), QMessageBox.ButtonRole.RejectRole)
@@ -158,43 +160,47 @@ class Dialogs:
         box.setEscapeButton(cancel)
         box.exec()
         if box.clickedButton() is save:
-            return Unsaved.SAVE
-        return Unsaved.DISCARD if box.clickedButton() is discard else Unsaved.CANCEL
+            return UnsavedChoice.SAVE
+        return UnsavedChoice.DISCARD if box.clickedButton() is discard else UnsavedChoice.CANCEL
 
-    def versions(self, parent: QWidget, other: OtherVersion, *, known: bool) -> Counts:
+    def ask_save_conflict(self, parent: QWidget, conflict: SaveConflict, *, is_open_file: bool) -> ConflictChoice:
         """Ask which version to keep; ``is_open_file`` means it was opened here and then changed externally."""
-        box = _box(parent)
+        box = _create_message_box(parent)
         box.setIcon(QMessageBox.Icon.Question)
-        name = other.path.name
+        name = conflict.path.name
         title = tr("{name} already exists.", name=name)
-        if known:
+        if is_open_file:
             title = tr("{name} has been saved elsewhere since you opened it.", name=name)
         box.setWindowTitle(title)
         box.setText(title)
-        lines = [shown(fact) for fact in other.facts]
+        lines = [localise(fact) for fact in conflict.details]
         box.setInformativeText("\n".join([*lines, "", tr("Both versions are kept as files, whichever you choose.")]))
-        choices = {box.addButton(tr("Keep both"), QMessageBox.ButtonRole.AcceptRole): Counts.BOTH}
-        if other.project is not None:
-            choices[box.addButton(tr("Use the other version"), QMessageBox.ButtonRole.AcceptRole)] = Counts.THEIRS
-        choices[box.addButton(tr("Save mine"), QMessageBox.ButtonRole.AcceptRole)] = Counts.MINE
+        choices = {box.addButton(tr("Keep both"), QMessageBox.ButtonRole.AcceptRole): ConflictChoice.BOTH}
+        if conflict.project is not None:
+            choices[box.addButton(tr("Use the other version"), QMessageBox.ButtonRole.AcceptRole)] = (
+                ConflictChoice.THEIRS
+            )
+        choices[box.addButton(tr("Save mine"), QMessageBox.ButtonRole.AcceptRole)] = ConflictChoice.MINE
         cancel = box.addButton(tr("Cancel"), QMessageBox.ButtonRole.RejectRole)
         box.setDefaultButton(next(iter(choices)))
         box.setEscapeButton(cancel)
         box.exec()
-        return next((choice for made, choice in choices.items() if made is box.clickedButton()), Counts.NEITHER)
+        return next(
+            (choice for button, choice in choices.items() if button is box.clickedButton()), ConflictChoice.NEITHER
+        )
 
-    def about(self, parent: QWidget, lines: Sequence[str]) -> None:
+    def show_about(self, parent: QWidget, lines: Sequence[str]) -> None:
         """Show the About box, with selectable text."""
-        box = _box(parent)
+        box = _create_message_box(parent)
         box.setWindowTitle(tr("About Rackwright"))
         box.setText("Rackwright")
         box.setInformativeText("\n".join(lines))
         box.setTextInteractionFlags(Qt.TextInteractionFlag.TextBrowserInteraction)
         box.exec()
 
-    def faults(self, parent: QWidget, title: str, lines: tuple[str, ...]) -> None:
+    def show_errors(self, parent: QWidget, title: str, lines: tuple[str, ...]) -> None:
         """Show why an input was rejected, one line per error."""
-        box = _box(parent)
+        box = _create_message_box(parent)
         box.setIcon(QMessageBox.Icon.Warning)
         box.setWindowTitle(title)
         box.setText(title)
@@ -203,10 +209,10 @@ class Dialogs:
             box.setDetailedText("\n".join(lines))
         box.exec()
 
-    def report(self, parent: QWidget, details: str) -> None:
+    def show_bug_report(self, parent: QWidget, details: str) -> None:
         """Log a bug and show its report."""
-        write_log(report_text(details))
-        ReportDialog(details, parent).exec()
+        write_log(format_bug_report(details))
+        BugReportDialog(details, parent).exec()
 
     def show_file(self, path: Path) -> None:
         """Open a file in the system's default application."""
@@ -217,8 +223,8 @@ class Dialogs:
         QDesktopServices.openUrl(QUrl.fromLocalFile(str(path)))
 
 
-def _box(parent: QWidget) -> QMessageBox:
+def _create_message_box(parent: QWidget) -> QMessageBox:
     box = QMessageBox(parent)
-    dress(box)
+    apply_style_sheet(box)
     box.setTextFormat(Qt.TextFormat.PlainText)
     return box

@@ -11,42 +11,42 @@ from typing import TYPE_CHECKING, Final, Literal, TypeVar
 from PySide6.QtCore import QObject, QTemporaryDir, Signal
 from PySide6.QtWidgets import QWidget
 
-from wizard.documents.files import file_name, plain_name
-from wizard.flow.ordering import REPORT, Order
-from wizard.flow.project.answers import changed
-from wizard.flow.results.outcome import offered
+from wizard.documents.files import offer_file_name, safe_file_stem
+from wizard.flow.ordering import SELF_ASSESSMENT_ORDER, Order
+from wizard.flow.project.answers import validated_copy
+from wizard.flow.results.outcome import offered_solution
 from wizard.model.text import Text
 from wizard.persistence.projects import project_version
-from wizard.persistence.pseudonyms import write_key
-from wizard.persistence.versions import set_aside
+from wizard.persistence.pseudonyms import write_pseudonym_key
+from wizard.persistence.versions import back_up_version
 from wizard.ui.files.dialogs import PROJECT_SUFFIX, Dialogs
-from wizard.ui.offering.send_dialog import Sending
-from wizard.ui.runtime.worker import answer_to
+from wizard.ui.offering.send_dialog import SendSummary
+from wizard.ui.runtime.worker import run_and_wait
 from wizard.ui.state import step_status
-from wizard.ui.state.services import fault_lines
+from wizard.ui.state.services import error_lines
 from wizard.ui.text import i18n
-from wizard.ui.text.i18n import shown, tr
+from wizard.ui.text.i18n import localise, tr
 
 if TYPE_CHECKING:
-    from wizard.model.offer import Offer, View
+    from wizard.model.offer import Offer, OfferView
     from wizard.model.project import Project, Revision
-    from wizard.ui.files.commands import Files
+    from wizard.ui.files.commands import FileCommands
     from wizard.ui.state.session import Session
 
 T = TypeVar("T")
-Written = tuple[Path, ...]
-Progress = Callable[[int], None]
-_STEM: Final = 60
+WrittenFiles = tuple[Path, ...]
+PercentCallback = Callable[[int], None]
+_MAX_STEM_LENGTH: Final = 60
 """Maximum length of a generated project file name."""
-Picked = Literal["certificate", "template", "columns"]
-_KINDS: Final[dict[Picked, tuple[Text, str]]] = {
+OrderFileKind = Literal["certificate", "template", "columns"]
+_FILE_PICKERS: Final[dict[OrderFileKind, tuple[Text, str]]] = {
     "certificate": (Text("Certificate with private key (PKCS#12)"), "*.p12 *.pfx"),
     "template": (Text("Your Excel template"), "*.xlsx"),
     "columns": (Text("CSV for your ERP system"), "*.csv"),
 }
 
 
-class Exports(QObject):
+class ExportController(QObject):
     """Writes the documents selected in the session. Existing files stay until all new ones are complete."""
 
     exported = Signal(object)
@@ -57,14 +57,14 @@ class Exports(QObject):
     answers_saved = Signal(object)
     """Carries the path of the answers file for the partner, if it is not the project file."""
 
-    def __init__(self, session: Session, dialogs: Dialogs, files: Files, window: QWidget) -> None:
+    def __init__(self, session: Session, dialogs: Dialogs, files: FileCommands, window: QWidget) -> None:
         super().__init__(window)
         self._session, self._dialogs, self._files, self._window = session, dialogs, files, window
-        self.written: Written | None = None
-        self._printed: QTemporaryDir | None = None
-        self._folder: Path | None = None
+        self.written_files: WrittenFiles | None = None
+        self._print_dir: QTemporaryDir | None = None
+        self._last_folder: Path | None = None
         """Folder of the most recent export."""
-        files.began.connect(self._forget)
+        files.about_to_open.connect(self._clear_written_files)
         session.project_changed.connect(self._on_changed)
         session.replaced.connect(self._on_replaced)
 
@@ -72,91 +72,95 @@ class Exports(QObject):
         """Ask for a folder and write the offer there, or the self-assessment report in plain mode."""
         plain = self._session.plain
         title = tr("Report folder") if plain else tr("Output folder")
-        if not self._can_offer() or (folder := self._dialogs.folder(self._window, title)) is None:
+        if not self._ensure_offer_possible() or (folder := self._dialogs.ask_folder(self._window, title)) is None:
             return
         if plain:
-            self._begin(folder, "customer", self._done, REPORT)
+            self._start_export(folder, "customer", self._on_exported, SELF_ASSESSMENT_ORDER)
         else:
-            self._begin(folder, self._session.view, self._done)
+            self._start_export(folder, self._session.view, self._on_exported)
 
     def print_offer(self) -> None:
         """Write the selected PDF and open it in the system viewer for printing."""
-        if not self._can_offer():
+        if not self._ensure_offer_possible():
             return
         session, plain = self._session, self._session.plain
-        order = replace(REPORT if plain else session.order, certificate=None)
+        order = replace(SELF_ASSESSMENT_ORDER if plain else session.order, certificate=None)
         code = session.project.customer.language
-        language = i18n.current() if plain else session.services.language(code)
-        if self._printed is None:
-            self._printed = QTemporaryDir()  # private to the user; deleted with the window
-        folder = Path(self._printed.path())
+        language = i18n.current_language() if plain else session.services.language(code)
+        if self._print_dir is None:
+            self._print_dir = QTemporaryDir()  # private to the user; deleted with the window
+        folder = Path(self._print_dir.path())
 
-        def write(offer: Offer, _: Progress) -> Path:
-            path = folder / file_name(offer, "pdf", order.edition or "short", language)
+        def write(offer: Offer, _: PercentCallback) -> Path:
+            path = folder / offer_file_name(offer, "pdf", order.edition or "short", language)
             path.write_bytes(session.services.write_pdf(offer, language, order))
             return path
 
-        self._write("customer" if plain else session.view, order, write, self._dialogs.show_file)
+        self._write_in_background("customer" if plain else session.view, order, write, self._dialogs.show_file)
 
     def send(self) -> None:
         """Freeze the offer as a revision: confirm once, then write its files and the project."""
-        from wizard.flow.export.revisions import send
+        from wizard.flow.export.revisions import freeze_revision
 
         session = self._session
-        if not self._can_offer() or session.busy or not self._files.settle():
+        if not self._ensure_offer_possible() or session.busy or not self._files.resolve_conflict():
             return
-        if blocking := step_status.blocking(session):
-            lines = tuple(shown(text) for text in blocking)
-            self._dialogs.faults(self._window, tr("The offer cannot be sent yet."), lines)
+        if blocking := step_status.blocking_problems(session):
+            lines = tuple(localise(text) for text in blocking)
+            self._dialogs.show_errors(self._window, tr("The offer cannot be sent yet."), lines)
             return
         try:
-            offer = self._offer(session.project, "customer")
+            offer = self._build_offer(session.project, "customer")
             language = session.services.language(session.project.customer.language)
-            frozen = send(session.project, offer, language)
+            frozen = freeze_revision(session.project, offer, language)
         except session.services.faults as fault:
-            self._dialogs.faults(self._window, tr("The offer cannot be sent yet."), fault_lines(fault, i18n.current()))
+            self._dialogs.show_errors(
+                self._window, tr("The offer cannot be sent yet."), error_lines(fault, i18n.current_language())
+            )
             return
-        folder = self._dialogs.send(self._window, self._question(offer, frozen))
-        order = None if folder is None else self._with_passphrase()
+        folder = self._dialogs.confirm_send(self._window, self._build_send_summary(offer, frozen))
+        order = None if folder is None else self._order_with_passphrase()
         if folder is None or order is None:
             return
         path, base, send_order = self._project_file(folder), session.project, session.services.send_order
-        known = session.version if path == session.path else ""
+        expected_version = session.version if path == session.path else ""
 
-        def write(made: Offer, progress: Progress) -> tuple[Project, Written]:
-            return send_order(frozen, made, path, folder, language, order, progress, known)
+        def write(full_offer: Offer, progress: PercentCallback) -> tuple[Project, WrittenFiles]:
+            return send_order(frozen, full_offer, path, folder, language, order, progress, expected_version)
 
-        self._write("customer", order, write, lambda sent: self._sent(path, base, *sent))
+        self._write_in_background("customer", order, write, lambda result: self._on_sent(path, base, *result))
 
-    def write_again(self, revision: Revision) -> None:
+    def export_revision(self, revision: Revision) -> None:
         """Write the files of a sent revision again, exactly as they were sent."""
-        path, again = self._session.path, self._session.services.write_again
+        path, export = self._session.path, self._session.services.export_revision
         title = tr("Output folder for revision {label}", label=revision.label)
-        if path is not None and (folder := self._dialogs.folder(self._window, title)) is not None:
+        if path is not None and (folder := self._dialogs.ask_folder(self._window, title)) is not None:
             title = tr("The files of revision {label} are not available.", label=revision.label)
-            self._files.ask(title, tr("Writing …"), lambda: again(path, revision, folder), self._done, reading=False)
+            self._files.run_in_background(
+                title, tr("Writing …"), lambda: export(path, revision, folder), self._on_exported, cancellable=False
+            )
 
-    def _question(self, offer: Offer, frozen: Project) -> Sending:
+    def _build_send_summary(self, offer: Offer, frozen: Project) -> SendSummary:
         """Return the content of the confirmation shown before an offer is frozen."""
-        from wizard.flow.offer.remarks import by_reason
+        from wizard.flow.offer.remarks import group_remarks_by_reason
 
-        sent, order = frozen.revisions[-1], self._session.order
-        title = tr("Freeze revision {label} of offer {number}?", label=sent.label, number=sent.number)
-        money = f"{i18n.current().money(sent.total_net)} {sent.currency}"
+        revision, order = frozen.revisions[-1], self._session.order
+        title = tr("Freeze revision {label} of offer {number}?", label=revision.label, number=revision.number)
+        total = f"{i18n.current_language().money(revision.total_net)} {revision.currency}"
         lines = [
             tr(
                 "{money} net over {years:year|years}, valid until {day}.",
-                money=money,
-                years=sent.years,
-                day=i18n.day(sent.valid_until),
+                money=total,
+                years=revision.years,
+                day=i18n.format_date(revision.valid_until),
             ),
-            *(shown(text) for text in by_reason(offer.remarks)),
+            *(localise(text) for text in group_remarks_by_reason(offer.remarks)),
         ]
-        number = len(order.kinds) + (order.template is not None)
+        file_count = len(order.kinds) + (order.template is not None)
 
-        def happens(folder: Path) -> list[str]:
+        def describe_effects(folder: Path) -> list[str]:
             return [
-                tr("{n:file|files} will be written to {folder}.", n=number, folder=str(folder)),
+                tr("{n:file|files} will be written to {folder}.", n=file_count, folder=str(folder)),
                 tr(
                     "The project will be saved as {path}, with copies of the files next to it.",
                     path=str(self._project_file(folder)),
@@ -167,23 +171,23 @@ class Exports(QObject):
             ]
 
         path = self._session.path
-        return Sending(title, lines, self._folder or (None if path is None else path.parent), happens)
+        return SendSummary(title, lines, self._last_folder or (None if path is None else path.parent), describe_effects)
 
     def _project_file(self, folder: Path) -> Path:
         """Return the project's path, or an unused one in ``folder`` if the project has none."""
         if self._session.path is not None:
             return self._session.path
         project = self._session.project
-        stem = plain_name(f"{project.customer.name} {project.title}", _STEM) or tr("project")
+        stem = safe_file_stem(f"{project.customer.name} {project.title}", _MAX_STEM_LENGTH) or tr("project")
         names = (f"{stem}{number or ''}{PROJECT_SUFFIX}" for number in count())
         return next(folder / name for name in names if not (folder / name).exists())
 
     def save_answers(self) -> None:
         """Save the answers for the partner; if the project has offer data, to a separate file without prices."""
-        from wizard.flow.offer.customer_view import answers_alone
+        from wizard.flow.offer.customer_view import requirements_only
 
         session = self._session
-        answers = answers_alone(session.project)
+        answers = requirements_only(session.project)
         if answers == session.project:
             self._files.save()
             return
@@ -191,32 +195,32 @@ class Exports(QObject):
         if path is not None:
             self.answers_saved.emit(path)
 
-    def save_without_names(self) -> None:
+    def save_pseudonymised(self) -> None:
         """Save a pseudonymised copy and, next to it, a key file that stays with the customer."""
-        from wizard.flow.project.pseudonyms import pseudonymous
+        from wizard.flow.project.pseudonyms import pseudonymise_project
 
-        copy, key = pseudonymous(self._session.project)
+        copy, key = pseudonymise_project(self._session.project)
 
         def write(path: Path) -> None:
             self._session.services.write_project(copy, path, None)
-            set_aside(_key_of(path))  # keep the key of an earlier copy
-            write_key(key, _key_of(path))
+            back_up_version(_key_path(path))  # keep the key of an earlier copy
+            write_pseudonym_key(key, _key_path(path))
 
         path = self._save_copy(tr("without names"), write)
         if path is not None:
-            names = {"copy": path.name, "key": _key_of(path).name}
+            names = {"copy": path.name, "key": _key_path(path).name}
             self.copy_saved.emit(tr("Share {copy} and keep {key}: it maps the pseudonyms to the real names.", **names))
 
     def _save_copy(self, name: str, write: Callable[[Path], object]) -> Path | None:
         """Ask for a path other than the project's and write there; return None if nothing was written."""
         session = self._session
-        path = self._dialogs.save_project(self._window, plain_name(name, _STEM))
+        path = self._dialogs.ask_project_save_path(self._window, safe_file_stem(name, _MAX_STEM_LENGTH))
         if path is None:
             return None
         path = path if path.suffix else path.with_name(path.name + PROJECT_SUFFIX)
         title = tr("{name} cannot be saved.", name=path.name)
         if session.path is not None and path.absolute() == session.path.absolute():
-            self._dialogs.faults(self._window, title, (tr("It contains your project: choose another file."),))
+            self._dialogs.show_errors(self._window, title, (tr("It contains your project: choose another file."),))
             return None
         lines = [tr("The existing file will be kept next to it.")]
         if path.exists() and not self._dialogs.confirm(
@@ -224,15 +228,15 @@ class Exports(QObject):
         ):
             return None
 
-        def write_anew() -> None:
-            set_aside(path)
+        def back_up_and_write() -> None:
+            back_up_version(path)
             write(path)
 
-        saved = answer_to(write_anew, session.services.faults)
-        if saved.report is not None:
-            self._dialogs.report(self._window, saved.report)
-        elif saved.fault is not None:
-            self._dialogs.faults(self._window, title, fault_lines(saved.fault, i18n.current(), title))
+        result = run_and_wait(back_up_and_write, session.services.faults)
+        if result.bug_trace is not None:
+            self._dialogs.show_bug_report(self._window, result.bug_trace)
+        elif result.fault is not None:
+            self._dialogs.show_errors(self._window, title, error_lines(result.fault, i18n.current_language(), title))
         else:
             return path
         return None
@@ -241,12 +245,12 @@ class Exports(QObject):
         """Cancel the export before the next page, sheet or sizing."""
         self._files.stop_writing()
 
-    def pick(self, what: Picked) -> None:
+    def pick_order_file(self, kind: OrderFileKind) -> None:
         """Ask for the certificate, template or column file that the export needs."""
-        title, endings = _KINDS[what]
-        path = self._dialogs.file(self._window, shown(title), endings)
+        title, patterns = _FILE_PICKERS[kind]
+        path = self._dialogs.ask_file(self._window, localise(title), patterns)
         if path is not None:
-            self._session.set_order(**{what: str(path) if what == "columns" else path})
+            self._session.set_order(**{kind: str(path) if kind == "columns" else path})
 
     def show_folder(self, folder: Path) -> None:
         """Open a folder in the file manager."""
@@ -254,110 +258,126 @@ class Exports(QObject):
 
     # --- writing ----------------------------------------------------------------------------------------------------
 
-    def _can_offer(self) -> bool:
+    def _ensure_offer_possible(self) -> bool:
         session = self._session
-        if offered(session.assessment) is None:
+        if offered_solution(session.assessment) is None:
             if session.plain:
                 title = tr("No report yet: a recommendation is needed first.")
-                self._dialogs.faults(self._window, title, ())
+                self._dialogs.show_errors(self._window, title, ())
                 return False
-            reason = session.why_not() or tr("No topology meets every requirement.")
-            self._dialogs.faults(self._window, tr("An offer cannot be created yet."), (reason,))
+            reason = session.sizing_error_text() or tr("No topology meets every requirement.")
+            self._dialogs.show_errors(self._window, tr("An offer cannot be created yet."), (reason,))
             return False
         return True
 
-    def _offer(self, project: Project, view: View) -> Offer:
+    def _build_offer(self, project: Project, view: OfferView) -> Offer:
         services = self._session.services
         assessment = self._session.assessment
         if assessment is None or self._session.assessed_project is not project:
             assessment = services.size(project, services.today())
         return services.make_offer(project, assessment, on=services.today(), view=view)
 
-    def _begin(self, folder: Path, view: View, then: Callable[[Written], None], fixed: Order | None = None) -> None:
-        order = self._with_passphrase() if fixed is None else fixed
+    def _start_export(
+        self,
+        folder: Path,
+        view: OfferView,
+        on_success: Callable[[WrittenFiles], None],
+        fixed_order: Order | None = None,
+    ) -> None:
+        order = self._order_with_passphrase() if fixed_order is None else fixed_order
         if order is None:
             return
         services, project = self._session.services, self._session.project
         # A report is in the user's language, an offer in the customer's.
-        language = i18n.current() if fixed is REPORT else services.language(project.customer.language)
+        language = (
+            i18n.current_language()
+            if fixed_order is SELF_ASSESSMENT_ORDER
+            else services.language(project.customer.language)
+        )
 
-        def write(offer: Offer, progress: Progress) -> Written:
+        def write(offer: Offer, progress: PercentCallback) -> WrittenFiles:
             return services.write_order(offer, folder, language, order, progress)
 
-        self._write(view, order, write, then)
+        self._write_in_background(view, order, write, on_success)
 
-    def _write(
-        self, view: View, order: Order, write: Callable[[Offer, Progress], T], then: Callable[[T], None]
+    def _write_in_background(
+        self,
+        view: OfferView,
+        order: Order,
+        write: Callable[[Offer, PercentCallback], T],
+        on_success: Callable[[T], None],
     ) -> None:
         """Build the complete offer and pass it to ``write``, on the worker thread."""
         session = self._session
         services, project, today = session.services, session.project, session.services.today()
-        known = session.assessment if session.assessed_project is project else None
-        last = [-1]
+        current_assessment = session.assessment if session.assessed_project is project else None
+        last_percent = [-1]
 
-        def progress(percent: int) -> None:
-            if percent != last[0]:
-                last[0] = percent
+        def report_progress(percent: int) -> None:
+            if percent != last_percent[0]:
+                last_percent[0] = percent
                 self.progress_changed.emit(percent)
 
-        def work() -> tuple[str, T]:
-            assessment = known or services.size(project, today)
+        def build_and_write() -> tuple[str, T]:
+            assessment = current_assessment or services.size(project, today)
             if not order.explore:
                 assessment = replace(assessment, exploration=None)
             elif assessment.exploration is None:
                 assessment = services.explore(project, assessment)
             offer = services.make_offer(project, assessment, on=today, view=view)
-            return offer.number, write(services.complete(offer, project), progress)
+            return offer.number, write(services.complete_offer(offer, project), report_progress)
 
-        def finish(result: tuple[str, T]) -> None:
+        def on_written(result: tuple[str, T]) -> None:
             number, written = result
             # A self-assessment has no number: several partners may quote from the same file.
             if order.edition != "self-assessment":
-                session.keep_offer_number(number)
-            then(written)
+                session.store_offer_number(number)
+            on_success(written)
 
-        self._files.ask(tr("The files cannot be written."), tr("Writing …"), work, finish, reading=False)
+        self._files.run_in_background(
+            tr("The files cannot be written."), tr("Writing …"), build_and_write, on_written, cancellable=False
+        )
 
-    def _with_passphrase(self) -> Order | None:
+    def _order_with_passphrase(self) -> Order | None:
         order = self._session.order
         if order.certificate is None or "pdf" not in order.kinds:
             return replace(order, certificate=None)
-        phrase = self._dialogs.passphrase(self._window, order.certificate.name)
-        return None if phrase is None else replace(order, passphrase=phrase)
+        passphrase = self._dialogs.ask_passphrase(self._window, order.certificate.name)
+        return None if passphrase is None else replace(order, passphrase=passphrase)
 
-    def _done(self, paths: Written) -> None:
-        self._folder = paths[0].parent
-        self.written = paths
+    def _on_exported(self, paths: WrittenFiles) -> None:
+        self._last_folder = paths[0].parent
+        self.written_files = paths
         self.exported.emit(paths)
 
-    def _sent(self, path: Path, base: Project, frozen: Project, paths: Written) -> None:
-        from wizard.flow.offer.offer_number import with_number
+    def _on_sent(self, path: Path, base: Project, frozen: Project, paths: WrittenFiles) -> None:
+        from wizard.flow.offer.offer_number import with_offer_number
 
-        session, now = self._session, self._session.project
-        session.freeze(frozen)
+        session, current = self._session, self._session.project
+        session.freeze_revision(frozen)
         session.mark_saved(path, project_version(frozen))
         session.services.recent.remember(path)
-        if now != with_number(base, frozen.revisions[-1].number):
+        if current != with_offer_number(base, frozen.revisions[-1].number):
             # The project was edited while the files were written: those edits belong to the next revision.
-            number = changed(now.offer, number=frozen.offer.number)
-            later = now.model_copy(update={"offer": number, "revisions": frozen.revisions})
-            session.change(later, Text("Changes made while the files were being written"))
-        self._done(paths)
+            numbered_offer = validated_copy(current.offer, number=frozen.offer.number)
+            next_revision = current.model_copy(update={"offer": numbered_offer, "revisions": frozen.revisions})
+            session.apply_change(next_revision, Text("Changes made while the files were being written"))
+        self._on_exported(paths)
 
     def _on_replaced(self) -> None:
         # Do not propose the previous customer's folder for the next offer.
-        self._folder = None
+        self._last_folder = None
 
     def _on_changed(self) -> None:
         # Stop offering files that no longer match the project on screen.
-        if self.written is not None:
-            self._forget()
+        if self.written_files is not None:
+            self._clear_written_files()
 
-    def _forget(self) -> None:
-        self.written = None
+    def _clear_written_files(self) -> None:
+        self.written_files = None
         self.exported.emit(None)
 
 
-def _key_of(path: Path) -> Path:
+def _key_path(path: Path) -> Path:
     """Return the path of the key file for a pseudonymised copy."""
     return path.with_name(f"{path.stem}-{tr('names')}.json")

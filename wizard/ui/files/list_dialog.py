@@ -10,180 +10,186 @@ from PySide6.QtCore import QSize, Qt, Signal
 from PySide6.QtWidgets import QDialog, QFrame, QHBoxLayout, QPushButton, QVBoxLayout, QWidget
 
 from wizard.flow.inventory.machine_lists import MachineList
-from wizard.model.understood import SumCompared, Understood
+from wizard.model.understood import SumCompared, TableInterpretation
 from wizard.ui.text import i18n
-from wizard.ui.text.i18n import shown, tr
-from wizard.ui.text.screen_reader import say
-from wizard.ui.theme import dress
-from wizard.ui.widgets.base import button, clear, label, set_property
-from wizard.ui.widgets.inventory.read_columns import MACHINES, ReadTables
+from wizard.ui.text.i18n import localise, tr
+from wizard.ui.text.screen_reader import announce
+from wizard.ui.theme import apply_style_sheet
+from wizard.ui.widgets.base import clear_layout, create_button, create_label, set_style_property
+from wizard.ui.widgets.inventory.read_columns import VM_MAPPABLE_FIELDS, ColumnMappingView
 
-_LEAST: Final = 720
-_IN_A_ROW: Final = 3
+_MIN_WIDTH: Final = 720
+_BUTTONS_PER_ROW: Final = 3
 """Up to this many answers fit next to their question; more go below it."""
 
 
-class ListDialog(QDialog):
+class ImportReviewDialog(QDialog):
     """Asks a list's open questions, and whether to add to or replace the existing guests.
 
     It does not block the event loop. ``answers_changed`` carries all answers about the columns; the receiver re-reads
     the list and shows the result.
     """
 
-    said = Signal(object)
+    answers_changed = Signal(object)
 
-    def __init__(self, found: MachineList, there: int, parent: QWidget, *, again: bool = False) -> None:
+    def __init__(
+        self, machines: MachineList, existing_guests: int, parent: QWidget, *, is_review: bool = False
+    ) -> None:
         super().__init__(parent)
-        dress(self)
-        self.found, self._there, self._again = found, there, again
-        self.replaces: bool | None = None if there else False
+        apply_style_sheet(self)
+        self.machines, self._existing_guests, self._is_review = machines, existing_guests, is_review
+        self.replaces: bool | None = None if existing_guests else False
         """Whether the list replaces the existing guests; None until the user has chosen."""
-        self._reading = self._pressed = False
-        self._with_columns = again or not found.is_certain
+        self._rereading = self._accept_pending = False
+        self._shows_columns = is_review or not machines.is_certain
         self.setObjectName("list-dialog")
         column = QVBoxLayout(self)
         column.setContentsMargins(28, 24, 28, 24)
         column.setSpacing(14)
-        title = tr("Has your list been read correctly?") if self._with_columns else tr("Add or replace?")
+        title = tr("Has your list been read correctly?") if self._shows_columns else tr("Add or replace?")
         self.setWindowTitle(title)
-        column.addWidget(label(title, "title", wrap=True))
-        column.addWidget(label(found.name[:200] or tr("From the clipboard"), "lead", wrap=True))
-        self._tables = ReadTables(MACHINES)
-        self._tables.meant.connect(self._on_meant)
+        column.addWidget(create_label(title, "title", wrap=True))
+        column.addWidget(create_label(machines.name[:200] or tr("From the clipboard"), "lead", wrap=True))
+        self._tables = ColumnMappingView(VM_MAPPABLE_FIELDS)
+        self._tables.column_mapped.connect(self._on_column_mapped)
         column.addWidget(self._tables, 1)
         column.addStretch()
         self._questions = QVBoxLayout()
         self._questions.setSpacing(8)
         column.addLayout(self._questions)
-        column.addLayout(self._foot())
-        self._first: QPushButton | None = None
-        self.show_found(found)
-        self.resize(self.sizeHint().expandedTo(QSize(_LEAST, 0)).boundedTo(parent.size()))
+        column.addLayout(self._build_footer())
+        self._first_open_answer: QPushButton | None = None
+        self.show_machines(machines)
+        self.resize(self.sizeHint().expandedTo(QSize(_MIN_WIDTH, 0)).boundedTo(parent.size()))
 
-    def _foot(self) -> QHBoxLayout:
+    def _build_footer(self) -> QHBoxLayout:
         row = QHBoxLayout()
         row.setSpacing(24)
         self._totals = QHBoxLayout()
         self._totals.setSpacing(24)
-        self._proof = label("", "quiet", wrap=True)
-        self._proof.setObjectName("list-proof")
-        cancel = button(tr("Cancel"), name="list-cancel")
+        self._sum_check = create_label("", "quiet", wrap=True)
+        self._sum_check.setObjectName("list-proof")
+        cancel = create_button(tr("Cancel"), name="list-cancel")
         cancel.clicked.connect(self.reject)
-        self.take_button = button("", "primary", name="list-take")
-        self.take_button.clicked.connect(self._on_take)
-        self.take_button.setDefault(True)
+        self.import_button = create_button("", "primary", name="list-take")
+        self.import_button.clicked.connect(self._on_import)
+        self.import_button.setDefault(True)
         row.addLayout(self._totals)
-        row.addWidget(self._proof, 1)
+        row.addWidget(self._sum_check, 1)
         buttons = QHBoxLayout()
         buttons.setSpacing(8)
-        for made in (cancel, self.take_button):
-            buttons.addWidget(made)
+        for widget in (cancel, self.import_button):
+            buttons.addWidget(widget)
         row.addLayout(buttons)
         return row
 
     # --- display ----------------------------------------------------------------------------------------------------
 
-    def show_found(self, found: MachineList) -> None:
+    def show_machines(self, machines: MachineList) -> None:
         """Show the re-read list; the focus stays in place or moves to the next open question."""
-        at = cast("QWidget | None", self.focusWidget())
-        name = at.objectName() if at is not None else ""
-        self.found, self._reading = found, False
-        self._tables.setVisible(self._with_columns and any(table.columns for table in found.tables))
-        if self._with_columns:
-            self._tables.show_tables(found.tables, found.asks_about)
+        focused = cast("QWidget | None", self.focusWidget())
+        focused_name = focused.objectName() if focused is not None else ""
+        self.machines, self._rereading = machines, False
+        self._tables.setVisible(self._shows_columns and any(table.columns for table in machines.tables))
+        if self._shows_columns:
+            self._tables.show_tables(machines.tables, machines.has_question_about)
             self._tables.setMaximumHeight(self._tables.sizeHint().height())
         self._show_questions()
         self._show_totals()
-        if not name.startswith("meaning-"):
+        if not focused_name.startswith("meaning-"):
             # Initially no answer has the focus, which would make it look selected.
-            ((self._first if name else None) or self.take_button).setFocus(Qt.FocusReason.OtherFocusReason)
-        if self._pressed:
-            self._on_take()
+            ((self._first_open_answer if focused_name else None) or self.import_button).setFocus(
+                Qt.FocusReason.OtherFocusReason
+            )
+        if self._accept_pending:
+            self._on_import()
 
-    def refuse(self, words: str) -> None:
+    def show_error(self, message: str) -> None:
         """Report that the list cannot be read with the new answers, and restore the previous state."""
-        self._pressed = False
-        self.show_found(self.found)
-        self._proof.setText(words)
-        set_property(self._proof, "level", "blocker")
-        say(words)
+        self._accept_pending = False
+        self.show_machines(self.machines)
+        self._sum_check.setText(message)
+        set_style_property(self._sum_check, "level", "blocker")
+        announce(message)
 
     def _show_questions(self) -> None:
-        clear(self._questions)
-        self._first = None
-        for number, question in enumerate(self.found.questions):
+        clear_layout(self._questions)
+        self._first_open_answer = None
+        for number, question in enumerate(self.machines.open_questions):
             answers: list[tuple[str, Callable[[], None]]] = [
-                (shown(choice.text), partial(self._read_anew, self.found.answered(question, choice)))
+                (localise(choice.text), partial(self._request_reread, self.machines.choose_answer(question, choice)))
                 for choice in question.choices
             ]
-            words = shown(question.text)
-            self._ask(f"question-{number}", words[:1].upper() + words[1:], answers)
-        if self._there:
-            words = tr("The project already has {n:VM|VMs}. What do you want to do with them?", n=self._there)
+            text = localise(question.text)
+            self._add_question(f"question-{number}", text[:1].upper() + text[1:], answers)
+        if self._existing_guests:
+            text = tr("The project already has {n:VM|VMs}. What do you want to do with them?", n=self._existing_guests)
             answers = [(tr("Add to them"), self._on_add), (tr("Replace them"), self._on_replace)]
-            made = self._ask("question-guests", words, answers, open_yet=self.replaces is None)
-            for one, means in zip(made, (False, True), strict=True):
-                one.setCheckable(True)
-                one.setChecked(self.replaces is means)
+            buttons = self._add_question("question-guests", text, answers, unanswered=self.replaces is None)
+            for answer_button, replaces in zip(buttons, (False, True), strict=True):
+                answer_button.setCheckable(True)
+                answer_button.setChecked(self.replaces is replaces)
 
-    def _ask(
-        self, name: str, words: str, answers: Sequence[tuple[str, Callable[[], None]]], *, open_yet: bool = True
+    def _add_question(
+        self, name: str, question: str, answers: Sequence[tuple[str, Callable[[], None]]], *, unanswered: bool = True
     ) -> list[QPushButton]:
         band = QFrame()
         band.setObjectName(name)
         band.setProperty("role", "notice")
-        band.setProperty("level", "" if open_yet else "advice")
+        band.setProperty("level", "" if unanswered else "advice")
         column = QVBoxLayout(band)
         column.setContentsMargins(14, 10, 14, 10)
         row = QHBoxLayout()
-        row.addWidget(label(words, "label", wrap=True), 1)
+        row.addWidget(create_label(question, "label", wrap=True), 1)
         column.addLayout(row)
-        made = []
-        for number, (text, then) in enumerate(answers):
-            if len(answers) > _IN_A_ROW and number % _IN_A_ROW == 0:
+        buttons = []
+        for number, (text, on_click) in enumerate(answers):
+            if len(answers) > _BUTTONS_PER_ROW and number % _BUTTONS_PER_ROW == 0:
                 row = QHBoxLayout()
                 column.addLayout(row)
-            one = button(text, name=f"{name}-{number}")
-            one.setAccessibleDescription(words)
-            one.clicked.connect(then)
-            row.addWidget(one)
-            made.append(one)
+            answer_button = create_button(text, name=f"{name}-{number}")
+            answer_button.setAccessibleDescription(question)
+            answer_button.clicked.connect(on_click)
+            row.addWidget(answer_button)
+            buttons.append(answer_button)
         self._questions.addWidget(band)
-        if open_yet and self._first is None:
-            self._first = made[0]
-            say(words, "list")
-        return made
+        if unanswered and self._first_open_answer is None:
+            self._first_open_answer = buttons[0]
+            announce(question, "list")
+        return buttons
 
     def _show_totals(self) -> None:
-        clear(self._totals)
-        for value, words in self._figures():
+        clear_layout(self._totals)
+        for value, text in self._total_figures():
             column = QVBoxLayout()
             column.setSpacing(0)
-            column.addWidget(label(value, "price"))
-            column.addWidget(label(words, "small"))
+            column.addWidget(create_label(value, "price"))
+            column.addWidget(create_label(text, "small"))
             self._totals.addLayout(column)
         # Skip the sum check while questions are open: they may concern the summed column.
-        tables = () if self.found.inventory is None else self.found.tables
-        compared = [(table, one) for table in tables for one in table.sums]
-        wrong = [_difference(table, one) for table, one in compared if not one.fits]
-        self._proof.setText(
-            "\n".join(wrong[:3]) or (tr("This matches the totals row in your list.") if compared else "")
+        tables = () if self.machines.inventory is None else self.machines.tables
+        compared = [(table, comparison) for table in tables for comparison in table.sums]
+        mismatches = [
+            _describe_sum_mismatch(table, comparison) for table, comparison in compared if not comparison.fits
+        ]
+        self._sum_check.setText(
+            "\n".join(mismatches[:3]) or (tr("This matches the totals row in your list.") if compared else "")
         )
-        set_property(self._proof, "level", "warning" if wrong else "")
-        machines = self.found.machines
-        if self._again:
-            words = tr("Import as shown")
+        set_style_property(self._sum_check, "level", "warning" if mismatches else "")
+        machines = self.machines.machine_count
+        if self._is_review:
+            text = tr("Import as shown")
         elif not machines:
-            words = tr("Add VMs")
+            text = tr("Add VMs")
         elif self.replaces:
-            words = tr("Replace {there:number} with {n:VM|VMs}", there=self._there, n=machines)
+            text = tr("Replace {there:number} with {n:VM|VMs}", there=self._existing_guests, n=machines)
         else:
-            words = tr("Add {n:VM|VMs}", n=machines)
-        self.take_button.setText(words)
-        self.take_button.setAccessibleName(words)
+            text = tr("Add {n:VM|VMs}", n=machines)
+        self.import_button.setText(text)
+        self.import_button.setAccessibleName(text)
 
-    def _figures(self) -> Iterator[tuple[str, str]]:
-        language, inventory = i18n.current(), self.found.inventory
+    def _total_figures(self) -> Iterator[tuple[str, str]]:
+        language, inventory = i18n.current_language(), self.machines.inventory
         if inventory is None:
             return
         totals = inventory.totals
@@ -197,45 +203,45 @@ class ListDialog(QDialog):
 
     # --- user input -------------------------------------------------------------------------------------------------
 
-    def _on_meant(self, heading: str, name: str, unit: str) -> None:
-        self._read_anew(self.found.meaning(heading, name, unit))
+    def _on_column_mapped(self, heading: str, name: str, unit: str) -> None:
+        self._request_reread(self.machines.assign_column(heading, name, unit))
 
-    def _read_anew(self, said: object) -> None:
-        self._reading = True
-        self.said.emit(said)
+    def _request_reread(self, answers: object) -> None:
+        self._rereading = True
+        self.answers_changed.emit(answers)
 
     def _on_add(self) -> None:
-        self._join(replaces=False)
+        self._set_replace_mode(replaces=False)
 
     def _on_replace(self) -> None:
-        self._join(replaces=True)
+        self._set_replace_mode(replaces=True)
 
-    def _join(self, *, replaces: bool) -> None:
+    def _set_replace_mode(self, *, replaces: bool) -> None:
         self.replaces = replaces
         self._show_questions()
         self._show_totals()
-        (self._first or self.take_button).setFocus(Qt.FocusReason.OtherFocusReason)
+        (self._first_open_answer or self.import_button).setFocus(Qt.FocusReason.OtherFocusReason)
 
-    def _on_take(self) -> None:
+    def _on_import(self) -> None:
         """Accept the dialog, or focus the first open question."""
-        self._pressed = self._reading
-        if self._reading:
+        self._accept_pending = self._rereading
+        if self._rereading:
             return
-        if self._first is not None:
-            self._first.setFocus(Qt.FocusReason.OtherFocusReason)
+        if self._first_open_answer is not None:
+            self._first_open_answer.setFocus(Qt.FocusReason.OtherFocusReason)
             return
         self.accept()
 
 
-def _difference(table: Understood, one: SumCompared) -> str:
+def _describe_sum_mismatch(table: TableInterpretation, comparison: SumCompared) -> str:
     """Describe the mismatch between a sum row and the total of its rows."""
-    language = i18n.current()
-    field = next((column.field for column in table.columns if column.heading == one.heading), "")
-    write = language.number if field == "vcpus" else language.size
-    stated, counted = write(one.stated), write(one.counted)
+    language = i18n.current_language()
+    field = next((column.field for column in table.columns if column.heading == comparison.heading), "")
+    format_value = language.number if field == "vcpus" else language.size
+    stated, counted = format_value(comparison.stated), format_value(comparison.counted)
     return tr(
         "“{heading}”: the totals row shows {stated}, but the rows add up to {counted}.",
-        heading=one.heading,
+        heading=comparison.heading,
         stated=stated,
         counted=counted,
     )

@@ -11,24 +11,24 @@ from PySide6.QtWidgets import QWidget
 
 from wizard.model.text import Text
 from wizard.persistence.faults import OtherVersionFault
-from wizard.persistence.sent_files import take_along
-from wizard.persistence.versions import names_beside, set_aside, version_of
-from wizard.ui.files.dialogs import PROJECT_SUFFIX, Counts, Dialogs
-from wizard.ui.runtime.worker import answer_to
-from wizard.ui.state.services import fault_lines
+from wizard.persistence.sent_files import copy_sent_archive
+from wizard.persistence.versions import back_up_version, file_version, versioned_names
+from wizard.ui.files.dialogs import PROJECT_SUFFIX, ConflictChoice, Dialogs
+from wizard.ui.runtime.worker import run_and_wait
+from wizard.ui.state.services import error_lines
 from wizard.ui.text import i18n
 from wizard.ui.text.i18n import tr
 
 if TYPE_CHECKING:
-    from wizard.flow.export.conflicts import OtherVersion
+    from wizard.flow.export.conflicts import SaveConflict
     from wizard.model.project import Project
     from wizard.ui.state.session import Session
 
-_SETTLED_MS = 300
+_DEBOUNCE_MS = 300
 """Delay before checking a changed file: other programs may delete it before replacing it."""
 
 
-class Saving(QObject):
+class ProjectSaver(QObject):
     """Saves the window's project and watches its file for external changes."""
 
     notice = Signal(str)
@@ -36,121 +36,125 @@ class Saving(QObject):
     def __init__(self, session: Session, dialogs: Dialogs, window: QWidget) -> None:
         super().__init__(window)
         self._session, self._dialogs, self._window = session, dialogs, window
-        self.taken: Path | None = None
+        self.version_to_open: Path | None = None
         """The file to open next, because the user chose its version in a conflict."""
-        self._seen: tuple[Path, str, str] | None = None
+        self._last_checked: tuple[Path, str, str] | None = None
         self._watcher = QFileSystemWatcher(self)
-        self._settled = QTimer(self, singleShot=True, interval=_SETTLED_MS)
-        self._settled.timeout.connect(self.look)
-        self._watcher.fileChanged.connect(self._settled.start)
-        self._watcher.directoryChanged.connect(self._settled.start)
-        session.state_changed.connect(self._watch)
+        self._debounce_timer = QTimer(self, singleShot=True, interval=_DEBOUNCE_MS)
+        self._debounce_timer.timeout.connect(self.check_file)
+        self._watcher.fileChanged.connect(self._debounce_timer.start)
+        self._watcher.directoryChanged.connect(self._debounce_timer.start)
+        session.state_changed.connect(self._update_watcher)
 
     def save(self) -> bool:
         """Save to the project's file, or ask for one; return whether it was saved."""
-        path, self.taken = self._session.path, None
+        path, self.version_to_open = self._session.path, None
         if path is None:
             return self.save_as()
         # If the folder no longer exists, the error has been shown; ask for another location.
-        return self._write(path, self._session.version) or (not path.parent.is_dir() and self.save_as())
+        return self._write_project(path, self._session.version) or (not path.parent.is_dir() and self.save_as())
 
     def save_as(self) -> bool:
         """Ask for a path and save there; return whether the project was saved."""
-        session, self.taken = self._session, None
-        words = " ".join(part for part in (session.project.customer.name, session.project.title) if part)
-        proposal = "".join(letter if letter.isalnum() else "-" for letter in words or tr("project"))[:60].strip("-")
-        path = self._dialogs.save_project(self._window, proposal)
+        session, self.version_to_open = self._session, None
+        name = " ".join(part for part in (session.project.customer.name, session.project.title) if part)
+        default_name = "".join(letter if letter.isalnum() else "-" for letter in name or tr("project"))[:60].strip("-")
+        path = self._dialogs.ask_project_save_path(self._window, default_name)
         if path is None:
             return False
         path = path if path.suffix else path.with_name(path.name + PROJECT_SUFFIX)
-        return self._write(path, session.version if path == session.path else "")
+        return self._write_project(path, session.version if path == session.path else "")
 
-    def settle(self) -> bool:
+    def resolve_conflict(self) -> bool:
         """Ask which version to keep if the file was changed externally; return whether no conflict remains."""
-        path, known, self.taken = self._session.path, self._session.version, None
-        if path is None or known is None or version_of(path) in ("", known):
+        path, known_version, self.version_to_open = self._session.path, self._session.version, None
+        if path is None or known_version is None or file_version(path) in ("", known_version):
             return True
-        return self._choose(path)
+        return self._ask_and_resolve(path)
 
-    def look(self) -> None:
+    def check_file(self) -> None:
         """Notify the user if the project's file was deleted or changed externally."""
         session, path = self._session, self._session.path
         if path is None or not session.version:
             return
         try:
-            there = version_of(path)
+            disk_version = file_version(path)
         except OSError:
             return
-        seen, self._seen = self._seen, (path, session.version, there)
-        if seen == self._seen:
+        previous, self._last_checked = self._last_checked, (path, session.version, disk_version)
+        if previous == self._last_checked:
             return
-        if not there:
+        if not disk_version:
             session.mark_unsaved()
             self.notice.emit(tr("{name} no longer exists. Save the project, or it will be lost.", name=path.name))
-        elif there != session.version:
+        elif disk_version != session.version:
             self.notice.emit(
                 tr("{name} was saved elsewhere. When you save, you will be asked which version to use.", name=path.name)
             )
-        self._watch()
+        self._update_watcher()
 
     # --- writing -----------------------------------------------------------------------------------------------------
 
-    def _write(self, path: Path, known: str | None) -> bool:
+    def _write_project(self, path: Path, expected_version: str | None) -> bool:
         services, project = self._session.services, self._session.project
-        before = self._session.path
+        old_path = self._session.path
 
         def write() -> str:
-            version = services.write_project(project, path, known)
-            if before is not None:
-                take_along(project, before, path)
+            version = services.write_project(project, path, expected_version)
+            if old_path is not None:
+                copy_sent_archive(project, old_path, path)
             return version
 
-        saved = answer_to(write, services.faults)
-        if isinstance(saved.fault, OtherVersionFault):
-            return self._choose(path)
-        if saved.report is not None:
-            self._dialogs.report(self._window, saved.report)
+        result = run_and_wait(write, services.faults)
+        if isinstance(result.fault, OtherVersionFault):
+            return self._ask_and_resolve(path)
+        if result.bug_trace is not None:
+            self._dialogs.show_bug_report(self._window, result.bug_trace)
             return False
-        if saved.fault is not None:
+        if result.fault is not None:
             title = tr("{name} cannot be saved.", name=path.name)
-            self._dialogs.faults(self._window, title, fault_lines(saved.fault, i18n.current(), title))
+            self._dialogs.show_errors(self._window, title, error_lines(result.fault, i18n.current_language(), title))
             return False
-        self._session.mark_saved(path, saved.value)
+        self._session.mark_saved(path, result.value)
         services.recent.remember(path)
         self.notice.emit(tr("Saved: {name}", name=path.name))
         return True
 
-    def _choose(self, path: Path) -> bool:
+    def _ask_and_resolve(self, path: Path) -> bool:
         """Ask which version the file should hold, and save the other one next to it."""
-        there = version_of(path)
-        match self._dialogs.versions(self._window, self._other(path), known=path == self._session.path):
-            case Counts.MINE:
-                kept = answer_to(lambda: set_aside(path), self._session.services.faults)
-                if kept.fault is not None:
-                    self._dialogs.faults(self._window, path.name, fault_lines(kept.fault, i18n.current(), path.name))
+        disk_version = file_version(path)
+        match self._dialogs.ask_save_conflict(
+            self._window, self._describe_conflict(path), is_open_file=path == self._session.path
+        ):
+            case ConflictChoice.MINE:
+                backup = run_and_wait(lambda: back_up_version(path), self._session.services.faults)
+                if backup.fault is not None:
+                    self._dialogs.show_errors(
+                        self._window, path.name, error_lines(backup.fault, i18n.current_language(), path.name)
+                    )
                     return False
                 # A version saved while the dialog was open raises a new conflict.
-                return self._write(path, there) and self._tell(kept.value)
-            case Counts.BOTH:
-                return self._write_beside(path)
-            case Counts.THEIRS:
-                self.taken = path if self._write_beside(path) else None
-                return self.taken is not None
+                return self._write_project(path, disk_version) and self._notify_both_kept(backup.value)
+            case ConflictChoice.BOTH:
+                return self._save_as_sibling(path)
+            case ConflictChoice.THEIRS:
+                self.version_to_open = path if self._save_as_sibling(path) else None
+                return self.version_to_open is not None
         return False
 
-    def _write_beside(self, path: Path) -> bool:
-        names = names_beside(path, datetime.now().astimezone())
+    def _save_as_sibling(self, path: Path) -> bool:
+        names = versioned_names(path, datetime.now().astimezone())
         name = next(name for name in names if not name.exists())
-        return self._write(name, "") and self._tell(name)
+        return self._write_project(name, "") and self._notify_both_kept(name)
 
-    def _tell(self, name: Path) -> bool:
-        self.notice.emit(tr("Both versions were kept; the other one is saved as {name}.", name=name.name))
+    def _notify_both_kept(self, path: Path) -> bool:
+        self.notice.emit(tr("Both versions were kept; the other one is saved as {name}.", name=path.name))
         return True
 
-    def _other(self, path: Path) -> OtherVersion:
-        from wizard.flow.export.conflicts import OtherVersion, other_version
+    def _describe_conflict(self, path: Path) -> SaveConflict:
+        from wizard.flow.export.conflicts import SaveConflict, describe_conflict
 
-        services, mine = self._session.services, self._session.project
+        services, local = self._session.services, self._session.project
 
         def read(path: Path) -> Project | None:
             try:
@@ -158,7 +162,7 @@ class Saving(QObject):
             except services.faults:
                 return None
 
-        def price(project: Project) -> Text | None:
+        def describe_price(project: Project) -> Text | None:
             try:
                 assessment = services.size(project, services.today())
                 offer = services.make_offer(project, assessment, on=services.today(), view="internal")
@@ -166,12 +170,12 @@ class Saving(QObject):
                 return None
             return Text("{net:money} {currency}", net=offer.total_net, currency=offer.currency)
 
-        found = answer_to(lambda: other_version(path, mine, read, price), services.faults)
-        return found.value or OtherVersion(path, None, ())
+        result = run_and_wait(lambda: describe_conflict(path, local, read, describe_price), services.faults)
+        return result.value or SaveConflict(path, None, ())
 
     # --- watching ----------------------------------------------------------------------------------------------------
 
-    def _watch(self) -> None:
+    def _update_watcher(self) -> None:
         path = self._session.path
         wanted = set() if path is None else {str(path), str(path.parent)}
         watched = {*self._watcher.files(), *self._watcher.directories()}

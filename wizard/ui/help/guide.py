@@ -9,20 +9,20 @@ from PySide6.QtCore import Qt, QUrl
 from PySide6.QtGui import QFont, QKeySequence, QShortcut, QTextCharFormat, QTextCursor, QTextFormat
 from PySide6.QtWidgets import QDialog, QHBoxLayout, QListWidget, QListWidgetItem, QTextBrowser, QVBoxLayout, QWidget
 
-from wizard.assets import Assets, folder
-from wizard.flow.guided.glossary import glossary
-from wizard.flow.guided.guide_search import Place, anchor, places, search
+from wizard.assets import AssetKind, asset_folder
+from wizard.flow.guided.glossary import load_glossary
+from wizard.flow.guided.guide_search import GuideSection, heading_anchor, search_sections, split_sections
 from wizard.model.text import Text
-from wizard.ui.shell.actions import Actions
+from wizard.ui.shell.actions import WindowActions
 from wizard.ui.text import i18n
-from wizard.ui.text.i18n import shown, tr
-from wizard.ui.theme import HEADING_PIXELS, TITLE_PIXELS, dress
-from wizard.ui.widgets.base import button
-from wizard.ui.widgets.fields.form import Line
+from wizard.ui.text.i18n import localise, tr
+from wizard.ui.theme import HEADING_PIXELS, TITLE_PIXELS, apply_style_sheet
+from wizard.ui.widgets.base import create_button
+from wizard.ui.widgets.fields.form import LineEdit
 
-_DISTANCE: Final = 7
+_PARAGRAPH_SPACING: Final = 7
 _LIST_WIDTH: Final = 214
-PAGES: Final = {
+GUIDE_PAGES: Final = {
     "first": Text("Your first offer"),
     "tasks": Text("How do I …?"),
     "start": Text("Start page"),
@@ -48,65 +48,65 @@ PAGES: Final = {
 """Page titles by key; the last two pages are generated."""
 
 
-class Guide(QDialog):
+class GuideDialog(QDialog):
     """Non-modal guide window: page list on the left, content on the right."""
 
-    def __init__(self, actions: Actions, parent: QWidget) -> None:
+    def __init__(self, actions: WindowActions, parent: QWidget) -> None:
         super().__init__(parent)
-        dress(self)
+        apply_style_sheet(self)
         self._actions = actions
         self._page = ""
         self.setWindowTitle(tr("User guide"))
         self.resize(1000, 760)
-        self.text = QTextBrowser()
-        self.text.setObjectName("guide")
-        self.text.setAccessibleName(tr("User guide"))
-        self.text.setOpenLinks(False)
-        self.text.anchorClicked.connect(self._on_link)
-        self.text.document().setDocumentMargin(18)
-        close = button(tr("Close"), name="close-guide")
+        self.browser = QTextBrowser()
+        self.browser.setObjectName("guide")
+        self.browser.setAccessibleName(tr("User guide"))
+        self.browser.setOpenLinks(False)
+        self.browser.anchorClicked.connect(self._on_link)
+        self.browser.document().setDocumentMargin(18)
+        close = create_button(tr("Close"), name="close-guide")
         close.clicked.connect(self.close)
         # Enter in the search field must not close the dialog.
         close.setAutoDefault(False)
         left = QVBoxLayout()
-        left.addWidget(self._search_line())
-        left.addWidget(self._pages())
+        left.addWidget(self._build_search_field())
+        left.addWidget(self._build_page_list())
         body = QHBoxLayout()
         body.addLayout(left)
-        body.addWidget(self.text, 1)
+        body.addWidget(self.browser, 1)
         column = QVBoxLayout(self)
         column.addLayout(body, 1)
         column.addWidget(close, 0, Qt.AlignmentFlag.AlignRight)
-        self._fill(self._titles())
+        self._fill_list(self._page_entries())
 
-    def _search_line(self) -> Line:
-        self.search = Line()
-        self.search.setObjectName("search-guide")
-        self.search.setPlaceholderText(tr("Search"))
-        self.search.setAccessibleName(tr("Search the guide"))
-        self.search.setClearButtonEnabled(True)
-        self.search.setFixedWidth(_LIST_WIDTH)
-        self.search.textChanged.connect(self._on_typed)
-        self.search.returnPressed.connect(self._on_return)
-        QShortcut(QKeySequence(QKeySequence.StandardKey.Find), self, self._begin_search)
-        down = QShortcut(QKeySequence("Down"), self.search, self._into_list)
+    def _build_search_field(self) -> LineEdit:
+        self.search_field = LineEdit()
+        self.search_field.setObjectName("search-guide")
+        self.search_field.setPlaceholderText(tr("Search"))
+        self.search_field.setAccessibleName(tr("Search the guide"))
+        self.search_field.setClearButtonEnabled(True)
+        self.search_field.setFixedWidth(_LIST_WIDTH)
+        self.search_field.textChanged.connect(self._on_search_changed)
+        self.search_field.returnPressed.connect(self._on_return)
+        QShortcut(QKeySequence(QKeySequence.StandardKey.Find), self, self._focus_search)
+        down = QShortcut(QKeySequence("Down"), self.search_field, self._focus_list)
         down.setContext(Qt.ShortcutContext.WidgetShortcut)
-        return self.search
+        return self.search_field
 
-    def _pages(self) -> QListWidget:
-        self.list = QListWidget()
-        self.list.setAccessibleName(tr("Guide pages"))
-        self.list.setFixedWidth(_LIST_WIDTH)
-        self.list.setWordWrap(True)
-        self.list.ensurePolished()
-        self.list.setSpacing(2)
-        self.list.currentItemChanged.connect(self._on_item)
-        return self.list
+    def _build_page_list(self) -> QListWidget:
+        self.page_list = QListWidget()
+        self.page_list.setAccessibleName(tr("Guide pages"))
+        self.page_list.setFixedWidth(_LIST_WIDTH)
+        self.page_list.setWordWrap(True)
+        self.page_list.ensurePolished()
+        self.page_list.setSpacing(2)
+        self.page_list.currentItemChanged.connect(self._on_item_changed)
+        return self.page_list
 
     def open_at(self, page: str, heading: str = "") -> None:
         """Open a page, optionally scrolled to a heading."""
-        self.search.clear()
-        self._choose(page)
+        self.search_field.clear()
+        self._select_page(page)
         self._show_page(page, heading)
         self.show()
         self.raise_()
@@ -114,132 +114,144 @@ class Guide(QDialog):
 
     # --- page list and search results -------------------------------------------------------------------------------
 
-    def _titles(self) -> list[Place]:
-        return [Place(page, shown(title), "") for page, title in PAGES.items()]
+    def _page_entries(self) -> list[GuideSection]:
+        return [GuideSection(page, localise(title), "") for page, title in GUIDE_PAGES.items()]
 
-    def _fill(self, rows: Iterable[Place]) -> None:
-        self.list.blockSignals(True)
-        self.list.clear()
-        for place in rows:
-            title = shown(PAGES[place.page])
-            entry = QListWidgetItem(place.heading if place.heading == title else f"{place.heading}\n{title}", self.list)
-            entry.setData(Qt.ItemDataRole.UserRole, place)
-        if not self.list.count():
-            QListWidgetItem(tr("No results"), self.list).setFlags(Qt.ItemFlag.NoItemFlags)
-        self.list.blockSignals(False)
+    def _fill_list(self, sections: Iterable[GuideSection]) -> None:
+        self.page_list.blockSignals(True)
+        self.page_list.clear()
+        for section in sections:
+            title = localise(GUIDE_PAGES[section.page])
+            item = QListWidgetItem(
+                section.heading if section.heading == title else f"{section.heading}\n{title}", self.page_list
+            )
+            item.setData(Qt.ItemDataRole.UserRole, section)
+        if not self.page_list.count():
+            QListWidgetItem(tr("No results"), self.page_list).setFlags(Qt.ItemFlag.NoItemFlags)
+        self.page_list.blockSignals(False)
 
-    def _choose(self, page: str) -> None:
-        self.list.blockSignals(True)
-        self.list.setCurrentRow(list(PAGES).index(page))
-        self.list.blockSignals(False)
+    def _select_page(self, page: str) -> None:
+        self.page_list.blockSignals(True)
+        self.page_list.setCurrentRow(list(GUIDE_PAGES).index(page))
+        self.page_list.blockSignals(False)
 
-    def _on_item(self, entry: QListWidgetItem | None) -> None:
-        if entry is None:
+    def _on_item_changed(self, item: QListWidgetItem | None) -> None:
+        if item is None:
             return
-        place: Place = entry.data(Qt.ItemDataRole.UserRole)
-        words = self.search.text().split()
-        self._show_page(place.page, place.anchor if words else "")
+        section: GuideSection = item.data(Qt.ItemDataRole.UserRole)
+        words = self.search_field.text().split()
+        self._show_page(section.page, section.anchor if words else "")
         if words:
-            self.text.find(words[0])
+            self.browser.find(words[0])
 
-    def _on_typed(self) -> None:
-        words = self.search.text()
-        if words.strip():
-            self._fill(search((place for page in PAGES for place in places(page, self._markdown(page))), words))
+    def _on_search_changed(self) -> None:
+        query = self.search_field.text()
+        if query.strip():
+            self._fill_list(
+                search_sections(
+                    (section for page in GUIDE_PAGES for section in split_sections(page, self._page_markdown(page))),
+                    query,
+                )
+            )
         else:
-            self._fill(self._titles())
+            self._fill_list(self._page_entries())
             if self._page:
-                self._choose(self._page)
+                self._select_page(self._page)
 
     def _on_return(self) -> None:
         """Go to the first search result."""
-        if self.search.text().strip() and self._into_list():
-            self.text.setFocus(Qt.FocusReason.OtherFocusReason)
+        if self.search_field.text().strip() and self._focus_list():
+            self.browser.setFocus(Qt.FocusReason.OtherFocusReason)
 
-    def _into_list(self) -> bool:
+    def _focus_list(self) -> bool:
         """Focus the selected row, or else the first; return whether the list has any."""
-        if self.list.item(0).flags() == Qt.ItemFlag.NoItemFlags:
+        if self.page_list.item(0).flags() == Qt.ItemFlag.NoItemFlags:
             return False
-        if self.list.currentRow() < 0:
-            self.list.setCurrentRow(0)
-        self.list.setFocus(Qt.FocusReason.OtherFocusReason)
+        if self.page_list.currentRow() < 0:
+            self.page_list.setCurrentRow(0)
+        self.page_list.setFocus(Qt.FocusReason.OtherFocusReason)
         return True
 
-    def _begin_search(self) -> None:
-        self.search.setFocus(Qt.FocusReason.ShortcutFocusReason)
-        self.search.selectAll()
+    def _focus_search(self) -> None:
+        self.search_field.setFocus(Qt.FocusReason.ShortcutFocusReason)
+        self.search_field.selectAll()
 
     # --- the page ---------------------------------------------------------------------------------------------------
 
-    def _markdown(self, page: str) -> str:
+    def _page_markdown(self, page: str) -> str:
         if page == "keys":
-            return self._keys()
+            return self._shortcuts_markdown()
         if page == "glossary":
-            return _terms()
-        home = folder(Assets.RESOURCES) / "guide"
-        path = home / i18n.current().code / f"{page}.md"
-        path = path if path.exists() else home / "en" / f"{page}.md"
+            return _glossary_markdown()
+        guide_dir = asset_folder(AssetKind.RESOURCES) / "guide"
+        path = guide_dir / i18n.current_language().code / f"{page}.md"
+        path = path if path.exists() else guide_dir / "en" / f"{page}.md"
         return path.read_text(encoding="utf-8")
 
     def _show_page(self, page: str, heading: str) -> None:
         self._page = page
-        self.text.setSearchPaths([str(folder(Assets.RESOURCES) / "guide" / "pictures")])
-        self.text.setMarkdown(self._markdown(page))
-        self._space(terms=page == "glossary")
-        self._go_to(heading)
+        self.browser.setSearchPaths([str(asset_folder(AssetKind.RESOURCES) / "guide" / "pictures")])
+        self.browser.setMarkdown(self._page_markdown(page))
+        self._apply_spacing(is_glossary=page == "glossary")
+        self._scroll_to_heading(heading)
 
-    def _go_to(self, heading: str) -> None:
+    def _scroll_to_heading(self, heading: str) -> None:
         """Scroll a heading to the top of the view."""
-        block = self.text.document().begin()
+        block = self.browser.document().begin()
         while block.isValid():
-            if block.blockFormat().headingLevel() and anchor(block.text()) == heading:
-                self.text.setTextCursor(QTextCursor(block))
-                top = self.text.document().documentLayout().blockBoundingRect(block).top()
-                self.text.verticalScrollBar().setValue(round(top) - _DISTANCE)
+            if block.blockFormat().headingLevel() and heading_anchor(block.text()) == heading:
+                self.browser.setTextCursor(QTextCursor(block))
+                top = self.browser.document().documentLayout().blockBoundingRect(block).top()
+                self.browser.verticalScrollBar().setValue(round(top) - _PARAGRAPH_SPACING)
                 return
             block = block.next()
 
-    def _space(self, *, terms: bool) -> None:
+    def _apply_spacing(self, *, is_glossary: bool) -> None:
         """Add paragraph spacing, which Markdown import omits. A glossary term stays close to its definition.
 
         Uses one edit block, because every separate edit would trigger a full layout.
         """
-        cursor = QTextCursor(self.text.document())
+        cursor = QTextCursor(self.browser.document())
         cursor.beginEditBlock()
-        block = self.text.document().begin()
+        block = self.browser.document().begin()
         while block.isValid():
-            form = block.blockFormat()
-            is_term = terms and not form.headingLevel() and block.charFormat().fontWeight() >= QFont.Weight.Bold
-            form.setBottomMargin(1 if is_term else _DISTANCE)
+            block_format = block.blockFormat()
+            is_term = (
+                is_glossary and not block_format.headingLevel() and block.charFormat().fontWeight() >= QFont.Weight.Bold
+            )
+            block_format.setBottomMargin(1 if is_term else _PARAGRAPH_SPACING)
             cursor.setPosition(block.position())
-            cursor.setBlockFormat(form)
-            if form.headingLevel():
+            cursor.setBlockFormat(block_format)
+            if block_format.headingLevel():
                 cursor.select(QTextCursor.SelectionType.BlockUnderCursor)
-                cursor.setCharFormat(_heading(form.headingLevel()))
+                cursor.setCharFormat(_heading_format(block_format.headingLevel()))
             block = block.next()
         cursor.endEditBlock()
 
     def _on_link(self, url: QUrl) -> None:
         page = url.path().removesuffix(".md")
-        if page in PAGES:
+        if page in GUIDE_PAGES:
             self.open_at(page, url.fragment())
 
-    def _keys(self) -> str:
-        rows = [f"| {words} | {keys} |" for words, keys in self._actions.shortcuts()]
-        rows += [f"| {shown(words)} | {i18n.keys(*names)} |" for words, names in _TABLE_KEYS]
+    def _shortcuts_markdown(self) -> str:
+        rows = [f"| {description} | {keys} |" for description, keys in self._actions.shortcuts()]
+        rows += [
+            f"| {localise(description)} | {i18n.format_shortcuts(*names)} |"
+            for description, names in _CONTEXT_SHORTCUTS
+        ]
         head = f"# {tr('Keyboard')}\n\n{tr('Everything can be done without a mouse.')}\n\n"
         return head + f"| {tr('Description')} | {tr('Shortcuts')} |\n|---|---|\n" + "\n".join(rows)
 
 
-def _heading(level: int) -> QTextCharFormat:
+def _heading_format(level: int) -> QTextCharFormat:
     """Return the heading format used in the main window; Markdown's default is larger."""
-    form = QTextCharFormat()
-    form.setProperty(QTextFormat.Property.FontPixelSize, TITLE_PIXELS if level == 1 else HEADING_PIXELS)
-    form.setFontWeight(QFont.Weight.DemiBold)
-    return form
+    char_format = QTextCharFormat()
+    char_format.setProperty(QTextFormat.Property.FontPixelSize, TITLE_PIXELS if level == 1 else HEADING_PIXELS)
+    char_format.setFontWeight(QFont.Weight.DemiBold)
+    return char_format
 
 
-_TABLE_KEYS: Final = (
+_CONTEXT_SHORTCUTS: Final = (
     (Text("In a table: edit the cell"), ("F2",)),
     (Text("In a table: paste cells"), ("Ctrl+V",)),
     (Text("In a table: copy cells"), ("Ctrl+C",)),
@@ -255,9 +267,9 @@ _TABLE_KEYS: Final = (
 )
 
 
-def _terms() -> str:
-    language = i18n.current()
-    terms = sorted(glossary(), key=lambda term: term.name(language).casefold())
+def _glossary_markdown() -> str:
+    language = i18n.current_language()
+    terms = sorted(load_glossary(), key=lambda term: term.name(language).casefold())
     return f"# {tr('Glossary')}\n\n" + "\n\n".join(
-        f"**{term.name(language)}**  \n{term.text(language)}" for term in terms
+        f"**{term.name(language)}**  \n{term.definition(language)}" for term in terms
     )

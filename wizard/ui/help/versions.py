@@ -8,6 +8,6 @@ from PySide6.QtCore import qVersion
 from wizard import __version__
 
 
-def versions() -> str:
+def version_line() -> str:
     """Return the versions of Rackwright, Python and Qt and the platform, in one line."""
     return f"Rackwright {__version__} · Python {platform.python_version()} · Qt {qVersion()} · {sys.platform}"

@@ -6,48 +6,48 @@ import re
 from collections.abc import Iterable, Sequence
 from typing import Final
 
-from wizard.importers.files.csvtext import aligned
+from wizard.importers.files.csvtext import parse_aligned_table
 
-_CELL: Final = re.compile(r'"((?:[^"]|"")*)"(?=[\t\n]|$)|([^\t\n]*)')
+_CELL_PATTERN: Final = re.compile(r'"((?:[^"]|"")*)"(?=[\t\n]|$)|([^\t\n]*)')
 """One tab-separated cell, quoted if it has a tab or line break. Unquoted cells may contain quotes."""
 
 
-def cells_of(text: str) -> list[tuple[str, ...]]:
+def parse_clipboard_table(text: str) -> list[tuple[str, ...]]:
     """Split clipboard text from a spreadsheet into rows of cells, skipping empty lines.
 
     Examples
     --------
-    >>> cells_of('19" rack\\t"two\\nlines"\\r\\n\\r\\nb\\t"a ""b"" c"')
+    >>> parse_clipboard_table('19" rack\\t"two\\nlines"\\r\\n\\r\\nb\\t"a ""b"" c"')
     [('19" rack', 'two\\nlines'), ('b', 'a "b" c')]
     """
     text = text.replace("\r\n", "\n").replace("\r", "\n")
-    between = {line.count(";") for line in text.strip().split("\n")}
-    if "\t" not in text and len(between) == 1 < text.strip().count("\n") + 1 and between != {0}:
+    semicolon_counts = {line.count(";") for line in text.strip().split("\n")}
+    if "\t" not in text and len(semicolon_counts) == 1 < text.strip().count("\n") + 1 and semicolon_counts != {0}:
         # Semicolon-separated CSV, as written by German Excel.
         text = text.replace(";", "\t")
-    if "\t" not in text and (records := aligned(text)):
+    if "\t" not in text and (records := parse_aligned_table(text)):
         lines = [[str(cell) for cell in record] for record in records]
     elif '"' not in text:
         lines = [line.split("\t") for line in text.split("\n")]
     else:
         lines = [[]]
-        at = 0
-        while at <= len(text):
-            found = _CELL.match(text, at)
-            assert found is not None  # the pattern also matches an empty cell
-            lines[-1].append(found[2] if found[1] is None else found[1].replace('""', '"'))
-            at = found.end() + 1
-            if text[found.end() : at] == "\n":
+        position = 0
+        while position <= len(text):
+            match = _CELL_PATTERN.match(text, position)
+            assert match is not None  # the pattern also matches an empty cell
+            lines[-1].append(match[2] if match[1] is None else match[1].replace('""', '"'))
+            position = match.end() + 1
+            if text[match.end() : position] == "\n":
                 lines.append([])
     return [tuple(cells) for cells in lines if any(cell.strip() for cell in cells)]
 
 
-def text_of(lines: Iterable[Sequence[str]]) -> str:
+def format_clipboard_table(lines: Iterable[Sequence[str]]) -> str:
     """Format rows as tab-separated text for spreadsheets; the inverse of :func:`parse_clipboard_table`."""
-    return "\n".join("\t".join(map(_quoted, cells)) for cells in lines)
+    return "\n".join("\t".join(map(_quote_cell, cells)) for cells in lines)
 
 
-def _quoted(cell: str) -> str:
+def _quote_cell(cell: str) -> str:
     if cell.startswith('"') or "\t" in cell or "\n" in cell:
         return '"' + cell.replace('"', '""') + '"'
     return cell

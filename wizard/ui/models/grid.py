@@ -10,19 +10,19 @@ from PySide6.QtCore import QAbstractTableModel, QModelIndex, QObject, QPersisten
 
 from wizard.model.text import Text
 from wizard.ui import theme
-from wizard.ui.state.undoing import Draft
-from wizard.ui.text.i18n import shown, tip
+from wizard.ui.state.undoing import InputDraft
+from wizard.ui.text.i18n import escape_tooltip, localise
 
-Index = QModelIndex | QPersistentModelIndex
+AnyModelIndex = QModelIndex | QPersistentModelIndex
 NO_INDEX = QModelIndex()
 RECORD_ROLE = Qt.ItemDataRole.UserRole + 1
-_LEFT: Final = Qt.AlignmentFlag.AlignLeft | Qt.AlignmentFlag.AlignVCenter
-_RIGHT: Final = Qt.AlignmentFlag.AlignRight | Qt.AlignmentFlag.AlignVCenter
-_MOST_RUNS: Final = 40
+_ALIGN_LEFT: Final = Qt.AlignmentFlag.AlignLeft | Qt.AlignmentFlag.AlignVCenter
+_ALIGN_RIGHT: Final = Qt.AlignmentFlag.AlignRight | Qt.AlignmentFlag.AlignVCenter
+_MAX_CHANGED_RANGES: Final = 40
 """If more row ranges than this are inserted or removed at once, as after a new search, the model is reset."""
 
 
-class Titled(Protocol):
+class ColumnHeader(Protocol):
     """The column properties needed to display a header."""
 
     @property
@@ -35,10 +35,10 @@ class Titled(Protocol):
 
 
 _Record = TypeVar("_Record")
-_Column = TypeVar("_Column", bound=Titled)
+_Column = TypeVar("_Column", bound=ColumnHeader)
 
 
-class GridModel(QAbstractTableModel, Generic[_Record, _Column]):
+class BaseTableModel(QAbstractTableModel, Generic[_Record, _Column]):
     """Holds the records and columns; subclasses provide the cell data."""
 
     def __init__(self, columns: Sequence[_Column], parent: QObject | None = None) -> None:
@@ -50,11 +50,11 @@ class GridModel(QAbstractTableModel, Generic[_Record, _Column]):
         """Return the record of a row."""
         return self._records[row] if 0 <= row < len(self._records) else None
 
-    def rowCount(self, parent: Index = NO_INDEX) -> int:
+    def rowCount(self, parent: AnyModelIndex = NO_INDEX) -> int:
         """Return the number of records."""
         return 0 if parent.isValid() else len(self._records)
 
-    def columnCount(self, parent: Index = NO_INDEX) -> int:
+    def columnCount(self, parent: AnyModelIndex = NO_INDEX) -> int:
         """Return the number of columns."""
         return 0 if parent.isValid() else len(self.columns)
 
@@ -63,84 +63,88 @@ class GridModel(QAbstractTableModel, Generic[_Record, _Column]):
         if orientation is not Qt.Orientation.Horizontal:
             return None
         if role == Qt.ItemDataRole.DisplayRole:
-            return shown(self.columns[section].title)
+            return localise(self.columns[section].title)
         if role == Qt.ItemDataRole.TextAlignmentRole:
-            return _RIGHT if self.columns[section].numeric else _LEFT
+            return _ALIGN_RIGHT if self.columns[section].numeric else _ALIGN_LEFT
         return None
 
     # --- replacing records --------------------------------------------------------------------------------------------
 
-    def _take(self, records: Sequence[_Record], old: Iterable[Hashable], new: Iterable[Hashable]) -> None:
+    def _replace_records(
+        self, records: Sequence[_Record], old_keys: Iterable[Hashable], new_keys: Iterable[Hashable]
+    ) -> None:
         """Replace the records, matching old and new rows by ``old_keys`` and ``new_keys``.
 
         A record that remains keeps its row in the view even if it moves, so the focus and any open editor follow it.
         """
-        before, after = _numbered(old), _numbered(new)
+        before, after = _make_keys_unique(old_keys), _make_keys_unique(new_keys)
         if before != after:
-            there, wanted = set(before), set(after)
-            gone = _runs(number for number, key in enumerate(before) if key not in wanted)
-            come = _runs(number for number, key in enumerate(after) if key not in there)
-            if len(gone) + len(come) > _MOST_RUNS:
+            before_set, after_set = set(before), set(after)
+            removed = _consecutive_ranges(number for number, key in enumerate(before) if key not in after_set)
+            inserted = _consecutive_ranges(number for number, key in enumerate(after) if key not in before_set)
+            if len(removed) + len(inserted) > _MAX_CHANGED_RANGES:
                 self.beginResetModel()
                 self._records = tuple(records)
                 self.endResetModel()
                 return
-            for first, last in reversed(gone):
+            for first, last in reversed(removed):
                 self.beginRemoveRows(NO_INDEX, first, last)
                 self._records = (*self._records[:first], *self._records[last + 1 :])
                 self.endRemoveRows()
-            kept = [key for key in after if key in there]
-            self._arrange([key for key in before if key in wanted], kept)
-            for first, last in come:
+            kept = [key for key in after if key in before_set]
+            self._reorder_rows([key for key in before if key in after_set], kept)
+            for first, last in inserted:
                 self.beginInsertRows(NO_INDEX, first, last)
                 self._records = (*self._records[:first], *records[first : last + 1], *self._records[first:])
                 self.endInsertRows()
         self._records = tuple(records)
 
-    def _arrange(self, before: list[Hashable], after: list[Hashable]) -> None:
+    def _reorder_rows(self, before: list[Hashable], after: list[Hashable]) -> None:
         """Reorder the existing rows from the key order ``before`` to ``after``."""
         if before == after:
             return
         self.layoutAboutToBeChanged.emit()
-        places = {key: row for row, key in enumerate(after)}
-        moved = [places[key] for key in before]
-        records = dict(zip(moved, self._records, strict=True))
-        self._records = tuple(records[row] for row in range(len(moved)))
-        held = self.persistentIndexList()
-        self.changePersistentIndexList(held, [self.index(moved[one.row()], one.column()) for one in held])
+        row_by_key = {key: row for row, key in enumerate(after)}
+        new_rows = [row_by_key[key] for key in before]
+        records = dict(zip(new_rows, self._records, strict=True))
+        self._records = tuple(records[row] for row in range(len(new_rows)))
+        persistent = self.persistentIndexList()
+        self.changePersistentIndexList(
+            persistent, [self.index(new_rows[index.row()], index.column()) for index in persistent]
+        )
         self.layoutChanged.emit()
 
 
-def _numbered(keys: Iterable[Hashable]) -> list[Hashable]:
+def _make_keys_unique(keys: Iterable[Hashable]) -> list[Hashable]:
     """Make keys unique by numbering repeats, because a duplicated row has the same key as its original."""
-    named, seen = list(keys), Counter[Hashable]()
-    if len(set(named)) == len(named):
-        return named
-    for number, key in enumerate(named):
+    unique, seen = list(keys), Counter[Hashable]()
+    if len(set(unique)) == len(unique):
+        return unique
+    for number, key in enumerate(unique):
         if seen[key]:
-            named[number] = (key, seen[key])
+            unique[number] = (key, seen[key])
         seen[key] += 1
-    return named
+    return unique
 
 
-def _runs(numbers: Iterable[int]) -> list[tuple[int, int]]:
+def _consecutive_ranges(numbers: Iterable[int]) -> list[tuple[int, int]]:
     """Group ascending numbers into (first, last) ranges of consecutive values."""
-    runs: list[tuple[int, int]] = []
+    ranges: list[tuple[int, int]] = []
     for number in numbers:
-        if runs and runs[-1][1] == number - 1:
-            runs[-1] = runs[-1][0], number
+        if ranges and ranges[-1][1] == number - 1:
+            ranges[-1] = ranges[-1][0], number
         else:
-            runs.append((number, number))
-    return runs
+            ranges.append((number, number))
+    return ranges
 
 
-def of_draft(draft: Draft, role: int) -> Any:
+def draft_role_data(draft: InputDraft, role: int) -> Any:
     """Return the data for ``role`` of a cell with rejected input, or None if the draft does not affect it."""
     match role:
         case Qt.ItemDataRole.DisplayRole | Qt.ItemDataRole.EditRole:
             return draft.text
         case Qt.ItemDataRole.ToolTipRole:
-            return tip(draft.message)
+            return escape_tooltip(draft.message)
         case Qt.ItemDataRole.AccessibleDescriptionRole:
             return draft.message
         case Qt.ItemDataRole.ForegroundRole:

@@ -6,97 +6,97 @@ from typing import Any, get_args
 
 from PySide6.QtCore import QObject
 
-from wizard.documents.words import Voice
+from wizard.documents.words import Formatter
 from wizard.flow.offer.positions import change_group, group_terms
 from wizard.model.commercial import OfferGroup
-from wizard.model.names import BILL_GROUPS
-from wizard.model.offer import BillGroup, View
+from wizard.model.names import BILL_GROUP_LABELS
+from wizard.model.offer import BillGroup, OfferView
 from wizard.model.project import Project
 from wizard.model.text import Text
-from wizard.ui.models.columns import Column
-from wizard.ui.models.edited import EditedModel
+from wizard.ui.models.columns import EditableColumn
+from wizard.ui.models.edited import EditableRecordsModel
 from wizard.ui.state.session import Session
 from wizard.ui.text import i18n
-from wizard.ui.text.parsers import DecimalEntry, Entry, TextEntry
+from wizard.ui.text.parsers import DecimalCodec, FieldCodec, TextCodec
 
-_SHOWN = ("heading", "net")
-_GROUPS: tuple[OfferGroup, ...] = get_args(OfferGroup)
-_OTHER_WAY = {"markup_percent": "margin_percent", "margin_percent": "markup_percent"}
+_READ_ONLY_KEYS = ("heading", "net")
+_EDITABLE_GROUPS: tuple[OfferGroup, ...] = get_args(OfferGroup)
+_EXCLUSIVE_FIELD = {"markup_percent": "margin_percent", "margin_percent": "markup_percent"}
 
 
-def _columns(view: View) -> tuple[Column, ...]:
-    def said(key: str, title: Text, entry: Entry, width: int, *, numeric: bool = True) -> Column:
-        return Column(key, title, entry, width, numeric=numeric)
+def _section_columns(view: OfferView) -> tuple[EditableColumn, ...]:
+    def create_column(key: str, title: Text, entry: FieldCodec, width: int, *, numeric: bool = True) -> EditableColumn:
+        return EditableColumn(key, title, entry, width, numeric=numeric)
 
-    own = said("title", Text("Custom title"), TextEntry(optional=True), 112, numeric=False)
-    theirs = (
-        said("heading", Text("Section"), TextEntry(), 104, numeric=False),
-        own,
-        said("support", Text("Support for all"), TextEntry(optional=True), 114, numeric=False),
-        said("vat_percent", Text("VAT %"), DecimalEntry(), 74),
-        said("discount_percent", Text("Discount %"), DecimalEntry(), 94),
-        said("net", Text("Net sum"), TextEntry(), 136),
+    title_column = create_column("title", Text("Custom title"), TextCodec(optional=True), 112, numeric=False)
+    customer_columns = (
+        create_column("heading", Text("Section"), TextCodec(), 104, numeric=False),
+        title_column,
+        create_column("support", Text("Support for all"), TextCodec(optional=True), 114, numeric=False),
+        create_column("vat_percent", Text("VAT %"), DecimalCodec(), 74),
+        create_column("discount_percent", Text("Discount %"), DecimalCodec(), 94),
+        create_column("net", Text("Net sum"), TextCodec(), 136),
     )
-    ours = (
-        said("heading", Text("Section"), TextEntry(), 104, numeric=False),
-        said("markup_percent", Text("Markup %"), DecimalEntry(), 104),
-        said("margin_percent", Text("Margin %"), DecimalEntry(), 90),
-        said("net", Text("Net sum"), TextEntry(), 136),
+    internal_columns = (
+        create_column("heading", Text("Section"), TextCodec(), 104, numeric=False),
+        create_column("markup_percent", Text("Markup %"), DecimalCodec(), 104),
+        create_column("margin_percent", Text("Margin %"), DecimalCodec(), 90),
+        create_column("net", Text("Net sum"), TextCodec(), 136),
     )
-    return ours if view == "internal" else theirs
+    return internal_columns if view == "internal" else customer_columns
 
 
-class HeadingsModel(EditedModel[BillGroup]):
+class OfferSectionsModel(EditableRecordsModel[BillGroup]):
     """One row per section of the offer. The internal view shows the markup and margin."""
 
-    def __init__(self, session: Session, view: View, parent: QObject | None = None) -> None:
-        super().__init__(session, f"offer.heading-{view}", _columns(view), parent)
-        self._voice = Voice(i18n.current(), "EUR")
+    def __init__(self, session: Session, view: OfferView, parent: QObject | None = None) -> None:
+        super().__init__(session, f"offer.heading-{view}", _section_columns(view), parent)
+        self._formatter = Formatter(i18n.current_language(), "EUR")
 
-    def speak(self, voice: Voice) -> None:
+    def set_formatter(self, formatter: Formatter) -> None:
         """Set the formatter used for amounts and section names."""
-        self._voice = voice
+        self._formatter = formatter
 
-    def key(self, record: BillGroup) -> str:
+    def record_key(self, record: BillGroup) -> str:
         """Return the section's key."""
         return record.key
 
-    def name(self, record: BillGroup, column: Column) -> Text:
+    def undo_label(self, record: BillGroup, column: EditableColumn) -> Text:
         """Return the column title and the section name."""
-        heading = BILL_GROUPS.get(record.key) or Text("{name}", name=record.key)
+        heading = BILL_GROUP_LABELS.get(record.key) or Text("{name}", name=record.key)
         return Text("{column}, {heading}", column=column.title, heading=heading)
 
-    def changed(self, record: BillGroup, column: Column, value: Any) -> Project:
+    def apply_edit(self, record: BillGroup, column: EditableColumn, value: Any) -> Project:
         """Change a section's terms; setting the markup clears the margin and vice versa."""
         changes = {column.key: value}
-        if column.key in _OTHER_WAY and value is not None:
-            changes[_OTHER_WAY[column.key]] = None
-        return change_group(self.session.project, _group(record), **changes)
+        if column.key in _EXCLUSIVE_FIELD and value is not None:
+            changes[_EXCLUSIVE_FIELD[column.key]] = None
+        return change_group(self.session.project, _offer_group(record), **changes)
 
-    def editable(self, record: BillGroup, column: Column) -> bool:
+    def is_editable(self, record: BillGroup, column: EditableColumn) -> bool:
         """Return whether the cell holds a user-specified term of an editable section."""
-        return column.key not in _SHOWN and record.key in _GROUPS
+        return column.key not in _READ_ONLY_KEYS and record.key in _EDITABLE_GROUPS
 
-    def typed(self, record: BillGroup, column: Column) -> str:
+    def edit_text(self, record: BillGroup, column: EditableColumn) -> str:
         """Return the initial text of the cell's editor."""
-        if record.key not in _GROUPS or column.key in _SHOWN:
+        if record.key not in _EDITABLE_GROUPS or column.key in _READ_ONLY_KEYS:
             return ""
-        value = getattr(group_terms(self.session.project, _group(record)), column.key)
-        return column.entry.write(value, i18n.current())
+        value = getattr(group_terms(self.session.project, _offer_group(record)), column.key)
+        return column.entry.to_text(value, i18n.current_language())
 
-    def write(self, record: BillGroup, column: Column) -> str:
+    def display_text(self, record: BillGroup, column: EditableColumn) -> str:
         """Return the text displayed in a cell."""
         if column.key == "heading":
-            return self._voice.name(BILL_GROUPS, record.key)
+            return self._formatter.label_for(BILL_GROUP_LABELS, record.key)
         if column.key == "net":
-            sums = [record.once_net] if record.once_net or not record.per_year_net else []
-            money = [self._voice.language.money(amount) for amount in sums]
+            amounts = [record.once_net] if record.once_net or not record.per_year_net else []
+            lines = [self._formatter.language.money(amount) for amount in amounts]
             if record.per_year_net:
                 # Put "per year" on its own line so that the amounts stay aligned with those above.
-                money += [self._voice.language.money(record.per_year_net), self._voice.say(Text("per year"))]
-            return "\n".join(money)
-        return self.typed(record, column)
+                lines += [self._formatter.language.money(record.per_year_net), self._formatter.render(Text("per year"))]
+            return "\n".join(lines)
+        return self.edit_text(record, column)
 
 
-def _group(record: BillGroup) -> OfferGroup:
-    return next(group for group in _GROUPS if group == record.key)
+def _offer_group(record: BillGroup) -> OfferGroup:
+    return next(group for group in _EDITABLE_GROUPS if group == record.key)

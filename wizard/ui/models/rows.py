@@ -8,39 +8,41 @@ from typing import Any
 from pydantic import BaseModel
 from PySide6.QtCore import QObject, QPersistentModelIndex, Qt
 
-from wizard.flow.guided.glossary import terms_in
-from wizard.flow.project.answers import answer, answered
+from wizard.flow.guided.glossary import terms_in_templates
+from wizard.flow.project.answers import get_answer, with_answer
 from wizard.model.faults import InputFault
 from wizard.model.project import Project
 from wizard.model.text import Text
-from wizard.ui.models.columns import Column
-from wizard.ui.models.grid import GridModel, Index, of_draft
-from wizard.ui.models.row_texts import RowTexts
+from wizard.ui.models.columns import EditableColumn
+from wizard.ui.models.grid import AnyModelIndex, BaseTableModel, draft_role_data
+from wizard.ui.models.row_texts import RowTextCache
 from wizard.ui.state.session import Session
-from wizard.ui.state.undoing import Draft
+from wizard.ui.state.undoing import InputDraft
 from wizard.ui.text import i18n
-from wizard.ui.text.i18n import tip
-from wizard.ui.text.parsers import REFUSALS, refusal
+from wizard.ui.text.i18n import escape_tooltip
+from wizard.ui.text.parsers import INPUT_ERRORS, describe_input_error
 
-_EDITABLE = (
+_EDITABLE_FLAGS = (
     Qt.ItemFlag.ItemIsSelectable
     | Qt.ItemFlag.ItemIsEnabled
     | Qt.ItemFlag.ItemNeverHasChildren
     | Qt.ItemFlag.ItemIsEditable
 )
-_SHOWN, _EDITED, _VALUE = Qt.ItemDataRole.DisplayRole, Qt.ItemDataRole.EditRole, Qt.ItemDataRole.UserRole
-_ANSWERED = (_SHOWN, _EDITED, _VALUE)
+_DISPLAY_ROLE, _EDIT_ROLE, _VALUE_ROLE = Qt.ItemDataRole.DisplayRole, Qt.ItemDataRole.EditRole, Qt.ItemDataRole.UserRole
+_SUPPORTED_ROLES = (_DISPLAY_ROLE, _EDIT_ROLE, _VALUE_ROLE)
 """The roles that have data for a cell without a draft. Qt queries a dozen others for every cell it paints."""
 
 
-class RowsModel(GridModel[BaseModel, Column]):
+class RowsModel(BaseTableModel[BaseModel, EditableColumn]):
     """The project rows at ``path``. Unparsable input stays in its cell as a session draft."""
 
-    def __init__(self, session: Session, path: str, columns: Sequence[Column], parent: QObject | None = None) -> None:
+    def __init__(
+        self, session: Session, path: str, columns: Sequence[EditableColumn], parent: QObject | None = None
+    ) -> None:
         super().__init__(columns, parent)
         self.session, self.path = session, path
-        self._drafts: dict[str, Draft] = {}
-        self.texts = RowTexts(self.columns)
+        self._drafts: dict[str, InputDraft] = {}
+        self.text_cache = RowTextCache(self.columns)
 
     @property
     def rows(self) -> tuple[BaseModel, ...]:
@@ -50,24 +52,24 @@ class RowsModel(GridModel[BaseModel, Column]):
     def refresh(self) -> None:
         """Load the project's current rows; the focus and any open editor follow a row that moves."""
         before: tuple[BaseModel, ...] = self._records
-        rows: tuple[BaseModel, ...] = answer(self.session.project, self.path)
+        rows: tuple[BaseModel, ...] = get_answer(self.session.project, self.path)
         drafts = {key: draft for key, draft in self.session.drafts.items() if key.startswith(f"{self.path}.")}
         if rows is before and drafts == self._drafts:
             return
-        renewed = [row for row, (old, new) in enumerate(zip(before, rows, strict=False)) if old is not new]
-        moved = {id(before[row]) for row in renewed} & {id(rows[row]) for row in renewed}
+        changed_rows = [row for row, (old, new) in enumerate(zip(before, rows, strict=False)) if old is not new]
+        moved = {id(before[row]) for row in changed_rows} & {id(rows[row]) for row in changed_rows}
         if len(before) != len(rows):
-            self.texts.forget()
+            self.text_cache.clear()
         if len(before) != len(rows) or moved:
-            self._take(rows, map(id, before), map(id, rows))
-            renewed = []
+            self._replace_records(rows, map(id, before), map(id, rows))
+            changed_rows = []
         else:
             # Rows are immutable: an edited row is a new object at the same index.
             self._records = rows
         if drafts != self._drafts:
-            self._drafts, renewed = drafts, list(range(len(rows)))
-        if renewed:
-            self.dataChanged.emit(self.index(renewed[0], 0), self.index(renewed[-1], len(self.columns) - 1))
+            self._drafts, changed_rows = drafts, list(range(len(rows)))
+        if changed_rows:
+            self.dataChanged.emit(self.index(changed_rows[0], 0), self.index(changed_rows[-1], len(self.columns) - 1))
 
     # --- Qt model interface -------------------------------------------------------------------------------------------
 
@@ -76,51 +78,53 @@ class RowsModel(GridModel[BaseModel, Column]):
         if orientation is Qt.Orientation.Vertical:
             return section + 1 if role == Qt.ItemDataRole.DisplayRole else None
         if role == Qt.ItemDataRole.ToolTipRole:
-            terms = terms_in(self.columns[section].title.template)
-            return tip("\n".join(term.text(i18n.current()) for term in terms))
+            terms = terms_in_templates(self.columns[section].title.template)
+            return escape_tooltip("\n".join(term.definition(i18n.current_language()) for term in terms))
         return super().headerData(section, orientation, role)
 
-    def data(self, index: Index, role: int = Qt.ItemDataRole.DisplayRole) -> Any:
+    def data(self, index: AnyModelIndex, role: int = Qt.ItemDataRole.DisplayRole) -> Any:
         """Return a cell's display text, edit text, value or validation error."""
         drafts = self.session.drafts
-        if not (drafts or role in _ANSWERED) or not index.isValid():
+        if not (drafts or role in _SUPPORTED_ROLES) or not index.isValid():
             return None
-        row, place = index.row(), index.column()
-        draft = drafts.get(self.draft_key(row, place)) if drafts else None
-        if draft is not None and (said := of_draft(draft, role)) is not None:
-            return said
-        column = self.columns[place]
-        if role == _SHOWN:
-            return self._display(row, column)
-        if role == _EDITED:
-            return column.entry.write(self._value(row, column), i18n.current())
-        return self._value(row, column) if role == _VALUE else None
+        row, column_index = index.row(), index.column()
+        draft = drafts.get(self.draft_key(row, column_index)) if drafts else None
+        if draft is not None and (draft_data := draft_role_data(draft, role)) is not None:
+            return draft_data
+        column = self.columns[column_index]
+        if role == _DISPLAY_ROLE:
+            return self._display_text(row, column)
+        if role == _EDIT_ROLE:
+            return column.entry.to_text(self._cell_value(row, column), i18n.current_language())
+        return self._cell_value(row, column) if role == _VALUE_ROLE else None
 
-    def flags(self, index: Index) -> Qt.ItemFlag:
+    def flags(self, index: AnyModelIndex) -> Qt.ItemFlag:
         """Mark every cell as editable."""
-        return _EDITABLE if index.isValid() else super().flags(index)
+        return _EDITABLE_FLAGS if index.isValid() else super().flags(index)
 
-    def setData(self, index: Index, value: Any, role: int = Qt.ItemDataRole.EditRole) -> bool:
+    def setData(self, index: AnyModelIndex, value: Any, role: int = Qt.ItemDataRole.EditRole) -> bool:
         """Parse and apply the input; keep invalid input as a draft."""
         if role != Qt.ItemDataRole.EditRole or not index.isValid():
             return False
         # The project may have changed since the last refresh, so track the row with a persistent index.
-        place = QPersistentModelIndex(index)
+        persistent = QPersistentModelIndex(index)
         self.refresh()
-        if not place.isValid():
+        if not persistent.isValid():
             return False
-        row, column = place.row(), self.columns[place.column()]
-        key = self.draft_key(row, place.column())
+        row, column = persistent.row(), self.columns[persistent.column()]
+        key = self.draft_key(row, persistent.column())
         try:
-            read = column.entry.parse(value, i18n.current()) if column.options is None else value
-            project = self._put(row, column, read)
-        except REFUSALS as error:
-            self._keep(key, row, column, str(value), refusal(error))
+            parsed = column.entry.parse(value, i18n.current_language()) if column.options is None else value
+            project = self._project_with_value(row, column, parsed)
+        except INPUT_ERRORS as error:
+            self._keep_draft(key, row, column, str(value), describe_input_error(error))
         else:
             self.session.drop_draft(key)
-            self.session.change(project, self._name(row, column))
-        if place.isValid():
-            self.dataChanged.emit(self.index(place.row(), place.column()), self.index(place.row(), place.column()))
+            self.session.apply_change(project, self._cell_label(row, column))
+        if persistent.isValid():
+            self.dataChanged.emit(
+                self.index(persistent.row(), persistent.column()), self.index(persistent.row(), persistent.column())
+            )
         return True
 
     # --- rows -------------------------------------------------------------------------------------------------------
@@ -129,55 +133,55 @@ class RowsModel(GridModel[BaseModel, Column]):
         """Return the path of a cell."""
         return f"{self.path}.{row}.{self.columns[column].key}"
 
-    def replace(self, rows: Sequence[BaseModel], name: Text, key: str | None = None) -> None:
+    def replace_rows(self, rows: Sequence[BaseModel], name: Text, key: str | None = None) -> None:
         """Replace the project's rows; consecutive changes with the same ``key`` merge into one undo step."""
-        self.session.change(answered(self.session.project, self.path, tuple(rows)), name, key)
+        self.session.apply_change(with_answer(self.session.project, self.path, tuple(rows)), name, key)
 
-    def arrange(self, numbers: Sequence[int], name: Text) -> None:
+    def keep_rows_in_order(self, row_indices: Sequence[int], name: Text) -> None:
         """Keep only the rows at ``row_indices``, in that order, and move their drafts with them."""
-        self.move_drafts(numbers)
-        self.replace([self._records[number] for number in numbers], name)
+        self.move_drafts(row_indices)
+        self.replace_rows([self._records[row_index] for row_index in row_indices], name)
 
-    def move_drafts(self, numbers: Sequence[int]) -> None:
+    def move_drafts(self, row_indices: Sequence[int]) -> None:
         """Move the drafts to match the upcoming row order ``row_indices``, dropping those of other rows."""
         if self.session.drafts:
             moved: dict[int, int | None] = dict.fromkeys(range(len(self._records)))
-            moved.update({old: new for new, old in enumerate(numbers)})
+            moved.update({old: new for new, old in enumerate(row_indices)})
             self.session.move_drafts(self.path, moved)
 
-    def reader(self) -> Callable[[Column, str], Any]:
+    def create_cell_parser(self) -> Callable[[EditableColumn, str], Any]:
         """Return a parser for pasted cells that uses the current options and raises an input error on failure."""
-        project, language = self.session.project, i18n.current()
-        known: dict[str, dict[str, Any]] = {}
+        project, language = self.session.project, i18n.current_language()
+        options_by_column: dict[str, dict[str, Any]] = {}
         for column in self.columns:
             if column.options is not None:
                 options = column.options(project)
-                known[column.key] = {str(value).casefold(): value for value, _ in options}
-                known[column.key] |= {words.casefold(): value for value, words in options}
+                options_by_column[column.key] = {str(value).casefold(): value for value, _ in options}
+                options_by_column[column.key] |= {text.casefold(): value for value, text in options}
 
-        def read(column: Column, text: str) -> Any:
-            if column.key not in known:
+        def parse_cell(column: EditableColumn, text: str) -> Any:
+            if column.key not in options_by_column:
                 return column.entry.parse(text, language)
             word = text.strip().casefold()
-            if word not in known[column.key]:
+            if word not in options_by_column[column.key]:
                 raise InputFault(Text("“{text}” is not one of the choices", text=text.strip()[:40]))
-            return known[column.key][word]
+            return options_by_column[column.key][word]
 
-        return read
+        return parse_cell
 
-    def _put(self, row: int, column: Column, value: Any) -> Project:
-        if column.put is not None:
-            return column.put(self.session.project, row, value)
-        return answered(self.session.project, f"{self.path}.{row}.{column.key}", value)
+    def _project_with_value(self, row: int, column: EditableColumn, value: Any) -> Project:
+        if column.setter is not None:
+            return column.setter(self.session.project, row, value)
+        return with_answer(self.session.project, f"{self.path}.{row}.{column.key}", value)
 
-    def _keep(self, key: str, row: int, column: Column, text: str, message: str) -> None:
-        self.session.keep_draft(key, Draft(text, message, self._name(row, column)))
+    def _keep_draft(self, key: str, row: int, column: EditableColumn, text: str, message: str) -> None:
+        self.session.store_draft(key, InputDraft(text, message, self._cell_label(row, column)))
 
-    def _name(self, row: int, column: Column) -> Text:
+    def _cell_label(self, row: int, column: EditableColumn) -> Text:
         return Text("{column}, row {row}", column=column.title, row=row + 1)
 
-    def _value(self, row: int, column: Column) -> Any:
-        return column.value(self._records[row])
+    def _cell_value(self, row: int, column: EditableColumn) -> Any:
+        return column.cell_value(self._records[row])
 
-    def _display(self, row: int, column: Column) -> str:
-        return self.texts.cell(self._records[row], column, self.session.project, i18n.current())
+    def _display_text(self, row: int, column: EditableColumn) -> str:
+        return self.text_cache.cell_text(self._records[row], column, self.session.project, i18n.current_language())

@@ -8,39 +8,39 @@ from typing import Final
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QHBoxLayout, QWidget
 
-from wizard.documents.words import Voice
-from wizard.model.names import BILL_GROUPS, SHORT_KINDS
+from wizard.documents.words import Formatter
+from wizard.model.names import BILL_GROUP_LABELS, SHORT_POSITION_KIND_LABELS
 from wizard.model.offer import BillGroup, Offer
 from wizard.model.text import Text
-from wizard.ui.offering.positions import Positions
-from wizard.ui.offering.tab import Shown, Tab
+from wizard.ui.offering.positions import OfferItemsEditor
+from wizard.ui.offering.tab import DisplayedOffer, OfferTab
 from wizard.ui.text.i18n import tr
-from wizard.ui.widgets.base import Card, label
-from wizard.ui.widgets.tables.sums import Sum, Sums
+from wizard.ui.widgets.base import Card, create_label
+from wizard.ui.widgets.tables.sums import TotalLine, TotalsList
 
-_APART: Final = 32
+_TOTALS_SPACING: Final = 32
 
 
-def _sums(offer: Offer, voice: Voice) -> Iterator[Sum]:
+def _offer_totals(offer: Offer, formatter: Formatter) -> Iterator[TotalLine]:
     """Yield the total lines shown below the bill."""
-    for number, one in enumerate(offer.discounts):
-        less = one.once_net + offer.years * one.per_year_net
-        words = tr("Overall discount of {percent:number} %, full term", percent=one.percent)
-        yield Sum(f"discount-{number}", words, voice.money(-less))
-    yield Sum("0", tr("One-off, net"), voice.money(offer.once_net))
-    yield Sum("1", tr("Per year, net"), voice.money(offer.per_year_net))
-    yield Sum("2", _over(offer.years), voice.money(offer.total_net), chief=True)
+    for number, discount in enumerate(offer.discounts):
+        amount = discount.once_net + offer.years * discount.per_year_net
+        text = tr("Overall discount of {percent:number} %, full term", percent=discount.percent)
+        yield TotalLine(f"discount-{number}", text, formatter.money(-amount))
+    yield TotalLine("0", tr("One-off, net"), formatter.money(offer.once_net))
+    yield TotalLine("1", tr("Per year, net"), formatter.money(offer.per_year_net))
+    yield TotalLine("2", _term_total_label(offer.years), formatter.money(offer.total_net), emphasised=True)
     if len(offer.vat_lines) > 1:
         for number, rate in enumerate(offer.vat_lines):
-            words = tr("VAT {percent:number} % on {net}", percent=rate.percent, net=voice.money(rate.net))
-            yield Sum(f"rate-{number}", words, voice.money(rate.vat))
-    yield Sum("3", _vat(offer), voice.money(offer.vat.vat))
-    yield Sum("4", tr("Total, gross"), voice.money(offer.vat.gross))
+            text = tr("VAT {percent:number} % on {net}", percent=rate.percent, net=formatter.money(rate.net))
+            yield TotalLine(f"rate-{number}", text, formatter.money(rate.vat))
+    yield TotalLine("3", _vat_label(offer), formatter.money(offer.vat.vat))
+    yield TotalLine("4", tr("Total, gross"), formatter.money(offer.vat.gross))
     if offer.optional_once_net or offer.optional_per_year_net:
-        yield Sum("options", tr("With all options, net"), voice.money(offer.with_options_net))
+        yield TotalLine("options", tr("With all options, net"), formatter.money(offer.with_options_net))
 
 
-def _vat(offer: Offer) -> str:
+def _vat_label(offer: Offer) -> str:
     vat = offer.vat
     if offer.reverse_charge:
         return tr("VAT: reverse charge")
@@ -49,59 +49,59 @@ def _vat(offer: Offer) -> str:
     return tr("VAT {percent:number} % ({country})", percent=vat.percent, country=vat.country)
 
 
-def _over(years: int) -> str:
+def _term_total_label(years: int) -> str:
     return tr("Over {n:year|years}, net", n=years)
 
 
-def _group(group: BillGroup, voice: Voice) -> Sum:
-    sums = [voice.money(group.once_net)] if group.once_net or not group.per_year_net else []
+def _section_total(group: BillGroup, formatter: Formatter) -> TotalLine:
+    amounts = [formatter.money(group.once_net)] if group.once_net or not group.per_year_net else []
     if group.per_year_net:
-        sums.append(tr("{net} per year", net=voice.money(group.per_year_net)))
+        amounts.append(tr("{net} per year", net=formatter.money(group.per_year_net)))
     if group.beside is not None:
-        sums = [voice.name(SHORT_KINDS, group.beside)]
-    name = group.title or voice.name(BILL_GROUPS, group.key)
-    return Sum(group.key, f"{group.number} {name}", " + ".join(sums))
+        amounts = [formatter.label_for(SHORT_POSITION_KIND_LABELS, group.beside)]
+    name = group.title or formatter.label_for(BILL_GROUP_LABELS, group.key)
+    return TotalLine(group.key, f"{group.number} {name}", " + ".join(amounts))
 
 
-class BillTab(Tab):
+class BillTab(OfferTab):
     """The offer's items and totals, with notes on how reliable the prices are."""
 
     title = Text("Bill of materials")
 
-    def cards(self) -> Iterator[QWidget]:
+    def create_cards(self) -> Iterator[QWidget]:
         """Yield the card with the items and totals."""
         card = Card(
             tr("Bill of materials"),
             tr("Edit text, quantity, price and discount directly in the table; the sizing does not change."),
         )
         # Repeat the total at the top, so that it is visible while prices are edited during a call.
-        self.chief_name, self.chief = label("", "quiet"), label("", "figure")
-        self.chief.setObjectName("offer-chief")
-        for part in (self.chief_name, self.chief):
-            card.head.addWidget(part)
-        self.bill = Positions(self.session)
-        self.groups, self.totals = Sums("offer-group", left=True), Sums("offer-total")
-        sums = QHBoxLayout()
-        sums.setSpacing(_APART)
-        for beside in (self.groups, self.totals):
-            sums.addWidget(beside, 1, Qt.AlignmentFlag.AlignTop)
-        self.remarks = label("", "caption", wrap=True)
+        self.total_caption, self.total_label = create_label("", "quiet"), create_label("", "figure")
+        self.total_label.setObjectName("offer-chief")
+        for widget in (self.total_caption, self.total_label):
+            card.header.addWidget(widget)
+        self.bill = OfferItemsEditor(self.session)
+        self.section_totals, self.totals = TotalsList("offer-group", align_left=True), TotalsList("offer-total")
+        totals_row = QHBoxLayout()
+        totals_row.setSpacing(_TOTALS_SPACING)
+        for totals_list in (self.section_totals, self.totals):
+            totals_row.addWidget(totals_list, 1, Qt.AlignmentFlag.AlignTop)
+        self.remarks = create_label("", "caption", wrap=True)
         card.add(self.bill)
-        card.body.addLayout(sums)
+        card.body.addLayout(totals_row)
         card.add(self.remarks)
         yield card
 
-    def show_offer(self, shown: Shown) -> None:
+    def show_offer(self, displayed: DisplayedOffer) -> None:
         """Show the items and totals."""
-        offer, voice = shown.offer, shown.voice
-        self.bill.show_offer(offer, voice)
-        self.chief_name.setText(_over(offer.years))
-        self.chief.setText(voice.money(offer.total_net))
-        self.groups.show_sums(_group(group, voice) for group in offer.groups)
-        self.totals.show_sums(_sums(offer, voice))
+        offer, formatter = displayed.offer, displayed.formatter
+        self.bill.show_offer(offer, formatter)
+        self.total_caption.setText(_term_total_label(offer.years))
+        self.total_label.setText(formatter.money(offer.total_net))
+        self.section_totals.show_totals(_section_total(group, formatter) for group in offer.groups)
+        self.totals.show_totals(_offer_totals(offer, formatter))
         remarks = [tr("The bundled prices are indicative.")] if offer.assessment.catalogue_indicative else []
         if offer.lacking is not None:
-            remarks.insert(0, voice.say(offer.lacking))
+            remarks.insert(0, formatter.render(offer.lacking))
         if offer.project.offer.package_price:
             remarks.append(tr("The customer’s files show a package price instead of these prices."))
         if offer.stale:

@@ -7,59 +7,61 @@ from decimal import Decimal
 
 from PySide6.QtWidgets import QWidget
 
-from wizard.documents.words import Voice
-from wizard.flow.project.answers import answered
+from wizard.documents.words import Formatter
+from wizard.flow.project.answers import with_answer
 from wizard.model.offer import Costing, LineCost
 from wizard.model.project import Project
 from wizard.model.text import Text
-from wizard.ui.models.records import Field as Column
-from wizard.ui.offering.by_heading import ByHeading
-from wizard.ui.offering.tab import Shown, Tab
+from wizard.ui.models.records import RecordColumn as RecordColumn
+from wizard.ui.offering.by_heading import SectionTermsPanel
+from wizard.ui.offering.tab import DisplayedOffer, OfferTab
 from wizard.ui.text import i18n
-from wizard.ui.text.i18n import shown as said
+from wizard.ui.text.i18n import localise as render_text
 from wizard.ui.text.i18n import tr
-from wizard.ui.text.parsers import DecimalEntry, TextEntry
+from wizard.ui.text.parsers import DecimalCodec, TextCodec
 from wizard.ui.widgets.base import Card
-from wizard.ui.widgets.fields.form import Grid, LineField, Place
+from wizard.ui.widgets.fields.form import FieldGrid, LineField, ValueAccessor
 from wizard.ui.widgets.notice import Notice
 from wizard.ui.widgets.tables.records import RecordsTable
-from wizard.ui.widgets.tables.sums import Sum, Sums
+from wizard.ui.widgets.tables.sums import TotalLine, TotalsList
 
 
-def _instead(name: str, other: str) -> Place:
+def _exclusive_pricing_accessor(name: str, other: str) -> ValueAccessor:
     """Return an accessor for the pricing field ``name`` that clears ``other`` when a value is set."""
 
-    def put(project: Project, value: Decimal | None) -> Project:
+    def set_value(project: Project, value: Decimal | None) -> Project:
         if value is not None:
-            project = answered(project, f"offer.{other}", None)
-        return answered(project, f"offer.{name}", value)
+            project = with_answer(project, f"offer.{other}", None)
+        return with_answer(project, f"offer.{name}", value)
 
-    return Place(lambda project: getattr(project.offer, name), put)
+    return ValueAccessor(lambda project: getattr(project.offer, name), set_value)
 
 
-def _sums(costing: Costing, voice: Voice) -> tuple[Sum, ...]:
+def _costing_totals(costing: Costing, formatter: Formatter) -> tuple[TotalLine, ...]:
     percent = costing.margin_percent
     return (
-        Sum("cost", tr("Cost, net"), voice.money(costing.cost_net)),
-        Sum("sold", tr("Revenue, net"), voice.money(costing.net)),
-        Sum("margin", tr("Margin, net"), voice.money(costing.margin_net), chief=True),
-        Sum("share", tr("Margin on the selling price"), "–" if percent is None else f"{voice.number(percent)} %"),
-        Sum("unknown", tr("Items without a known purchase price"), str(costing.unknown)),
+        TotalLine("cost", tr("Cost, net"), formatter.money(costing.cost_net)),
+        TotalLine("sold", tr("Revenue, net"), formatter.money(costing.net)),
+        TotalLine("margin", tr("Margin, net"), formatter.money(costing.margin_net), emphasised=True),
+        TotalLine(
+            "share", tr("Margin on the selling price"), "–" if percent is None else f"{formatter.number(percent)} %"
+        ),
+        TotalLine("unknown", tr("Items without a known purchase price"), str(costing.unknown)),
     )
 
 
-class CalculationTab(Tab):
+class CalculationTab(OfferTab):
     """Markup or margin, the minimum margin, and the cost of each item."""
 
     title = Text("Costing")
 
-    def cards(self) -> Iterator[QWidget]:
+    def create_cards(self) -> Iterator[QWidget]:
         """Yield the pricing card and the cost and margin card."""
-        yield self._making_card()
-        self.earning = self._earning_card()
-        yield self.earning
+        yield self._build_pricing_card()
+        self.margin_card = self._build_margin_card()
+        yield self.margin_card
 
-    def _making_card(self) -> Card:
+    def _build_pricing_card(self) -> Card:
         card = Card(
             tr("Pricing"),
             tr(
@@ -67,71 +69,75 @@ class CalculationTab(Tab):
                 "this."
             ),
         )
-        grid, session = Grid(), self.session
-        for name, words, other in (
+        grid, session = FieldGrid(), self.session
+        for name, title, other in (
             ("markup_percent", Text("Markup on the purchase price"), "margin_percent"),
             ("margin_percent", Text("Margin on the selling price"), "markup_percent"),
         ):
-            place = _instead(name, other)
-            self.field(grid, LineField(session, f"offer.{name}", words, DecimalEntry(), unit="%", place=place))
-        floor = LineField(session, "offer.margin_floor_percent", Text("Minimum margin"), DecimalEntry(), unit="%")
-        self.field(grid, floor)
-        reason = LineField(session, "offer.margin_reason", Text("Reason for a low margin"), TextEntry())
-        self.field(grid, reason)
+            accessor = _exclusive_pricing_accessor(name, other)
+            self.add_field(
+                grid, LineField(session, f"offer.{name}", title, DecimalCodec(), unit="%", accessor=accessor)
+            )
+        floor = LineField(session, "offer.margin_floor_percent", Text("Minimum margin"), DecimalCodec(), unit="%")
+        self.add_field(grid, floor)
+        reason = LineField(session, "offer.margin_reason", Text("Reason for a low margin"), TextCodec())
+        self.add_field(grid, reason)
         card.add(grid)
-        self.headings = ByHeading(session, tr("By section: markup or margin"), "internal", name="headings-internal")
-        card.add(self.headings)
+        self.section_terms = SectionTermsPanel(
+            session, tr("By section: markup or margin"), "internal", name="headings-internal"
+        )
+        card.add(self.section_terms)
         return card
 
-    def _earning_card(self) -> Card:
+    def _build_margin_card(self) -> Card:
         card = Card(tr("Cost and margin"), tr("Over the full term, after all discounts; only items with a known cost."))
-        self._figures = Sums("costing")
-        card.add(self._figures)
+        self._totals = TotalsList("costing")
+        card.add(self._totals)
         self.warning = Notice()
         self.warning.setObjectName("below-floor")
         card.add(self.warning)
-        self._voice = Voice(i18n.current(), "EUR")
+        self._formatter = Formatter(i18n.current_language(), "EUR")
         self.lines: RecordsTable[LineCost] = RecordsTable(
-            tr("Cost per item"), self._columns(), stretch=1, most_rows=200, wrap=True
+            tr("Cost per item"), self._create_columns(), stretch=1, max_rows=200, wrap=True
         )
         card.add(self.lines)
         return card
 
-    def _columns(self) -> tuple[Column[LineCost], ...]:
-        def money(amount: Decimal | None) -> str:
-            return "–" if amount is None else self._voice.language.money(amount)
+    def _create_columns(self) -> tuple[RecordColumn[LineCost], ...]:
+        def format_money(amount: Decimal | None) -> str:
+            return "–" if amount is None else self._formatter.language.money(amount)
 
-        def percent(one: LineCost) -> str:
-            share = "–" if one.margin_percent is None else self._voice.number(one.margin_percent)
-            return f"{share}\n{tr('below minimum')}" if one.below_floor else share
+        def format_margin(line: LineCost) -> str:
+            share = "–" if line.margin_percent is None else self._formatter.number(line.margin_percent)
+            return f"{share}\n{tr('below minimum')}" if line.below_floor else share
 
-        def what(one: LineCost) -> str:
-            return said(one.text) if one.counted else f"{said(one.text)}\n{tr('not in the total')}"
+        def format_description(line: LineCost) -> str:
+            return render_text(line.text) if line.counted else f"{render_text(line.text)}\n{tr('not in the total')}"
 
         return (
-            Column(Text("Item"), lambda one: one.position, 80),
-            Column(Text("Description"), what, 150),
-            Column(Text("Cost, net"), lambda one: money(one.cost_net), 100, numeric=True),
-            Column(Text("Net sum"), lambda one: money(one.net), 100, numeric=True),
-            Column(Text("Margin, net"), lambda one: money(one.margin_net), 100, numeric=True),
-            Column(Text("Margin %"), percent, 104, numeric=True),
+            RecordColumn(Text("Item"), lambda line: line.position, 80),
+            RecordColumn(Text("Description"), format_description, 150),
+            RecordColumn(Text("Cost, net"), lambda line: format_money(line.cost_net), 100, numeric=True),
+            RecordColumn(Text("Net sum"), lambda line: format_money(line.net), 100, numeric=True),
+            RecordColumn(Text("Margin, net"), lambda line: format_money(line.margin_net), 100, numeric=True),
+            RecordColumn(Text("Margin %"), format_margin, 104, numeric=True),
         )
 
-    def show_offer(self, shown: Shown) -> None:
+    def show_offer(self, displayed: DisplayedOffer) -> None:
         """Show the offer's costs and margin."""
-        costing, self._voice = shown.offer.costing, shown.voice
-        self.headings.show_offer(shown)
-        self.earning.setVisible(costing is not None)
+        costing, self._formatter = displayed.offer.costing, displayed.formatter
+        self.section_terms.show_offer(displayed)
+        self.margin_card.setVisible(costing is not None)
         if costing is None:
             return
-        self._figures.show_sums(_sums(costing, shown.voice))
-        self._warn(costing, shown.voice)
+        self._totals.show_totals(_costing_totals(costing, displayed.formatter))
+        self._update_margin_warning(costing, displayed.formatter)
         self.lines.show_records(costing.lines)
 
-    def _warn(self, costing: Costing, voice: Voice) -> None:
-        below = [one.position for one in costing.lines if one.below_floor and one.counted]
+    def _update_margin_warning(self, costing: Costing, formatter: Formatter) -> None:
+        below = [line.position for line in costing.lines if line.below_floor and line.counted]
         self.warning.setVisible(bool(below))
         if below:
-            floor = tr("no margin") if costing.floor_percent is None else f"{voice.number(costing.floor_percent)} %"
-            words = ", ".join(below)
-            self.warning.tell("warning", tr("Items below the minimum margin ({floor})", floor=floor), words)
+            floor = tr("no margin") if costing.floor_percent is None else f"{formatter.number(costing.floor_percent)} %"
+            positions = ", ".join(below)
+            self.warning.set_message("warning", tr("Items below the minimum margin ({floor})", floor=floor), positions)

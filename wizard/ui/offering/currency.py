@@ -12,23 +12,30 @@ from wizard.model.commercial import OfferCurrency
 from wizard.model.faults import InputFault
 from wizard.model.text import Text
 from wizard.ui.state.session import Session
-from wizard.ui.state.undoing import Draft
+from wizard.ui.state.undoing import InputDraft
 from wizard.ui.text import i18n
-from wizard.ui.text.countries import currencies
-from wizard.ui.text.i18n import shown, tr
-from wizard.ui.text.parsers import REFUSALS, CodeEntry, DateEntry, DecimalEntry, Entry, refusal
-from wizard.ui.widgets.base import set_property
-from wizard.ui.widgets.fields.form import Field, Line
-from wizard.ui.widgets.fields.search import SearchCombo
+from wizard.ui.text.countries import currency_codes
+from wizard.ui.text.i18n import localise, tr
+from wizard.ui.text.parsers import (
+    INPUT_ERRORS,
+    DateCodec,
+    DecimalCodec,
+    FieldCodec,
+    UpperCaseCodec,
+    describe_input_error,
+)
+from wizard.ui.widgets.base import set_style_property
+from wizard.ui.widgets.fields.form import FormField, LineEdit
+from wizard.ui.widgets.fields.search import SearchComboBox
 
-_PARTS: Final[tuple[tuple[str, Text, Entry, int], ...]] = (
-    ("code", Text("Code"), CodeEntry(), 90),
-    ("rate", Text("Rate"), DecimalEntry(large=True), 110),
-    ("date", Text("Rate date"), DateEntry(), 120),
+_SUBFIELDS: Final[tuple[tuple[str, Text, FieldCodec, int], ...]] = (
+    ("code", Text("Code"), UpperCaseCodec(), 90),
+    ("rate", Text("Rate"), DecimalCodec(large=True), 110),
+    ("date", Text("Rate date"), DateCodec(), 120),
 )
 
 
-class CurrencyField(Field):
+class CurrencyField(FormField):
     """Currency code, exchange rate and rate date in one row. Incomplete input is kept, with an error message."""
 
     def __init__(self, session: Session) -> None:
@@ -37,77 +44,77 @@ class CurrencyField(Field):
             "currency."
         )
         super().__init__(session, "offer.currency", Text("Other currency"), hint)
-        holder = QWidget()
-        row = QHBoxLayout(holder)
+        container = QWidget()
+        row = QHBoxLayout(container)
         row.setContentsMargins(0, 0, 0, 0)
         row.setSpacing(12)
-        self.lines: dict[str, Line] = {}
+        self.edits: dict[str, LineEdit] = {}
         self._controls: dict[str, QWidget] = {}
-        for name, words, _, width in _PARTS:
-            line = self.lines[name] = Line()
-            line.setObjectName(f"currency-{name}")
-            line.setAccessibleName(tr("Other currency: {part}", part=words))
-            line.setPlaceholderText(shown(words))
-            line.textEdited.connect(self._on_edited)
-            line.editingFinished.connect(session.seal)
-            control = self._controls[name] = self._codes(line) if name == "code" else line
+        for name, title, _, width in _SUBFIELDS:
+            edit = self.edits[name] = LineEdit()
+            edit.setObjectName(f"currency-{name}")
+            edit.setAccessibleName(tr("Other currency: {part}", part=title))
+            edit.setPlaceholderText(localise(title))
+            edit.textEdited.connect(self._on_edited)
+            edit.editingFinished.connect(session.end_edit)
+            control = self._controls[name] = self._create_code_combo(edit) if name == "code" else edit
             control.setMinimumWidth(width)
             row.addWidget(control, 1)
-        self.build(self._controls["code"])
+        self.build_layout(self._controls["code"])
         row.insertWidget(0, self._controls["code"], 1)
-        self._column.insertWidget(1, holder)
+        self._column.insertWidget(1, container)
 
-    def _codes(self, line: Line) -> QWidget:
+    def _create_code_combo(self, edit: LineEdit) -> QWidget:
         """Create a combo box of nearby countries' currencies; any other code can be typed."""
-        own = self.session.services.currency()
-        codes = {code: code for code in currencies(vat_countries()) if code != own}
-        made = SearchCombo(line, (codes,))
-        made.activated.connect(self._on_edited)
-        return made
+        catalogue_currency = self.session.services.currency()
+        codes = {code: code for code in currency_codes(vat_countries()) if code != catalogue_currency}
+        combo = SearchComboBox(edit, (codes,))
+        combo.activated.connect(self._on_edited)
+        return combo
 
     def refresh(self) -> None:
         """Show the drafts if there are any, otherwise the project's value."""
         drafts, value = self.session.drafts, self.value()
         message = ""
-        for name, _, entry, _ in _PARTS:
+        for name, _, entry, _ in _SUBFIELDS:
             draft = drafts.get(f"{self.path}.{name}")
-            line = self.lines[name]
-            words = draft.text if draft else entry.write(getattr(value, name, None), i18n.current())
-            if line.text() != words and not (line.hasFocus() and draft is None and value is not None):
-                line.setText(words)
+            edit = self.edits[name]
+            text = draft.text if draft else entry.to_text(getattr(value, name, None), i18n.current_language())
+            if edit.text() != text and not (edit.hasFocus() and draft is None and value is not None):
+                edit.setText(text)
             message = message or (draft.message if draft else "")
-            set_property(self._controls[name], "invalid", bool(draft and draft.message))
-        self.say(message)
+            set_style_property(self._controls[name], "invalid", bool(draft and draft.message))
+        self.show_error(message)
 
     def _on_edited(self) -> None:
-        texts = {name: self.lines[name].text() for name in self.lines}
-        read, wrong = self._read(texts)
-        if not wrong and read is not None:
+        texts = {name: self.edits[name].text() for name in self.edits}
+        values, errors = self._parse_inputs(texts)
+        if not errors and values is not None:
             try:
-                project = change_terms(self.session.project, currency=read or None)
-            except REFUSALS as error:
-                wrong = {"code": refusal(error)}
+                project = change_terms(self.session.project, currency=values or None)
+            except INPUT_ERRORS as error:
+                errors = {"code": describe_input_error(error)}
             else:
                 for name in texts:
                     self.session.drop_draft(f"{self.path}.{name}")
-                self.session.change(project, self.name, self.path)
+                self.session.apply_change(project, self.name, self.path)
                 self.refresh()
                 return
         missing = tr("enter all three: code, rate and date")
         for name, text in texts.items():
-            message = wrong.get(name, "" if wrong or text.strip() else missing)
-            self.session.keep_draft(f"{self.path}.{name}", Draft(text, message, self.name))
+            message = errors.get(name, "" if errors or text.strip() else missing)
+            self.session.store_draft(f"{self.path}.{name}", InputDraft(text, message, self.name))
         self.refresh()
 
-    def _read(self, texts: dict[str, str]) -> tuple[dict[str, Any] | None, dict[str, str]]:
+    def _parse_inputs(self, texts: dict[str, str]) -> tuple[dict[str, Any] | None, dict[str, str]]:
         """Return the parsed values (None if incomplete) and the error messages by subfield."""
         values: dict[str, Any] = {}
-        wrong: dict[str, str] = {}
-        for name, _, entry, _ in _PARTS:
+        errors: dict[str, str] = {}
+        for name, _, entry, _ in _SUBFIELDS:
             try:
-                values[name] = entry.parse(texts[name], i18n.current())
+                values[name] = entry.parse(texts[name], i18n.current_language())
             except InputFault as error:
-                wrong[name] = refusal(error)
+                errors[name] = describe_input_error(error)
         given = {name: value for name, value in values.items() if value is not None}
         complete = not given or len(given) == len(OfferCurrency.model_fields)
-        return (given if complete else None), wrong
+        return (given if complete else None), errors

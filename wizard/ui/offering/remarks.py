@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from PySide6.QtWidgets import QVBoxLayout, QWidget
 
-from wizard.flow.offer.remarks import by_reason
+from wizard.flow.offer.remarks import group_remarks_by_reason
 from wizard.model.offer import Offer
 from wizard.model.text import Text
-from wizard.ui.text.i18n import shown, tr
-from wizard.ui.widgets.base import clear, label
+from wizard.ui.text.i18n import localise, tr
+from wizard.ui.widgets.base import clear_layout, create_label
 
 
 class RemarkList(QWidget):
@@ -20,30 +20,33 @@ class RemarkList(QWidget):
         self._rows = QVBoxLayout(self)
         self._rows.setContentsMargins(0, 0, 0, 0)
         self._rows.setSpacing(4)
-        self._shown: object = None
+        self._cache_key: object = None
 
     def show_offer(self, offer: Offer, blocking: tuple[Text, ...]) -> None:
         """Show the offer's remarks and the ``blocking`` problems of earlier steps."""
-        known = (offer.remarks, blocking)
-        if known == self._shown:
+        cache_key = (offer.remarks, blocking)
+        if cache_key == self._cache_key:
             return
-        self._shown = known
-        clear(self._rows)
-        against = (*blocking, *by_reason(remark for remark in offer.remarks if remark.level == "blocker"))
-        notes = by_reason(remark for remark in offer.remarks if remark.level == "note")
-        if against:
-            self._say(tr("Blocks sending:"), "label")
-        for text in against:
-            self._say(f"✕ {shown(text)}", level="blocker")
+        self._cache_key = cache_key
+        clear_layout(self._rows)
+        blockers = (
+            *blocking,
+            *group_remarks_by_reason(remark for remark in offer.remarks if remark.level == "blocker"),
+        )
+        notes = group_remarks_by_reason(remark for remark in offer.remarks if remark.level == "note")
+        if blockers:
+            self._add_line(tr("Blocks sending:"), "label")
+        for text in blockers:
+            self._add_line(f"✕ {localise(text)}", level="blocker")
         if notes:
-            self._say(tr("For information:"), "label")
+            self._add_line(tr("For information:"), "label")
         for text in notes:
-            self._say(f"• {shown(text)}")
-        if not against:
-            self._say(tr("✓ Ready to send."), level="good")
+            self._add_line(f"• {localise(text)}")
+        if not blockers:
+            self._add_line(tr("✓ Ready to send."), level="good")
 
-    def _say(self, words: str, role: str = "", level: str = "") -> None:
-        made = label(words, role, wrap=True)
+    def _add_line(self, text: str, role: str = "", level: str = "") -> None:
+        line_label = create_label(text, role, wrap=True)
         if level:
-            made.setProperty("level", level)
-        self._rows.addWidget(made)
+            line_label.setProperty("level", level)
+        self._rows.addWidget(line_label)

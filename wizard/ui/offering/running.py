@@ -10,10 +10,10 @@ from typing import Final
 from PySide6.QtGui import QFontMetrics
 from PySide6.QtWidgets import QWidget
 
-from wizard.documents.drawings.costs import costs_scene, costs_words
-from wizard.documents.drawings.scene import Measure, Scene
-from wizard.documents.offer.running import running_words
-from wizard.documents.words import Voice
+from wizard.documents.drawings.costs import cumulative_cost_alt_text, cumulative_cost_scene
+from wizard.documents.drawings.scene import Scene, TextMeasurer
+from wizard.documents.offer.running import running_cost_notes
+from wizard.documents.words import Formatter
 from wizard.flow.offers import running_defaults
 from wizard.model.commercial import CostItem
 from wizard.model.money import ZERO
@@ -21,37 +21,37 @@ from wizard.model.offer import Offer
 from wizard.model.running import CostRow, YearlyCosts
 from wizard.model.text import Text
 from wizard.ui import theme
-from wizard.ui.models.columns import Column
-from wizard.ui.models.records import Field as Title
-from wizard.ui.offering.tab import Shown, Tab
-from wizard.ui.runtime.scheduler import Steps
-from wizard.ui.runtime.worker import Answer
+from wizard.ui.models.columns import EditableColumn
+from wizard.ui.models.records import RecordColumn as RecordColumn
+from wizard.ui.offering.tab import DisplayedOffer, OfferTab
+from wizard.ui.runtime.scheduler import WorkSteps
+from wizard.ui.runtime.worker import WorkResult
 from wizard.ui.state.session import Session
 from wizard.ui.text import i18n
-from wizard.ui.text.i18n import shown as said
+from wizard.ui.text.i18n import localise as render_text
 from wizard.ui.text.i18n import tr
-from wizard.ui.text.parsers import DecimalEntry, Entry, MoneyEntry, NumberEntry, TextEntry
-from wizard.ui.widgets.base import Card, label
-from wizard.ui.widgets.fields.form import Grid, LineField
-from wizard.ui.widgets.graphics.drawing import Drawing
+from wizard.ui.text.parsers import DecimalCodec, FieldCodec, MoneyCodec, NumberCodec, TextCodec
+from wizard.ui.widgets.base import Card, create_label
+from wizard.ui.widgets.fields.form import FieldGrid, LineField
+from wizard.ui.widgets.graphics.drawing import SceneWidget
 from wizard.ui.widgets.tables.records import RecordsTable
 from wizard.ui.widgets.tables.table import RowsTable
 
-_FIELDS: Final[tuple[tuple[str, Text, Entry, str], ...]] = (
-    ("kwh_price", Text("Price per kWh"), DecimalEntry(), "price"),
-    ("pue", Text("Server room PUE"), DecimalEntry(), ""),
-    ("rise_percent", Text("Annual price increase"), DecimalEntry(), "%"),
-    ("life_years", Text("Replace hardware after"), NumberEntry("years", whole=True), "years"),
+_ASSUMPTION_FIELDS: Final[tuple[tuple[str, Text, FieldCodec, str], ...]] = (
+    ("kwh_price", Text("Price per kWh"), DecimalCodec(), "price"),
+    ("pue", Text("Server room PUE"), DecimalCodec(), ""),
+    ("rise_percent", Text("Annual price increase"), DecimalCodec(), "%"),
+    ("life_years", Text("Replace hardware after"), NumberCodec("years", whole=True), "years"),
 )
 
 
-_PADDING: Final = 22
-_LEAST: Final = 72
-_NAMED: Final = 124
+_CELL_PADDING: Final = 22
+_MIN_AMOUNT_WIDTH: Final = 72
+_MIN_NAME_WIDTH: Final = 124
 
 
 @dataclass(frozen=True)
-class _Line:
+class _CostLine:
     """One row of the table: a cost category or a total."""
 
     name: str
@@ -62,60 +62,60 @@ class _Line:
         return sum(self.amounts, ZERO)
 
 
-class RunningTab(Tab):
+class RunningCostsTab(OfferTab):
     """Inputs above, comparison below. Empty fields show the assumed value."""
 
     title = Text("Costs by year")
-    works_alone = True
+    usable_without_offer = True
 
     def __init__(self, session: Session) -> None:
         super().__init__(session)
-        self._voice = Voice(i18n.current(), "EUR")
+        self._formatter = Formatter(i18n.current_language(), "EUR")
         self._years = 0
         self.fields: dict[str, LineField] = {}
-        self._about: Offer | None = None
-        session.costs_worker.answered.connect(self._on_completed)
+        self._requested_offer: Offer | None = None
+        session.costs_worker.result_ready.connect(self._on_completed)
 
-    def cards(self) -> Iterator[QWidget]:
+    def create_cards(self) -> Iterator[QWidget]:
         """Yield the cards for the assumptions, the status quo and the comparison."""
-        yield self._input_card()
-        yield self._today_card()
-        self.result = self._result_card()
-        self.result.hide()
-        yield self.result
+        yield self._build_assumptions_card()
+        yield self._build_status_quo_card()
+        self.result_card = self._build_result_card()
+        self.result_card.hide()
+        yield self.result_card
 
-    def _input_card(self) -> Card:
+    def _build_assumptions_card(self) -> Card:
         card = Card(tr("Calculation basis"), tr("Leave unknown values empty: the grey value is then used."))
-        grid, session, language = Grid(), self.session, i18n.current()
+        grid, session, language = FieldGrid(), self.session, i18n.current_language()
         years = LineField(
-            session, "offer.costs.years", Text("Comparison period"), NumberEntry("years", whole=True), unit=tr("years")
+            session, "offer.costs.years", Text("Comparison period"), NumberCodec("years", whole=True), unit=tr("years")
         )
-        self.field(grid, years)
+        self.add_field(grid, years)
         defaults = running_defaults()
-        units = {"years": tr("years"), "price": _per_kwh(session.project.budget.currency)}
-        for name, words, entry, unit in _FIELDS:
-            usual = language.number(Decimal(str(defaults[name])), 4)
+        units = {"years": tr("years"), "price": _per_kwh_unit(session.project.budget.currency)}
+        for name, title, entry, unit in _ASSUMPTION_FIELDS:
+            default_text = language.number(Decimal(str(defaults[name])), 4)
             field = LineField(
                 session,
                 f"offer.costs.{name}",
-                words,
+                title,
                 entry,
                 unit=units.get(unit, unit),
-                empty=tr("assumed: {value}", value=usual),
+                placeholder=tr("assumed: {value}", value=default_text),
             )
-            self.field(grid, field)
+            self.add_field(grid, field)
             self.fields[name] = field
         card.add(grid)
-        self.kept = Grid()
-        words, unknown = Text("Support for retained servers"), tr("unknown: not included")
+        self.kept_servers_grid = FieldGrid()
+        title, placeholder = Text("Support for retained servers"), tr("unknown: not included")
         support = LineField(
-            session, "offer.costs.kept_support_net", words, MoneyEntry(), unit=tr("per year"), empty=unknown
+            session, "offer.costs.kept_support_net", title, MoneyCodec(), unit=tr("per year"), placeholder=placeholder
         )
-        self.field(self.kept, support)
-        card.add(self.kept)
+        self.add_field(self.kept_servers_grid, support)
+        card.add(self.kept_servers_grid)
         return card
 
-    def _today_card(self) -> Card:
+    def _build_status_quo_card(self) -> Card:
         card = Card(
             tr("Status quo"),
             tr(
@@ -124,93 +124,95 @@ class RunningTab(Tab):
             ),
         )
         columns = (
-            Column("name", Text("Description"), TextEntry(), 200, known=("what", "was")),
-            Column("per_year_net", Text("Per year, net"), MoneyEntry(), 120, numeric=True),
-            Column("once_net", Text("One-off, net"), MoneyEntry(), 120, numeric=True, known=("oncenet",)),
-            Column("in_year", Text("In year"), NumberEntry(whole=True), 80, numeric=True),
+            EditableColumn("name", Text("Description"), TextCodec(), 200, heading_aliases=("what", "was")),
+            EditableColumn("per_year_net", Text("Per year, net"), MoneyCodec(), 120, numeric=True),
+            EditableColumn(
+                "once_net", Text("One-off, net"), MoneyCodec(), 120, numeric=True, heading_aliases=("oncenet",)
+            ),
+            EditableColumn("in_year", Text("In year"), NumberCodec(whole=True), 80, numeric=True),
         )
-        self.today = RowsTable(
+        self.status_quo_table = RowsTable(
             self.session,
             "offer.costs.today",
             Text("Status quo costs"),
             columns,
             lambda: CostItem(name=tr("Licences and support")),
-            pastes=True,
+            allow_paste=True,
         )
-        card.add(self.today)
-        grid = Grid()
+        card.add(self.status_quo_table)
+        grid = FieldGrid()
         watts = LineField(
             self.session,
             "offer.costs.today_watts",
             Text("Power draw of existing hardware"),
-            NumberEntry(whole=True),
+            NumberCodec(whole=True),
             unit="W",
-            empty=tr("unknown: not included"),
+            placeholder=tr("unknown: not included"),
         )
-        self.field(grid, watts)
+        self.add_field(grid, watts)
         card.add(grid)
         return card
 
-    def _result_card(self) -> Card:
+    def _build_result_card(self) -> Card:
         card = Card(tr("Comparison"))
-        self.table: RecordsTable[_Line] | None = None
-        self.picture = Drawing(tr("Cumulative net costs at the end of each year"))
-        self.words = label("", "caption", wrap=True)
-        card.add(self.picture)
-        card.add(self.words)
+        self.table: RecordsTable[_CostLine] | None = None
+        self.chart = SceneWidget(tr("Cumulative net costs at the end of each year"))
+        self.summary_label = create_label("", "caption", wrap=True)
+        card.add(self.chart)
+        card.add(self.summary_label)
         return card
 
-    def showing(self, shown: Shown | None) -> Steps:
+    def refresh_in_steps(self, displayed: DisplayedOffer | None) -> WorkSteps:
         """Refresh the inputs, and the comparison if there is an offer."""
-        if shown is None:
-            self.result.hide()
-        self.kept.setVisible(self.session.project.existing.keep_nodes)
-        self.today.refresh()
-        yield from super().showing(shown)
+        if displayed is None:
+            self.result_card.hide()
+        self.kept_servers_grid.setVisible(self.session.project.existing.keep_nodes)
+        self.status_quo_table.refresh()
+        yield from super().refresh_in_steps(displayed)
 
-    def show_offer(self, shown: Shown) -> None:
+    def show_offer(self, displayed: DisplayedOffer) -> None:
         """Compute the comparison in the background: the documents' record, which needs the next expansion."""
-        self._voice, offer = shown.voice, shown.offer
-        self.fields["kwh_price"].say_unit(_per_kwh(offer.currency))
-        if offer == self._about:
+        self._formatter, offer = displayed.formatter, displayed.offer
+        self.fields["kwh_price"].set_unit(_per_kwh_unit(offer.currency))
+        if offer == self._requested_offer:
             return
-        self._about = offer
+        self._requested_offer = offer
         # Grey out the old figures until the new ones arrive.
-        self.result.setEnabled(False)
-        complete, record = self.session.services.complete, self.session.assessed_project or self.session.project
-        self.session.costs_worker.ask(lambda: complete(offer, record))
+        self.result_card.setEnabled(False)
+        complete, project = self.session.services.complete_offer, self.session.assessed_project or self.session.project
+        self.session.costs_worker.submit(lambda: complete(offer, project))
 
-    def _on_completed(self, answer: Answer) -> None:
-        if answer.report is not None:
-            self.session.bug_found.emit(answer.report)
+    def _on_completed(self, answer: WorkResult) -> None:
+        if answer.bug_trace is not None:
+            self.session.bug_found.emit(answer.bug_trace)
         costs = None if answer.value is None else answer.value.costs
-        self.result.setVisible(costs is not None)
-        self.result.setEnabled(True)
+        self.result_card.setVisible(costs is not None)
+        self.result_card.setEnabled(True)
         if costs is not None:
-            self._show_costs(costs, self._voice)
+            self._show_costs(costs, self._formatter)
 
-    def _show_costs(self, costs: YearlyCosts, voice: Voice) -> None:
+    def _show_costs(self, costs: YearlyCosts, formatter: Formatter) -> None:
         if self.table is None or self._years != costs.years:
             self._build_table(costs.years)
         assert self.table is not None
-        lines = _lines(costs)
+        lines = _build_cost_lines(costs)
         self.table.show_records(lines)
-        self._fit(self.table, lines)
+        self._fit_amount_columns(self.table, lines)
 
-        def picture(measure: Measure, width: float) -> Scene:
-            return costs_scene(costs, voice, measure, width)
+        def build_scene(measure: TextMeasurer, width: float) -> Scene:
+            return cumulative_cost_scene(costs, formatter, measure, width)
 
-        self.picture.show_scene(picture)
-        self.picture.setAccessibleDescription(costs_words(costs, voice))
-        self.words.setText(" ".join(running_words(costs, voice)))
+        self.chart.show_scene(build_scene)
+        self.chart.setAccessibleDescription(cumulative_cost_alt_text(costs, formatter))
+        self.summary_label.setText(" ".join(running_cost_notes(costs, formatter)))
 
-    def _fit(self, table: RecordsTable[_Line], lines: list[_Line]) -> None:
+    def _fit_amount_columns(self, table: RecordsTable[_CostLine], lines: list[_CostLine]) -> None:
         """Fit the year and total columns to their amounts; the name column takes the rest."""
-        figures = QFontMetrics(theme.font(theme.BASE_PIXELS, tabular=True))
+        metrics = QFontMetrics(theme.font(theme.BASE_PIXELS, tabular=True))
         for column in range(1, self._years + 2):
-            amounts = (one.total if column > self._years else one.amounts[column - 1] for one in lines)
-            widest = max(figures.horizontalAdvance(self._voice.language.money(one)) for one in amounts)
-            table.setColumnWidth(column, max(widest + _PADDING, _LEAST))
+            amounts = (line.total if column > self._years else line.amounts[column - 1] for line in lines)
+            widest = max(metrics.horizontalAdvance(self._formatter.language.money(amount)) for amount in amounts)
+            table.setColumnWidth(column, max(widest + _CELL_PADDING, _MIN_AMOUNT_WIDTH))
 
     def _build_table(self, years: int) -> None:
         """Rebuild the table with one column per year."""
@@ -219,39 +221,43 @@ class RunningTab(Tab):
             self.table.hide()
             self.table.deleteLater()
 
-        def money(amount: Decimal) -> str:
-            return self._voice.language.money(amount)
+        def format_money(amount: Decimal) -> str:
+            return self._formatter.language.money(amount)
 
-        def year(number: int) -> Title[_Line]:
-            return Title(Text("Year {n}", n=number + 1), lambda one: money(one.amounts[number]), 95, numeric=True)
+        def create_year_column(number: int) -> RecordColumn[_CostLine]:
+            return RecordColumn(
+                Text("Year {n}", n=number + 1), lambda line: format_money(line.amounts[number]), 95, numeric=True
+            )
 
-        titles: tuple[Title[_Line], ...] = (
-            Title(Text("Cost type"), lambda one: one.name, 150),
-            *(year(number) for number in range(years)),
-            Title(Text("Total"), lambda one: money(one.total), 98, numeric=True),
+        columns: tuple[RecordColumn[_CostLine], ...] = (
+            RecordColumn(Text("Cost type"), lambda line: line.name, 150),
+            *(create_year_column(number) for number in range(years)),
+            RecordColumn(Text("Total"), lambda line: format_money(line.total), 98, numeric=True),
         )
-        self.table = RecordsTable(tr("Multi-year costs"), titles, stretch=0, most_rows=30, wrap=True, least=_NAMED)
+        self.table = RecordsTable(
+            tr("Multi-year costs"), columns, stretch=0, max_rows=30, wrap=True, min_stretch_width=_MIN_NAME_WIDTH
+        )
         self.table.setObjectName("running-costs")
-        self.table.horizontalHeader().setMinimumSectionSize(_LEAST)
-        self.result.body.insertWidget(1, self.table)
+        self.table.horizontalHeader().setMinimumSectionSize(_MIN_AMOUNT_WIDTH)
+        self.result_card.body.insertWidget(1, self.table)
 
 
-def _per_kwh(currency: str) -> str:
+def _per_kwh_unit(currency: str) -> str:
     return tr("{currency} per kWh", currency=currency)
 
 
-def _lines(costs: YearlyCosts) -> list[_Line]:
+def _build_cost_lines(costs: YearlyCosts) -> list[_CostLine]:
     """Return the table rows: the offer's costs, the status quo and the savings."""
     years = range(costs.years)
 
-    def total(name: str, rows: tuple[CostRow, ...]) -> _Line:
-        return _Line(name, tuple(costs.in_year(rows, year) for year in years))
+    def total_line(name: str, rows: tuple[CostRow, ...]) -> _CostLine:
+        return _CostLine(name, tuple(costs.in_year(rows, year) for year in years))
 
-    lines = [_Line(said(row.text), row.amounts) for row in costs.rows]
-    lines.append(total(tr("Offer total"), costs.rows))
+    lines = [_CostLine(render_text(row.text), row.amounts) for row in costs.rows]
+    lines.append(total_line(tr("Offer total"), costs.rows))
     if costs.today:
-        lines += [_Line(said(row.text), row.amounts) for row in costs.today]
-        lines.append(total(tr("Total, status quo"), costs.today))
-        saved = (costs.in_year(costs.today, year) - costs.in_year(costs.rows, year) for year in years)
-        lines.append(_Line(tr("Savings"), tuple(saved)))
+        lines += [_CostLine(render_text(row.text), row.amounts) for row in costs.today]
+        lines.append(total_line(tr("Total, status quo"), costs.today))
+        savings = (costs.in_year(costs.today, year) - costs.in_year(costs.rows, year) for year in years)
+        lines.append(_CostLine(tr("Savings"), tuple(savings)))
     return lines

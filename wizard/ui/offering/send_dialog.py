@@ -10,12 +10,12 @@ from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QDialog, QHBoxLayout, QVBoxLayout, QWidget
 
 from wizard.ui.text.i18n import tr
-from wizard.ui.theme import dress
-from wizard.ui.widgets.base import button, label
+from wizard.ui.theme import apply_style_sheet
+from wizard.ui.widgets.base import create_button, create_label
 
 
 @dataclass(frozen=True)
-class Sending:
+class SendSummary:
     """Description of the offer that is about to be frozen."""
 
     title: str
@@ -23,59 +23,65 @@ class Sending:
     """Summary of the offer and remarks about it."""
     folder: Path | None
     """Default output folder."""
-    happens: Callable[[Path], Sequence[str]]
+    describe_effects: Callable[[Path], Sequence[str]]
     """Returns the effects of writing the files to a given folder."""
 
 
 class SendDialog(QDialog):
     """Lists all effects of freezing the offer and lets the user change the output folder."""
 
-    def __init__(self, sending: Sending, choose: Callable[[QWidget], Path | None], parent: QWidget | None) -> None:
+    def __init__(
+        self, summary: SendSummary, choose_folder: Callable[[QWidget], Path | None], parent: QWidget | None
+    ) -> None:
         super().__init__(parent)
-        dress(self)
-        self.setWindowTitle(sending.title)
+        apply_style_sheet(self)
+        self.setWindowTitle(summary.title)
         self.setMinimumWidth(560)
-        self._sending, self._choose = sending, choose
-        self.folder = sending.folder
+        self._summary, self._choose_folder = summary, choose_folder
+        self.folder = summary.folder
         self._column = column = QVBoxLayout(self)
         column.setContentsMargins(24, 20, 24, 20)
         column.setSpacing(12)
-        column.addWidget(label(sending.title, "heading", wrap=True))
-        column.addWidget(label("\n".join(sending.lines[:20]), "small", wrap=True))
-        column.addWidget(label(tr("What happens next"), "label"))
-        self.happens = label("", "small", wrap=True)
-        self.happens.setObjectName("send-happens")
-        column.addWidget(self.happens)
-        self.folder_button = button(tr("Choose another folder …"), name="send-folder")
-        self.folder_button.clicked.connect(self._on_folder)
-        self.freeze_button = button(tr("Write and freeze"), "primary", name="send-now")
+        column.addWidget(create_label(summary.title, "heading", wrap=True))
+        column.addWidget(create_label("\n".join(summary.lines[:20]), "small", wrap=True))
+        column.addWidget(create_label(tr("What happens next"), "label"))
+        self.effects_label = create_label("", "small", wrap=True)
+        self.effects_label.setObjectName("send-happens")
+        column.addWidget(self.effects_label)
+        self.folder_button = create_button(tr("Choose another folder …"), name="send-folder")
+        self.folder_button.clicked.connect(self._on_choose_folder)
+        self.freeze_button = create_button(tr("Write and freeze"), "primary", name="send-now")
         self.freeze_button.clicked.connect(self.accept)
-        cancel = button(tr("Cancel"), name="send-cancel")
+        cancel = create_button(tr("Cancel"), name="send-cancel")
         cancel.clicked.connect(self.reject)
         row = QHBoxLayout()
         row.addWidget(self.folder_button)
         row.addStretch(1)
-        for made in (cancel, self.freeze_button):
-            row.addWidget(made)
+        for widget in (cancel, self.freeze_button):
+            row.addWidget(widget)
         column.addLayout(row)
         # Cancel is the default, so that a key press meant for the page cannot trigger an irreversible action.
-        for made in (self.folder_button, self.freeze_button):
-            made.setAutoDefault(False)
+        for widget in (self.folder_button, self.freeze_button):
+            widget.setAutoDefault(False)
         cancel.setDefault(True)
         cancel.setFocus(Qt.FocusReason.OtherFocusReason)
-        self._show()
+        self._show_effects()
 
-    def _show(self) -> None:
-        known = self.folder is not None
-        lines = [tr("Choose an output folder first.")] if self.folder is None else self._sending.happens(self.folder)
-        self.happens.setText("\n".join(f"• {line}" for line in lines))
-        self.folder_button.setText(tr("Choose another folder …") if known else tr("Choose a folder …"))
-        self.freeze_button.setEnabled(known)
+    def _show_effects(self) -> None:
+        has_folder = self.folder is not None
+        lines = (
+            [tr("Choose an output folder first.")]
+            if self.folder is None
+            else self._summary.describe_effects(self.folder)
+        )
+        self.effects_label.setText("\n".join(f"• {line}" for line in lines))
+        self.folder_button.setText(tr("Choose another folder …") if has_folder else tr("Choose a folder …"))
+        self.freeze_button.setEnabled(has_folder)
 
-    def _on_folder(self) -> None:
-        chosen = self._choose(self)
-        if chosen is not None:
-            self.folder = chosen
-            self._show()
+    def _on_choose_folder(self) -> None:
+        folder = self._choose_folder(self)
+        if folder is not None:
+            self.folder = folder
+            self._show_effects()
             # A window does not grow automatically when its text wraps onto more lines.
             self.resize(self.width(), self._column.totalHeightForWidth(self.width()))

@@ -7,62 +7,62 @@ from dataclasses import dataclass
 
 from PySide6.QtWidgets import QVBoxLayout, QWidget
 
-from wizard.documents.words import Voice
+from wizard.documents.words import Formatter
 from wizard.model.offer import Offer
 from wizard.model.text import Text
-from wizard.ui.runtime.scheduler import Steps
+from wizard.ui.runtime.scheduler import WorkSteps
 from wizard.ui.state.session import Session
-from wizard.ui.theme import dress
-from wizard.ui.widgets.base import GAP
-from wizard.ui.widgets.fields.form import Field, Grid
+from wizard.ui.theme import apply_style_sheet
+from wizard.ui.widgets.base import CARD_GAP
+from wizard.ui.widgets.fields.form import FieldGrid, FormField
 
 
 @dataclass(frozen=True)
-class Shown:
+class DisplayedOffer:
     """The offer on screen and the formatter for its figures."""
 
     offer: Offer
-    voice: Voice
+    formatter: Formatter
 
 
-class Tab(QWidget):
+class OfferTab(QWidget):
     """One tab of the offer page. It is built in steps on first use and refreshed only by the page."""
 
     title: Text
-    works_alone = False
+    usable_without_offer = False
     """Whether the tab is shown before an offer exists."""
 
     def __init__(self, session: Session) -> None:
         super().__init__()
         self.session = session
-        self._fields: list[Field] = []
+        self._fields: list[FormField] = []
         self.column = QVBoxLayout(self)
         self.column.setContentsMargins(0, 0, 0, 0)
-        self.column.setSpacing(GAP)
+        self.column.setSpacing(CARD_GAP)
 
-    def cards(self) -> Iterator[QWidget]:
+    def create_cards(self) -> Iterator[QWidget]:
         """Yield the tab's cards from top to bottom."""
         raise NotImplementedError
 
-    def build(self) -> Steps:
+    def build_in_steps(self) -> WorkSteps:
         """Add the cards to the tab, one per event-loop step."""
-        for card in self.cards():
+        for card in self.create_cards():
             self.column.addWidget(card)
-            dress(card)
+            apply_style_sheet(card)
             yield
 
-    def field(self, grid: Grid, field: Field, span: int = 1) -> None:
+    def add_field(self, grid: FieldGrid, add_field: FormField, span: int = 1) -> None:
         """Add a field to a grid and refresh it with the tab."""
-        grid.add(field, span)
-        self._fields.append(field)
+        grid.add(add_field, span)
+        self._fields.append(add_field)
 
-    def showing(self, shown: Shown | None) -> Steps:
+    def refresh_in_steps(self, displayed: DisplayedOffer | None) -> WorkSteps:
         """Display the project and the offer, if any, in event-loop steps."""
         for field in self._fields:
             field.refresh()
         yield
-        if shown is not None:
-            self.show_offer(shown)
+        if displayed is not None:
+            self.show_offer(displayed)
 
-    def show_offer(self, shown: Shown) -> None:
+    def show_offer(self, displayed: DisplayedOffer) -> None:
         """Display the latest offer."""

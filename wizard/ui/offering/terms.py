@@ -8,171 +8,177 @@ from operator import attrgetter
 from PySide6.QtWidgets import QWidget
 
 from wizard.flow.offers import offer_defaults
-from wizard.model.names import OFFER_MODES
+from wizard.model.names import OFFER_MODE_LABELS
 from wizard.model.text import Text
-from wizard.ui.offering.by_heading import ByHeading
+from wizard.ui.offering.by_heading import SectionTermsPanel
 from wizard.ui.offering.currency import CurrencyField
-from wizard.ui.offering.tab import Shown, Tab
-from wizard.ui.runtime.scheduler import Steps
+from wizard.ui.offering.tab import DisplayedOffer, OfferTab
+from wizard.ui.runtime.scheduler import WorkSteps
 from wizard.ui.text import i18n
 from wizard.ui.text.i18n import tr
-from wizard.ui.text.parsers import DateEntry, DecimalEntry, NumberEntry, TextEntry
-from wizard.ui.text.particulars import ADDRESS, CONDITIONS, CONTACT, TAX_NUMBER
-from wizard.ui.widgets.base import Card, label
+from wizard.ui.text.parsers import DateCodec, DecimalCodec, NumberCodec, TextCodec
+from wizard.ui.text.particulars import ADDRESS_LABEL, CONDITION_LABELS, CONTACT_LABELS, TAX_NUMBER_LABEL
+from wizard.ui.widgets.base import Card, create_label
 from wizard.ui.widgets.fields.address import AddressField
-from wizard.ui.widgets.fields.form import CheckField, ChoiceField, Grid, LineField, language_field
-from wizard.ui.widgets.fields.search import country_field
+from wizard.ui.widgets.fields.form import CheckField, ChoiceField, FieldGrid, LineField, create_language_field
+from wizard.ui.widgets.fields.search import create_country_field
 
 
-class TermsTab(Tab):
+class TermsTab(OfferTab):
     """The terms that the customer may see. Internal pricing is on another tab."""
 
     title = Text("Terms")
-    works_alone = True
+    usable_without_offer = True
 
-    def cards(self) -> Iterator[QWidget]:
+    def create_cards(self) -> Iterator[QWidget]:
         """Yield the cards for the cover, conditions, validity, discounts and VAT."""
-        yield self._cover_card()
-        yield self._particulars_card()
-        yield self._validity_card()
-        self.discounts = self._discount_card()
-        yield self.discounts
-        yield self._tax_card()
+        yield self._build_cover_card()
+        yield self._build_vendor_details_card()
+        yield self._build_validity_card()
+        self.discount_card = self._build_discount_card()
+        yield self.discount_card
+        yield self._build_tax_card()
 
-    def _cover_card(self) -> Card:
-        card, grid, session = Card(tr("Cover")), Grid(), self.session
-        self.field(grid, ChoiceField(session, "offer.mode", Text("Offer type"), tuple(OFFER_MODES.items())))
-        self.field(grid, language_field(session))
+    def _build_cover_card(self) -> Card:
+        card, grid, session = Card(tr("Cover")), FieldGrid(), self.session
+        self.add_field(grid, ChoiceField(session, "offer.mode", Text("Offer type"), tuple(OFFER_MODE_LABELS.items())))
+        self.add_field(grid, create_language_field(session))
         number = LineField(
-            session, "offer.number", Text("Offer number"), TextEntry(optional=True), empty=tr("assigned automatically")
+            session,
+            "offer.number",
+            Text("Offer number"),
+            TextCodec(optional=True),
+            placeholder=tr("assigned automatically"),
         )
-        self.field(grid, number)
+        self.add_field(grid, number)
         self.self_assessment = CheckField(
             session,
             "offer.self_assessment",
             Text("Customer self-assessment"),
             Text("Only a budgetary quote is possible. Untick this to make it your own offer."),
         )
-        self.field(grid, self.self_assessment, span=2)
+        self.add_field(grid, self.self_assessment, span=2)
         budget = CheckField(
             session,
             "offer.show_budget",
             Text("Mention the customer’s budget"),
             Text("The offer then states the budget and any shortfall. A bid never does."),
         )
-        self.field(grid, budget, span=2)
+        self.add_field(grid, budget, span=2)
         card.add(grid)
         return card
 
-    def _particulars_card(self) -> Card:
+    def _build_vendor_details_card(self) -> Card:
         hint = tr("Enter these once under “Branding” in the Tools menu. Entries here apply to this offer only.")
-        card, grid, session = Card(tr("Address and terms"), hint), Grid(), self.session
-        self._particulars: list[LineField | AddressField] = [
-            LineField(session, "offer.vendor", Text("Your company"), TextEntry()),
-            *(LineField(session, f"offer.contact.{part}", name, TextEntry()) for part, name in CONTACT.items()),
-            AddressField(session, "offer.address", ADDRESS),
-            LineField(session, "offer.tax_number", TAX_NUMBER, TextEntry()),
+        card, grid, session = Card(tr("Address and terms"), hint), FieldGrid(), self.session
+        self._vendor_fields: list[LineField | AddressField] = [
+            LineField(session, "offer.vendor", Text("Your company"), TextCodec()),
+            *(LineField(session, f"offer.contact.{part}", name, TextCodec()) for part, name in CONTACT_LABELS.items()),
+            AddressField(session, "offer.address", ADDRESS_LABEL),
+            LineField(session, "offer.tax_number", TAX_NUMBER_LABEL, TextCodec()),
             *(
-                LineField(session, f"offer.{key}", name, TextEntry(), hint=hint)
-                for key, (name, hint) in CONDITIONS.items()
+                LineField(session, f"offer.{key}", name, TextCodec(), hint=hint)
+                for key, (name, hint) in CONDITION_LABELS.items()
             ),
         ]
-        for field in self._particulars:
-            self.field(grid, field)
+        for field in self._vendor_fields:
+            self.add_field(grid, field)
         card.add(grid)
         return card
 
-    def _validity_card(self) -> Card:
-        card, grid, session = Card(tr("Validity")), Grid(), self.session
-        valid = LineField(
+    def _build_validity_card(self) -> Card:
+        card, grid, session = Card(tr("Validity")), FieldGrid(), self.session
+        valid_days = LineField(
             session,
             "offer.valid_days",
             Text("Valid for"),
-            NumberEntry(whole=True),
+            NumberCodec(whole=True),
             unit=tr("days"),
-            empty=tr("default: {answer}", answer=offer_defaults()["valid_days"]),
+            placeholder=tr("default: {answer}", answer=offer_defaults()["valid_days"]),
             hint=Text("Limited by the first price to expire, unless you give a reason."),
         )
-        self.field(grid, valid)
-        self.binding = LineField(
+        self.add_field(grid, valid_days)
+        self.binding_field = LineField(
             session,
             "offer.binding_until",
             Text("Bid valid until"),
-            DateEntry(),
+            DateCodec(),
             hint=Text("For tenders: overrides the number of days."),
         )
-        self.field(grid, self.binding)
+        self.add_field(grid, self.binding_field)
         reason = LineField(
             session,
             "offer.validity_reason",
             Text("Reason for longer validity"),
-            TextEntry(),
+            TextCodec(),
             hint=Text("Internal only; the customer does not see it."),
         )
-        self.field(grid, reason, span=2)
+        self.add_field(grid, reason, span=2)
         card.add(grid)
-        self.until = label("", "caption", wrap=True)
-        self.until.setObjectName("valid-until")
-        card.add(self.until)
+        self.valid_until_label = create_label("", "caption", wrap=True)
+        self.valid_until_label.setObjectName("valid-until")
+        card.add(self.valid_until_label)
         return card
 
-    def _discount_card(self) -> Card:
-        card, grid, session = Card(tr("Discounts")), Grid(), self.session
-        self.field(
-            grid, LineField(session, "offer.discount_percent", Text("Overall discount"), DecimalEntry(), unit="%")
+    def _build_discount_card(self) -> Card:
+        card, grid, session = Card(tr("Discounts")), FieldGrid(), self.session
+        self.add_field(
+            grid, LineField(session, "offer.discount_percent", Text("Overall discount"), DecimalCodec(), unit="%")
         )
-        shows = Text("Show list price and discount per line")
-        self.field(grid, CheckField(session, "offer.show_discounts", shows), span=2)
-        package = Text("The customer sees only totals, not item prices.")
-        self.field(grid, CheckField(session, "offer.package_price", Text("Package price"), package), span=2)
+        show_discounts_title = Text("Show list price and discount per line")
+        self.add_field(grid, CheckField(session, "offer.show_discounts", show_discounts_title), span=2)
+        package_hint = Text("The customer sees only totals, not item prices.")
+        self.add_field(grid, CheckField(session, "offer.package_price", Text("Package price"), package_hint), span=2)
         card.add(grid)
-        self.headings = ByHeading(
+        self.section_terms = SectionTermsPanel(
             session, tr("By section: title, support, VAT and discount"), "customer", name="headings"
         )
-        card.add(self.headings)
+        card.add(self.section_terms)
         return card
 
-    def _tax_card(self) -> Card:
-        card, grid, session = Card(tr("VAT and currency")), Grid(), self.session
-        self.field(grid, country_field(session, Text("Sets the VAT rate and the legal notes.")))
+    def _build_tax_card(self) -> Card:
+        card, grid, session = Card(tr("VAT and currency")), FieldGrid(), self.session
+        self.add_field(grid, create_country_field(session, Text("Sets the VAT rate and the legal notes.")))
         self.vat = LineField(
             session,
             "offer.vat_percent",
             Text("Other VAT rate"),
-            DecimalEntry(),
+            DecimalCodec(),
             unit="%",
-            empty=tr("country’s rate"),
+            placeholder=tr("country’s rate"),
         )
-        self.field(grid, self.vat)
-        owed = Text("The recipient is liable for VAT (reverse charge)")
-        self.field(grid, CheckField(session, "offer.reverse_charge", owed), span=2)
-        self.field(grid, CurrencyField(session), span=2)
+        self.add_field(grid, self.vat)
+        reverse_charge_title = Text("The recipient is liable for VAT (reverse charge)")
+        self.add_field(grid, CheckField(session, "offer.reverse_charge", reverse_charge_title), span=2)
+        self.add_field(grid, CurrencyField(session), span=2)
         card.add(grid)
         rounding = tr("Prices, line totals, discounts and VAT per rate are each rounded half up to the nearest cent.")
-        card.add(label(rounding, "caption", wrap=True))
+        card.add(create_label(rounding, "caption", wrap=True))
         return card
 
-    def showing(self, shown: Shown | None) -> Steps:
+    def refresh_in_steps(self, displayed: DisplayedOffer | None) -> WorkSteps:
         """Refresh the terms, hiding the fields that do not apply."""
-        yield from super().showing(shown)
+        yield from super().refresh_in_steps(displayed)
         terms = self.session.project.offer
-        usual = self.session.services.particulars(self.session.project.customer.language)
-        printed = terms.over(usual) if shown is None else shown.offer.particulars
-        for field in self._particulars:
+        defaults = self.session.services.vendor_details(self.session.project.customer.language)
+        printed = terms.over(defaults) if displayed is None else displayed.offer.particulars
+        for field in self._vendor_fields:
             field.edit.setPlaceholderText(attrgetter(field.path.removeprefix("offer."))(printed))
-        self.binding.setVisible(terms.mode == "tender" or terms.binding_until is not None)
+        self.binding_field.setVisible(terms.mode == "tender" or terms.binding_until is not None)
         self.self_assessment.setVisible(terms.self_assessment)
-        self.headings.table.setVisible(shown is not None)
-        self.until.setVisible(shown is not None)
+        self.section_terms.table.setVisible(displayed is not None)
+        self.valid_until_label.setVisible(displayed is not None)
 
-    def show_offer(self, shown: Shown) -> None:
+    def show_offer(self, displayed: DisplayedOffer) -> None:
         """Show the validity date and the sections."""
-        offer = shown.offer
-        until = i18n.day(offer.valid_until)
-        words = tr("Valid until {day}.", day=until)
+        offer = displayed.offer
+        until = i18n.format_date(offer.valid_until)
+        text = tr("Valid until {day}.", day=until)
         if offer.validity_limited_by is not None:
-            first = next((one for one in offer.lines if offer.validity_limited_by in (one.part, one.key)), None)
-            place = "" if first is None else first.position
-            words = tr("Valid until {day}, when the price of item {n} expires.", day=until, n=place)
-        self.until.setText(words)
-        self.headings.show_offer(shown)
+            limiting_line = next(
+                (line for line in offer.lines if offer.validity_limited_by in (line.part, line.key)), None
+            )
+            position = "" if limiting_line is None else limiting_line.position
+            text = tr("Valid until {day}, when the price of item {n} expires.", day=until, n=position)
+        self.valid_until_label.setText(text)
+        self.section_terms.show_offer(displayed)

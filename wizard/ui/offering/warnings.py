@@ -7,96 +7,103 @@ from collections.abc import Iterator
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QHBoxLayout, QVBoxLayout, QWidget
 
-from wizard.documents.words import Voice
-from wizard.flow.offer.accepted_warnings import reason_for, set_aside, warning_key
-from wizard.flow.offer.remedy_options import Mending, option_lines, with_option, without_option
-from wizard.flow.scenarios.remedies import mendings
+from wizard.documents.words import Formatter
+from wizard.flow.offer.accepted_warnings import accept_warning, acceptance_reason, warning_key
+from wizard.flow.offer.remedy_options import RemedyTrial, remedy_option_lines, with_remedy_option, without_remedy_option
+from wizard.flow.scenarios.remedies import find_remedies
 from wizard.model.findings import Finding
 from wizard.model.judgement import Level
-from wizard.model.names import LEVELS
+from wizard.model.names import LEVEL_LABELS
 from wizard.model.project import Project
 from wizard.model.text import Text
-from wizard.ui.offering.tab import Shown, Tab
-from wizard.ui.runtime.scheduler import Steps
-from wizard.ui.runtime.worker import Answer
-from wizard.ui.state.services import fault_lines
+from wizard.ui.offering.tab import DisplayedOffer, OfferTab
+from wizard.ui.runtime.scheduler import WorkSteps
+from wizard.ui.runtime.worker import WorkResult
+from wizard.ui.state.services import error_lines
 from wizard.ui.state.session import Session
 from wizard.ui.text import i18n
-from wizard.ui.text.i18n import shown as said
+from wizard.ui.text.i18n import localise as render_text
 from wizard.ui.text.i18n import tr
-from wizard.ui.text.parsers import TextEntry
-from wizard.ui.widgets.base import Card, button, clear, label, rule
-from wizard.ui.widgets.fields.form import LineField, Place
-from wizard.ui.widgets.fold import Fold
+from wizard.ui.text.parsers import TextCodec
+from wizard.ui.widgets.base import Card, clear_layout, create_button, create_label, create_separator
+from wizard.ui.widgets.fields.form import LineField, ValueAccessor
+from wizard.ui.widgets.fold import CollapsibleSection
 from wizard.ui.widgets.notice import Notice
 
 
 class RemedyRow(QWidget):
     """One remedy with its price. The row is updated in place so that it keeps the focus."""
 
-    def __init__(self, session: Session, mending: Mending) -> None:
+    def __init__(self, session: Session, trial: RemedyTrial) -> None:
         super().__init__()
-        self._session, self._mending, key = session, mending, mending.remedy.key
-        self._price, self._effect = label("", "amount", wrap=True), label("", wrap=True)
+        self._session, self._trial, key = session, trial, trial.remedy.key
+        self._price, self._effect = create_label("", "amount", wrap=True), create_label("", wrap=True)
         self._price.setAlignment(Qt.AlignmentFlag.AlignRight)
-        self._state, self._parts = label("", "caption", wrap=True), label("", "caption", wrap=True)
-        self._option, self._renew = button("", name=f"option-{key}"), button(tr("Reprice"), name=f"renew-{key}")
-        self._take = button(tr("Include"), name=f"take-{key}")
-        self._option.clicked.connect(self._on_option)
-        self._renew.clicked.connect(self._offer)
-        self._take.clicked.connect(self._on_take)
-        parts = Fold(tr("Changes to the bill of materials"), name=f"parts-{key}")
-        parts.body.addWidget(self._parts)
-        column, head, foot = QVBoxLayout(self), QHBoxLayout(), QHBoxLayout()
+        self._state, self._parts = create_label("", "caption", wrap=True), create_label("", "caption", wrap=True)
+        self._option_button, self._reprice_button = (
+            create_button("", name=f"option-{key}"),
+            create_button(tr("Reprice"), name=f"renew-{key}"),
+        )
+        self._include_button = create_button(tr("Include"), name=f"take-{key}")
+        self._option_button.clicked.connect(self._on_toggle_option)
+        self._reprice_button.clicked.connect(self._add_as_option)
+        self._include_button.clicked.connect(self._on_include)
+        parts_section = CollapsibleSection(tr("Changes to the bill of materials"), name=f"parts-{key}")
+        parts_section.body.addWidget(self._parts)
+        column, header, footer = QVBoxLayout(self), QHBoxLayout(), QHBoxLayout()
         column.setContentsMargins(0, 0, 0, 0)
-        column.addWidget(rule())
-        head.addWidget(label(said(mending.remedy.title), "label", wrap=True), 1)
-        head.addWidget(self._price, 1)
-        column.addLayout(head)
-        for part in (self._effect, parts, self._state):
-            column.addWidget(part)
-        for made in (self._option, self._renew, self._take):
-            made.setAccessibleDescription(said(mending.remedy.title))
-            foot.addWidget(made)
-        foot.addStretch(1)
-        column.addLayout(foot)
+        column.addWidget(create_separator())
+        header.addWidget(create_label(render_text(trial.remedy.title), "label", wrap=True), 1)
+        header.addWidget(self._price, 1)
+        column.addLayout(header)
+        for widget in (self._effect, parts_section, self._state):
+            column.addWidget(widget)
+        for action_button in (self._option_button, self._reprice_button, self._include_button):
+            action_button.setAccessibleDescription(render_text(trial.remedy.title))
+            footer.addWidget(action_button)
+        footer.addStretch(1)
+        column.addLayout(footer)
 
-    def tell(self, mending: Mending) -> None:
+    def show_trial(self, trial: RemedyTrial) -> None:
         """Show the remedy's latest price and effect."""
-        self._mending, remedy, offer = mending, mending.remedy, mending.before
-        voice = Voice(i18n.current(), offer.currency)
+        self._trial, remedy, offer = trial, trial.remedy, trial.before
+        formatter = Formatter(i18n.current_language(), offer.currency)
         amounts = ((Text("{amount} one-off"), remedy.once_net), (Text("{amount} per year"), remedy.per_year_net))
-        prices = [said(text.filled(amount=voice.money(net, signed=True))) for text, net in amounts if net]
+        prices = [render_text(text.filled(amount=formatter.money(net, signed=True))) for text, net in amounts if net]
         self._price.setText("\n".join(prices) or tr("at no extra cost"))
-        self._effect.setText(said(remedy.effect))
-        self._parts.setText(said(remedy.parts))
-        keys = {line.key for line in option_lines(offer, remedy.key)}
-        against = [said(one.text) for one in offer.remarks if one.key in keys and one.level == "blocker"]
-        offered = tr("The customer can select it: item {n}.", n=", ".join(remedy.positions))
-        self._state.setText(f"✕ {against[0]}" if against else offered)
+        self._effect.setText(render_text(remedy.effect))
+        self._parts.setText(render_text(remedy.parts))
+        keys = {line.key for line in remedy_option_lines(offer, remedy.key)}
+        blockers = [
+            render_text(remark.text) for remark in offer.remarks if remark.key in keys and remark.level == "blocker"
+        ]
+        option_note = tr("The customer can select it: item {n}.", n=", ".join(remedy.positions))
+        self._state.setText(f"✕ {blockers[0]}" if blockers else option_note)
         self._state.setVisible(bool(remedy.positions))
-        self._option.setText(tr("Remove option") if remedy.positions else tr("Offer as option"))
-        self._option.setAccessibleName(self._option.text())
-        self._option.setVisible(bool(prices or remedy.positions))
-        self._renew.setVisible(bool(against))
+        self._option_button.setText(tr("Remove option") if remedy.positions else tr("Offer as option"))
+        self._option_button.setAccessibleName(self._option_button.text())
+        self._option_button.setVisible(bool(prices or remedy.positions))
+        self._reprice_button.setVisible(bool(blockers))
 
-    def _change(self, project: Project) -> None:
+    def _apply_project(self, project: Project) -> None:
         # Edits made since the remedy was priced would be lost.
-        if self._mending.before.project == self._session.project:
-            self._session.change(project, self._mending.remedy.title)
+        if self._trial.before.project == self._session.project:
+            self._session.apply_change(project, self._trial.remedy.title)
 
-    def _offer(self) -> None:
+    def _add_as_option(self) -> None:
         session = self._session
-        self._change(with_option(self._mending, session.services.language(session.project.customer.language)))
+        self._apply_project(
+            with_remedy_option(self._trial, session.services.language(session.project.customer.language))
+        )
 
-    def _on_option(self) -> None:
-        if self._mending.remedy.positions:
-            self._change(without_option(self._session.project, self._mending.remedy.key))
+    def _on_toggle_option(self) -> None:
+        if self._trial.remedy.positions:
+            self._apply_project(without_remedy_option(self._session.project, self._trial.remedy.key))
         else:
-            self._offer()
+            self._add_as_option()
 
-    def _on_take(self) -> None:
-        self._change(self._mending.taken)
+    def _on_include(self) -> None:
+        self._apply_project(self._trial.applied_project)
 
 
 class WarningRow(Notice):
@@ -109,97 +116,99 @@ class WarningRow(Notice):
             session,
             f"offer.set_aside.{key}",
             Text("Reason for accepting"),
-            TextEntry(optional=True),
+            TextCodec(optional=True),
             hint=Text("The customer sees this. Without a reason, it reverts to a warning."),
-            place=Place(
-                lambda project: reason_for(project.offer, finding),
-                lambda project, reason: set_aside(project, finding, reason or ""),
+            accessor=ValueAccessor(
+                lambda project: acceptance_reason(project.offer, finding),
+                lambda project, reason: accept_warning(project, finding, reason or ""),
             ),
         )
-        fold = Fold(tr("Accept with a reason"), name=f"aside-{finding.rule}")
-        fold.button.setAccessibleDescription(said(finding.text))
-        fold.body.addWidget(self._reason)
-        self.body.addWidget(fold)
-        fold.button.setChecked(self._reason.value() is not None)
+        section = CollapsibleSection(tr("Accept with a reason"), name=f"aside-{finding.rule}")
+        section.button.setAccessibleDescription(render_text(finding.text))
+        section.body.addWidget(self._reason)
+        self.body.addWidget(section)
+        section.button.setChecked(self._reason.value() is not None)
 
-    def refresh(self, mendings: tuple[Mending, ...]) -> None:
+    def refresh(self, trials: tuple[RemedyTrial, ...]) -> None:
         """Show whether the warning is accepted, or else its remedies."""
         self._reason.refresh()
-        level, heading = Level.WARNING, said(LEVELS[Level.WARNING])
-        remedies = [said(one.remedy.title) for one in mendings if self.finding in one.remedy.mends]
+        level, heading = Level.WARNING, render_text(LEVEL_LABELS[Level.WARNING])
+        remedies = [render_text(trial.remedy.title) for trial in trials if self.finding in trial.remedy.mends]
         if self._reason.value() is not None:
             level, heading = Level.ADVICE, tr("Accepted risks")
         elif remedies:
             heading = tr("Warning. Fix: {remedies}", remedies=" / ".join(remedies))
-        self.tell(level, heading, said(self.finding.text), terms=[self.finding.text])
+        self.set_message(level, heading, render_text(self.finding.text), terms=[self.finding.text])
 
 
-class WarningsTab(Tab):
+class WarningsTab(OfferTab):
     """Lists warnings and their remedies, which are priced on a worker thread because each needs a sizing run."""
 
     title = Text("Warnings")
 
-    def cards(self) -> Iterator[QWidget]:
+    def create_cards(self) -> Iterator[QWidget]:
         """Yield the cards for the remedies and the warnings."""
-        self._about: object = None
-        self._mendings: tuple[Mending, ...] = ()
+        self._request_key: object = None
+        self._trials: tuple[RemedyTrial, ...] = ()
         self._remedies: dict[str, RemedyRow] = {}
         self._warnings: list[WarningRow] = []
         self._remedy_rows, self._warning_rows = QVBoxLayout(), QVBoxLayout()
         card = Card(tr("Fixes"))
-        self._status = label("", "caption", wrap=True)
+        self._status = create_label("", "caption", wrap=True)
         card.add(self._status)
         card.body.addLayout(self._remedy_rows)
         yield card
         card = Card(tr("Warnings"))
-        self._none = label(tr("This offer has no warnings."), "quiet")
-        card.add(self._none)
+        self._no_warnings_label = create_label(tr("This offer has no warnings."), "quiet")
+        card.add(self._no_warnings_label)
         card.body.addLayout(self._warning_rows)
         yield card
-        self.session.remedies_worker.answered.connect(self._on_answered)
+        self.session.remedies_worker.result_ready.connect(self._on_worker_result)
 
-    def showing(self, shown: Shown | None) -> Steps:
+    def refresh_in_steps(self, displayed: DisplayedOffer | None) -> WorkSteps:
         """Show the warnings, one per event-loop step, and request their remedies."""
-        if shown is None:
+        if displayed is None:
             return
-        self._ask(shown)
-        found = [one for one in shown.offer.sized.findings if one.level is Level.WARNING]
-        self._none.setVisible(not found)
-        if found != [row.finding for row in self._warnings]:
-            clear(self._warning_rows)
+        self._request_remedies(displayed)
+        warnings = [finding for finding in displayed.offer.sized.findings if finding.level is Level.WARNING]
+        self._no_warnings_label.setVisible(not warnings)
+        if warnings != [row.finding for row in self._warnings]:
+            clear_layout(self._warning_rows)
             self._warnings = []
-        for number, finding in enumerate(found):
+        for number, finding in enumerate(warnings):
             if number == len(self._warnings):
                 self._warnings.append(WarningRow(self.session, finding))
                 self._warning_rows.addWidget(self._warnings[number])
-            self._warnings[number].refresh(self._mendings)
+            self._warnings[number].refresh(self._trials)
             yield
 
-    def _ask(self, shown: Shown) -> None:
-        session, offer = self.session, shown.offer
+    def _request_remedies(self, displayed: DisplayedOffer) -> None:
+        session, offer = self.session, displayed.offer
         project = session.assessed_project or session.project
-        if (project, offer) != self._about:
-            self._about = (project, offer)
-            if not self._mendings:
+        if (project, offer) != self._request_key:
+            self._request_key = (project, offer)
+            if not self._trials:
                 self._status.setText(tr("Calculating prices …"))
-            session.remedies_worker.ask(lambda: mendings(project, offer.topology, session.services.size, offer.date))
+            session.remedies_worker.submit(
+                lambda: find_remedies(project, offer.topology, session.services.size, offer.date)
+            )
 
-    def _on_answered(self, answer: Answer) -> None:
-        if answer.report is not None:
-            self.session.bug_found.emit(answer.report)
-        self._mendings = answer.value or ()
+    def _on_worker_result(self, answer: WorkResult) -> None:
+        if answer.bug_trace is not None:
+            self.session.bug_found.emit(answer.bug_trace)
+        self._trials = answer.value or ()
         if answer.fault is not None:
-            self._status.setText(" ".join(fault_lines(answer.fault, i18n.current())))
-        elif self._mendings:
+            self._status.setText(" ".join(error_lines(answer.fault, i18n.current_language())))
+        elif self._trials:
             self._status.setText(tr("Net prices after all discounts, each calculated without the other fixes."))
         else:
             self._status.setText(tr("No fix can be priced with this catalogue and bill of materials."))
-        if [one.remedy.key for one in self._mendings] != list(self._remedies):
-            clear(self._remedy_rows)
-            self._remedies = {one.remedy.key: RemedyRow(self.session, one) for one in self._mendings}
-            for made in self._remedies.values():
-                self._remedy_rows.addWidget(made)
-        for one in self._mendings:
-            self._remedies[one.remedy.key].tell(one)
+        if [trial.remedy.key for trial in self._trials] != list(self._remedies):
+            clear_layout(self._remedy_rows)
+            self._remedies = {trial.remedy.key: RemedyRow(self.session, trial) for trial in self._trials}
+            for remedy_row in self._remedies.values():
+                self._remedy_rows.addWidget(remedy_row)
+        for trial in self._trials:
+            self._remedies[trial.remedy.key].show_trial(trial)
         for row in self._warnings:
-            row.refresh(self._mendings)
+            row.refresh(self._trials)

@@ -6,20 +6,24 @@ from collections.abc import Iterator
 
 from PySide6.QtWidgets import QWidget
 
-from wizard.model.names import OFFSITE
+from wizard.model.names import OFFSITE_LABELS
 from wizard.model.text import Text
 from wizard.ui.pages.page import Page
-from wizard.ui.runtime.scheduler import Steps
+from wizard.ui.runtime.scheduler import WorkSteps
 from wizard.ui.state.session import Session
 from wizard.ui.text.i18n import tr
-from wizard.ui.text.parsers import NumberEntry
+from wizard.ui.text.parsers import NumberCodec
 from wizard.ui.widgets.base import Card
-from wizard.ui.widgets.fields.default_field import DefaultField
-from wizard.ui.widgets.fields.form import CheckField, ChoiceField, Field, Grid, LineField, Option
+from wizard.ui.widgets.fields.default_field import DefaultValueField
+from wizard.ui.widgets.fields.form import CheckField, ChoiceField, FieldGrid, FieldOption, FormField, LineField
 
-_WANTED: tuple[Option, ...] = ((None, Text("default: yes with new servers")), (True, Text("yes")), (False, Text("no")))
-_OFFSITE: tuple[Option, ...] = ((None, Text("default: none")), *OFFSITE.items())
-_SYNC: tuple[Option, ...] = (
+_WANTED_OPTIONS: tuple[FieldOption, ...] = (
+    (None, Text("default: yes with new servers")),
+    (True, Text("yes")),
+    (False, Text("no")),
+)
+_OFFSITE_OPTIONS: tuple[FieldOption, ...] = ((None, Text("default: none")), *OFFSITE_LABELS.items())
+_SYNC_OPTIONS: tuple[FieldOption, ...] = (
     (None, Text("default: the remote server pulls it")),
     ("pull", Text("the remote server pulls it")),
     ("push", Text("this server pushes it")),
@@ -35,40 +39,40 @@ class BackupPage(Page):
             Text("How are backups kept?"),
             Text("The design includes a Proxmox Backup Server, unless you want no backups."),
         )
-        self._details: list[Field] = []
+        self._detail_fields: list[FormField] = []
 
-    def cards(self) -> Iterator[QWidget]:
+    def create_cards(self) -> Iterator[QWidget]:
         """Yield the cards for backup, retention, further copies and related systems."""
-        yield self._wanted_card()
-        yield self._keep_card()
-        yield self._copies_card()
-        yield self._companions_card()
+        yield self._build_backup_card()
+        yield self._build_retention_card()
+        yield self._build_copies_card()
+        yield self._build_related_systems_card()
 
-    def _wanted_card(self) -> Card:
-        card, grid, session = Card(tr("Backup")), Grid(), self.session
-        change = DefaultField(
+    def _build_backup_card(self) -> Card:
+        card, grid, session = Card(tr("Backup")), FieldGrid(), self.session
+        change = DefaultValueField(
             session,
             "backup.daily_change_percent",
             Text("Daily change rate"),
-            NumberEntry("%"),
+            NumberCodec("%"),
             unit="%",
             hint=Text("Percentage of the data that changes each day."),
         )
-        offsite = ChoiceField(session, "backup.offsite", Text("Second copy off site"), _OFFSITE)
-        self.field(grid, ChoiceField(session, "backup.wanted", Text("Include backups"), _WANTED))
+        offsite = ChoiceField(session, "backup.offsite", Text("Second copy off site"), _OFFSITE_OPTIONS)
+        self.add_field(grid, ChoiceField(session, "backup.wanted", Text("Include backups"), _WANTED_OPTIONS))
         hint = Text("Avoids a separate machine for the third vote, where one is needed.")
         qdevice = CheckField(session, "backup.qdevice", Text("QDevice on the backup server"), hint)
         hint = Text("Fast ports in each node, and switches where needed, for faster restores.")
         network = CheckField(session, "backup.own_network", Text("Separate backup network"), hint)
         for field in (change, offsite, qdevice, network):
-            self.field(grid, field)
-            self._details.append(field)
+            self.add_field(grid, field)
+            self._detail_fields.append(field)
         card.add(grid)
         return card
 
-    def _keep_card(self) -> Card:
+    def _build_retention_card(self) -> Card:
         card = Card(tr("Retention"), tr("How many backups to keep for each period. Empty fields show the defaults."))
-        grid, session = Grid(3), self.session
+        grid, session = FieldGrid(3), self.session
         names = {
             "last": Text("Last"),
             "hourly": Text("Hourly"),
@@ -78,52 +82,52 @@ class BackupPage(Page):
             "yearly": Text("Yearly"),
         }
         for key, name in names.items():
-            field = DefaultField(session, f"backup.keep.{key}", name, NumberEntry(whole=True))
-            self.field(grid, field)
-            self._details.append(field)
+            field = DefaultValueField(session, f"backup.keep.{key}", name, NumberCodec(whole=True))
+            self.add_field(grid, field)
+            self._detail_fields.append(field)
         card.add(grid)
         return card
 
-    def _copies_card(self) -> Card:
+    def _build_copies_card(self) -> Card:
         card = Card(tr("Additional copies"), tr("Three copies on two types of media, one of them off site."))
-        grid = Grid()
-        for field in (*self._line_fields(), *self._media_fields()):
-            self.field(grid, field)
-            self._details.append(field)
+        grid = FieldGrid()
+        for field in (*self._create_offsite_fields(), *self._create_media_fields()):
+            self.add_field(grid, field)
+            self._detail_fields.append(field)
         card.add(grid)
         return card
 
-    def _line_fields(self) -> Iterator[Field]:
+    def _create_offsite_fields(self) -> Iterator[FormField]:
         """Yield the fields for copying backups over a link to another site."""
         session = self.session
         yield LineField(
             session,
             "backup.offsite_mbps",
             Text("Off-site link"),
-            NumberEntry("Mbit/s"),
+            NumberCodec("Mbit/s"),
             unit="Mbit/s",
-            empty=tr("unknown"),
+            placeholder=tr("unknown"),
         )
-        yield DefaultField(
+        yield DefaultValueField(
             session,
             "backup.offsite_window_hours",
             Text("Sync window"),
-            NumberEntry("h"),
+            NumberCodec("h"),
             unit=tr("hours"),
             hint=Text("How many hours a day the copy may use the link."),
         )
-        yield ChoiceField(session, "backup.sync", Text("Sync direction"), _SYNC)
-        yield DefaultField(session, "backup.streams", Text("Concurrent VM backups"), NumberEntry(whole=True))
+        yield ChoiceField(session, "backup.sync", Text("Sync direction"), _SYNC_OPTIONS)
+        yield DefaultValueField(session, "backup.streams", Text("Concurrent VM backups"), NumberCodec(whole=True))
 
-    def _media_fields(self) -> Iterator[Field]:
+    def _create_media_fields(self) -> Iterator[FormField]:
         """Yield the fields for tape, removable disks, object storage and encryption."""
-        session, whole = self.session, NumberEntry(whole=True)
+        session, integer_entry = self.session, NumberCodec(whole=True)
         yield CheckField(session, "backup.tape", Text("Tape"), Text("A copy on tape, kept offline."))
-        yield DefaultField(session, "backup.tape_sets", Text("Tape sets"), whole)
+        yield DefaultValueField(session, "backup.tape_sets", Text("Tape sets"), integer_entry)
         yield CheckField(
             session, "backup.removable", Text("Removable disks"), Text("Sets in rotation; one is always off site.")
         )
-        yield DefaultField(session, "backup.removable_sets", Text("Disk sets"), whole)
+        yield DefaultValueField(session, "backup.removable_sets", Text("Disk sets"), integer_entry)
         yield CheckField(session, "backup.s3", Text("Object store"), Text("Hosted by a provider, at extra cost."))
         yield CheckField(
             session, "backup.encrypted", Text("Encrypted by the nodes"), Text("Nothing can be read without the key.")
@@ -132,26 +136,26 @@ class BackupPage(Page):
             session,
             "backup.domains",
             Text("Separate keys or datastores"),
-            whole,
+            integer_entry,
             hint=Text("The same data under two keys, or in two datastores, is stored twice."),
         )
 
-    def _companions_card(self) -> Card:
-        card, grid, session = Card(tr("Cluster environment")), Grid(), self.session
+    def _build_related_systems_card(self) -> Card:
+        card, grid, session = Card(tr("Cluster environment")), FieldGrid(), self.session
         air_gap = CheckField(
             session,
             "air_gapped",
             Text("Machines without Internet access"),
             Text("Updates and keys are transferred on removable media."),
         )
-        self.field(grid, air_gap)
-        self.field(grid, LineField(session, "mail_gateways", Text("Mail gateways"), NumberEntry(whole=True)))
+        self.add_field(grid, air_gap)
+        self.add_field(grid, LineField(session, "mail_gateways", Text("Mail gateways"), NumberCodec(whole=True)))
         card.add(grid)
         return card
 
-    def showing(self) -> Steps:
+    def refresh_in_steps(self) -> WorkSteps:
         """Refresh the fields, disabling the details if no backups are wanted."""
-        yield from super().showing()
+        yield from super().refresh_in_steps()
         backup = self.session.project.backup
-        for field in self._details:
+        for field in self._detail_fields:
             field.setEnabled(backup is None or backup.wanted is not False)

@@ -5,23 +5,29 @@ from __future__ import annotations
 from PySide6.QtCore import Qt, Signal
 from PySide6.QtWidgets import QGridLayout, QHBoxLayout, QVBoxLayout, QWidget
 
-from wizard.documents.words import Voice
+from wizard.documents.words import Formatter
 from wizard.model.assessment import Assessment, JudgedTopology, Verdict
-from wizard.model.names import TOPOLOGIES, VERDICTS
+from wizard.model.names import TOPOLOGY_LABELS, VERDICT_LABELS
 from wizard.model.project import Topology
-from wizard.ui.runtime.scheduler import Steps
-from wizard.ui.text.i18n import shown, tr
-from wizard.ui.widgets.base import button, clear, label, rule, seen_once
-from wizard.ui.widgets.terms import TermButton
+from wizard.ui.runtime.scheduler import WorkSteps
+from wizard.ui.text.i18n import localise, tr
+from wizard.ui.widgets.base import (
+    clear_layout,
+    create_button,
+    create_label,
+    create_separator,
+    suspend_layout_and_painting,
+)
+from wizard.ui.widgets.terms import GlossaryButton
 
-_AT_ONCE = 4
-_LEVELS = {Verdict.FITS: "good", Verdict.OVER_BUDGET: "warning", Verdict.EXCLUDED: "advice"}
+_ROWS_PER_STEP = 4
+_VERDICT_LEVELS = {Verdict.FITS: "good", Verdict.OVER_BUDGET: "warning", Verdict.EXCLUDED: "advice"}
 
 
-class Comparison(QWidget):
+class TopologyComparison(QWidget):
     """One row per topology, ranked best first, followed by the excluded ones."""
 
-    chosen = Signal(object)
+    topology_chosen = Signal(object)
 
     def __init__(self) -> None:
         super().__init__()
@@ -31,86 +37,92 @@ class Comparison(QWidget):
         self._grid.setVerticalSpacing(6)
         self._grid.setColumnStretch(1, 1)
         self._grid.setColumnMinimumWidth(0, 224)
-        self._shown: tuple[object, ...] = ()
+        self._cache_key: tuple[object, ...] = ()
 
-    def show_assessment(self, assessment: Assessment, shown_now: Topology | None, voice: Voice) -> Steps:
+    def refresh_in_steps(self, assessment: Assessment, displayed: Topology | None, formatter: Formatter) -> WorkSteps:
         """Rebuild the rows in event-loop steps; ``displayed`` is the topology that the page currently shows."""
-        key = (assessment, shown_now, voice.language.code)
-        if key == self._shown:
+        key = (assessment, displayed, formatter.language.code)
+        if key == self._cache_key:
             return
-        self._shown = ()
-        clear(self._grid)
+        self._cache_key = ()
+        clear_layout(self._grid)
         ranked = sorted(assessment.topologies, key=lambda judged: (judged.rank is None, judged.rank or 0))
-        with seen_once(self):
+        with suspend_layout_and_painting(self):
             for number, judged in enumerate(ranked):
                 if number:
-                    self._grid.addWidget(rule(), 2 * number - 1, 0, 1, 3)
-                self._add(2 * number, judged, assessment, voice, shown_now=judged.id is shown_now)
-                if number % _AT_ONCE == 0:
+                    self._grid.addWidget(create_separator(), 2 * number - 1, 0, 1, 3)
+                self._add_topology_row(2 * number, judged, assessment, formatter, is_displayed=judged.id is displayed)
+                if number % _ROWS_PER_STEP == 0:
                     yield
             # The last rows added become visible in the next step.
             yield
-        self._shown = key
+        self._cache_key = key
 
-    def _add(self, row: int, judged: JudgedTopology, assessment: Assessment, voice: Voice, *, shown_now: bool) -> None:
+    def _add_topology_row(
+        self, row: int, judged: JudgedTopology, assessment: Assessment, formatter: Formatter, *, is_displayed: bool
+    ) -> None:
         top = Qt.AlignmentFlag.AlignTop
-        name = QVBoxLayout()
-        name.setSpacing(0)
-        title = QHBoxLayout()
-        title.setSpacing(4)
-        heading = label(shown(TOPOLOGIES[judged.id]), "label", wrap=True)
-        title.addWidget(heading, 1)
-        about = TermButton(TOPOLOGIES[judged.id], judged.ranking, *(reason.text for reason in judged.reasons))
-        about.setAccessibleDescription(heading.text())
-        title.addWidget(about, 0, top)
-        name.addLayout(title)
+        name_column = QVBoxLayout()
+        name_column.setSpacing(0)
+        title_row = QHBoxLayout()
+        title_row.setSpacing(4)
+        heading = create_label(localise(TOPOLOGY_LABELS[judged.id]), "label", wrap=True)
+        title_row.addWidget(heading, 1)
+        glossary_button = GlossaryButton(
+            TOPOLOGY_LABELS[judged.id], judged.ranking, *(reason.text for reason in judged.reasons)
+        )
+        glossary_button.setAccessibleDescription(heading.text())
+        title_row.addWidget(glossary_button, 0, top)
+        name_column.addLayout(title_row)
         recommended = judged.id is assessment.recommended
-        verdict = tr("recommended") if recommended else shown(VERDICTS[judged.verdict])
-        mark = label(verdict, "caption")
-        mark.setProperty("level", _LEVELS[judged.verdict])
-        name.addWidget(mark)
-        name.addStretch(1)
-        self._grid.addLayout(name, row, 0)
-        why = label(_reasons(judged, voice), "quiet", wrap=True)
-        self._grid.addWidget(why, row, 1, top)
+        verdict = tr("recommended") if recommended else localise(VERDICT_LABELS[judged.verdict])
+        verdict_label = create_label(verdict, "caption")
+        verdict_label.setProperty("level", _VERDICT_LEVELS[judged.verdict])
+        name_column.addWidget(verdict_label)
+        name_column.addStretch(1)
+        self._grid.addLayout(name_column, row, 0)
+        reasons_label = create_label(_format_reasons(judged, formatter), "quiet", wrap=True)
+        self._grid.addWidget(reasons_label, row, 1, top)
         # Give screen readers the row as one sentence; they would skip a reason already read for another topology.
-        price = "" if judged.design is None else voice.money(judged.design.price.total_net)
-        said = ", ".join(part for part in (heading.text(), verdict, price) if part)
-        why.setAccessibleName(f"{said}: {why.text()}")
-        for part in (heading, mark):
-            part.setBuddy(self)
+        price = "" if judged.design is None else formatter.money(judged.design.price.total_net)
+        summary = ", ".join(part for part in (heading.text(), verdict, price) if part)
+        reasons_label.setAccessibleName(f"{summary}: {reasons_label.text()}")
+        for widget in (heading, verdict_label):
+            widget.setBuddy(self)
         if judged.design is None:
             return
-        side = QVBoxLayout()
-        side.setSpacing(0)
-        side.addWidget(label(voice.money(judged.design.price.total_net), "amount"), 0, Qt.AlignmentFlag.AlignRight)
-        side.addLayout(self._show_button(judged, shown_now=shown_now))
-        self._grid.addLayout(side, row, 2, top)
+        price_column = QVBoxLayout()
+        price_column.setSpacing(0)
+        price_column.addWidget(
+            create_label(formatter.money(judged.design.price.total_net), "amount"), 0, Qt.AlignmentFlag.AlignRight
+        )
+        price_column.addLayout(self._build_show_link(judged, is_displayed=is_displayed))
+        self._grid.addLayout(price_column, row, 2, top)
 
-    def _show_button(self, judged: JudgedTopology, *, shown_now: bool) -> QHBoxLayout:
-        line = QHBoxLayout()
-        line.addStretch(1)
-        if shown_now:
-            line.addWidget(label(tr("shown above"), "caption"))
-            return line
-        show = button(tr("Show"), "link", name=f"show-{judged.id}")
-        show.setAccessibleName(tr("Show {topology}", topology=shown(TOPOLOGIES[judged.id])))
-        show.setProperty("topology", str(judged.id))
-        show.clicked.connect(self._on_show)
-        line.addWidget(show)
-        return line
+    def _build_show_link(self, judged: JudgedTopology, *, is_displayed: bool) -> QHBoxLayout:
+        row = QHBoxLayout()
+        row.addStretch(1)
+        if is_displayed:
+            row.addWidget(create_label(tr("shown above"), "caption"))
+            return row
+        show_button = create_button(tr("Show"), "link", name=f"show-{judged.id}")
+        show_button.setAccessibleName(tr("Show {topology}", topology=localise(TOPOLOGY_LABELS[judged.id])))
+        show_button.setProperty("topology", str(judged.id))
+        show_button.clicked.connect(self._on_show)
+        row.addWidget(show_button)
+        return row
 
     def _on_show(self) -> None:
         sender = self.sender()
         if sender is not None:
-            self.chosen.emit(Topology(sender.property("topology")))
+            self.topology_chosen.emit(Topology(sender.property("topology")))
 
 
-def _reasons(judged: JudgedTopology, voice: Voice) -> str:
+def _format_reasons(judged: JudgedTopology, formatter: Formatter) -> str:
     if judged.design is None:
-        return "\n".join(shown(reason.text) for reason in judged.reasons)
-    lines = [shown(judged.ranking)] if judged.ranking else []
-    lines += [shown(reason.text) for reason in judged.reasons]
+        return "\n".join(localise(reason.text) for reason in judged.reasons)
+    lines = [localise(judged.ranking)] if judged.ranking else []
+    lines += [localise(reason.text) for reason in judged.reasons]
     if judged.missing_net:
-        lines.append(tr("{missing} over budget", missing=voice.money(judged.missing_net)))
+        lines.append(tr("{missing} over budget", missing=formatter.money(judged.missing_net)))
     return "\n".join(lines)

@@ -10,12 +10,12 @@ from wizard.model.text import Text
 from wizard.ui.pages.page import Page
 from wizard.ui.state.session import Session
 from wizard.ui.text.i18n import tr
-from wizard.ui.text.parsers import TextEntry
+from wizard.ui.text.parsers import TextCodec
 from wizard.ui.widgets.base import Card
 from wizard.ui.widgets.fields.address import AddressField
-from wizard.ui.widgets.fields.form import Grid, LineField, language_field
-from wizard.ui.widgets.fields.search import country_field
-from wizard.ui.widgets.survey.open_questions import OpenQuestions
+from wizard.ui.widgets.fields.form import FieldGrid, LineField, create_language_field
+from wizard.ui.widgets.fields.search import create_country_field
+from wizard.ui.widgets.survey.open_questions import OpenQuestionsCard
 
 
 class CustomerPage(Page):
@@ -26,47 +26,49 @@ class CustomerPage(Page):
             session, Text("Who is it for?"), Text("These details are for the offer. They do not affect the sizing.")
         )
 
-    def cards(self) -> Iterator[QWidget]:
+    def create_cards(self) -> Iterator[QWidget]:
         """Yield the cards for the project, customer, open questions and order details."""
-        yield self._project_card()
-        yield self._customer_card()
-        self.questions = OpenQuestions(self.session)
+        yield self._build_project_card()
+        yield self._build_customer_card()
+        self.questions = OpenQuestionsCard(self.session)
         self.questions.step_chosen.connect(self.step_requested)
-        self.follow(self.questions)
+        self.register_refreshable(self.questions)
         yield self.questions
-        yield self._order_card()
+        yield self._build_order_card()
 
-    def _project_card(self) -> Card:
-        card, grid = Card(tr("Project")), Grid()
+    def _build_project_card(self) -> Card:
+        card, grid = Card(tr("Project")), FieldGrid()
         title = LineField(
-            self.session, "title", Text("Title"), TextEntry(), hint=Text("A short description of this offer.")
+            self.session, "title", Text("Title"), TextCodec(), hint=Text("A short description of this offer.")
         )
-        self.field(grid, title, span=2)
+        self.add_field(grid, title, span=2)
         card.add(grid)
         return card
 
-    def _customer_card(self) -> Card:
-        card, grid, session = Card(tr("Customer")), Grid(), self.session
-        self.field(grid, LineField(session, "customer.name", Text("Customer"), TextEntry()))
-        self.field(grid, LineField(session, "customer.contact", Text("Contact"), TextEntry()))
-        self.field(grid, country_field(session, Text("Determines the VAT rate. Type a few letters to search.")))
+    def _build_customer_card(self) -> Card:
+        card, grid, session = Card(tr("Customer")), FieldGrid(), self.session
+        self.add_field(grid, LineField(session, "customer.name", Text("Customer"), TextCodec()))
+        self.add_field(grid, LineField(session, "customer.contact", Text("Contact"), TextCodec()))
+        self.add_field(
+            grid, create_country_field(session, Text("Determines the VAT rate. Type a few letters to search."))
+        )
         language_hint = Text("Independent of the interface language.")
-        self.field(grid, language_field(session, language_hint))
+        self.add_field(grid, create_language_field(session, language_hint))
         card.add(grid)
         return card
 
-    def _order_card(self) -> Card:
+    def _build_order_card(self) -> Card:
         card, grid, session = (
             Card(tr("Ordering information"), tr("Empty fields are not printed.")),
-            Grid(),
+            FieldGrid(),
             self.session,
         )
-        self.field(grid, AddressField(session, "customer.address", Text("Postal address")))
-        self.field(
+        self.add_field(grid, AddressField(session, "customer.address", Text("Postal address")))
+        self.add_field(
             grid, AddressField(session, "customer.delivery_address", Text("Delivery address"), tr("if different"))
         )
-        self.field(grid, LineField(session, "customer.number", Text("Customer number"), TextEntry()))
-        self.field(grid, LineField(session, "customer.reference", Text("Customer reference"), TextEntry()))
-        self.field(grid, LineField(session, "customer.tax_number", Text("Customer VAT ID"), TextEntry()))
+        self.add_field(grid, LineField(session, "customer.number", Text("Customer number"), TextCodec()))
+        self.add_field(grid, LineField(session, "customer.reference", Text("Customer reference"), TextCodec()))
+        self.add_field(grid, LineField(session, "customer.tax_number", Text("Customer VAT ID"), TextCodec()))
         card.add(grid)
         return card

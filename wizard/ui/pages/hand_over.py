@@ -9,20 +9,20 @@ from typing import Final
 from PySide6.QtCore import Qt, Signal
 from PySide6.QtWidgets import QWidget
 
-from wizard.flow.offer.customer_view import answers_alone
-from wizard.flow.results.outcome import offered
+from wizard.flow.offer.customer_view import requirements_only
+from wizard.flow.results.outcome import offered_solution
 from wizard.model.project import Project
 from wizard.model.text import Text
 from wizard.ui.pages.page import Page
-from wizard.ui.runtime.scheduler import Steps
+from wizard.ui.runtime.scheduler import WorkSteps
 from wizard.ui.state.session import Session
 from wizard.ui.text.i18n import tr
-from wizard.ui.widgets.base import GAP, Card, button, label
-from wizard.ui.widgets.columns import Columns
-from wizard.ui.widgets.saved_files import Written
-from wizard.ui.widgets.survey.open_questions import OpenQuestions
+from wizard.ui.widgets.base import CARD_GAP, Card, create_button, create_label
+from wizard.ui.widgets.columns import ResponsiveColumns
+from wizard.ui.widgets.saved_files import SavedFilesNotice
+from wizard.ui.widgets.survey.open_questions import OpenQuestionsCard
 
-_LEAST: Final = 300
+_MIN_CARD_WIDTH: Final = 300
 """Width below which the two offer cards are stacked vertically."""
 
 
@@ -41,113 +41,115 @@ class HandOverPage(Page):
             Text("How do you get an offer?"),
             Text("There are two ways: an IT partner prepares it from your answers, or you create it yourself now."),
         )
-        self._writing = False
-        self._answers: tuple[tuple[Project, Path], ...] = ()
+        self._is_writing = False
+        self._saved_answers: tuple[tuple[Project, Path], ...] = ()
         """The last answers-only file, with the project it was created from."""
-        self.keep_readable()
-        session.state_changed.connect(self._on_state)
+        self.limit_to_readable_width()
+        session.state_changed.connect(self._on_state_changed)
 
-    def cards(self) -> Iterator[QWidget]:
+    def create_cards(self) -> Iterator[QWidget]:
         """Yield the two offer cards side by side, the report card and the open questions."""
-        ways = Columns(2, _LEAST, gaps=(GAP, GAP), fill=True)
-        ways.add(self._file_card())
-        ways.add(self._offer_card())
-        yield ways
-        yield self._report_card()
-        self.questions = OpenQuestions(self.session)
+        columns = ResponsiveColumns(2, _MIN_CARD_WIDTH, gaps=(CARD_GAP, CARD_GAP), fill=True)
+        columns.add(self._build_partner_card())
+        columns.add(self._build_offer_card())
+        yield columns
+        yield self._build_report_card()
+        self.questions = OpenQuestionsCard(self.session)
         self.questions.step_chosen.connect(self.step_requested)
-        self.follow(self.questions)
+        self.register_refreshable(self.questions)
         yield self.questions
 
-    def _file_card(self) -> Card:
+    def _build_partner_card(self) -> Card:
         card = Card(tr("A partner prepares the offer"))
-        words = tr(
+        description = tr(
             "Save your answers to a file and send it to your partner, who takes it from there. It contains your "
             "answers, the assumptions made where you did not know, your company name and your contact person, but no "
             "prices, passwords or data from your servers."
         )
-        card.add(label(words, wrap=True))
-        save = button(tr("Save answers …"), "primary", name="hand-over")
-        save.clicked.connect(self.save_requested)
-        card.body.addWidget(save, 0, Qt.AlignmentFlag.AlignLeft)
-        self.saved = Written("answers")
-        self.saved.folder_requested.connect(self.folder_requested)
-        card.add(self.saved)
+        card.add(create_label(description, wrap=True))
+        save_button = create_button(tr("Save answers …"), "primary", name="hand-over")
+        save_button.clicked.connect(self.save_requested)
+        card.body.addWidget(save_button, 0, Qt.AlignmentFlag.AlignLeft)
+        self.answers_notice = SavedFilesNotice("answers")
+        self.answers_notice.folder_requested.connect(self.folder_requested)
+        card.add(self.answers_notice)
         card.body.addStretch(1)
         return card
 
-    def _offer_card(self) -> Card:
+    def _build_offer_card(self) -> Card:
         card = Card(tr("You create the offer yourself"))
-        words = tr(
+        description = tr(
             "For those who sell or plan servers: lists every part, its price and your terms, ready to print. Your "
             "answers are kept, and “Guided mode” at the top brings you back here."
         )
-        card.add(label(words, wrap=True))
-        make = button(tr("Create the offer now"), "primary", name="make-offer")
-        make.clicked.connect(self.offer_requested)
-        card.body.addWidget(make, 0, Qt.AlignmentFlag.AlignLeft)
+        card.add(create_label(description, wrap=True))
+        offer_button = create_button(tr("Create the offer now"), "primary", name="make-offer")
+        offer_button.clicked.connect(self.offer_requested)
+        card.body.addWidget(offer_button, 0, Qt.AlignmentFlag.AlignLeft)
         card.body.addStretch(1)
         return card
 
-    def _report_card(self) -> Card:
+    def _build_report_card(self) -> Card:
         card = Card(tr("A report for you"))
-        words = tr(
+        description = tr(
             "Our recommendation, what it means for your work and roughly what it costs: a PDF to keep, print or show "
             "to your manager. It is not an offer and is not binding."
         )
-        card.add(label(words, wrap=True))
-        self.report_button = button(tr("Create report …"), name="report")
+        card.add(create_label(description, wrap=True))
+        self.report_button = create_button(tr("Create report …"), name="report")
         self.report_button.clicked.connect(self.report_requested)
         card.body.addWidget(self.report_button, 0, Qt.AlignmentFlag.AlignLeft)
-        self.why_none = label(tr("No report yet: a recommendation is needed first."), "quiet", wrap=True)
-        card.add(self.why_none)
-        self.reported = Written("report")
-        self.reported.folder_requested.connect(self.folder_requested)
-        card.add(self.reported)
+        self.no_report_label = create_label(tr("No report yet: a recommendation is needed first."), "quiet", wrap=True)
+        card.add(self.no_report_label)
+        self.report_notice = SavedFilesNotice("report")
+        self.report_notice.folder_requested.connect(self.folder_requested)
+        card.add(self.report_notice)
         return card
 
     # --- display ------------------------------------------------------------------------------------------------------
 
-    def showing(self) -> Steps:
+    def refresh_in_steps(self) -> WorkSteps:
         """Refresh the saved-answers notice and the report button."""
-        yield from super().showing()
-        self._show_saved()
-        self._show_report()
+        yield from super().refresh_in_steps()
+        self._update_answers_notice()
+        self._update_report_button()
 
-    def show_written(self, paths: tuple[Path, ...] | None) -> None:
+    def show_saved_files(self, paths: tuple[Path, ...] | None) -> None:
         """Show where the report was saved; None clears the notice when another project is opened."""
-        then = tr("It has not been reviewed yet: your partner will do that before anything is ordered.")
-        self.reported.tell(tr("The report is ready."), *(paths or ()), then=then)
+        next_step = tr("It has not been reviewed yet: your partner will do that before anything is ordered.")
+        self.report_notice.show_files(tr("The report is ready."), *(paths or ()), next_step=next_step)
 
-    def show_answers(self, path: Path) -> None:
+    def show_answers_file(self, path: Path) -> None:
         """Show the location of the answers-only file, which is separate from the project with its offer."""
-        self._answers = ((self.session.project, path),)
-        self._show_saved()
+        self._saved_answers = ((self.session.project, path),)
+        self._update_answers_notice()
 
-    def show_busy(self, words: str) -> None:
+    def show_busy(self, status: str) -> None:
         """Disable the report button while a file is being written."""
-        self._writing = bool(words)
-        self._show_report()
+        self._is_writing = bool(status)
+        self._update_report_button()
 
-    def _show_report(self) -> None:
-        suggested = offered(self.session.assessment) is not None
-        self.report_button.setEnabled(suggested and not self._writing)
-        self.why_none.setVisible(not suggested and not self.session.busy)
+    def _update_report_button(self) -> None:
+        has_suggestion = offered_solution(self.session.assessment) is not None
+        self.report_button.setEnabled(has_suggestion and not self._is_writing)
+        self.no_report_label.setVisible(not has_suggestion and not self.session.busy)
 
-    def _show_saved(self) -> None:
+    def _update_answers_notice(self) -> None:
         project, path = self.session.project, self.session.path
-        apart = answers_alone(project) != project
-        if apart:
-            path = next((path for made_of, path in self._answers if made_of is project), None)
+        needs_separate_file = requirements_only(project) != project
+        if needs_separate_file:
+            path = next((path for source, path in self._saved_answers if source is project), None)
         if path is None:
-            self.saved.tell("")
-        elif self.session.dirty and not apart:
-            then = tr("Your changes are not in the file yet: save it again before sending.")
-            self.saved.tell(tr("Your answers have changed since then."), path, then=then, level="warning")
+            self.answers_notice.show_files("")
+        elif self.session.dirty and not needs_separate_file:
+            next_step = tr("Your changes are not in the file yet: save it again before sending.")
+            self.answers_notice.show_files(
+                tr("Your answers have changed since then."), path, next_step=next_step, level="warning"
+            )
         else:
-            then = tr("Now send this file to your partner, for example by email.")
-            self.saved.tell(tr("Your answers have been saved."), path, then=then)
+            next_step = tr("Now send this file to your partner, for example by email.")
+            self.answers_notice.show_files(tr("Your answers have been saved."), path, next_step=next_step)
 
-    def _on_state(self) -> None:
-        if self.live:
-            self._show_saved()
+    def _on_state_changed(self) -> None:
+        if self.is_live:
+            self._update_answers_notice()

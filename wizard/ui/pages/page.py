@@ -10,27 +10,27 @@ from PySide6.QtCore import Signal
 from PySide6.QtGui import QShowEvent
 from PySide6.QtWidgets import QHBoxLayout, QVBoxLayout, QWidget
 
-from wizard.flow.guided.hints import HINTS, unseen, with_seen
+from wizard.flow.guided.hints import STEP_HINTS, is_hint_unseen, mark_hint_seen
 from wizard.model.text import Text
-from wizard.ui.runtime.guarding import guarded
-from wizard.ui.runtime.scheduler import Steps, Turns
+from wizard.ui.runtime.guarding import guard_exceptions
+from wizard.ui.runtime.scheduler import StepScheduler, WorkSteps
 from wizard.ui.state.session import Session
-from wizard.ui.text.i18n import shown
-from wizard.ui.theme import SCROLL_BAR, dress
-from wizard.ui.widgets.base import GAP, FirstUse, label, show_now
-from wizard.ui.widgets.fields.form import Field, Grid
+from wizard.ui.text.i18n import localise
+from wizard.ui.theme import SCROLL_BAR_WIDTH, apply_style_sheet
+from wizard.ui.widgets.base import CARD_GAP, FirstUseHint, create_label, show_immediately
+from wizard.ui.widgets.fields.form import FieldGrid, FormField
 from wizard.ui.widgets.scroll import ScrollPage
 
-READABLE: Final = 960
+MAX_READABLE_WIDTH: Final = 960
 """Maximum width of plain-language pages; any wider and the answers would be too far apart."""
-SIDE: Final = 24
+PAGE_MARGIN: Final = 24
 """Horizontal margin of a page's content, including the scroll bar."""
 
 _SLICE_SECONDS: Final = 0.01
 """Time budget of one refresh step; a widget that has started refreshing always finishes."""
 
 
-class Part(Protocol):
+class Refreshable(Protocol):
     """A widget on a page that displays part of the project."""
 
     def refresh(self) -> None:
@@ -47,114 +47,114 @@ class Page(ScrollPage):
     def __init__(self, session: Session, title: Text, lead: Text) -> None:
         super().__init__()
         self.session = session
-        self._parts: list[Part] = []
-        self.stale = True
-        self.made = False
-        self.turns = Turns(self)
-        inner = QWidget()
-        inner.setObjectName("page")
-        self.column = QVBoxLayout(inner)
-        self.column.setContentsMargins(SIDE, 20, SIDE - SCROLL_BAR, 24)
-        self.column.setSpacing(GAP)
-        self.title = label(shown(title), "title", wrap=True)
-        self.lead = label(shown(lead), "lead", wrap=True)
-        self.head = head = QWidget()
-        lines = QVBoxLayout(head)
+        self._refreshables: list[Refreshable] = []
+        self.is_stale = True
+        self.is_built = False
+        self.scheduler = StepScheduler(self)
+        content = QWidget()
+        content.setObjectName("page")
+        self.column = QVBoxLayout(content)
+        self.column.setContentsMargins(PAGE_MARGIN, 20, PAGE_MARGIN - SCROLL_BAR_WIDTH, 24)
+        self.column.setSpacing(CARD_GAP)
+        self.title = create_label(localise(title), "title", wrap=True)
+        self.lead = create_label(localise(lead), "lead", wrap=True)
+        self.head = header = QWidget()
+        lines = QVBoxLayout(header)
         lines.setContentsMargins(0, 0, 0, 0)
         lines.setSpacing(4)
         self.title_row = QHBoxLayout()
         self.title_row.addWidget(self.title, 1)
         lines.addLayout(self.title_row)
         lines.addWidget(self.lead)
-        self.setWidget(inner)
-        self.add(head)
-        dress(self.verticalScrollBar())
-        self.setAccessibleName(shown(title))
+        self.setWidget(content)
+        self.add_card(header)
+        apply_style_sheet(self.verticalScrollBar())
+        self.setAccessibleName(localise(title))
         session.project_changed.connect(self._on_changed)
         if self.shows_assessment:
             session.assessed.connect(self._on_changed)
 
-    def cards(self) -> Iterator[QWidget]:
+    def create_cards(self) -> Iterator[QWidget]:
         """Yield the page's cards from top to bottom."""
         raise NotImplementedError
 
-    def build(self) -> Steps:
+    def build_in_steps(self) -> WorkSteps:
         """Add the cards to the page, one per event-loop step."""
-        for card in self.cards():
-            self.add(card)
+        for card in self.create_cards():
+            self.add_card(card)
             yield
         self.column.addStretch(1)
-        self.made = True
+        self.is_built = True
 
-    def explain(self, step: str) -> None:
+    def show_first_use_hint(self, step: str) -> None:
         """Show the step's introductory hint, unless the user has already dismissed it."""
-        choices = self.session.services.choices
-        if step in HINTS and unseen(choices.get("seen"), step):
-            hint = FirstUse(HINTS[step])
-            hint.read.connect(lambda: choices.set("seen", with_seen(choices.get("seen"), step)))
+        settings = self.session.services.preferences
+        if step in STEP_HINTS and is_hint_unseen(settings.get("seen"), step):
+            hint = FirstUseHint(STEP_HINTS[step])
+            hint.dismissed.connect(lambda: settings.set("seen", mark_hint_seen(settings.get("seen"), step)))
             self.column.insertWidget(self.column.indexOf(self.head) + 1, hint)
-            dress(hint)
+            apply_style_sheet(hint)
 
-    def add(self, widget: QWidget, stretch: int = 0) -> None:
+    def add_card(self, widget: QWidget, stretch: int = 0) -> None:
         """Append a card to the page."""
         self.column.addWidget(widget, stretch)
-        dress(widget)
-        show_now(widget)
+        apply_style_sheet(widget)
+        show_immediately(widget)
 
-    def follow(self, part: Part) -> None:
+    def register_refreshable(self, widget: Refreshable) -> None:
         """Refresh ``widget`` whenever the page refreshes."""
-        self._parts.append(part)
+        self._refreshables.append(widget)
 
-    def field(self, grid: Grid, field: Field, span: int = 1) -> None:
+    def add_field(self, grid: FieldGrid, add_field: FormField, span: int = 1) -> None:
         """Add a field to a grid and refresh it with the page."""
-        grid.add(field, span)
-        self.follow(field)
+        grid.add(add_field, span)
+        self.register_refreshable(add_field)
 
-    def say_lead(self, words: str) -> None:
+    def set_lead(self, text: str) -> None:
         """Set the introductory text below the title; empty text hides it."""
-        self.lead.setText(words)
-        self.lead.setVisible(bool(words))
+        self.lead.setText(text)
+        self.lead.setVisible(bool(text))
 
-    def keep_readable(self) -> None:
+    def limit_to_readable_width(self) -> None:
         """Limit the content to a readable width and centre it in wide windows."""
-        self.keep_narrow(READABLE - SCROLL_BAR)
+        self.limit_content_width(MAX_READABLE_WIDTH - SCROLL_BAR_WIDTH)
 
-    def showing(self) -> Steps:
+    def refresh_in_steps(self) -> WorkSteps:
         """Display the current project, yielding to the event loop whenever the time budget is used up."""
-        began = perf_counter()
-        for part in self._parts:
-            part.refresh()
-            if perf_counter() - began > _SLICE_SECONDS:
+        started = perf_counter()
+        for widget in self._refreshables:
+            widget.refresh()
+            if perf_counter() - started > _SLICE_SECONDS:
                 yield
-                began = perf_counter()
+                started = perf_counter()
 
-    def catch_up(self) -> Steps:
+    def run_refresh_steps(self) -> WorkSteps:
         """Run the refresh steps; if they are interrupted, mark the page stale so that it refreshes when next shown."""
-        self.stale = False
+        self.is_stale = False
         try:
-            yield from self.showing()
+            yield from self.refresh_in_steps()
         except BaseException:
-            self.stale = True
+            self.is_stale = True
             raise
 
     def refresh(self) -> None:
         """Start a refresh; its first step runs immediately."""
-        self.turns.run(self.catch_up())
+        self.scheduler.run(self.run_refresh_steps())
 
     @property
-    def live(self) -> bool:
+    def is_live(self) -> bool:
         """Whether the page is built and visible, or about to become visible."""
-        return self.made and self.isVisible()
+        return self.is_built and self.isVisible()
 
-    @guarded
+    @guard_exceptions
     def showEvent(self, event: QShowEvent) -> None:
         """Refresh if the project changed while the page was hidden."""
-        if self.stale and self.made:
+        if self.is_stale and self.is_built:
             self.refresh()
         super().showEvent(event)
 
     def _on_changed(self) -> None:
-        if self.live:
+        if self.is_live:
             self.refresh()
         else:
-            self.stale = True
+            self.is_stale = True

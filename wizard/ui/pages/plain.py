@@ -9,24 +9,24 @@ from typing import Final
 from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QGridLayout, QHBoxLayout, QWidget
 
-from wizard.flow.guided.programs import with_usual_programs
-from wizard.flow.guided.questions import survey
+from wizard.flow.guided.programs import with_default_applications
+from wizard.flow.guided.questions import load_questionnaire
 from wizard.flow.guided.steps import StepId
 from wizard.flow.inventory.from_totals import keep_totals
 from wizard.model.text import Text
 from wizard.ui.pages.page import Page
-from wizard.ui.runtime.scheduler import Steps
+from wizard.ui.runtime.scheduler import WorkSteps
 from wizard.ui.state.session import Session
 from wizard.ui.text import i18n
 from wizard.ui.text.i18n import tr
-from wizard.ui.text.parsers import TextEntry
-from wizard.ui.widgets.base import Card, button, label
-from wizard.ui.widgets.fields.form import Grid, LineField
-from wizard.ui.widgets.inventory.servers import ServersCard
-from wizard.ui.widgets.inventory.totals import TotalsEntry
+from wizard.ui.text.parsers import TextCodec
+from wizard.ui.widgets.base import Card, create_button, create_label
+from wizard.ui.widgets.fields.form import FieldGrid, LineField
+from wizard.ui.widgets.inventory.servers import ExistingServersCard
+from wizard.ui.widgets.inventory.totals import TotalsEditor
 from wizard.ui.widgets.survey.question import ProgramRow, QuestionCard
 
-_HEADS: Final = {
+_PAGE_HEADINGS: Final = {
     StepId.CUSTOMER: (
         Text("Tell us about yourself"),
         Text("Your IT partner uses these answers for the offer. Nothing is sent from this computer automatically."),
@@ -52,61 +52,61 @@ class PlainPage(Page):
     import_requested = Signal()
 
     def __init__(self, step: StepId, session: Session) -> None:
-        super().__init__(session, *_HEADS[step])
+        super().__init__(session, *_PAGE_HEADINGS[step])
         self.step = step
-        self.keep_readable()
+        self.limit_to_readable_width()
 
-    def cards(self) -> Iterator[QWidget]:
+    def create_cards(self) -> Iterator[QWidget]:
         """Yield the step's input cards and one card per question."""
         if self.step is StepId.CUSTOMER:
-            yield self._names_card()
+            yield self._build_contact_card()
         if self.step is StepId.WORKLOAD:
-            yield self._programs_card()
-            yield self._totals_card()
+            yield self._build_programs_card()
+            yield self._build_totals_card()
         if self.step is StepId.STORAGE:
-            servers = ServersCard(self.session)
-            self.follow(servers)
+            servers = ExistingServersCard(self.session)
+            self.register_refreshable(servers)
             yield servers
-        for question in survey().of(self.step):
+        for question in load_questionnaire().questions_for(self.step):
             card = QuestionCard(self.session, question)
-            self.follow(card)
+            self.register_refreshable(card)
             yield card
 
-    def _names_card(self) -> Card:
-        card, grid = Card(tr("You")), Grid()
+    def _build_contact_card(self) -> Card:
+        card, grid = Card(tr("You")), FieldGrid()
         for path, name in (
             ("customer.name", Text("What is your company’s name?")),
             ("customer.contact", Text("Who should we contact?")),
         ):
-            self.field(grid, LineField(self.session, path, name, TextEntry()))
+            self.add_field(grid, LineField(self.session, path, name, TextCodec()))
         card.add(grid)
         return card
 
-    def _programs_card(self) -> Card:
+    def _build_programs_card(self) -> Card:
         card = Card(tr("Which of these do you use?"))
         grid = QGridLayout()
         grid.setHorizontalSpacing(20)
         grid.setVerticalSpacing(12)
-        for number, program in enumerate(survey().programs):
+        for number, program in enumerate(load_questionnaire().applications):
             row = ProgramRow(self.session, program)
             grid.addWidget(row, number // 2, number % 2)
-            self.follow(row)
+            self.register_refreshable(row)
         card.body.addLayout(grid)
         buttons = QHBoxLayout()
-        self.unknown_button = button(tr("I don’t know: assume a typical setup"), name="usual-programs")
-        self.unknown_button.clicked.connect(self._on_usual)
-        self.import_button = button(tr("I have a list …"), name="import")
+        self.unknown_button = create_button(tr("I don’t know: assume a typical setup"), name="usual-programs")
+        self.unknown_button.clicked.connect(self._on_default_programs)
+        self.import_button = create_button(tr("I have a list …"), name="import")
         self.import_button.setToolTip(tr("From RVTools, another tool or Excel"))
         self.import_button.clicked.connect(self.import_requested)
         buttons.addWidget(self.unknown_button)
         buttons.addWidget(self.import_button)
         buttons.addStretch(1)
-        self.others = label("", "quiet", wrap=True)
+        self.guest_count_label = create_label("", "quiet", wrap=True)
         card.body.addLayout(buttons)
-        card.add(self.others)
+        card.add(self.guest_count_label)
         return card
 
-    def _totals_card(self) -> Card:
+    def _build_totals_card(self) -> Card:
         hint = tr(
             "Count every running Windows or Linux server, not the machines they run on: one machine with 14 virtual "
             "servers counts as 14."
@@ -116,26 +116,28 @@ class PlainPage(Page):
             "guests": Text("How many servers, including virtual ones?"),
             "disk": Text("How much data do they store?"),
         }
-        totals = TotalsEntry(self.session, names)
+        totals = TotalsEditor(self.session, names)
         card.add(totals)
-        self.follow(totals)
+        self.register_refreshable(totals)
         return card
 
-    def showing(self) -> Steps:
+    def refresh_in_steps(self) -> WorkSteps:
         """Refresh the answers and, on the workload step, the current number of guests."""
-        yield from super().showing()
+        yield from super().refresh_in_steps()
         if self.step is StepId.WORKLOAD:
             guests = sum(group.count for group in self.session.project.workload.groups)
             # This counts existing servers; the line below the page counts the new ones.
-            today = tr("That makes {n:server|servers} today.", n=guests)
-            self.others.setText(today)
-            self.others.setVisible(bool(guests))
+            count_text = tr("That makes {n:server|servers} today.", n=guests)
+            self.guest_count_label.setText(count_text)
+            self.guest_count_label.setVisible(bool(guests))
 
-    def _on_usual(self) -> None:
-        project, language = self.session.project, i18n.current()
-        self.session.change(
-            keep_totals(project, with_usual_programs(project, language), language), Text("Common applications")
+    def _on_default_programs(self) -> None:
+        project, language = self.session.project, i18n.current_language()
+        self.session.apply_change(
+            keep_totals(project, with_default_applications(project, language), language), Text("Common applications")
         )
 
 
-PLAIN_PAGES: Final[dict[StepId, Callable[[Session], Page]]] = {step: partial(PlainPage, step) for step in _HEADS}
+PLAIN_PAGES: Final[dict[StepId, Callable[[Session], Page]]] = {
+    step: partial(PlainPage, step) for step in _PAGE_HEADINGS
+}

@@ -8,22 +8,22 @@ from typing import Final
 from PySide6.QtWidgets import QHBoxLayout, QVBoxLayout, QWidget
 
 from wizard.documents.drawings.sketch import sketch_scene
-from wizard.documents.offer.everyday import consequences, sentence
-from wizard.documents.words import Voice
+from wizard.documents.offer.everyday import describe_consequences, describe_topology_plainly
+from wizard.documents.words import Formatter
 from wizard.model.assessment import Design
 from wizard.model.text import Text
 from wizard.ui.pages.verdict import ResultPage
-from wizard.ui.runtime.scheduler import Steps
+from wizard.ui.runtime.scheduler import WorkSteps
 from wizard.ui.state.session import Session
 from wizard.ui.text import i18n
-from wizard.ui.text.i18n import shown, tr
-from wizard.ui.widgets.base import GAP, Card, button, clear, label
-from wizard.ui.widgets.graphics.drawing import Drawing
-from wizard.ui.widgets.results.extension_cards import roughly
-from wizard.ui.widgets.results.placeholder import Missing, why_none
+from wizard.ui.text.i18n import localise, tr
+from wizard.ui.widgets.base import CARD_GAP, Card, clear_layout, create_button, create_label
+from wizard.ui.widgets.graphics.drawing import SceneWidget
+from wizard.ui.widgets.results.extension_cards import format_price_range
+from wizard.ui.widgets.results.placeholder import MissingResultCard, explain_missing_result
 from wizard.ui.widgets.survey.concessions import ConcessionList
 
-_PICTURE: Final = 300
+_SKETCH_WIDTH: Final = 300
 """Width of the sketch beside the text [px]."""
 
 
@@ -34,87 +34,89 @@ class PlainResultPage(ResultPage):
         super().__init__(
             session, Text("Our recommendation"), Text("A first, non-binding estimate. It is not an offer.")
         )
-        self.keep_readable()
+        self.limit_to_readable_width()
 
-    def cards(self) -> Iterator[QWidget]:
+    def create_cards(self) -> Iterator[QWidget]:
         """Yield the placeholder, the summary card and the price card."""
-        self.card = Card(tr("In brief"))
-        drill = button(tr("What happens when something fails?"), name="drill")
-        drill.clicked.connect(lambda: self.session.drill_wanted.emit(None))
-        self.card.head.addWidget(drill)
-        self._words = QVBoxLayout()
-        self._words.setSpacing(6)
-        self.picture = Drawing(tr("Topology diagram"))
-        self.picture.setFixedWidth(_PICTURE)
+        self.summary_card = Card(tr("In brief"))
+        drill_button = create_button(tr("What happens when something fails?"), name="drill")
+        drill_button.clicked.connect(lambda: self.session.drill_requested.emit(None))
+        self.summary_card.header.addWidget(drill_button)
+        self._text_column = QVBoxLayout()
+        self._text_column.setSpacing(6)
+        self.sketch = SceneWidget(tr("Topology diagram"))
+        self.sketch.setFixedWidth(_SKETCH_WIDTH)
         row = QHBoxLayout()
-        row.setSpacing(2 * GAP)
-        row.addLayout(self._words, 1)
-        seen = QVBoxLayout()
-        seen.setSpacing(6)
-        seen.addWidget(self.picture)
+        row.setSpacing(2 * CARD_GAP)
+        row.addLayout(self._text_column, 1)
+        sketch_column = QVBoxLayout()
+        sketch_column.setSpacing(6)
+        sketch_column.addWidget(self.sketch)
         legend = tr(
             "Filled boxes: your servers. Empty boxes: machines for backups and other tasks. Above them: the network."
         )
-        self.legend = label(legend, "caption", wrap=True)
-        self.legend.setFixedWidth(_PICTURE)
-        seen.addWidget(self.legend)
-        seen.addStretch(1)
-        row.addLayout(seen)
-        self.card.body.addLayout(row)
-        self.missing = Missing(self.session)
-        self.missing.step_chosen.connect(self.step_requested)
+        self.legend = create_label(legend, "caption", wrap=True)
+        self.legend.setFixedWidth(_SKETCH_WIDTH)
+        sketch_column.addWidget(self.legend)
+        sketch_column.addStretch(1)
+        row.addLayout(sketch_column)
+        self.summary_card.body.addLayout(row)
+        self.placeholder = MissingResultCard(self.session)
+        self.placeholder.step_chosen.connect(self.step_requested)
         self.price_card = Card(tr("Estimated price"))
-        self.price = label("", "price")
+        self.price = create_label("", "price")
         self.price.setObjectName("price-band")
-        self.price_words = label("", "quiet", wrap=True)
+        self.price_note = create_label("", "quiet", wrap=True)
         self.price_card.add(self.price)
-        self.price_card.add(self.price_words)
+        self.price_card.add(self.price_note)
         self.concessions = ConcessionList(self.session)
         self.concessions.step_chosen.connect(self.step_requested)
-        self.follow(self.concessions)
+        self.register_refreshable(self.concessions)
         self.price_card.add(self.concessions)
-        yield self.missing
-        yield self.card
+        yield self.placeholder
+        yield self.summary_card
         yield self.price_card
 
-    def showing(self) -> Steps:
+    def refresh_in_steps(self) -> WorkSteps:
         """Show the latest suggestion, or the reason why there is none."""
-        yield from super().showing()
-        clear(self._words)
+        yield from super().refresh_in_steps()
+        clear_layout(self._text_column)
         assessment = self.session.assessment
         if assessment is not None and assessment.extension is not None:
-            for other in (self.missing, self.card, self.price_card):
-                other.hide()
+            for widget in (self.placeholder, self.summary_card, self.price_card):
+                widget.hide()
             return
         best = assessment.best if assessment is not None else None
         design = best.design if best is not None else None
-        self.missing.setVisible(design is None)
-        for card in (self.card, self.price_card):
+        self.placeholder.setVisible(design is None)
+        for card in (self.summary_card, self.price_card):
             card.setVisible(design is not None)
         if best is None or design is None:
-            reason = why_none(self.session, tr("Enter what you run today, and the recommendation will appear here."))
+            reason = explain_missing_result(
+                self.session, tr("Enter what you run today, and the recommendation will appear here.")
+            )
             if assessment is not None:
                 reason = tr("No design meets all of these requirements. Your partner can advise where to compromise.")
-            self.missing.tell(reason)
+            self.placeholder.show_reason(reason)
             return
-        self._words.addWidget(label(shown(sentence(best.id)), "name", wrap=True))
-        for words in consequences(design):
-            self._words.addWidget(label(shown(words), wrap=True))
-        self._words.addStretch(1)
-        self._show_picture(design)
+        self._text_column.addWidget(create_label(localise(describe_topology_plainly(best.id)), "name", wrap=True))
+        for consequence in describe_consequences(design):
+            self._text_column.addWidget(create_label(localise(consequence), wrap=True))
+        self._text_column.addStretch(1)
+        self._show_sketch(design)
         self._show_price(design)
 
-    def _show_picture(self, design: Design) -> None:
-        voice = Voice(i18n.current(), design.price.currency)
+    def _show_sketch(self, design: Design) -> None:
+        formatter = Formatter(i18n.current_language(), design.price.currency)
         # A fleet's sketch draws each site as one box, so the machine legend does not apply.
         self.legend.setVisible(not design.per_site)
-        self.picture.show_scene(lambda measure, width: sketch_scene(design, voice, measure, width))
+        self.sketch.show_scene(lambda measure, width: sketch_scene(design, formatter, measure, width))
 
     def _show_price(self, design: Design) -> None:
         price = design.price
-        self.price.setText(roughly(price))
+        self.price.setText(format_price_range(price))
         years = tr("{n:year|years}", n=price.years)
-        self.price_words.setText(
+        self.price_note.setText(
             tr(
                 "Servers, network, backup and annual software fees over {years}, excluding VAT and installation.",
                 years=years,

@@ -7,23 +7,23 @@ from typing import Any
 
 from PySide6.QtWidgets import QWidget
 
-from wizard.documents.drawings.site_map import site_scene, site_words
-from wizard.flow.project.answers import changed, new_link, remove_sites, rename_site
+from wizard.documents.drawings.site_map import site_map_alt_text, site_map_scene
+from wizard.flow.project.answers import propose_site_link, remove_sites, rename_site, validated_copy
 from wizard.model.project import Project, Site, SiteLink
 from wizard.model.text import Text
-from wizard.ui.models.columns import Column, Option
+from wizard.ui.models.columns import CellOption, EditableColumn
 from wizard.ui.pages.page import Page
-from wizard.ui.runtime.scheduler import Steps
+from wizard.ui.runtime.scheduler import WorkSteps
 from wizard.ui.state.session import Session
 from wizard.ui.text import i18n
 from wizard.ui.text.i18n import tr
-from wizard.ui.text.parsers import NumberEntry, TextEntry
+from wizard.ui.text.parsers import NumberCodec, TextCodec
 from wizard.ui.widgets.base import Card
-from wizard.ui.widgets.graphics.drawing import Drawing
+from wizard.ui.widgets.graphics.drawing import SceneWidget
 from wizard.ui.widgets.tables.table import RowsTable
 
 
-def _roles(project: Project) -> list[Option]:
+def _role_options(project: Project) -> list[CellOption]:
     return [
         ("data", tr("data: runs VMs")),
         ("witness", tr("witness: vote only")),
@@ -31,41 +31,59 @@ def _roles(project: Project) -> list[Option]:
     ]
 
 
-def _names(project: Project) -> list[Option]:
+def _site_options(project: Project) -> list[CellOption]:
     return [(site.name, site.name) for site in project.sites]
 
 
-def _end(number: int) -> Callable[[SiteLink], str]:
-    def get(link: SiteLink) -> str:
-        return link.between[number]
+def _endpoint_getter(index: int) -> Callable[[SiteLink], str]:
+    def get_endpoint(link: SiteLink) -> str:
+        return link.between[index]
 
-    return get
+    return get_endpoint
 
 
-def _put_end(number: int) -> Callable[[Project, int, Any], Project]:
-    def put(project: Project, row: int, value: Any) -> Project:
+def _endpoint_setter(index: int) -> Callable[[Project, int, Any], Project]:
+    def set_endpoint(project: Project, row: int, value: Any) -> Project:
         link = project.site_links[row]
-        ends = (value, link.between[1]) if number == 0 else (link.between[0], value)
+        ends = (value, link.between[1]) if index == 0 else (link.between[0], value)
         links = list(project.site_links)
-        links[row] = changed(link, between=ends)
-        return changed(project, site_links=tuple(links))
+        links[row] = validated_copy(link, between=ends)
+        return validated_copy(project, site_links=tuple(links))
 
-    return put
+    return set_endpoint
 
 
-def _site_columns() -> tuple[Column, ...]:
+def _site_columns() -> tuple[EditableColumn, ...]:
     return (
-        Column("name", Text("Site"), TextEntry(), put=rename_site),
-        Column("role", Text("Role"), TextEntry(), 220, options=_roles),
+        EditableColumn("name", Text("Site"), TextCodec(), setter=rename_site),
+        EditableColumn("role", Text("Role"), TextCodec(), 220, options=_role_options),
     )
 
 
-def _link_columns() -> tuple[Column, ...]:
+def _link_columns() -> tuple[EditableColumn, ...]:
     return (
-        Column("from", Text("From"), TextEntry(), 160, options=_names, get=_end(0), put=_put_end(0), field="between"),
-        Column("to", Text("To"), TextEntry(), 160, options=_names, get=_end(1), put=_put_end(1), field="between"),
-        Column("rtt_ms", Text("Latency, ms"), NumberEntry("ms"), 130, numeric=True),
-        Column("gbps", Text("Bandwidth, Gbit/s"), NumberEntry("Gbit/s"), 150, numeric=True),
+        EditableColumn(
+            "from",
+            Text("From"),
+            TextCodec(),
+            160,
+            options=_site_options,
+            getter=_endpoint_getter(0),
+            setter=_endpoint_setter(0),
+            field="between",
+        ),
+        EditableColumn(
+            "to",
+            Text("To"),
+            TextCodec(),
+            160,
+            options=_site_options,
+            getter=_endpoint_getter(1),
+            setter=_endpoint_setter(1),
+            field="between",
+        ),
+        EditableColumn("rtt_ms", Text("Latency, ms"), NumberCodec("ms"), 130, numeric=True),
+        EditableColumn("gbps", Text("Bandwidth, Gbit/s"), NumberCodec("Gbit/s"), 150, numeric=True),
     )
 
 
@@ -82,7 +100,7 @@ class SitesPage(Page):
             ),
         )
 
-    def cards(self) -> Iterator[QWidget]:
+    def create_cards(self) -> Iterator[QWidget]:
         """Yield the sites table, the map and the links table."""
         session = self.session
         self.sites = RowsTable(
@@ -91,47 +109,49 @@ class SitesPage(Page):
             Text("Sites"),
             _site_columns(),
             self._new_site,
-            remove=self._on_remove,
-            repeats=False,
+            remove_rows=self._on_remove_sites,
+            allow_duplicate=False,
             implied=(Site(name=tr("Site {n}", n=1)),),
         )
-        self.sites.empty.setText(tr("One site. If there are more, add the second one here."))
-        self.links = RowsTable(session, "site_links", Text("Links"), _link_columns(), self._new_link, repeats=False)
-        self.links.empty.setText(tr("No links yet. With two or more sites, add the links between them."))
+        self.sites.empty_label.setText(tr("One site. If there are more, add the second one here."))
+        self.links = RowsTable(
+            session, "site_links", Text("Links"), _link_columns(), self._new_link, allow_duplicate=False
+        )
+        self.links.empty_label.setText(tr("No links yet. With two or more sites, add the links between them."))
         hint = tr("Leave unknown values empty: an unknown round-trip time is not zero.")
-        for title, words, table in ((tr("Sites"), "", self.sites), (tr("Links"), hint, self.links)):
-            card = Card(title, words)
+        for title, card_hint, table in ((tr("Sites"), "", self.sites), (tr("Links"), hint, self.links)):
+            card = Card(title, card_hint)
             card.add(table)
-            self.follow(table)
+            self.register_refreshable(table)
             yield card
             if table is self.sites:
-                yield self._map_card()
+                yield self._build_map_card()
 
-    def _map_card(self) -> Card:
+    def _build_map_card(self) -> Card:
         self.map_card = Card(tr("Site map"))
-        self.map = Drawing(tr("Sites and links"))
+        self.map = SceneWidget(tr("Sites and links"))
         self.map_card.add(self.map)
         return self.map_card
 
-    def showing(self) -> Steps:
+    def refresh_in_steps(self) -> WorkSteps:
         """Refresh the tables and redraw the map."""
-        yield from super().showing()
-        project, language = self.session.project, i18n.current()
+        yield from super().refresh_in_steps()
+        project, language = self.session.project, i18n.current_language()
         self.map_card.setVisible(bool(project.sites))
-        self.map.setAccessibleDescription(site_words(project, language))
+        self.map.setAccessibleDescription(site_map_alt_text(project, language))
         if project.sites:
-            self.map.show_scene(lambda measure, width: site_scene(project, language, measure, width))
+            self.map.show_scene(lambda measure, width: site_map_scene(project, language, measure, width))
 
     def _new_site(self) -> Site:
-        taken = {site.name for site in self.session.project.sites}
+        used_names = {site.name for site in self.session.project.sites}
         # An empty table already implies one site.
-        number = 1 if taken else 2
-        while (name := tr("Site {n}", n=number)) in taken:
+        number = 1 if used_names else 2
+        while (name := tr("Site {n}", n=number)) in used_names:
             number += 1
         return Site(name=name)
 
     def _new_link(self) -> SiteLink | None:
-        return new_link(self.session.project)
+        return propose_site_link(self.session.project)
 
-    def _on_remove(self, rows: set[int]) -> None:
-        self.session.change(remove_sites(self.session.project, rows), Text("Sites deleted"))
+    def _on_remove_sites(self, rows: set[int]) -> None:
+        self.session.apply_change(remove_sites(self.session.project, rows), Text("Sites deleted"))

@@ -8,16 +8,16 @@ from pathlib import Path
 from PySide6.QtCore import Qt, Signal
 from PySide6.QtWidgets import QVBoxLayout, QWidget
 
-from wizard.flow.guided.steps import STEPS, workload_totals
+from wizard.flow.guided.steps import WIZARD_STEPS, workload_totals
 from wizard.model.project import Project
-from wizard.ui.runtime.worker import Answer, Worker
-from wizard.ui.state.services import Services, fault_lines
+from wizard.ui.runtime.worker import Worker, WorkResult
+from wizard.ui.state.services import Services, error_lines
 from wizard.ui.text import i18n
-from wizard.ui.text.i18n import day, shown, tr
-from wizard.ui.widgets.base import button, clear, label
+from wizard.ui.text.i18n import format_date, localise, tr
+from wizard.ui.widgets.base import clear_layout, create_button, create_label
 
 
-class Preview(QWidget):
+class RecentProjectPreview(QWidget):
     """Summary of a project file, which is loaded on a worker thread."""
 
     open_chosen = Signal(object)
@@ -28,7 +28,7 @@ class Preview(QWidget):
         self._services = services
         self._path: Path | None = None
         self._worker = Worker(services.faults, self)
-        self._worker.answered.connect(self._on_answered)
+        self._worker.result_ready.connect(self._on_worker_result)
         self._column = QVBoxLayout(self)
         self._column.setContentsMargins(0, 0, 0, 0)
         self._column.setSpacing(4)
@@ -37,58 +37,62 @@ class Preview(QWidget):
     def show_path(self, path: Path | None) -> None:
         """Start loading a file; its summary appears when it has been read."""
         self._path = path
-        clear(self._column)
+        clear_layout(self._column)
         if path is None:
             self._worker.cancel()
             return
-        read = self._services.read_project
-        self._worker.ask(lambda: read(path))
+        read_project = self._services.read_project
+        self._worker.submit(lambda: read_project(path))
 
-    def finish(self) -> None:
+    def shut_down(self) -> None:
         """Wait until the current file has been read."""
-        self._worker.finish()
+        self._worker.shut_down()
 
-    def _on_answered(self, answer: Answer) -> None:
+    def _on_worker_result(self, answer: WorkResult) -> None:
         path = self._path
         if path is None:
             return
-        clear(self._column)
+        clear_layout(self._column)
         if isinstance(answer.value, Project):
             self._show_project(path, answer.value)
         else:
-            lines = fault_lines(answer.fault, i18n.current(), path.name) if answer.fault else (str(answer.report),)
-            self._column.addWidget(label(tr("This file cannot be opened."), "label", wrap=True))
-            self._column.addWidget(label("\n".join(lines[:3]), "error", wrap=True))
-            forget = button(tr("Remove from list"), name="forget")
-            forget.clicked.connect(self._on_forget)
+            lines = (
+                error_lines(answer.fault, i18n.current_language(), path.name)
+                if answer.fault
+                else (str(answer.bug_trace),)
+            )
+            self._column.addWidget(create_label(tr("This file cannot be opened."), "label", wrap=True))
+            self._column.addWidget(create_label("\n".join(lines[:3]), "error", wrap=True))
+            forget_button = create_button(tr("Remove from list"), name="forget")
+            forget_button.clicked.connect(self._on_forget)
             self._column.addSpacing(6)
-            self._column.addWidget(forget, 0, Qt.AlignmentFlag.AlignLeft)
+            self._column.addWidget(forget_button, 0, Qt.AlignmentFlag.AlignLeft)
         self._column.addStretch(1)
 
     def _show_project(self, path: Path, project: Project) -> None:
         name = " · ".join(part for part in (project.title, project.customer.name) if part) or path.name
-        self._column.addWidget(label(name[:120], "label", wrap=True))
+        self._column.addWidget(create_label(name[:120], "label", wrap=True))
         totals = workload_totals(project)
-        size = tr(
+        workload_text = tr(
             "{guests:VM|VMs}, {vcpus:number} vCPU, {memory:size} memory, {disk:size} disks",
             guests=totals["guests"] or 0,
             vcpus=totals["vcpus"],
             memory=totals["memory"] or 0,
             disk=totals["disk"] or 0,
         )
-        lines = [size]
-        for step in STEPS[2:7]:
-            words = shown(step.subtitle(project, None))
-            lines.append(f"{shown(step.title)}: {words}")
-        changed = datetime.fromtimestamp(path.stat().st_mtime).astimezone() if path.exists() else None
-        if changed is not None:
-            lines.append(tr("Saved on {day} at {time}", day=day(changed.date()), time=f"{changed:%H:%M}"))
+        lines = [workload_text]
+        for step in WIZARD_STEPS[2:7]:
+            subtitle = localise(step.subtitle(project, None))
+            lines.append(f"{localise(step.title)}: {subtitle}")
+        modified = datetime.fromtimestamp(path.stat().st_mtime).astimezone() if path.exists() else None
+        if modified is not None:
+            lines.append(tr("Saved on {day} at {time}", day=format_date(modified.date()), time=f"{modified:%H:%M}"))
         for line in lines:
-            self._column.addWidget(label(line, "caption", wrap=True))
-        chosen = button(tr("Open this project"), "primary", name="open-recent")
-        chosen.clicked.connect(self._on_open)
+            self._column.addWidget(create_label(line, "caption", wrap=True))
+        open_button = create_button(tr("Open this project"), "primary", name="open-recent")
+        open_button.clicked.connect(self._on_open)
         self._column.addSpacing(4)
-        self._column.addWidget(chosen, 0, Qt.AlignmentFlag.AlignLeft)
+        self._column.addWidget(open_button, 0, Qt.AlignmentFlag.AlignLeft)
 
     def _on_open(self) -> None:
         self.open_chosen.emit(self._path)

@@ -6,48 +6,55 @@ from collections.abc import Iterator
 
 from PySide6.QtWidgets import QWidget
 
-from wizard.model.names import STORAGES
+from wizard.model.names import STORAGE_LABELS
 from wizard.model.project import ExternalStorage, Project
 from wizard.model.text import Text
 from wizard.model.units import TIB
-from wizard.ui.models.columns import Column, Option
+from wizard.ui.models.columns import CellOption, EditableColumn
 from wizard.ui.pages.page import Page
 from wizard.ui.state.session import Session
-from wizard.ui.text.i18n import shown, tr
-from wizard.ui.text.parsers import NumberEntry, SizeEntry, TextEntry
+from wizard.ui.text.i18n import localise, tr
+from wizard.ui.text.parsers import NumberCodec, SizeCodec, TextCodec
 from wizard.ui.widgets.base import Card
-from wizard.ui.widgets.fields.form import YES_NO_UNKNOWN, CheckField, ChoiceField, Grid, LineField, unknown_hint
-from wizard.ui.widgets.inventory.servers import ServersCard
+from wizard.ui.widgets.fields.form import (
+    YES_NO_UNKNOWN,
+    CheckField,
+    ChoiceField,
+    FieldGrid,
+    LineField,
+    unknown_placeholder,
+)
+from wizard.ui.widgets.inventory.servers import ExistingServersCard
 from wizard.ui.widgets.tables.table import RowsTable
 
-_KINDS = ("nfs", "cifs", "iscsi", "fc", "sas", "ceph", "plugin", "sas-enclosure")
-_ARRAYS = (
+_STORAGE_KINDS = ("nfs", "cifs", "iscsi", "fc", "sas", "ceph", "plugin", "sas-enclosure")
+_ARRAY_OPTIONS = (
     (None, Text("default: the cheapest")),
-    *((kind, STORAGES[kind]) for kind in ("iscsi", "fc", "sas", "nfs")),
+    *((kind, STORAGE_LABELS[kind]) for kind in ("iscsi", "fc", "sas", "nfs")),
     ("none", Text("do not buy one")),
 )
 
 
-def _kinds(project: Project) -> list[Option]:
-    return [(kind, shown(STORAGES[kind])) for kind in _KINDS]
+def _kind_options(project: Project) -> list[CellOption]:
+    return [(kind, localise(STORAGE_LABELS[kind])) for kind in _STORAGE_KINDS]
 
 
-def _yes_no(project: Project) -> list[Option]:
-    return [(value, shown(words)) for value, words in YES_NO_UNKNOWN]
+def _yes_no_options(project: Project) -> list[CellOption]:
+    return [(value, localise(text)) for value, text in YES_NO_UNKNOWN]
 
 
-def _columns() -> tuple[Column, ...]:
+def _storage_columns() -> tuple[EditableColumn, ...]:
     return (
-        Column("kind", Text("Access"), TextEntry(), 200, options=_kinds),
-        Column("usable", Text("Usable"), SizeEntry(), 100, numeric=True),
-        Column("other_data", Text("Other data"), SizeEntry(), 110, numeric=True),
-        Column("redundant", Text("Dual controller"), TextEntry(), 130, options=_yes_no),
-        Column("snapshots", Text("Snapshots"), TextEntry(), 110, options=_yes_no),
-        Column("live_migration", Text("Live migration"), TextEntry(), 120, options=_yes_no),
+        EditableColumn("kind", Text("Access"), TextCodec(), 200, options=_kind_options),
+        EditableColumn("usable", Text("Usable"), SizeCodec(), 100, numeric=True),
+        EditableColumn("other_data", Text("Other data"), SizeCodec(), 110, numeric=True),
+        EditableColumn("redundant", Text("Dual controller"), TextCodec(), 130, options=_yes_no_options),
+        EditableColumn("snapshots", Text("Snapshots"), TextCodec(), 110, options=_yes_no_options),
+        EditableColumn("live_migration", Text("Live migration"), TextCodec(), 120, options=_yes_no_options),
     )
 
 
-def _template() -> ExternalStorage:
+def _default_storage() -> ExternalStorage:
     return ExternalStorage(kind="iscsi", usable=10 * TIB)
 
 
@@ -64,32 +71,38 @@ class StoragePage(Page):
             ),
         )
 
-    def cards(self) -> Iterator[QWidget]:
+    def create_cards(self) -> Iterator[QWidget]:
         """Yield the cards for existing servers, storage and network."""
-        servers = ServersCard(self.session)
-        self.follow(servers)
+        servers = ExistingServersCard(self.session)
+        self.register_refreshable(servers)
         yield servers
-        self.table = RowsTable(self.session, "existing.storage", Text("Existing storage"), _columns(), _template)
-        self.table.empty.setText(tr("No existing storage yet. Add a row for each array or share that remains in use."))
+        self.table = RowsTable(
+            self.session, "existing.storage", Text("Existing storage"), _storage_columns(), _default_storage
+        )
+        self.table.empty_label.setText(
+            tr("No existing storage yet. Add a row for each array or share that remains in use.")
+        )
         card = Card(tr("Existing storage"))
         card.add(self.table)
-        self.follow(self.table)
-        grid, hint = Grid(), Text("For topologies with shared storage, if no existing system is sufficient.")
-        self.field(grid, ChoiceField(self.session, "preferences.array", Text("New storage system"), _ARRAYS, hint))
+        self.register_refreshable(self.table)
+        grid, hint = FieldGrid(), Text("For topologies with shared storage, if no existing system is sufficient.")
+        self.add_field(
+            grid, ChoiceField(self.session, "preferences.array", Text("New storage system"), _ARRAY_OPTIONS, hint)
+        )
         card.add(grid)
         yield card
-        yield self._network_card()
+        yield self._build_network_card()
 
-    def _network_card(self) -> Card:
-        card, grid, session = Card(tr("Network and quorum")), Grid(), self.session
+    def _build_network_card(self) -> Card:
+        card, grid, session = Card(tr("Network and quorum")), FieldGrid(), self.session
         speed = LineField(
             session,
             "existing.switch_gbps",
             Text("Switch speed"),
-            NumberEntry("Gbit/s"),
+            NumberCodec("Gbit/s"),
             unit="Gbit/s",
             hint=Text("Per port. Empty: unknown; new switches are then added to the bill of materials where needed."),
-            empty=unknown_hint(),
+            placeholder=unknown_placeholder(),
         )
         quorum = ChoiceField(
             session,
@@ -98,9 +111,9 @@ class StoragePage(Page):
             YES_NO_UNKNOWN,
             Text("A machine outside the cluster that can run the QDevice. With two nodes, it provides the third vote."),
         )
-        self.field(grid, speed)
-        self.field(grid, quorum)
+        self.add_field(grid, speed)
+        self.add_field(grid, quorum)
         name, hint = Text("Separate management network"), Text("The web interface and SSH get ports that no VM uses.")
-        self.field(grid, CheckField(session, "preferences.management_network", name, hint))
+        self.add_field(grid, CheckField(session, "preferences.management_network", name, hint))
         card.add(grid)
         return card

@@ -7,26 +7,26 @@ from collections.abc import Sequence
 from PySide6.QtCore import QMargins, Qt, Signal
 from PySide6.QtWidgets import QGridLayout, QHBoxLayout, QVBoxLayout, QWidget
 
-from wizard.documents.drawings.charts import Swing, change_words, swing_scene
-from wizard.documents.drawings.scene import Measure, Scene
-from wizard.documents.words import Voice
-from wizard.flow.results.changes import nodes, number, size
+from wizard.documents.drawings.charts import PriceSwing, format_price_change, swing_scene
+from wizard.documents.drawings.scene import Scene, TextMeasurer
+from wizard.documents.words import Formatter
+from wizard.flow.results.changes import signed_nodes, signed_number, signed_size
 from wizard.model.assessment import Assessment, Verdict
-from wizard.model.exploration import Difference, Exploration, Figures, Relaxation, Variant
-from wizard.model.names import TOPOLOGIES
+from wizard.model.exploration import DesignSummary, Difference, Exploration, Relaxation, Variant
+from wizard.model.names import TOPOLOGY_LABELS
 from wizard.model.text import Text
-from wizard.ui.state.exploring import USUAL, Explorer
+from wizard.ui.state.exploring import TYPICAL_TRIAL_COUNT, WhatIfExplorer
 from wizard.ui.text import i18n
-from wizard.ui.text.i18n import shown, tr
-from wizard.ui.widgets.base import Card, button, clear, label, rule, set_property
-from wizard.ui.widgets.busy import Progress
-from wizard.ui.widgets.columns import Columns
-from wizard.ui.widgets.graphics.drawing import Drawing
+from wizard.ui.text.i18n import localise, tr
+from wizard.ui.widgets.base import Card, clear_layout, create_button, create_label, create_separator, set_style_property
+from wizard.ui.widgets.busy import DeferredProgressBar
+from wizard.ui.widgets.columns import ResponsiveColumns
+from wizard.ui.widgets.graphics.drawing import SceneWidget
 from wizard.ui.widgets.notice import Notice
-from wizard.ui.widgets.terms import SIDE, TermButton
+from wizard.ui.widgets.terms import GLOSSARY_BUTTON_SIZE, GlossaryButton
 
-_MOST_SWINGS = 8
-_ROOM = 326
+_MAX_SENSITIVITY_BARS = 8
+_MIN_CARDS_HEIGHT = 326
 """Height of the three variant cards with a typical amount of text."""
 
 
@@ -36,240 +36,262 @@ class VariantCard(Card):
     def __init__(self, kind: str, heading: str, *, chosen: bool = False) -> None:
         super().__init__(heading)
         self.setObjectName(f"variant-{kind}")
-        set_property(self, "chosen", chosen)
+        set_style_property(self, "chosen", chosen)
         if chosen:
             # Its frame is one pixel thicker; compensate so that the text lines up with the adjacent cards.
             self.body.setContentsMargins(self.body.contentsMargins() - QMargins(1, 1, 1, 1))
         # Same height with or without a glossary button, so that adjacent prices line up.
-        self.head.addStrut(SIDE)
-        self.change = label("", "change")
+        self.header.addStrut(GLOSSARY_BUTTON_SIZE)
+        self.change = create_label("", "change")
         self.change.setObjectName("change")
-        self.head.addWidget(self.change)
-        self.about = TermButton()
-        self.head.addWidget(self.about)
-        self.title = label("", "label", wrap=True)
-        self.price = label("", "price")
-        self.figures = label("", "quiet", wrap=True)
-        self.words = label("", "caption", wrap=True)
-        for part in (self.title, self.price, self.figures, self.words):
-            self.add(part)
+        self.header.addWidget(self.change)
+        self.glossary_button = GlossaryButton()
+        self.header.addWidget(self.glossary_button)
+        self.title = create_label("", "label", wrap=True)
+        self.price = create_label("", "price")
+        self.figures = create_label("", "quiet", wrap=True)
+        self.notes_label = create_label("", "caption", wrap=True)
+        for widget in (self.title, self.price, self.figures, self.notes_label):
+            self.add(widget)
         self.body.addStretch(1)
         hint = tr("Use this design; you can undo this")
-        self.take = button(tr("Select"), name=f"take-{kind}", hint=hint)
-        self.take.setAccessibleName(tr("Select: {name}", name=heading))
-        self.body.addWidget(self.take, 0, Qt.AlignmentFlag.AlignLeft)
+        self.select_button = create_button(tr("Select"), name=f"take-{kind}", hint=hint)
+        self.select_button.setAccessibleName(tr("Select: {name}", name=heading))
+        self.body.addWidget(self.select_button, 0, Qt.AlignmentFlag.AlignLeft)
         self._chosen, self._heading = chosen, heading
-        self.take.setVisible(not chosen)
+        self.select_button.setVisible(not chosen)
 
-    def show_awaited(self) -> None:
+    def show_pending(self) -> None:
         """Show a placeholder while the variant is being computed."""
-        for part in (self.price, self.figures, self.change, self.words):
-            part.setText("")
+        for widget in (self.price, self.figures, self.change, self.notes_label):
+            widget.setText("")
         self.title.setText(tr("Calculating …"))
-        self.take.hide()
-        self._name(self.title.text())
+        self.select_button.hide()
+        self._update_accessible_name(self.title.text())
 
     def show_figures(
-        self, found: Figures, words: list[str], voice: Voice, away: Difference | None = None, said: Sequence[Text] = ()
+        self,
+        figures: DesignSummary,
+        notes: list[str],
+        formatter: Formatter,
+        difference: Difference | None = None,
+        glossary_texts: Sequence[Text] = (),
     ) -> None:
         """Show a design and its difference from the recommended one; ``glossary_texts`` are searched for terms."""
-        self.about.tell(TOPOLOGIES[found.topology], *said)
-        self.take.setVisible(not self._chosen)
-        name = shown(TOPOLOGIES[found.topology])
+        self.glossary_button.set_texts(TOPOLOGY_LABELS[figures.topology], *glossary_texts)
+        self.select_button.setVisible(not self._chosen)
+        name = localise(TOPOLOGY_LABELS[figures.topology])
         self.title.setText(
             tr("{topology}, 1 node", topology=name)
-            if found.nodes == 1
-            else tr("{topology}, {n:node|nodes}", topology=name, n=found.nodes)
+            if figures.nodes == 1
+            else tr("{topology}, {n:node|nodes}", topology=name, n=figures.nodes)
         )
-        self.price.setText(voice.money(found.total_net))
+        self.price.setText(formatter.money(figures.total_net))
         parts = [
-            (tr("{n:core|cores}", n=found.cores), away and away.cores and shown(number(away.cores))),
             (
-                tr("{size:size} memory", size=found.memory_bytes),
-                away and away.memory_bytes and shown(size(away.memory_bytes)),
+                tr("{n:core|cores}", n=figures.cores),
+                difference and difference.cores and localise(signed_number(difference.cores)),
             ),
             (
-                tr("{size:size} usable", size=found.usable_bytes),
-                away and away.usable_bytes and shown(size(away.usable_bytes)),
+                tr("{size:size} memory", size=figures.memory_bytes),
+                difference and difference.memory_bytes and localise(signed_size(difference.memory_bytes)),
+            ),
+            (
+                tr("{size:size} usable", size=figures.usable_bytes),
+                difference and difference.usable_bytes and localise(signed_size(difference.usable_bytes)),
             ),
         ]
         lines = [f"{text} ({change})" if change else text for text, change in parts]
-        if away is not None and away.nodes:
-            lines.insert(0, shown(nodes(away.nodes)))
+        if difference is not None and difference.nodes:
+            lines.insert(0, localise(signed_nodes(difference.nodes)))
         self.figures.setText("\n".join(lines))
-        self.words.setText("\n".join(words))
-        self.change.setText("" if away is None else change_words(away.total_net, voice))
-        self._name(self.title.text(), self.price.text(), self.change.text(), *lines, *words)
+        self.notes_label.setText("\n".join(notes))
+        self.change.setText("" if difference is None else format_price_change(difference.total_net, formatter))
+        self._update_accessible_name(self.title.text(), self.price.text(), self.change.text(), *lines, *notes)
 
-    def _name(self, *parts: str) -> None:
+    def _update_accessible_name(self, *parts: str) -> None:
         self.setAccessibleName(f"{self._heading}: {'. '.join(part.removesuffix('.') for part in parts if part)}")
 
 
-class Variants(QWidget):
+class VariantsPanel(QWidget):
     """The economy, recommended and growth variants side by side, with the progress of the search."""
 
-    taken = Signal(object)
+    variant_chosen = Signal(object)
 
-    def __init__(self, explorer: Explorer) -> None:
+    def __init__(self, explorer: WhatIfExplorer) -> None:
         super().__init__()
         self._explorer = explorer
         column = QVBoxLayout(self)
         column.setContentsMargins(0, 0, 0, 0)
         column.setSpacing(10)
-        self._cards = Columns(3, gaps=(12, 12), fill=True)
+        self._cards = ResponsiveColumns(3, gaps=(12, 12), fill=True)
         self.economy = VariantCard("economy", tr("Economy"))
-        self.own = VariantCard("recommended", tr("Recommended"), chosen=True)
+        self.recommended = VariantCard("recommended", tr("Recommended"), chosen=True)
         self.growth = VariantCard("growth", tr("Growth"))
-        self._shown: dict[VariantCard, Variant] = {}
-        for card in (self.economy, self.own, self.growth):
+        self._variants_by_card: dict[VariantCard, Variant] = {}
+        for card in (self.economy, self.recommended, self.growth):
             self._cards.add(card)
-            card.take.clicked.connect(self._on_take)
+            card.select_button.clicked.connect(self._on_select)
         column.addWidget(self._cards)
-        column.addWidget(self._progress_row())
+        column.addWidget(self._build_progress_row())
         self.relaxation = Notice()
         column.addWidget(self.relaxation)
 
-    def _progress_row(self) -> QWidget:
+    def _build_progress_row(self) -> QWidget:
         self.progress_box = QWidget()
         row = QHBoxLayout(self.progress_box)
         row.setContentsMargins(0, 0, 0, 0)
-        self.progress_words = label("", "caption")
-        self.progress = Progress(tr("Evaluating alternatives"))
-        self.stop_button = button(tr("Cancel"), "link", name="explore-stop")
+        self.progress_label = create_label("", "caption")
+        self.progress = DeferredProgressBar(tr("Evaluating alternatives"))
+        self.stop_button = create_button(tr("Cancel"), "link", name="explore-stop")
         self.stop_button.clicked.connect(self._explorer.cancel)
         # Keep the row's height while the button is hidden.
-        kept = self.stop_button.sizePolicy()
-        kept.setRetainSizeWhenHidden(True)
-        self.stop_button.setSizePolicy(kept)
-        self.again_button = button(tr("Evaluate alternatives"), "link", name="explore-again")
-        self.again_button.clicked.connect(self._explorer.again)
-        row.addWidget(self.progress_words)
+        size_policy = self.stop_button.sizePolicy()
+        size_policy.setRetainSizeWhenHidden(True)
+        self.stop_button.setSizePolicy(size_policy)
+        self.restart_button = create_button(tr("Evaluate alternatives"), "link", name="explore-again")
+        self.restart_button.clicked.connect(self._explorer.restart)
+        row.addWidget(self.progress_label)
         row.addWidget(self.progress, 1)
         row.addWidget(self.stop_button)
-        row.addWidget(self.again_button)
+        row.addWidget(self.restart_button)
         return self.progress_box
 
     def show_progress(self) -> None:
         """Show the progress of the search, or that it was cancelled."""
         explorer = self._explorer
         running = explorer.running
-        self.progress_box.setVisible(running or explorer.given_up or explorer.tried > 0)
-        for part in (self.progress, self.stop_button):
-            part.setVisible(running)
-        self.again_button.setVisible(not running and explorer.given_up)
-        self.progress_words.setText(
-            tr("Evaluating alternatives: {n}", n=explorer.tried)
+        self.progress_box.setVisible(running or explorer.is_cancelled or explorer.trial_count > 0)
+        for widget in (self.progress, self.stop_button):
+            widget.setVisible(running)
+        self.restart_button.setVisible(not running and explorer.is_cancelled)
+        self.progress_label.setText(
+            tr("Evaluating alternatives: {n}", n=explorer.trial_count)
             if running
             else tr("Alternatives were not evaluated.")
-            if explorer.given_up
-            else tr("Alternatives evaluated: {n}", n=explorer.tried)
+            if explorer.is_cancelled
+            else tr("Alternatives evaluated: {n}", n=explorer.trial_count)
         )
-        self.progress.setMaximum(max(USUAL, explorer.tried))
-        self.progress.setValue(explorer.tried)
+        self.progress.setMaximum(max(TYPICAL_TRIAL_COUNT, explorer.trial_count))
+        self.progress.setValue(explorer.trial_count)
 
-    def show_assessment(self, assessment: Assessment, own: Figures | None, voice: Voice) -> None:
+    def show_assessment(self, assessment: Assessment, recommended: DesignSummary | None, formatter: Formatter) -> None:
         """Show the recommended design and its variants."""
-        found = assessment.exploration
+        exploration = assessment.exploration
         # Reserve space for pending variants so that the layout does not shift when they arrive.
-        awaited = found is None and own is not None and not self._explorer.given_up
-        self._cards.setMinimumHeight(_ROOM if own is not None else 0)
-        self.own.setVisible(own is not None)
-        if own is not None:
-            words = [shown(assessment.best.ranking)] if assessment.best else []
-            if found is not None and found.lasts_until is not None:
-                words.append(tr("Sufficient until {day}.", day=i18n.day(found.lasts_until)))
-            self.own.show_figures(own, words, voice)
+        is_pending = exploration is None and recommended is not None and not self._explorer.is_cancelled
+        self._cards.setMinimumHeight(_MIN_CARDS_HEIGHT if recommended is not None else 0)
+        self.recommended.setVisible(recommended is not None)
+        if recommended is not None:
+            notes = [localise(assessment.best.ranking)] if assessment.best else []
+            if exploration is not None and exploration.lasts_until is not None:
+                notes.append(tr("Sufficient until {day}.", day=i18n.format_date(exploration.lasts_until)))
+            self.recommended.show_figures(recommended, notes, formatter)
         for card, kind in ((self.economy, "economy"), (self.growth, "growth")):
-            variant = next((one for one in found.variants if one.kind == kind), None) if found else None
-            card.setVisible(variant is not None or awaited)
-            if awaited:
-                card.show_awaited()
+            variant = (
+                next((candidate for candidate in exploration.variants if candidate.kind == kind), None)
+                if exploration
+                else None
+            )
+            card.setVisible(variant is not None or is_pending)
+            if is_pending:
+                card.show_pending()
             if variant is not None:
-                self._shown[card] = variant
-                said = (*variant.given_up, *variant.gained)
-                card.show_figures(variant.figures, _words(variant), voice, variant.difference, said)
-        self._cards.arrange()
-        short = assessment.best is None or assessment.best.verdict is Verdict.OVER_BUDGET
-        self._show_relaxation(found.relaxation if found else None, voice)
-        if found is None and short and not self._explorer.given_up:
-            self.relaxation.tell("warning", tr("Smallest change that makes a design possible"), tr("Calculating …"))
+                self._variants_by_card[card] = variant
+                trade_offs = (*variant.given_up, *variant.gained)
+                card.show_figures(variant.figures, _variant_notes(variant), formatter, variant.difference, trade_offs)
+        self._cards.arrange_widgets()
+        needs_relaxation = assessment.best is None or assessment.best.verdict is Verdict.OVER_BUDGET
+        self._show_relaxation(exploration.relaxation if exploration else None, formatter)
+        if exploration is None and needs_relaxation and not self._explorer.is_cancelled:
+            self.relaxation.set_message(
+                "warning", tr("Smallest change that makes a design possible"), tr("Calculating …")
+            )
             self.relaxation.show()
 
-    def _on_take(self) -> None:
-        card = next((card for card in self._shown if card.take is self.sender()), None)
+    def _on_select(self) -> None:
+        card = next((card for card in self._variants_by_card if card.select_button is self.sender()), None)
         if card is not None:
-            self.taken.emit(self._shown[card])
+            self.variant_chosen.emit(self._variants_by_card[card])
 
-    def _show_relaxation(self, one: Relaxation | None, voice: Voice) -> None:
-        self.relaxation.setVisible(one is not None and one.figures is not None)
-        if one is not None and one.figures is not None:
-            price = voice.money(one.figures.total_net)
-            text = tr("{text}: this makes a design possible, at {price}.", text=shown(one.text), price=price)
-            lost = "\n".join(shown(text) for text in one.consequences)
-            terms = (one.text, *one.consequences)
-            self.relaxation.tell("warning", tr("Smallest change that makes a design possible"), text, lost, terms)
+    def _show_relaxation(self, relaxation: Relaxation | None, formatter: Formatter) -> None:
+        self.relaxation.setVisible(relaxation is not None and relaxation.figures is not None)
+        if relaxation is not None and relaxation.figures is not None:
+            price = formatter.money(relaxation.figures.total_net)
+            text = tr("{text}: this makes a design possible, at {price}.", text=localise(relaxation.text), price=price)
+            consequences = "\n".join(localise(text) for text in relaxation.consequences)
+            terms = (relaxation.text, *relaxation.consequences)
+            self.relaxation.set_message(
+                "warning", tr("Smallest change that makes a design possible"), text, consequences, terms
+            )
 
 
-def _words(variant: Variant) -> list[str]:
-    words = [tr("Trade-off: {text}", text=shown(text)) for text in variant.given_up]
-    words += [tr("Benefit: {text}", text=shown(text)) for text in variant.gained]
+def _variant_notes(variant: Variant) -> list[str]:
+    notes = [tr("Trade-off: {text}", text=localise(text)) for text in variant.given_up]
+    notes += [tr("Benefit: {text}", text=localise(text)) for text in variant.gained]
     if variant.lasts_until is not None:
-        words.append(tr("Sufficient until {day}.", day=i18n.day(variant.lasts_until)))
-    return words
+        notes.append(tr("Sufficient until {day}.", day=i18n.format_date(variant.lasts_until)))
+    return notes
 
 
-class Levers(Card):
+class PriceSensitivityCard(Card):
     """A tornado chart of the inputs that affect the price, and the cost of each requirement."""
 
     def __init__(self) -> None:
         super().__init__(tr("Price drivers"))
-        self.hint = label("", "caption", wrap=True)
-        self.picture = Drawing(tr("Bars on either side of the recommended price"))
-        self.relaxed_head = label(tr("Relaxing one requirement"), "label")
+        self.hint = create_label("", "caption", wrap=True)
+        self.chart = SceneWidget(tr("Bars on either side of the recommended price"))
+        self.relaxations_heading = create_label(tr("Relaxing one requirement"), "label")
         self._grid = QGridLayout()
         self._grid.setHorizontalSpacing(16)
         self._grid.setVerticalSpacing(6)
         self._grid.setColumnStretch(0, 1)
-        self._line = rule()
-        for part in (self.hint, self.picture, self._line, self.relaxed_head):
-            self.add(part)
+        self._separator = create_separator()
+        for widget in (self.hint, self.chart, self._separator, self.relaxations_heading):
+            self.add(widget)
         self.body.addLayout(self._grid)
 
-    def show_exploration(self, found: Exploration, voice: Voice) -> None:
+    def show_exploration(self, exploration: Exploration, formatter: Formatter) -> None:
         """Show the inputs with the largest price effect, and the effect of relaxing each requirement."""
-        swings = [Swing(shown(one.title), one.less_net, one.more_net) for one in found.moving[:_MOST_SWINGS]]
-        for part in (self.hint, self.picture, self._line):
-            part.setVisible(bool(swings))
-        self.setVisible(bool(swings or found.relaxations))
+        swings = [
+            PriceSwing(localise(sensitivity.title), sensitivity.less_net, sensitivity.more_net)
+            for sensitivity in exploration.moving[:_MAX_SENSITIVITY_BARS]
+        ]
+        for widget in (self.hint, self.chart, self._separator):
+            widget.setVisible(bool(swings))
+        self.setVisible(bool(swings or exploration.relaxations))
 
-        def picture(measure: Measure, width: float) -> Scene:
-            return swing_scene(swings, voice, measure, width)
+        def build_scene(measure: TextMeasurer, width: float) -> Scene:
+            return swing_scene(swings, formatter, measure, width)
 
         self.hint.setText(
-            tr("How the price changes when an input is {share:percent} lower or higher.", share=found.share)
+            tr("How the price changes when an input is {share:percent} lower or higher.", share=exploration.share)
         )
-        self.picture.show_scene(picture)
-        said = "; ".join(f"{one.name}: {_said(one, voice)}" for one in swings)
-        self.picture.setAccessibleDescription(said)
-        clear(self._grid)
-        self.relaxed_head.setVisible(bool(found.relaxations))
-        for row, one in enumerate(found.relaxations):
-            worse = "\n".join([shown(one.text), *(shown(text) for text in one.consequences)])
-            change = _changed(one, voice)
-            self._grid.addWidget(label(worse, "small", wrap=True), row, 0)
+        self.chart.show_scene(build_scene)
+        description = "; ".join(f"{swing.name}: {_describe_swing(swing, formatter)}" for swing in swings)
+        self.chart.setAccessibleDescription(description)
+        clear_layout(self._grid)
+        self.relaxations_heading.setVisible(bool(exploration.relaxations))
+        for row, relaxation in enumerate(exploration.relaxations):
+            consequences = "\n".join([localise(relaxation.text), *(localise(text) for text in relaxation.consequences)])
+            change = _format_price_effect(relaxation, formatter)
+            self._grid.addWidget(create_label(consequences, "small", wrap=True), row, 0)
             right = Qt.AlignmentFlag.AlignRight | Qt.AlignmentFlag.AlignTop
-            self._grid.addWidget(label(change, "small"), row, 1, right)
+            self._grid.addWidget(create_label(change, "small"), row, 1, right)
 
 
-def _changed(one: Relaxation, voice: Voice) -> str:
+def _format_price_effect(relaxation: Relaxation, formatter: Formatter) -> str:
     """Format a relaxation's price change, or the new price if no design was possible before."""
-    if one.figures is None:
+    if relaxation.figures is None:
         return tr("no design")
-    if one.difference_net is None:
-        return voice.money(one.figures.total_net)
-    return change_words(one.difference_net, voice)
+    if relaxation.difference_net is None:
+        return formatter.money(relaxation.figures.total_net)
+    return format_price_change(relaxation.difference_net, formatter)
 
 
-def _said(one: Swing, voice: Voice) -> str:
-    ends = (tr("no design") if each is None else change_words(each, voice) for each in (one.less, one.more))
+def _describe_swing(swing: PriceSwing, formatter: Formatter) -> str:
+    ends = (
+        tr("no design") if change is None else format_price_change(change, formatter)
+        for change in (swing.less, swing.more)
+    )
     return ", ".join(ends)

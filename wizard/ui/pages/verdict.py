@@ -5,27 +5,27 @@ from __future__ import annotations
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QHBoxLayout, QVBoxLayout, QWidget
 
-from wizard.documents.words import Voice
-from wizard.flow.offer.accepted_warnings import still_open
-from wizard.flow.results.verdict import findings, line_price, question
+from wizard.documents.words import Formatter
+from wizard.flow.offer.accepted_warnings import unaccepted_findings
+from wizard.flow.results.verdict import describe_line_price, verdict_findings, verdict_question
 from wizard.model.assessment import Assessment
-from wizard.model.existing import Extension, Standing
-from wizard.model.names import TOPOLOGIES
+from wizard.model.existing import ExistingAssessment, Extension
+from wizard.model.names import TOPOLOGY_LABELS
 from wizard.ui.pages.page import Page
-from wizard.ui.runtime.scheduler import Steps
+from wizard.ui.runtime.scheduler import WorkSteps
 from wizard.ui.state.session import Session
 from wizard.ui.text import i18n
-from wizard.ui.text.i18n import shown, tr
-from wizard.ui.theme import dress
-from wizard.ui.widgets.base import GAP, Card, clear, label
-from wizard.ui.widgets.columns import Columns
-from wizard.ui.widgets.fold import Fold
-from wizard.ui.widgets.results.extension_cards import Ways
-from wizard.ui.widgets.results.findings import Findings
-from wizard.ui.widgets.results.runway import Chart, Dates
-from wizard.ui.widgets.tab_order import put_in_order
+from wizard.ui.text.i18n import localise, tr
+from wizard.ui.theme import apply_style_sheet
+from wizard.ui.widgets.base import CARD_GAP, Card, clear_layout, create_label
+from wizard.ui.widgets.columns import ResponsiveColumns
+from wizard.ui.widgets.fold import CollapsibleSection
+from wizard.ui.widgets.results.extension_cards import ExtensionCards
+from wizard.ui.widgets.results.findings import FindingList
+from wizard.ui.widgets.results.runway import RunwayChart, RunwayTable
+from wizard.ui.widgets.tab_order import set_visual_tab_order
 
-_LEAST = 340
+_MIN_COLUMN_WIDTH = 340
 """Width below which the runway table and chart are stacked vertically."""
 
 
@@ -35,9 +35,9 @@ class ResultPage(Page):
     shows_assessment = True
     verdict: VerdictView | None = None
 
-    def showing(self) -> Steps:
+    def refresh_in_steps(self) -> WorkSteps:
         """Show the verdict, creating its view on first use."""
-        yield from super().showing()
+        yield from super().refresh_in_steps()
         assessment = self.session.assessment
         self.head.setVisible(assessment is None or assessment.extension is None)
         if assessment is None or assessment.existing is None:
@@ -47,11 +47,11 @@ class ResultPage(Page):
         if self.verdict is None:
             self.verdict = VerdictView(self.session)
             self.column.insertWidget(0, self.verdict)
-            dress(self.verdict)
+            apply_style_sheet(self.verdict)
             yield
         self.verdict.show()
-        yield from self.verdict.showing(assessment, assessment.existing)
-        put_in_order(self)
+        yield from self.verdict.refresh_in_steps(assessment, assessment.existing)
+        set_visual_tab_order(self)
 
 
 class VerdictView(QWidget):
@@ -60,76 +60,86 @@ class VerdictView(QWidget):
     def __init__(self, session: Session) -> None:
         super().__init__()
         self._session = session
-        self._keeps: bool | None = None
-        self._question, self.answer = label("", "lead", wrap=True), label("", "title", wrap=True)
-        self._because = label("", wrap=True)
-        head = QVBoxLayout()
-        head.setSpacing(4)
-        for words in (self._question, self.answer, self._because):
-            head.addWidget(words)
-        self._dates, self._chart = Dates(), Chart()
-        self._until = Columns(2, _LEAST, gaps=(12, 12))
-        self._until.add(self._dates)
-        self._until.add(self._chart)
-        self._ways = Ways(session)
-        self._bought, self._bill = Card(tr("Items to buy")), QVBoxLayout()
-        self._bought.body.addLayout(self._bill)
-        self._found, self._findings = Fold("", name="server-findings"), Findings()
-        self._found.body.addWidget(self._findings)
-        self._tried = Fold(tr("Each topology on these servers"), name="server-topologies")
+        self._last_keep_nodes: bool | None = None
+        self._question, self.answer = create_label("", "lead", wrap=True), create_label("", "title", wrap=True)
+        self._reason = create_label("", wrap=True)
+        header = QVBoxLayout()
+        header.setSpacing(4)
+        for text_label in (self._question, self.answer, self._reason):
+            header.addWidget(text_label)
+        self._runway_table, self._runway_chart = RunwayTable(), RunwayChart()
+        self._runway_columns = ResponsiveColumns(2, _MIN_COLUMN_WIDTH, gaps=(12, 12))
+        self._runway_columns.add(self._runway_table)
+        self._runway_columns.add(self._runway_chart)
+        self._extension_cards = ExtensionCards(session)
+        self._purchase_card, self._bill_layout = Card(tr("Items to buy")), QVBoxLayout()
+        self._purchase_card.body.addLayout(self._bill_layout)
+        self._findings_section, self._findings = CollapsibleSection("", name="server-findings"), FindingList()
+        self._findings_section.body.addWidget(self._findings)
+        self._topologies_section = CollapsibleSection(tr("Each topology on these servers"), name="server-topologies")
         column = QVBoxLayout(self)
         column.setContentsMargins(0, 0, 0, 0)
-        column.setSpacing(GAP)
-        column.addLayout(head)
-        for part in (self._until, self._ways, self._bought, self._found, self._tried):
-            column.addWidget(part)
+        column.setSpacing(CARD_GAP)
+        column.addLayout(header)
+        for widget in (
+            self._runway_columns,
+            self._extension_cards,
+            self._purchase_card,
+            self._findings_section,
+            self._topologies_section,
+        ):
+            column.addWidget(widget)
 
-    def showing(self, assessment: Assessment, standing: Standing) -> Steps:
+    def refresh_in_steps(self, assessment: Assessment, existing: ExistingAssessment) -> WorkSteps:
         """Show a verdict in event-loop steps."""
-        session, voice = self._session, Voice(i18n.current(), assessment.currency)
+        session, formatter = self._session, Formatter(i18n.current_language(), assessment.currency)
         project = session.assessed_project or session.project
-        self._question.setText(shown(question(project)))
-        self.answer.setText(shown(standing.answer))
-        self._because.setText(shown(standing.because))
-        self._until.setVisible(bool(standing.lasting))
-        for part in (self._dates, self._chart):
-            part.show_standing(assessment, standing, voice)
+        self._question.setText(localise(verdict_question(project)))
+        self.answer.setText(localise(existing.answer))
+        self._reason.setText(localise(existing.because))
+        self._runway_columns.setVisible(bool(existing.lasting))
+        for widget in (self._runway_table, self._runway_chart):
+            widget.show_existing_assessment(assessment, existing, formatter)
         yield
-        self._until.arrange()
-        self._ways.show_assessment(assessment, voice)
+        self._runway_columns.arrange_widgets()
+        self._extension_cards.show_assessment(assessment, formatter)
         yield
-        self._show_bought(None if session.plain else assessment.extension, voice)
-        self._show_tried(standing)
+        self._show_purchases(None if session.plain else assessment.extension, formatter)
+        self._show_topology_results(existing)
         yield
-        found = still_open(project.offer, findings(assessment))
-        self._found.say(tr("Warnings and advice for these servers: {n}", n=len(found)))
-        self._found.setVisible(bool(found))
-        if self._keeps != project.existing.keep_nodes:
+        open_findings = unaccepted_findings(project.offer, verdict_findings(assessment))
+        self._findings_section.set_title(tr("Warnings and advice for these servers: {n}", n=len(open_findings)))
+        self._findings_section.setVisible(bool(open_findings))
+        if self._last_keep_nodes != project.existing.keep_nodes:
             # Collapse the findings for users who buy everything new; they only need the design.
-            self._keeps = project.existing.keep_nodes
-            self._found.button.setChecked(self._keeps and not session.plain)
-        yield from self._findings.showing(found)
+            self._last_keep_nodes = project.existing.keep_nodes
+            self._findings_section.button.setChecked(self._last_keep_nodes and not session.plain)
+        yield from self._findings.refresh_in_steps(open_findings)
 
-    def _show_bought(self, way: Extension | None, voice: Voice) -> None:
-        lines = [] if way is None else [line for line in way.bill if line.group != "kept"]
-        self._bought.hide()
-        clear(self._bill)
+    def _show_purchases(self, extension: Extension | None, formatter: Formatter) -> None:
+        lines = [] if extension is None else [line for line in extension.bill if line.group != "kept"]
+        self._purchase_card.hide()
+        clear_layout(self._bill_layout)
         for line in lines:
             row = QHBoxLayout()
-            row.addWidget(label(f"{voice.number(line.quantity)} × {shown(line.text)}", wrap=True), 1)
-            row.addWidget(label(shown(line_price(line, voice.currency)), "amount"), 0, Qt.AlignmentFlag.AlignTop)
-            self._bill.addLayout(row)
-        self._bought.setVisible(bool(lines))
+            row.addWidget(create_label(f"{formatter.number(line.quantity)} × {localise(line.text)}", wrap=True), 1)
+            row.addWidget(
+                create_label(localise(describe_line_price(line, formatter.currency)), "amount"),
+                0,
+                Qt.AlignmentFlag.AlignTop,
+            )
+            self._bill_layout.addLayout(row)
+        self._purchase_card.setVisible(bool(lines))
 
-    def _show_tried(self, standing: Standing) -> None:
-        self._tried.setVisible(bool(standing.tried) and not self._session.plain)
-        clear(self._tried.body)
+    def _show_topology_results(self, existing: ExistingAssessment) -> None:
+        self._topologies_section.setVisible(bool(existing.tried) and not self._session.plain)
+        clear_layout(self._topologies_section.body)
         card = Card()
-        for one in sorted(standing.tried, key=lambda one: (one.id is not standing.topology, bool(one.reasons))):
-            name = shown(TOPOLOGIES[one.id])
-            if one.id is standing.topology:
+        for trial in sorted(existing.tried, key=lambda trial: (trial.id is not existing.topology, bool(trial.reasons))):
+            name = localise(TOPOLOGY_LABELS[trial.id])
+            if trial.id is existing.topology:
                 name = tr("{topology}: the result applies to this one", topology=name)
-            card.add(label(name, "label", wrap=True))
-            words = " ".join(shown(reason.text) for reason in one.reasons)
-            card.add(label(words or tr("The servers are sufficient."), "quiet", wrap=True))
-        self._tried.body.addWidget(card)
+            card.add(create_label(name, "label", wrap=True))
+            reasons = " ".join(localise(reason.text) for reason in trial.reasons)
+            card.add(create_label(reasons or tr("The servers are sufficient."), "quiet", wrap=True))
+        self._topologies_section.body.addWidget(card)

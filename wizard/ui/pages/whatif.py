@@ -4,19 +4,19 @@ from __future__ import annotations
 
 from PySide6.QtWidgets import QHBoxLayout, QVBoxLayout
 
-from wizard.flow.results.pins import against, pinned, released
+from wizard.flow.results.pins import clear_pins, pin_conflicts, pinned_fields
 from wizard.model.text import Text
 from wizard.ui.state.session import Session
-from wizard.ui.text.i18n import shown, tr
-from wizard.ui.widgets.base import Card, button, clear
-from wizard.ui.widgets.fields.form import ChoiceField, Field, Grid
-from wizard.ui.widgets.fields.pins import TOPOLOGY_OPTIONS, part_fields
+from wizard.ui.text.i18n import localise, tr
+from wizard.ui.widgets.base import Card, clear_layout, create_button
+from wizard.ui.widgets.fields.form import ChoiceField, FieldGrid, FormField
+from wizard.ui.widgets.fields.pins import TOPOLOGY_OPTIONS, create_pin_fields
 from wizard.ui.widgets.notice import Notice
 
-_MOST_REASONS = 4
+_MAX_REASONS = 4
 
 
-class WhatIf(Card):
+class WhatIfCard(Card):
     """Fields that pin parts of the design; each change can be undone like any other edit."""
 
     def __init__(self, session: Session) -> None:
@@ -25,20 +25,20 @@ class WhatIf(Card):
             tr("Make a choice to see immediately how the design and price change. You can undo it."),
         )
         self._session = session
-        self.fields: list[Field] = [
+        self.fields: list[FormField] = [
             ChoiceField(session, "preferences.topology", Text("Topology"), TOPOLOGY_OPTIONS),
-            *part_fields(session),
+            *create_pin_fields(session),
         ]
-        grid = Grid(3)
+        grid = FieldGrid(3)
         for field in self.fields:
             grid.add(field)
         self.add(grid)
         self._reasons = QVBoxLayout()
         self.body.addLayout(self._reasons)
         row = QHBoxLayout()
-        self.undo_button = button("", name="whatif-undo")
+        self.undo_button = create_button("", name="whatif-undo")
         self.undo_button.clicked.connect(session.undo)
-        self.release_button = button(tr("Clear all choices"), name="whatif-release")
+        self.release_button = create_button(tr("Clear all choices"), name="whatif-release")
         self.release_button.clicked.connect(self._on_release)
         row.addWidget(self.undo_button)
         row.addWidget(self.release_button)
@@ -50,21 +50,21 @@ class WhatIf(Card):
         session = self._session
         for field in self.fields:
             field.refresh()
-        self.release_button.setEnabled(bool(pinned(session.project)))
+        self.release_button.setEnabled(bool(pinned_fields(session.project)))
         name = session.undo_name
         self.undo_button.setEnabled(name is not None)
-        self.undo_button.setText(tr("Undo") if name is None else tr("Undo: {name}", name=shown(name)[:40]))
+        self.undo_button.setText(tr("Undo") if name is None else tr("Undo: {name}", name=localise(name)[:40]))
         self.undo_button.setAccessibleName(self.undo_button.text())
-        clear(self._reasons)
+        clear_layout(self._reasons)
         if session.assessment is None:
-            faults = session.why_not() if pinned(session.project) else ""
+            faults = session.sizing_error_text() if pinned_fields(session.project) else ""
             if faults:
                 self._reasons.addWidget(Notice("blocker", tr("This cannot be built"), faults))
             return
-        for reason in against(session.project, session.assessment)[:_MOST_REASONS]:
+        for reason in pin_conflicts(session.project, session.assessment)[:_MAX_REASONS]:
             self._reasons.addWidget(
-                Notice("blocker", tr("This cannot be built"), shown(reason.text), reason.source, [reason.text])
+                Notice("blocker", tr("This cannot be built"), localise(reason.text), reason.source, [reason.text])
             )
 
     def _on_release(self) -> None:
-        self._session.change(released(self._session.project), Text("Choices cleared"))
+        self._session.apply_change(clear_pins(self._session.project), Text("Choices cleared"))

@@ -10,11 +10,11 @@ from typing import Any, ParamSpec
 
 from PySide6.QtCore import QTimer
 
-_Given = ParamSpec("_Given")
+_Params = ParamSpec("_Params")
 _reported: set[str] = set()
 
 
-def guarded(handler: Callable[_Given, None]) -> Callable[_Given, None]:
+def guard_exceptions(handler: Callable[_Params, None]) -> Callable[_Params, None]:
     """Catch an event handler's exceptions and report each one once, after control returns to the event loop.
 
     An exception that escapes a paint event crashes the process: its traceback keeps the painter alive while the paint
@@ -22,19 +22,19 @@ def guarded(handler: Callable[_Given, None]) -> Callable[_Given, None]:
     """
 
     @wraps(handler)
-    def safe(*given: _Given.args, **named: _Given.kwargs) -> None:
+    def wrapper(*args: _Params.args, **kwargs: _Params.kwargs) -> None:
         try:
-            handler(*given, **named)
+            handler(*args, **kwargs)
         except Exception as error:  # noqa: BLE001 - every exception is reported, none may reach Qt
             traceback.clear_frames(error.__traceback__)  # releases the painter
-            place = f"{handler.__qualname__}: {error!r}"
-            if place not in _reported:  # a failing paint event repeats constantly
-                _reported.add(place)
+            signature = f"{handler.__qualname__}: {error!r}"
+            if signature not in _reported:  # a failing paint event repeats constantly
+                _reported.add(signature)
                 _report_later(error)
 
-    return safe
+    return wrapper
 
 
 def _report_later(error: BaseException) -> None:
-    details: tuple[Any, ...] = (type(error), error, error.__traceback__)
-    QTimer.singleShot(0, lambda: sys.excepthook(*details))
+    exc_info: tuple[Any, ...] = (type(error), error, error.__traceback__)
+    QTimer.singleShot(0, lambda: sys.excepthook(*exc_info))

@@ -8,16 +8,16 @@ from typing import Any
 from PySide6.QtGui import QImage
 
 from wizard.checkpoint import with_checkpoints
-from wizard.documents.pdfium import pdfium
+from wizard.documents.pdfium import exclusive_pdfium
 
 
-def page_images(content: bytes, width: float) -> list[QImage]:
+def render_page_images(content: bytes, width: float) -> list[QImage]:
     """Render each page of a PDF at ``width`` pixels."""
-    with pdfium() as library, closing(library.PdfDocument(content)) as document:
-        return [_image(document, number, width) for number in with_checkpoints(range(len(document)))]
+    with exclusive_pdfium() as library, closing(library.PdfDocument(content)) as document:
+        return [_render_page(document, number, width) for number in with_checkpoints(range(len(document)))]
 
 
-def _image(document: Any, number: int, width: float) -> QImage:
+def _render_page(document: Any, number: int, width: float) -> QImage:
     # Close explicitly: the garbage collector would do it later, possibly while another thread renders.
     with (
         closing(document[number]) as page,

@@ -14,36 +14,36 @@ from PySide6.QtCore import QObject, QRect, QTimer
 from PySide6.QtWidgets import QWidget
 from shiboken6 import isValid
 
-from wizard.ui.runtime.responsiveness import take_turn
+from wizard.ui.runtime.responsiveness import mark_gui_busy
 
-Steps: TypeAlias = Generator[None, None, None]
+WorkSteps: TypeAlias = Generator[None, None, None]
 
 
-class Turns(QObject):
+class StepScheduler(QObject):
     """Runs one generator step by step; starting another replaces an unfinished one."""
 
     def __init__(self, parent: QObject | None = None) -> None:
         super().__init__(parent)
-        self._steps: Steps | None = None
+        self._steps: WorkSteps | None = None
         # Restarted for each step: a repeating timer would fire before other timers that became due meanwhile.
         self._timer = QTimer(self, singleShot=True, interval=0)
-        self._timer.timeout.connect(self._turn)
+        self._timer.timeout.connect(self._run_next_step)
 
     @property
     def busy(self) -> bool:
         """Whether steps are left."""
         return self._steps is not None
 
-    def run(self, steps: Steps) -> None:
+    def run(self, steps: WorkSteps) -> None:
         """Run the first step now and one more in each event-loop iteration."""
         self.stop()
         self._steps = steps
-        self._turn()
+        self._run_next_step()
 
-    def finish(self) -> None:
+    def run_remaining(self) -> None:
         """Run all remaining steps immediately."""
         while self.busy:
-            self._turn()
+            self._run_next_step()
 
     def stop(self) -> None:
         """Abandon the remaining steps and close the generator, so that it cleans up."""
@@ -52,18 +52,18 @@ class Turns(QObject):
         if steps is not None and getgeneratorstate(steps) != GEN_RUNNING:
             steps.close()
 
-    def _turn(self) -> None:
+    def _run_next_step(self) -> None:
         steps = self._steps
         if steps is None:
             return
-        take_turn()
+        mark_gui_busy()
         try:
             next(steps)
-        except BaseException as end:
+        except BaseException as error:
             # The step may have called run() with a new generator, which must keep running.
             if self._steps is steps:
                 self.stop()
-            if not isinstance(end, StopIteration):
+            if not isinstance(error, StopIteration):
                 raise
         else:
             if self._steps is steps:
@@ -72,28 +72,28 @@ class Turns(QObject):
                 steps.close()
 
 
-def set_stage(part: QWidget, place: QRect) -> None:
+def show_in_background(widget: QWidget, geometry: QRect) -> None:
     """Show a widget behind the others while it is built: Qt only styles and lays out visible widgets."""
-    part.setUpdatesEnabled(False)
-    part.setGeometry(place)
-    part.lower()
-    part.show()
+    widget.setUpdatesEnabled(False)
+    widget.setGeometry(geometry)
+    widget.lower()
+    widget.show()
 
 
-def made_behind(part: QWidget, place: QRect, steps: Steps) -> Steps:
+def build_in_background(widget: QWidget, geometry: QRect, steps: WorkSteps) -> WorkSteps:
     """Build a widget behind the visible ones, and delete it if building is abandoned."""
-    set_stage(part, place)
+    show_in_background(widget, geometry)
     try:
         yield
         yield from steps
         yield
     except BaseException:
-        discard(part)
+        discard_widget(widget)
         raise
 
 
-def discard(made: QWidget) -> None:
+def discard_widget(widget: QWidget) -> None:
     """Hide and delete a widget, unless it was already destroyed with its window."""
-    if isValid(made):
-        made.hide()
-        made.deleteLater()
+    if isValid(widget):
+        widget.hide()
+        widget.deleteLater()

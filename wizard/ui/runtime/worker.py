@@ -11,12 +11,12 @@ from typing import Any, Final
 
 from PySide6.QtCore import QEventLoop, QObject, QThreadPool, Signal
 
-from wizard.checkpoint import at_checkpoints
+from wizard.checkpoint import checkpoint_callback
 from wizard.model.faults import Fault
-from wizard.traces import trace_of
-from wizard.ui.runtime.responsiveness import await_others, give_way, take_turn
+from wizard.traces import format_trace
+from wizard.ui.runtime.responsiveness import mark_gui_busy, mark_gui_idle, wait_for_gui
 
-AT_ONCE: Final = 200
+MAX_SYNCHRONOUS_ROWS: Final = 200
 """Up to this many rows are processed in the GUI thread; more go to a worker."""
 
 
@@ -25,13 +25,13 @@ class Cancelled(BaseException):
 
 
 @dataclass(frozen=True, slots=True)
-class Answer:
+class WorkResult:
     """Outcome of a task: a value, an expected error, a bug's traceback, or cancellation."""
 
-    ticket: int
+    request_id: int
     value: Any = None
     fault: Fault | OSError | None = None
-    report: str | None = None
+    bug_trace: str | None = None
     stopped: bool = False
     milliseconds: int = 0
 
@@ -42,107 +42,109 @@ class Worker(QObject):
     At its checkpoints a task pauses while the GUI is busy, and stops once its result is no longer needed.
     """
 
-    answered = Signal(object)
+    result_ready = Signal(object)
     busy_changed = Signal(bool)
     _finished = Signal(object)
 
-    def __init__(self, faults: tuple[type[Fault | OSError], ...], parent: QObject | None = None) -> None:
+    def __init__(self, expected_errors: tuple[type[Fault | OSError], ...], parent: QObject | None = None) -> None:
         super().__init__(parent)
-        self._faults = faults
+        self._expected_errors = expected_errors
         self._pool = QThreadPool(self)
         self._pool.setMaxThreadCount(1)
-        self._ticket = 0
-        self._running: Event | None = None
+        self._request_id = 0
+        self._stop_event: Event | None = None
         """Set to stop the running task; None while idle."""
-        self._waiting: Callable[[], Any] | None = None
+        self._pending: Callable[[], Any] | None = None
         self._finished.connect(self._on_finished)
 
     @property
     def busy(self) -> bool:
         """Whether a task is running."""
-        return self._running is not None
+        return self._stop_event is not None
 
-    def ask(self, function: Callable[[], Any]) -> None:
+    def submit(self, function: Callable[[], Any]) -> None:
         """Schedule ``function``. Any earlier request is dropped or stopped, and its result discarded."""
         self.cancel()
-        self._waiting = function
-        if self._running is None:
-            self._start()
+        self._pending = function
+        if self._stop_event is None:
+            self._start_pending()
 
     def stop(self) -> None:
         """Stop the running task at its next checkpoint; its result states whether it stopped early."""
-        if self._running is not None:
-            self._running.set()
+        if self._stop_event is not None:
+            self._stop_event.set()
 
     def cancel(self) -> None:
         """Cancel all requests and discard their results."""
-        self._ticket += 1
-        self._waiting = None
+        self._request_id += 1
+        self._pending = None
         self.stop()
 
     def wait(self) -> None:
         """Wait for the running task to finish, and discard its result."""
-        self._ticket += 1
-        self._waiting = None
-        await_others()
+        self._request_id += 1
+        self._pending = None
+        mark_gui_idle()
         self._pool.waitForDone()
 
-    def finish(self) -> None:
+    def shut_down(self) -> None:
         """Cancel the running task and wait for it, before the window closes."""
         self.cancel()
         self.wait()
 
-    def _start(self) -> None:
-        function, self._waiting = self._waiting, None
+    def _start_pending(self) -> None:
+        function, self._pending = self._pending, None
         if function is None:
             return
-        self._running = end = Event()
+        self._stop_event = stop_event = Event()
         self.busy_changed.emit(True)
-        ticket, faults, finished = self._ticket, self._faults, self._finished
+        request_id, expected_errors, finished = self._request_id, self._expected_errors, self._finished
 
-        def work() -> None:
-            answer = _run(ticket, function, faults, end)
+        def run_task() -> None:
+            result = _run_task(request_id, function, expected_errors, stop_event)
             with suppress(RuntimeError):  # the worker and its signal were deleted meanwhile
-                finished.emit(answer)
+                finished.emit(result)
 
-        self._pool.start(work)
+        self._pool.start(run_task)
 
-    def _on_finished(self, answer: Answer) -> None:
-        take_turn()
-        self._running = None
-        if self._waiting is not None:
-            self._start()
+    def _on_finished(self, result: WorkResult) -> None:
+        mark_gui_busy()
+        self._stop_event = None
+        if self._pending is not None:
+            self._start_pending()
             return
         self.busy_changed.emit(False)
-        if answer.ticket == self._ticket:
-            self.answered.emit(answer)
+        if result.request_id == self._request_id:
+            self.result_ready.emit(result)
 
 
-def answer_to(function: Callable[[], Any], faults: tuple[type[Fault | OSError], ...]) -> Answer:
+def run_and_wait(function: Callable[[], Any], expected_errors: tuple[type[Fault | OSError], ...]) -> WorkResult:
     """Run a function on a worker thread and wait; the window repaints meanwhile but ignores input."""
-    worker, loop = Worker(faults), QEventLoop()
-    answers: list[Answer] = []
-    worker.answered.connect(answers.append)
-    worker.answered.connect(loop.quit)
-    worker.ask(function)
+    worker, loop = Worker(expected_errors), QEventLoop()
+    results: list[WorkResult] = []
+    worker.result_ready.connect(results.append)
+    worker.result_ready.connect(loop.quit)
+    worker.submit(function)
     loop.exec(QEventLoop.ProcessEventsFlag.ExcludeUserInputEvents)
-    return answers[0]
+    return results[0]
 
 
-def _run(ticket: int, function: Callable[[], Any], faults: tuple[type[Fault | OSError], ...], end: Event) -> Answer:
-    def go_on() -> None:
-        if end.is_set():
+def _run_task(
+    request_id: int, function: Callable[[], Any], expected_errors: tuple[type[Fault | OSError], ...], stop_event: Event
+) -> WorkResult:
+    def on_checkpoint() -> None:
+        if stop_event.is_set():
             raise Cancelled
-        give_way()
+        wait_for_gui()
 
-    began = perf_counter()
+    started = perf_counter()
     try:
-        with at_checkpoints(go_on):
+        with checkpoint_callback(on_checkpoint):
             value = function()
     except Cancelled:
-        return Answer(ticket, stopped=True)
-    except faults as fault:
-        return Answer(ticket, fault=fault)
+        return WorkResult(request_id, stopped=True)
+    except expected_errors as fault:
+        return WorkResult(request_id, fault=fault)
     except Exception as bug:  # noqa: BLE001 - any unexpected error becomes a bug report in the GUI thread
-        return Answer(ticket, report=trace_of(bug))
-    return Answer(ticket, value=value, milliseconds=round((perf_counter() - began) * 1000))
+        return WorkResult(request_id, bug_trace=format_trace(bug))
+    return WorkResult(request_id, value=value, milliseconds=round((perf_counter() - started) * 1000))

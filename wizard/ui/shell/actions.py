@@ -9,13 +9,13 @@ from PySide6.QtGui import QAction, QKeySequence
 from PySide6.QtWidgets import QMainWindow
 
 from wizard.ui.text import i18n
-from wizard.ui.text.i18n import shown, tip, tr
-from wizard.ui.theme import line_icon
+from wizard.ui.text.i18n import escape_tooltip, localise, tr
+from wizard.ui.theme import monochrome_icon
 
 if TYPE_CHECKING:
     from wizard.ui.state.session import Session
 
-_KEYS: dict[str, tuple[str, ...]] = {
+_SHORTCUTS: dict[str, tuple[str, ...]] = {
     "new": ("Ctrl+N",),
     "open": ("Ctrl+O",),
     "save": ("Ctrl+S",),
@@ -46,16 +46,16 @@ _KEYS: dict[str, tuple[str, ...]] = {
 }
 
 
-class Actions(QObject):
+class WindowActions(QObject):
     """The window's actions by name, plus one for each wizard step."""
 
     def __init__(self, window: QMainWindow, *, plain: bool) -> None:
         super().__init__(window)
         self._session: Session | None = None
-        self._plain_at_first = plain
-        self._all = {name: self._action(window, keys) for name, keys in _KEYS.items()}
-        self.steps = [self._action(window, (f"Ctrl+{digit}",)) for digit in "123456789"]
-        self.draw()
+        self._initially_plain = plain
+        self._by_name = {name: self._create_action(window, keys) for name, keys in _SHORTCUTS.items()}
+        self.step_actions = [self._create_action(window, (f"Ctrl+{digit}",)) for digit in "123456789"]
+        self.update_icons()
         self.retranslate()
 
     def attach(self, session: Session) -> None:
@@ -67,19 +67,19 @@ class Actions(QObject):
     @property
     def plain(self) -> bool:
         """Whether the window is in plain mode, which asks non-technical questions."""
-        return self._plain_at_first if self._session is None else self._session.plain
+        return self._initially_plain if self._session is None else self._session.plain
 
     def __getitem__(self, name: str) -> QAction:
-        return self._all[name]
+        return self._by_name[name]
 
-    def draw(self) -> None:
+    def update_icons(self) -> None:
         """Redraw the icons in the current theme's colours."""
         for name in ("undo", "redo"):
-            self._all[name].setIcon(line_icon(name))
+            self._by_name[name].setIcon(monochrome_icon(name))
 
     def retranslate(self) -> None:
         """Set all action labels in the current language."""
-        words = {
+        labels = {
             "new": tr("New …"),
             "open": tr("Open …"),
             "save": tr("Save"),
@@ -96,26 +96,26 @@ class Actions(QObject):
             "drill": tr("Failure drill …"),
             "quit": tr("Quit"),
         }
-        words |= {"prices": tr("Prices and parts …"), "branding": tr("Branding …"), "tender": tr("Tender …")}
-        words["handover"] = tr("Handover …")
-        words |= {"print": tr("Print …"), "find": tr("Find …"), "fullscreen": tr("Full screen"), "menu": tr("Menu")}
-        words |= {"help": tr("User guide"), "keys": tr("Keyboard"), "about": tr("About Rackwright")}
-        words["plain"] = tr("Expert mode") if self.plain else tr("Guided mode")
-        for name, text in words.items():
-            self._all[name].setText(text)
-            self._hint(self._all[name], text)
+        labels |= {"prices": tr("Prices and parts …"), "branding": tr("Branding …"), "tender": tr("Tender …")}
+        labels["handover"] = tr("Handover …")
+        labels |= {"print": tr("Print …"), "find": tr("Find …"), "fullscreen": tr("Full screen"), "menu": tr("Menu")}
+        labels |= {"help": tr("User guide"), "keys": tr("Keyboard"), "about": tr("About Rackwright")}
+        labels["plain"] = tr("Expert mode") if self.plain else tr("Guided mode")
+        for name, text in labels.items():
+            self._by_name[name].setText(text)
+            self._set_tooltip(self._by_name[name], text)
         if self._session is not None:
-            from wizard.flow.guided.steps import STEPS
+            from wizard.flow.guided.steps import WIZARD_STEPS
 
-            for action, step in zip(self.steps, STEPS, strict=True):
-                action.setText(shown(step.plain if self.plain else step.title))
+            for action, step in zip(self.step_actions, WIZARD_STEPS, strict=True):
+                action.setText(localise(step.plain_title if self.plain else step.title))
         self.refresh()
 
     def shortcuts(self) -> list[tuple[str, str]]:
         """Return the label and keys of each action that has a shortcut."""
         return [
-            (action.text().replace("&&", "&"), i18n.keys(*action.shortcuts()))
-            for action in (*self._all.values(), *self.steps)
+            (action.text().replace("&&", "&"), i18n.format_shortcuts(*action.shortcuts()))
+            for action in (*self._by_name.values(), *self.step_actions)
             if action.shortcuts()
         ]
 
@@ -125,14 +125,14 @@ class Actions(QObject):
             ("undo", tr("Undo"), self._session.undo_name if self._session else None),
             ("redo", tr("Redo"), self._session.redo_name if self._session else None),
         ):
-            self._all[name].setEnabled(change is not None)
-            self._hint(self._all[name], f"{text}: {shown(change)}" if change else text)
+            self._by_name[name].setEnabled(change is not None)
+            self._set_tooltip(self._by_name[name], f"{text}: {localise(change)}" if change else text)
 
-    def _hint(self, action: QAction, text: str) -> None:
-        keys = i18n.keys(action.shortcut())
-        action.setToolTip(tip(f"{text} ({keys})" if keys else text))
+    def _set_tooltip(self, action: QAction, text: str) -> None:
+        keys = i18n.format_shortcuts(action.shortcut())
+        action.setToolTip(escape_tooltip(f"{text} ({keys})" if keys else text))
 
-    def _action(self, window: QMainWindow, keys: tuple[str, ...]) -> QAction:
+    def _create_action(self, window: QMainWindow, keys: tuple[str, ...]) -> QAction:
         action = QAction(self)
         action.setShortcuts([QKeySequence(key) for key in keys])
         window.addAction(action)

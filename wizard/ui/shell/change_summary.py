@@ -7,79 +7,84 @@ from typing import Final
 
 from PySide6.QtCore import QObject, QTimer, Signal
 
-from wizard.flow.results.changes import result
-from wizard.flow.results.outcome import offered
-from wizard.flow.results.verdict import in_short
+from wizard.flow.results.changes import announce_result
+from wizard.flow.results.outcome import offered_solution
+from wizard.flow.results.verdict import verdict_summary
 from wizard.model.assessment import Assessment
 from wizard.model.money import ZERO
-from wizard.model.names import joined
+from wizard.model.names import join_texts
 from wizard.model.text import Text
 from wizard.ui.state.session import Session
-from wizard.ui.text.i18n import shown, tr
-from wizard.ui.text.screen_reader import say
-from wizard.ui.widgets.results.placeholder import why_none
+from wizard.ui.text.i18n import localise, tr
+from wizard.ui.text.screen_reader import announce
+from wizard.ui.widgets.results.placeholder import explain_missing_result
 
-CHANGE_MS: Final = 7_000
+CHANGE_DISPLAY_MS: Final = 7_000
 """How long a change stays visible after the last edit: enough to glance over from the edited field."""
 
-State = tuple[Assessment, Decimal]
+ResultSnapshot = tuple[Assessment, Decimal]
 """An assessment and the total of its offer."""
 
 
-class Changing(QObject):
+class ChangeMonitor(QObject):
     """Compares the latest assessment with the one before the current run of edits."""
 
-    settled = Signal()
+    change_expired = Signal()
     """The change has been displayed long enough."""
 
     def __init__(self, session: Session, parent: QObject) -> None:
         super().__init__(parent)
         self._session = session
-        self.before: State | None = None
-        self.now: State | None = None
-        self._told: Text | None = None
-        self._quiet = QTimer(self, singleShot=True, interval=CHANGE_MS)
-        self._quiet.timeout.connect(self._on_quiet)
-        self._follow()
-        self._told = self._result()
+        self.baseline: ResultSnapshot | None = None
+        self.latest: ResultSnapshot | None = None
+        self._announced: Text | None = None
+        self._expiry_timer = QTimer(self, singleShot=True, interval=CHANGE_DISPLAY_MS)
+        self._expiry_timer.timeout.connect(self._on_expired)
+        self._update_snapshots()
+        self._announced = self._describe_result()
         session.assessed.connect(self._on_assessed)
-        session.project_changed.connect(self._on_project)
+        session.project_changed.connect(self._on_project_changed)
 
-    def _follow(self) -> None:
+    def _update_snapshots(self) -> None:
         assessment = self._session.assessment
-        if assessment is None or offered(assessment) is None:
-            self._quiet.stop()
-            self.before = None
+        if assessment is None or offered_solution(assessment) is None:
+            self._expiry_timer.stop()
+            self.baseline = None
             # Keep the snapshot while the project temporarily cannot be sized; drop it for a different project.
             if assessment is None and not self._session.faults:
-                self.now = None
-        elif self.now is None or assessment is not self.now[0]:
-            if not self._quiet.isActive() or self.before is None:
-                self.before = self.now
-            self.now = (assessment, self._session.total() or ZERO)
-            if self.before is not None:
-                self._quiet.start()
+                self.latest = None
+        elif self.latest is None or assessment is not self.latest[0]:
+            if not self._expiry_timer.isActive() or self.baseline is None:
+                self.baseline = self.latest
+            self.latest = (assessment, self._session.offer_total() or ZERO)
+            if self.baseline is not None:
+                self._expiry_timer.start()
 
-    def _result(self, before: State | None = None) -> Text | None:
+    def _describe_result(self, baseline: ResultSnapshot | None = None) -> Text | None:
         assessment = self._session.assessment
         if assessment is None:
             return None
-        said, verdict = result(assessment, self._session.total() or ZERO, before), in_short(assessment)
-        return said if verdict is None else joined((said, verdict), ". ")
+        summary, verdict = (
+            announce_result(assessment, self._session.offer_total() or ZERO, baseline),
+            verdict_summary(assessment),
+        )
+        return summary if verdict is None else join_texts((summary, verdict), ". ")
 
     def _on_assessed(self) -> None:
-        self._follow()
-        told, self._told = self._told, self._result()
+        self._update_snapshots()
+        previous, self._announced = self._announced, self._describe_result()
         # In plain mode the estimate line makes the announcement.
-        if self._told != told and not self._session.plain:
-            words = shown(self._result(self.before)) or why_none(self._session, tr("No result yet"))
-            say(words, about="sizing")
+        if self._announced != previous and not self._session.plain:
+            message = localise(self._describe_result(self.baseline)) or explain_missing_result(
+                self._session, tr("No result yet")
+            )
+            announce(message, topic="sizing")
 
-    def _on_project(self) -> None:
+    def _on_project_changed(self) -> None:
         if self._session.assessment is None:
-            self._follow()
-            self._told = None
+            self._update_snapshots()
+            self._announced = None
 
-    def _on_quiet(self) -> None:
-        self.before = None
-        self.settled.emit()
+    def _on_expired(self) -> None:
+        self.baseline = None
+        self.change_expired.emit()

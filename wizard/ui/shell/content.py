@@ -10,68 +10,68 @@ from PySide6.QtCore import Qt, Signal
 from PySide6.QtGui import QResizeEvent
 from PySide6.QtWidgets import QStackedWidget, QToolButton, QVBoxLayout, QWidget
 
-from wizard.persistence.home import lost_catalogue
+from wizard.persistence.home import missing_catalogue_path
 from wizard.ui.pages.start import StartPage
-from wizard.ui.runtime.guarding import guarded
-from wizard.ui.runtime.scheduler import Steps, discard
-from wizard.ui.shell.actions import Actions
+from wizard.ui.runtime.guarding import guard_exceptions
+from wizard.ui.runtime.scheduler import WorkSteps, discard_widget
+from wizard.ui.shell.actions import WindowActions
 from wizard.ui.shell.topbar import TopBar
 from wizard.ui.text.i18n import tr
-from wizard.ui.theme import Mode, dress
-from wizard.ui.widgets.base import there
+from wizard.ui.theme import ThemeMode, apply_style_sheet
+from wizard.ui.widgets.base import not_none
 from wizard.ui.widgets.busy import BusyBar
 
 if TYPE_CHECKING:
     from wizard.ui.shell.find import FindBar
     from wizard.ui.shell.project_view import ProjectView
     from wizard.ui.shell.workbench import Workbench
-    from wizard.ui.state.services import Outset
+    from wizard.ui.state.services import StartupServices
     from wizard.ui.state.session import Session
 
 
-class Content(QWidget):
+class WindowContent(QWidget):
     """The top bar, the start page or project view, and the busy bar."""
 
-    start_made = Signal(object)
+    start_page_created = Signal(object)
 
     def __init__(
         self,
-        outset: Outset,
-        bench: Callable[[], Workbench],
-        actions: Actions,
-        mode: Mode,
-        index: int,
+        startup: StartupServices,
+        get_workbench: Callable[[], Workbench],
+        actions: WindowActions,
+        mode: ThemeMode,
+        step_index: int,
         parent: QWidget,
     ) -> None:
         super().__init__(parent)
-        self._outset, self._bench, self._actions = outset, bench, actions
+        self._startup, self._get_workbench, self._actions = startup, get_workbench, actions
         self._session: Session | None = None
-        self._index = index
+        self._step_index = step_index
         self._view: ProjectView | None = None
-        self._start: StartPage | None = None
-        self._find: FindBar | None = None
-        self.top, self.front, self.busy = TopBar(outset, actions, mode), QStackedWidget(), BusyBar()
-        self.front.setFocusPolicy(Qt.FocusPolicy.NoFocus)
+        self._start_page: StartPage | None = None
+        self._find_bar: FindBar | None = None
+        self.top_bar, self.stack, self.busy_bar = TopBar(startup, actions, mode), QStackedWidget(), BusyBar()
+        self.stack.setFocusPolicy(Qt.FocusPolicy.NoFocus)
         # A stacked widget shows its first page immediately: add an empty one, so that no half-built page appears.
-        self.front.addWidget(QWidget())
+        self.stack.addWidget(QWidget())
         self._column = column = QVBoxLayout(self)
         column.setContentsMargins(0, 0, 0, 0)
         column.setSpacing(0)
-        for widget, stretch in ((self.top, 0), (self.front, 1), (self.busy, 0)):
+        for widget, stretch in ((self.top_bar, 0), (self.stack, 1), (self.busy_bar, 0)):
             column.addWidget(widget, stretch)
-        for part in (self.top, self.busy):
-            dress(part)
-        if (lost := lost_catalogue()) is not None:
-            column.insertWidget(1, self._lost_notice(lost))
+        for bar in (self.top_bar, self.busy_bar):
+            apply_style_sheet(bar)
+        if (missing_path := missing_catalogue_path()) is not None:
+            column.insertWidget(1, self._build_missing_catalogue_notice(missing_path))
 
     def attach(self, session: Session) -> None:
         """Connect to a session, enabling the features that need more than the start-up services."""
         self._session = session
-        self.top.attach(session)
-        if self._start is not None:
-            self._start.attach(session.services)
+        self.top_bar.attach(session)
+        if self._start_page is not None:
+            self._start_page.enable_preview(session.services)
 
-    def _lost_notice(self, path: Path) -> QWidget:
+    def _build_missing_catalogue_notice(self, path: Path) -> QWidget:
         """Build the permanent warning that the chosen catalogue is missing."""
         from wizard.ui.widgets.notice import Notice
 
@@ -82,7 +82,7 @@ class Content(QWidget):
         choose = QToolButton()
         choose.setDefaultAction(self._actions["prices"])
         notice.body.addWidget(choose, 0, Qt.AlignmentFlag.AlignLeft)
-        dress(notice)
+        apply_style_sheet(notice)
         return notice
 
     # --- start page and project --------------------------------------------------------------------------------------
@@ -90,112 +90,118 @@ class Content(QWidget):
     @property
     def view(self) -> ProjectView:
         """The project view with its current page, created on first access."""
-        view = self.made_view()
-        if not view.begun:
-            view.show_step(view.index)
+        view = self.ensure_view()
+        if not view.has_page:
+            view.show_step(view.step_index)
         return view
 
-    def made_view(self) -> ProjectView:
+    def ensure_view(self) -> ProjectView:
         """Return the project view, creating it without any pages if necessary."""
         if self._view is None:
-            self._bare_view().fit(self.width())
-        return self._bare_view()
+            self._ensure_bare_view().fit_to_window(self.width())
+        return self._ensure_bare_view()
 
-    def _bare_view(self) -> ProjectView:
+    def _ensure_bare_view(self) -> ProjectView:
         """Return the project view, creating it without pages or side panel if necessary."""
         if self._view is None:
             # The pages are more than half of the program: import them only after the start page is shown.
             from wizard.ui.shell.project_view import ProjectView
 
-            bench = self._bench()
-            self._view = ProjectView(bench.session, bench.files, bench.exports, self._actions, self._index)
-            self.front.addWidget(self._view)
+            workbench = self._get_workbench()
+            self._view = ProjectView(
+                workbench.session, workbench.files, workbench.exports, self._actions, self._step_index
+            )
+            self.stack.addWidget(self._view)
         return self._view
 
     @property
-    def start(self) -> StartPage:
+    def start_page(self) -> StartPage:
         """The start page, created on first access."""
-        if self._start is None:
-            self._start = StartPage(self._outset.recent)
+        if self._start_page is None:
+            self._start_page = StartPage(self._startup.recent)
             if self._session is not None:
-                self._start.attach(self._session.services)
-            self.start_made.emit(self._start)
-            self.front.addWidget(self._start)
-            dress(self._start)
-        return self._start
+                self._start_page.enable_preview(self._session.services)
+            self.start_page_created.emit(self._start_page)
+            self.stack.addWidget(self._start_page)
+            apply_style_sheet(self._start_page)
+        return self._start_page
 
     @property
     def at_start(self) -> bool:
         """Whether the start page is shown."""
-        return self._start is not None and self.front.currentWidget() is self._start
+        return self._start_page is not None and self.stack.currentWidget() is self._start_page
 
     @property
-    def index(self) -> int:
+    def step_index(self) -> int:
         """The index of the current or last shown step."""
-        return self._index if self._view is None else self._view.index
+        return self._step_index if self._view is None else self._view.step_index
 
-    def search(self) -> None:
+    def start_search(self) -> None:
         """Start a search in the current page."""
-        if self._find is None:
+        if self._find_bar is None:
             # Rarely used, so created on demand.
             from wizard.ui.shell.find import FindBar
 
-            self._find = FindBar()
-            self._column.addWidget(self._find)
-            dress(self._find)
-        page = self.front.currentWidget() if self.at_start else self.view.stack.currentWidget()
-        self._find.search_in(there(page))
+            self._find_bar = FindBar()
+            self._column.addWidget(self._find_bar)
+            apply_style_sheet(self._find_bar)
+        page = self.stack.currentWidget() if self.at_start else self.view.stack.currentWidget()
+        self._find_bar.search_in(not_none(page))
 
-    def say(self, words: str) -> None:
+    def show_status(self, message: str) -> None:
         """Show a message in the status line below the pages."""
         if self._view is not None:
-            self._view.say(words)
+            self._view.show_status(message)
 
-    def show_saved(self, words: str) -> None:
+    def show_autosave_status(self, message: str) -> None:
         """Show when the project was last autosaved."""
         if self._view is not None:
-            self._view.rail.show_saved(words)
+            self._view.rail.show_autosave_status(message)
 
-    def finish(self) -> None:
+    def shut_down(self) -> None:
         """Wait for the start page's background work, before this widget is deleted."""
-        if self._start is not None:
-            self._start.finish()
+        if self._start_page is not None:
+            self._start_page.shut_down()
 
-    @guarded
+    @guard_exceptions
     def resizeEvent(self, event: QResizeEvent) -> None:
         """Hide the side panel if there is no room for it."""
         super().resizeEvent(event)
         if self._view is not None:
-            self._view.fit(self.width())
+            self._view.fit_to_window(self.width())
 
     # --- rebuilding -------------------------------------------------------------------------------------------------
 
-    def stands_for(self, other: Content) -> bool:
+    def can_replace(self, other: WindowContent) -> bool:
         """Return whether the page that ``other`` shows is ready here too."""
         if other.at_start:
-            return self._start is not None
-        return self._view is not None and self._view.index == other.index and self._view.prepared(other.index)
+            return self._start_page is not None
+        return (
+            self._view is not None
+            and self._view.step_index == other.step_index
+            and self._view.is_page_ready(other.step_index)
+        )
 
-    def let_go(self) -> Steps:
+    def discard_pages(self) -> WorkSteps:
         """Delete the pages one per step: deleting all at once takes as long as building the largest."""
         if self._view is not None:
             for page in self._view.pages.values():
-                discard(page)
+                discard_widget(page)
                 yield
 
-    def follow(self, other: Content) -> Steps:
+    def build_like(self, other: WindowContent) -> WorkSteps:
         """Build and show the page that ``other`` shows."""
         if other.at_start:
-            start = self.start
+            start_page = self.start_page
             yield
-            self.front.setCurrentWidget(start)
+            self.stack.setCurrentWidget(start_page)
         else:
-            view = self._bare_view()
+            view = self._ensure_bare_view()
             yield
-            yield from view.beside(self.width())
+            yield from view.build_side_panel(self.width())
             yield
-            self.front.setCurrentWidget(view)
+            self.stack.setCurrentWidget(view)
             yield
-            yield from view.prepare(other.index)
-            view.show_step(other.index)
+            yield from view.prepare_page(other.step_index)
+            view.show_step(other.step_index)
         yield

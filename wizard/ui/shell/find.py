@@ -21,11 +21,11 @@ from PySide6.QtWidgets import (
 from shiboken6 import isValid
 
 from wizard.ui.text.i18n import tr
-from wizard.ui.widgets.base import button, label
-from wizard.ui.widgets.fields.form import Line
+from wizard.ui.widgets.base import create_button, create_label
+from wizard.ui.widgets.fields.form import LineEdit
 from wizard.ui.widgets.tables.row_filter import RowFilter
 
-Place = tuple[QWidget, QRect]
+TextMatch = tuple[QWidget, QRect]
 
 
 class FindBar(QWidget):
@@ -36,61 +36,61 @@ class FindBar(QWidget):
         self.setObjectName("footer")
         self.setAttribute(Qt.WidgetAttribute.WA_StyledBackground)
         self._page: QWidget | None = None
-        self._from: QWidget | None = None
-        self._mark: QRubberBand | None = None
-        self._at = -1
+        self._previous_focus: QWidget | None = None
+        self._highlight: QRubberBand | None = None
+        self._match_index = -1
         row = QHBoxLayout(self)
         row.setContentsMargins(24, 6, 24, 6)
-        self.line = Line()
-        self.line.setPlaceholderText(tr("Find on this page"))
-        self.line.setAccessibleName(tr("Find on this page"))
-        self.line.textChanged.connect(self._on_typed)
-        self.line.returnPressed.connect(self.find_next)
-        self.said = label("", "caption")
-        close = button(tr("Close"), name="close-find")
+        self.search_field = LineEdit()
+        self.search_field.setPlaceholderText(tr("Find on this page"))
+        self.search_field.setAccessibleName(tr("Find on this page"))
+        self.search_field.textChanged.connect(self._on_text_changed)
+        self.search_field.returnPressed.connect(self.find_next)
+        self.result_label = create_label("", "caption")
+        close = create_button(tr("Close"), name="close-find")
         close.clicked.connect(self.close_search)
-        for widget, stretch in ((self.line, 1), (self.said, 0), (close, 0)):
+        for widget, stretch in ((self.search_field, 1), (self.result_label, 0), (close, 0)):
             row.addWidget(widget, stretch)
         self.hide()
 
     def search_in(self, page: QWidget) -> None:
         """Start a search in a page."""
         filters = cast("list[RowFilter]", page.findChildren(RowFilter))
-        for rows in filters:
-            if rows.isVisible() and not rows.visibleRegion().isEmpty():
-                rows.line.setFocus(Qt.FocusReason.ShortcutFocusReason)
-                rows.line.selectAll()
+        for row_filter in filters:
+            if row_filter.isVisible() and not row_filter.visibleRegion().isEmpty():
+                row_filter.search_edit.setFocus(Qt.FocusReason.ShortcutFocusReason)
+                row_filter.search_edit.selectAll()
                 return
         self._page = page
         if not self.isVisible():
-            self._from = self.window().focusWidget()
+            self._previous_focus = self.window().focusWidget()
         self.show()
-        self.line.setFocus(Qt.FocusReason.ShortcutFocusReason)
-        self.line.selectAll()
+        self.search_field.setFocus(Qt.FocusReason.ShortcutFocusReason)
+        self.search_field.selectAll()
 
     def find_next(self) -> None:
         """Highlight the next match."""
-        self._unmark()
-        words = self.line.text().strip().casefold()
-        found = list(_places(self._page, words)) if self._page is not None and words else []
-        self.said.setText(tr("not found") if words and not found else "")
-        if not found or self._page is None:
+        self._clear_highlight()
+        query = self.search_field.text().strip().casefold()
+        matches = list(_find_matches(self._page, query)) if self._page is not None and query else []
+        self.result_label.setText(tr("not found") if query and not matches else "")
+        if not matches or self._page is None:
             return
-        self._at = (self._at + 1) % len(found)
-        self.said.setText(tr("{n} of {all}", n=self._at + 1, all=len(found)))
-        widget, area = found[self._at]
+        self._match_index = (self._match_index + 1) % len(matches)
+        self.result_label.setText(tr("{n} of {all}", n=self._match_index + 1, all=len(matches)))
+        widget, area = matches[self._match_index]
         if isinstance(self._page, QScrollArea):
             self._page.ensureWidgetVisible(widget)
-        self._mark = QRubberBand(QRubberBand.Shape.Rectangle, widget)
-        self._mark.setGeometry(area)
-        self._mark.show()
+        self._highlight = QRubberBand(QRubberBand.Shape.Rectangle, widget)
+        self._highlight.setGeometry(area)
+        self._highlight.show()
 
     def close_search(self) -> None:
         """Close the bar and restore the previous focus."""
-        self._unmark()
+        self._clear_highlight()
         self.hide()
-        if self._from is not None and isValid(self._from):
-            self._from.setFocus(Qt.FocusReason.OtherFocusReason)
+        if self._previous_focus is not None and isValid(self._previous_focus):
+            self._previous_focus.setFocus(Qt.FocusReason.OtherFocusReason)
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
         """Close with Esc."""
@@ -99,34 +99,34 @@ class FindBar(QWidget):
         elif event.key() not in (Qt.Key.Key_Return, Qt.Key.Key_Enter):
             super().keyPressEvent(event)
 
-    def _on_typed(self) -> None:
-        self._at = -1
+    def _on_text_changed(self) -> None:
+        self._match_index = -1
         self.find_next()
 
-    def _unmark(self) -> None:
-        if self._mark is not None:
-            self._mark.hide()
-            self._mark.deleteLater()
-            self._mark = None
+    def _clear_highlight(self) -> None:
+        if self._highlight is not None:
+            self._highlight.hide()
+            self._highlight.deleteLater()
+            self._highlight = None
 
 
-def _places(page: QWidget, words: str) -> Iterator[Place]:
+def _find_matches(page: QWidget, query: str) -> Iterator[TextMatch]:
     """Yield the visible matches from top to bottom."""
-    seen = [widget for widget in cast("list[QWidget]", page.findChildren(QWidget)) if widget.isVisible()]
+    visible = [widget for widget in cast("list[QWidget]", page.findChildren(QWidget)) if widget.isVisible()]
 
-    def height(place: Place) -> tuple[int, int]:
-        at = place[0].mapTo(page, place[1].topLeft())
-        return at.y(), at.x()
+    def position(match: TextMatch) -> tuple[int, int]:
+        point = match[0].mapTo(page, match[1].topLeft())
+        return point.y(), point.x()
 
-    yield from sorted((place for widget in seen for place in _in(widget, words)), key=height)
+    yield from sorted((match for widget in visible for match in _matches_in_widget(widget, query)), key=position)
 
 
-def _in(widget: QWidget, words: str) -> Iterator[Place]:
+def _matches_in_widget(widget: QWidget, query: str) -> Iterator[TextMatch]:
     if isinstance(widget, QTableView):
         model = widget.model()
         for column in range(model.columnCount()):
             first = model.index(0, column)
-            for index in model.match(first, Qt.ItemDataRole.DisplayRole, words, -1, Qt.MatchFlag.MatchContains):
+            for index in model.match(first, Qt.ItemDataRole.DisplayRole, query, -1, Qt.MatchFlag.MatchContains):
                 yield widget.viewport(), widget.visualRect(index)
         return
     text = ""
@@ -134,5 +134,5 @@ def _in(widget: QWidget, words: str) -> Iterator[Place]:
         text = widget.text()
     elif isinstance(widget, QComboBox):
         text = widget.currentText()
-    if words in text.replace("&", "").casefold():
+    if query in text.replace("&", "").casefold():
         yield widget, widget.rect()

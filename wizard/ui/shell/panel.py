@@ -12,39 +12,53 @@ from typing import Final
 from PySide6.QtCore import Qt, Signal
 from PySide6.QtWidgets import QFrame, QHBoxLayout, QVBoxLayout, QWidget
 
-from wizard.documents.drawings.scene import Measure, Scene
+from wizard.documents.drawings.scene import Scene, TextMeasurer
 from wizard.documents.drawings.sketch import sketch_scene
-from wizard.documents.words import Voice
-from wizard.flow.offer.accepted_warnings import still_open
-from wizard.flow.results.changes import changes, compute_nodes
-from wizard.flow.results.explaining import explain, explain_extension
-from wizard.flow.results.outcome import offered, offered_name
-from wizard.flow.results.verdict import RESOURCES, findings, first, in_short, unpriced
+from wizard.documents.words import Formatter
+from wizard.flow.offer.accepted_warnings import unaccepted_findings
+from wizard.flow.results.changes import count_compute_nodes, figure_changes
+from wizard.flow.results.explaining import explain_extension, explain_figure
+from wizard.flow.results.outcome import offered_solution, offered_solution_name
+from wizard.flow.results.verdict import (
+    RESOURCE_LABELS,
+    shortest_runway,
+    unpriced_items_note,
+    verdict_findings,
+    verdict_summary,
+)
 from wizard.model.assessment import Assessment, Compute, Design, Finding, Level
 from wizard.model.existing import Extension
 from wizard.model.loads import used_share
-from wizard.model.names import LEVELS
+from wizard.model.names import LEVEL_LABELS
 from wizard.model.text import Text
-from wizard.ui.shell.change_summary import Changing
+from wizard.ui.shell.change_summary import ChangeMonitor
 from wizard.ui.state.session import Session
 from wizard.ui.text import i18n
-from wizard.ui.text.i18n import shown, tip, tr
-from wizard.ui.widgets.base import Card, button, label, laid_out_once, rule, set_property, there
-from wizard.ui.widgets.graphics.drawing import Drawing
+from wizard.ui.text.i18n import escape_tooltip, localise, tr
+from wizard.ui.widgets.base import (
+    Card,
+    create_button,
+    create_label,
+    create_separator,
+    not_none,
+    set_style_property,
+    suspend_layout,
+)
+from wizard.ui.widgets.graphics.drawing import SceneWidget
 from wizard.ui.widgets.notice import Notice
-from wizard.ui.widgets.origin import named
-from wizard.ui.widgets.results.figure import INSET, Bar, Figure
-from wizard.ui.widgets.results.placeholder import first_is_awaited, why_none
-from wizard.ui.widgets.results.why import WhyCard
+from wizard.ui.widgets.origin import format_source_name
+from wizard.ui.widgets.results.figure import FIGURE_PADDING, BudgetBar, FigureButton
+from wizard.ui.widgets.results.placeholder import explain_missing_result, is_first_result_pending
+from wizard.ui.widgets.results.why import ExplanationPopup
 from wizard.ui.widgets.scroll import ScrollArea
-from wizard.ui.widgets.terms import TermButton
+from wizard.ui.widgets.terms import GlossaryButton
 
 _WIDTH: Final = 326
 _SMALL_WIDTH: Final = 294
-_ROOMY: Final = 1400
-_MOST_FINDINGS: Final = 3
+_WIDE_WINDOW_WIDTH: Final = 1400
+_MAX_FINDINGS: Final = 3
 
-_FIGURES: Final = {
+_FIGURE_LABELS: Final = {
     "nodes": Text("Nodes"),
     "cores": Text("Cores after failure"),
     "memory": Text("Memory after failure"),
@@ -55,16 +69,16 @@ _FIGURES: Final = {
 }
 
 
-class Panel(ScrollArea):
+class SizingPanel(ScrollArea):
     """Live sizing: key figures of the recommended topology, their recent changes and their explanations."""
 
     findings_requested = Signal()
 
-    def __init__(self, session: Session, changing: Changing) -> None:
+    def __init__(self, session: Session, change_monitor: ChangeMonitor) -> None:
         super().__init__()
-        self._session, self._changing = session, changing
-        self._asked: Figure | None = None
-        self._why: WhyCard | None = None
+        self._session, self._change_monitor = session, change_monitor
+        self._explained_figure: FigureButton | None = None
+        self._why_card: ExplanationPopup | None = None
         self.setObjectName("panel")
         self.setFixedWidth(_WIDTH)
         self.setWidgetResizable(True)
@@ -81,46 +95,46 @@ class Panel(ScrollArea):
         outer.addWidget(self.card)
         outer.addStretch(1)
         self.setWidget(inner)
-        self._build()
-        changing.settled.connect(self._show_changes)
+        self._build_card()
+        change_monitor.change_expired.connect(self._show_changes)
         session.assessed.connect(self.refresh)
         session.busy_changed.connect(self._on_busy)
-        session.project_changed.connect(self._on_project)
+        session.project_changed.connect(self._on_project_changed)
         session.replaced.connect(self._on_replaced)
         self.refresh()
 
     # --- building ---------------------------------------------------------------------------------------------------
 
-    def _build(self) -> None:
+    def _build_card(self) -> None:
         # Figures have padding for their focus frame; indent the other widgets by the same amount.
         margins = self.card.body.contentsMargins()
         self.card.body.setContentsMargins(
-            margins.left() - INSET, margins.top(), margins.right() - INSET, margins.bottom()
+            margins.left() - FIGURE_PADDING, margins.top(), margins.right() - FIGURE_PADDING, margins.bottom()
         )
-        self.card.head.setContentsMargins(INSET, 0, INSET, 0)
-        self.time = label("", "caption")
-        self.card.head.addWidget(self.time)
-        self.about = TermButton()
-        self.card.head.addWidget(self.about)
-        self.topology = label("", "name", wrap=True)
+        self.card.header.setContentsMargins(FIGURE_PADDING, 0, FIGURE_PADDING, 0)
+        self.time_label = create_label("", "caption")
+        self.card.header.addWidget(self.time_label)
+        self.terms_button = GlossaryButton()
+        self.card.header.addWidget(self.terms_button)
+        self.topology = create_label("", "name", wrap=True)
         self.topology.setObjectName("panel-topology")
-        self.before = label("", "change", wrap=True)
-        self.before.setObjectName("panel-before")
-        self.message = label("", "quiet", wrap=True)
-        self.picture = Drawing(tr("Topology diagram"))
+        self.previous_topology = create_label("", "change", wrap=True)
+        self.previous_topology.setObjectName("panel-before")
+        self.message = create_label("", "quiet", wrap=True)
+        self.picture = SceneWidget(tr("Topology diagram"))
         framed = QWidget()
         frame = QVBoxLayout(framed)
-        frame.setContentsMargins(INSET, 0, INSET, 0)
+        frame.setContentsMargins(FIGURE_PADDING, 0, FIGURE_PADDING, 0)
         frame.addWidget(self.picture)
         self.picture_box = framed
         self.figures_box = QWidget()
         self._build_figures(QVBoxLayout(self.figures_box))
         self.findings_box = QWidget()
         self._build_findings(QVBoxLayout(self.findings_box))
-        for words in (self.topology, self.before, self.message):
+        for text_label in (self.topology, self.previous_topology, self.message):
             line = QHBoxLayout()
-            line.setContentsMargins(INSET, 0, INSET, 0)
-            line.addWidget(words)
+            line.setContentsMargins(FIGURE_PADDING, 0, FIGURE_PADDING, 0)
+            line.addWidget(text_label)
             self.card.body.addLayout(line)
         for widget in (framed, self.figures_box, self.findings_box):
             self.card.add(widget)
@@ -128,262 +142,283 @@ class Panel(ScrollArea):
     def _build_figures(self, rows: QVBoxLayout) -> None:
         rows.setContentsMargins(0, 0, 0, 0)
         rows.setSpacing(0)
-        self.figures = {key: Figure(key, shown(name)) for key, name in _FIGURES.items()}
-        self._lines = {key: rule() for key in _FIGURES}
-        self.figures["price"] = self.price_figure = Figure("price", "", "price")
+        self.figures = {key: FigureButton(key, localise(name)) for key, name in _FIGURE_LABELS.items()}
+        self._separators = {key: create_separator() for key in _FIGURE_LABELS}
+        self.figures["price"] = self.price_figure = FigureButton("price", "", "price")
         for figure in self.figures.values():
-            figure.clicked.connect(self._on_why)
+            figure.clicked.connect(self._on_figure_clicked)
             rows.addWidget(figure)
             if figure is not self.price_figure:
                 line = QHBoxLayout()
-                line.setContentsMargins(INSET, 0, INSET, 0)
-                line.addWidget(self._lines[figure.key])
+                line.setContentsMargins(FIGURE_PADDING, 0, FIGURE_PADDING, 0)
+                line.addWidget(self._separators[figure.key])
                 rows.addLayout(line)
         self.price_name, self.price = self.price_figure.name, self.price_figure.value
         self.price.setObjectName("panel-price")
-        self.price_remark = label("", "caption", wrap=True)
-        self.unsaid = label("", "caption", wrap=True)
-        self.unsaid.setObjectName("panel-unsaid")
-        self.bar = Bar()
+        self.price_remark = create_label("", "caption", wrap=True)
+        self.price_notes = create_label("", "caption", wrap=True)
+        self.price_notes.setObjectName("panel-unsaid")
+        self.budget_bar = BudgetBar()
         below = QVBoxLayout()
-        below.setContentsMargins(INSET, 2, INSET, 0)
+        below.setContentsMargins(FIGURE_PADDING, 2, FIGURE_PADDING, 0)
         below.setSpacing(4)
-        below.addWidget(self.bar)
+        below.addWidget(self.budget_bar)
         below.addWidget(self.price_remark)
-        below.addWidget(self.unsaid)
+        below.addWidget(self.price_notes)
         rows.addLayout(below)
 
     def _build_findings(self, rows: QVBoxLayout) -> None:
-        rows.setContentsMargins(INSET, 0, INSET, 0)
+        rows.setContentsMargins(FIGURE_PADDING, 0, FIGURE_PADDING, 0)
         rows.setSpacing(8)
         # Reuse the notices: creating and styling them on every keystroke would cost more than the rest of the panel.
-        self.findings = [Notice() for _ in range(_MOST_FINDINGS)]
+        self.findings = [Notice() for _ in range(_MAX_FINDINGS)]
         for notice in self.findings:
             rows.addWidget(notice)
-        self.more = button("", "link", name="more-findings")
-        self.more.clicked.connect(self.findings_requested)
-        rows.addWidget(self.more, 0, Qt.AlignmentFlag.AlignLeft)
+        self.more_button = create_button("", "link", name="more-findings")
+        self.more_button.clicked.connect(self.findings_requested)
+        rows.addWidget(self.more_button, 0, Qt.AlignmentFlag.AlignLeft)
 
-    def fit(self, window_width: int) -> None:
+    def fit_to_window(self, window_width: int) -> None:
         """Use the narrow width in a small window."""
-        self.setFixedWidth(_WIDTH if window_width >= _ROOMY else _SMALL_WIDTH)
+        self.setFixedWidth(_WIDTH if window_width >= _WIDE_WINDOW_WIDTH else _SMALL_WIDTH)
 
     # --- showing ----------------------------------------------------------------------------------------------------
 
     def refresh(self) -> None:
         """Show the newest assessment, or why there is none."""
-        with laid_out_once(there(self.widget()), self.card, self.figures_box, self.findings_box):
-            self._show()
+        with suspend_layout(not_none(self.widget()), self.card, self.figures_box, self.findings_box):
+            self._show_assessment()
 
-    def _show(self) -> None:
+    def _show_assessment(self) -> None:
         assessment = self._session.assessment
-        bought = offered(assessment)
+        solution = offered_solution(assessment)
         self._show_time()
-        for part in (self.figures_box, self.findings_box):
-            part.setVisible(bought is not None)
-        self.picture_box.setVisible(isinstance(bought, Design))
-        self._show_words(assessment)
+        for box in (self.figures_box, self.findings_box):
+            box.setVisible(solution is not None)
+        self.picture_box.setVisible(isinstance(solution, Design))
+        self._show_headline(assessment)
         self._show_changes()
-        if assessment is not None and bought is not None:
-            if isinstance(bought, Design):
-                self._show_design(assessment, bought)
+        if assessment is not None and solution is not None:
+            if isinstance(solution, Design):
+                self._show_design(assessment, solution)
             else:
-                self._show_extension(assessment, bought)
-            self._show_price(assessment, bought)
-        self._explain_again()
+                self._show_extension(assessment, solution)
+            self._show_price(assessment, solution)
+        self._refresh_explanation()
 
-    def _show_only(self, keys: Container[str]) -> None:
-        for key, line in self._lines.items():
+    def _show_only_figures(self, keys: Container[str]) -> None:
+        for key, separator in self._separators.items():
             self.figures[key].setVisible(key in keys)
-            line.setVisible(key in keys)
+            separator.setVisible(key in keys)
 
-    def _show_extension(self, assessment: Assessment, way: Extension) -> None:
-        voice = Voice(i18n.current(), assessment.currency)
-        kept, added = (sum(one.count for one in servers) for servers in (way.kept, way.added))
-        self._show_only({"nodes", *(one.resource for one in way.lasting)} if kept else ())
+    def _show_extension(self, assessment: Assessment, extension: Extension) -> None:
+        formatter = Formatter(i18n.current_language(), assessment.currency)
+        kept, added = (sum(server.count for server in servers) for servers in (extension.kept, extension.added))
+        self._show_only_figures({"nodes", *(runway.resource for runway in extension.lasting)} if kept else ())
         self.figures["nodes"].show_figure(str(kept + added), tr("{n:retained|retained}", n=kept))
-        for key, name in RESOURCES.items():
-            if (scarcest := first(one for one in way.lasting if one.resource == key)) is not None:
-                self.figures[key].name.setText(shown(_FIGURES[key] if scarcest.failures else name))
-                self._show_use(key, scarcest.needed, scarcest.available, voice.number if key == "cores" else voice.size)
-        self._show_findings(findings(assessment))
+        for key, name in RESOURCE_LABELS.items():
+            if (
+                scarcest := shortest_runway(runway for runway in extension.lasting if runway.resource == key)
+            ) is not None:
+                self.figures[key].name.setText(localise(_FIGURE_LABELS[key] if scarcest.failures else name))
+                self._show_utilisation(
+                    key, scarcest.needed, scarcest.available, formatter.number if key == "cores" else formatter.size
+                )
+        self._show_findings(verdict_findings(assessment))
 
     def _show_time(self) -> None:
-        milliseconds = self._session.milliseconds
+        milliseconds = self._session.sizing_ms
         busy = self._session.busy
-        self.time.setText("…" if busy else "" if milliseconds is None else tr("{n} ms", n=milliseconds))
+        self.time_label.setText("…" if busy else "" if milliseconds is None else tr("{n} ms", n=milliseconds))
 
-    def _show_words(self, assessment: Assessment | None) -> None:
-        name = offered_name(assessment) if assessment else None
-        self.about.tell(*((name, *_FIGURES.values()) if name is not None else ()))
+    def _show_headline(self, assessment: Assessment | None) -> None:
+        name = offered_solution_name(assessment) if assessment else None
+        self.terms_button.set_texts(*((name, *_FIGURE_LABELS.values()) if name is not None else ()))
         if assessment is not None and name is not None:
-            self.topology.setText(shown(name))
-            self.message.setText(shown(in_short(assessment)))
+            self.topology.setText(localise(name))
+            self.message.setText(localise(verdict_summary(assessment)))
         elif assessment is not None:
             self.topology.setText(tr("No topology fits"))
-            self.message.setText(shown(assessment.recommendation))
+            self.message.setText(localise(assessment.recommendation))
         else:
-            on_its_way = first_is_awaited(self._session)
-            self.topology.setText(tr("Calculating …") if on_its_way else tr("No result yet"))
-            words = tr("Enter VMs or import an inventory: the result appears here as you type.")
-            self.message.setText("" if on_its_way else why_none(self._session, words))
+            pending = is_first_result_pending(self._session)
+            self.topology.setText(tr("Calculating …") if pending else tr("No result yet"))
+            hint = tr("Enter VMs or import an inventory: the result appears here as you type.")
+            self.message.setText("" if pending else explain_missing_result(self._session, hint))
         self.message.setVisible(bool(self.message.text()))
 
     def _show_design(self, assessment: Assessment, design: Design) -> None:
-        voice = Voice(i18n.current(), assessment.currency)
+        formatter = Formatter(i18n.current_language(), assessment.currency)
 
-        def sketch(measure: Measure, width: float) -> Scene:
-            return sketch_scene(design, voice, measure, width)
+        def sketch(measure: TextMeasurer, width: float) -> Scene:
+            return sketch_scene(design, formatter, measure, width)
 
-        self._show_only(_FIGURES)
+        self._show_only_figures(_FIGURE_LABELS)
         self._show_findings(design.findings)
         # Most edits change figures but no machine or cable, so the picture is cached on those.
-        self.picture.show_scene(sketch, (voice, design.nodes, design.links, design.bill, design.per_site))
+        self.picture.show_scene(sketch, (formatter, design.nodes, design.links, design.bill, design.per_site))
         nodes = [node for node in design.nodes if node.role == "compute"]
-        count = compute_nodes(design)
+        count = count_compute_nodes(design)
         others = sum(node.count for node in design.nodes) - count
         remark = tr("plus {n:other device|other devices}", n=others) if others else ""
         self.figures["nodes"].show_figure(str(count), remark)
-        self.figures["nodes"].setToolTip(tip(", ".join(dict.fromkeys(node.platform_text for node in nodes))))
-        self._show_compute(design.compute, voice)
+        self.figures["nodes"].setToolTip(escape_tooltip(", ".join(dict.fromkeys(node.platform_text for node in nodes))))
+        self._show_compute(design.compute, formatter)
         storage, power = design.storage, design.power
-        self._show_use("storage", storage.needed_bytes, storage.usable_bytes, voice.size)
-        self.figures["ports"].show_figure(voice.number(design.ports_per_node), _ports(design))
+        self._show_utilisation("storage", storage.needed_bytes, storage.usable_bytes, formatter.size)
+        self.figures["ports"].show_figure(formatter.number(design.ports_per_node), _describe_ports(design))
         rpo = design.recovery.rpo_minutes
-        lost = tr("no data loss") if rpo == 0 else tr("data loss: {rpo}", rpo=voice.minutes(rpo))
-        self.figures["recovery"].show_figure(voice.minutes(design.recovery.rto_minutes), lost)
-        self.figures["recovery"].setToolTip(tip(shown(design.recovery.text)))
+        data_loss = tr("no data loss") if rpo == 0 else tr("data loss: {rpo}", rpo=formatter.minutes(rpo))
+        self.figures["recovery"].show_figure(formatter.minutes(design.recovery.rto_minutes), data_loss)
+        self.figures["recovery"].setToolTip(escape_tooltip(localise(design.recovery.text)))
         heat = tr("{heat:number} BTU/h, {units} U", heat=power.heat_btu_per_hour, units=power.rack_units)
-        self.figures["power"].show_figure(f"{voice.number(power.typical_watts)} W", heat)
+        self.figures["power"].show_figure(f"{formatter.number(power.typical_watts)} W", heat)
 
-    def _show_compute(self, compute: Compute, voice: Voice) -> None:
+    def _show_compute(self, compute: Compute, formatter: Formatter) -> None:
         """Show the utilisation after the planned failure, or in normal operation if none is planned."""
         planned = compute.failures_tolerated > 0
         cores, memory = self.figures["cores"], self.figures["memory"]
         cores.name.setText(tr("Cores after failure") if planned else tr("Cores"))
         memory.name.setText(tr("Memory after failure") if planned else tr("Memory"))
         if planned:
-            self._show_use("cores", compute.cores_needed_after_failure, compute.cores_after_failure, voice.number)
+            self._show_utilisation(
+                "cores", compute.cores_needed_after_failure, compute.cores_after_failure, formatter.number
+            )
             needed, available = compute.memory_needed_after_failure_bytes, compute.memory_after_failure_bytes
         else:
-            self._show_use("cores", compute.cores_needed, compute.cores_available, voice.number)
+            self._show_utilisation("cores", compute.cores_needed, compute.cores_available, formatter.number)
             needed, available = compute.memory_needed_bytes, compute.memory_available_bytes
-        self._show_use("memory", needed, available, voice.size)
+        self._show_utilisation("memory", needed, available, formatter.size)
 
-    def _show_use(self, key: str, needed: int, available: int, write: Callable[[int], str]) -> None:
+    def _show_utilisation(self, key: str, needed: int, available: int, format_value: Callable[[int], str]) -> None:
         share = used_share(needed, available)
         remark = "" if share is None else tr("{share:percent}", share=share)
         self.figures[key].show_figure(
-            tr("{needed} of {available}", needed=write(needed), available=write(available)), remark
+            tr("{needed} of {available}", needed=format_value(needed), available=format_value(available)), remark
         )
 
-    def _show_price(self, assessment: Assessment, bought: Design | Extension) -> None:
-        voice = Voice(i18n.current(), assessment.currency)
-        years, budget = bought.price.years, assessment.budget_net
-        total = self._session.total() or bought.price.total_net
-        self.price_name.setText(price_over(years))
-        self.price_figure.show_figure(voice.money(total))
-        self.price_remark.setText(against_budget(total, budget, voice))
-        said = [one.saves for one in assessment.assumptions] if isinstance(bought, Design) else [unpriced(bought.bill)]
-        self.unsaid.setText("\n".join(shown(one) for one in said if one is not None))
-        self.unsaid.setVisible(bool(self.unsaid.text()))
-        self.bar.show_share(None if not budget else used_share(Fraction(total), Fraction(budget)))
-        set_property(self.price, "level", "blocker" if budget is not None and total > budget else "")
+    def _show_price(self, assessment: Assessment, solution: Design | Extension) -> None:
+        formatter = Formatter(i18n.current_language(), assessment.currency)
+        years, budget = solution.price.years, assessment.budget_net
+        total = self._session.offer_total() or solution.price.total_net
+        self.price_name.setText(price_caption(years))
+        self.price_figure.show_figure(formatter.money(total))
+        self.price_remark.setText(describe_budget_gap(total, budget, formatter))
+        notes = (
+            [assumption.saves for assumption in assessment.assumptions]
+            if isinstance(solution, Design)
+            else [unpriced_items_note(solution.bill)]
+        )
+        self.price_notes.setText("\n".join(localise(note) for note in notes if note is not None))
+        self.price_notes.setVisible(bool(self.price_notes.text()))
+        self.budget_bar.show_share(None if not budget else used_share(Fraction(total), Fraction(budget)))
+        set_style_property(self.price, "level", "blocker" if budget is not None and total > budget else "")
         self.price.setAccessibleName(tr("Price: {price}", price=self.price.text()))
 
-    def _show_findings(self, found: Iterable[Finding]) -> None:
+    def _show_findings(self, all_findings: Iterable[Finding]) -> None:
         order = list(Level)
-        findings = sorted(still_open(self._session.project.offer, found), key=lambda one: order.index(one.level))
+        findings = sorted(
+            unaccepted_findings(self._session.project.offer, all_findings),
+            key=lambda finding: order.index(finding.level),
+        )
         for number, notice in enumerate(self.findings):
             notice.setVisible(number < len(findings))
             if number < len(findings):
                 finding = findings[number]
-                notice.tell(finding.level, shown(LEVELS[finding.level]), shown(finding.text), terms=[finding.text])
-                notice.setToolTip(tip(named(finding.source)))
-        rest = len(findings) - _MOST_FINDINGS
-        self.more.setVisible(rest > 0)
-        self.more.setText(tr("More findings: {n}", n=rest))
-        self.more.setAccessibleName(self.more.text())
+                notice.set_message(
+                    finding.level, localise(LEVEL_LABELS[finding.level]), localise(finding.text), terms=[finding.text]
+                )
+                notice.setToolTip(escape_tooltip(format_source_name(finding.source)))
+        hidden_count = len(findings) - _MAX_FINDINGS
+        self.more_button.setVisible(hidden_count > 0)
+        self.more_button.setText(tr("More findings: {n}", n=hidden_count))
+        self.more_button.setAccessibleName(self.more_button.text())
 
     # --- changes ----------------------------------------------------------------------------------------------------
 
     def _show_changes(self) -> None:
         """Show the differences from the state before the current run of edits."""
-        before, now, found = self._changing.before, self._changing.now, {}
-        if before is not None and now is not None:
-            found = changes(before[0], now[0], now[1] - before[1])
+        baseline, latest, differences = self._change_monitor.baseline, self._change_monitor.latest, {}
+        if baseline is not None and latest is not None:
+            differences = figure_changes(baseline[0], latest[0], latest[1] - baseline[1])
         for key, figure in self.figures.items():
-            figure.show_change(shown(found.get(key)))
-        self.before.setText(shown(found.get("topology")))
-        self.before.setVisible("topology" in found)
+            figure.show_change(localise(differences.get(key)))
+        self.previous_topology.setText(localise(differences.get("topology")))
+        self.previous_topology.setVisible("topology" in differences)
 
     # --- explanations -----------------------------------------------------------------------------------------------
 
-    def _on_why(self) -> None:
+    def _on_figure_clicked(self) -> None:
         figure = self.sender()
-        if not isinstance(figure, Figure):
+        if not isinstance(figure, FigureButton):
             return
-        card = self._why = self._why or WhyCard(self.parentWidget() or self)
-        if self._asked is figure and card.isVisible():
+        card = self._why_card = self._why_card or ExplanationPopup(self.parentWidget() or self)
+        if self._explained_figure is figure and card.isVisible():
             card.dismiss()
             return
-        self._asked = figure
-        self._explain(card, figure)
+        self._explained_figure = figure
+        self._show_explanation(card, figure)
         card.open_beside(figure)
 
-    def _explain(self, card: WhyCard, figure: Figure) -> None:
+    def _show_explanation(self, card: ExplanationPopup, figure: FigureButton) -> None:
         assessment = self._session.assessment
         if assessment is not None and assessment.extension is not None:
-            found = explain_extension(assessment, assessment.extension, figure.key)
+            explanation = explain_extension(assessment, assessment.extension, figure.key)
         elif assessment is not None and assessment.best is not None:
-            found = explain(assessment, assessment.best, figure.key)
+            explanation = explain_figure(assessment, assessment.best, figure.key)
         else:
             return
         if figure is self.price_figure:
-            found = replace(found, sentence=self._session.parts_alone())
+            explanation = replace(explanation, sentence=self._session.explain_total_difference())
         title = f"{figure.name.text()}: {figure.value.text()}"
-        card.show_explanation(title, found, Voice(i18n.current(), assessment.currency))
+        card.show_explanation(title, explanation, Formatter(i18n.current_language(), assessment.currency))
 
-    def _explain_again(self) -> None:
+    def _refresh_explanation(self) -> None:
         """Keep an open explanation up to date as the figures change."""
-        if self._why is not None and self._asked is not None and self._why.isVisible():
-            self._explain(self._why, self._asked)
+        if self._why_card is not None and self._explained_figure is not None and self._why_card.isVisible():
+            self._show_explanation(self._why_card, self._explained_figure)
 
     def _on_replaced(self) -> None:
-        if self._why is not None:
-            self._why.dismiss()
+        if self._why_card is not None:
+            self._why_card.dismiss()
 
     def _on_busy(self, busy: bool) -> None:
         self._show_time()
 
-    def _on_project(self) -> None:
+    def _on_project_changed(self) -> None:
         if self._session.assessment is None:
             self.refresh()
 
 
-def price_over(years: int) -> str:
+def price_caption(years: int) -> str:
     """Return the caption for an offer's net price over ``years``."""
     return tr("Price over {n:year|years}, net", n=years) if years != 1 else tr("Price over 1 year, net")
 
 
-def against_budget(total: Decimal, budget: Decimal | None, voice: Voice) -> str:
+def describe_budget_gap(total: Decimal, budget: Decimal | None, formatter: Formatter) -> str:
     """Describe how a total compares with the budget."""
     if budget is None:
         return tr("no budget set")
     if total > budget:
-        missing = voice.money(total - budget)
-        return tr("{missing} over the budget of {budget}", missing=missing, budget=voice.money(budget))
-    return tr("within the budget of {budget}", budget=voice.money(budget))
+        excess = formatter.money(total - budget)
+        return tr("{missing} over the budget of {budget}", missing=excess, budget=formatter.money(budget))
+    return tr("within the budget of {budget}", budget=formatter.money(budget))
 
 
-def _ports(design: Design) -> str:
+def _describe_ports(design: Design) -> str:
     """Describe the Ethernet ports, then the storage ports; for a fleet, those of the site with the most."""
-    most = max((one.design for one in design.per_site), key=lambda one: one.ports_per_node, default=design)
-    other = [one for one in most.networks if one.connector in ("SAS", "FC")]
-    speeds = Counter(one.gbps for one in most.networks if one not in other for _ in range(one.links))
-    counted = [tr("{n} × {gbps} G", n=count, gbps=gbps) for gbps, count in speeds.items()]
-    return _joined([*counted, *(tr("plus {n} × {kind}", n=one.links, kind=one.connector) for one in other)])
+    largest = max(
+        (site.design for site in design.per_site), key=lambda site_design: site_design.ports_per_node, default=design
+    )
+    storage_networks = [network for network in largest.networks if network.connector in ("SAS", "FC")]
+    speeds = Counter(
+        network.gbps for network in largest.networks if network not in storage_networks for _ in range(network.links)
+    )
+    ethernet = [tr("{n} × {gbps} G", n=count, gbps=gbps) for gbps, count in speeds.items()]
+    return _join_truncated(
+        [*ethernet, *(tr("plus {n} × {kind}", n=network.links, kind=network.connector) for network in storage_networks)]
+    )
 
 
-def _joined(parts: list[str]) -> str:
+def _join_truncated(parts: list[str]) -> str:
     return ", ".join(parts[:3]) + (" …" if len(parts) > 3 else "")

@@ -8,38 +8,38 @@ from typing import Final
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QHBoxLayout, QToolButton, QVBoxLayout, QWidget
 
-from wizard.flow.guided.steps import STEPS, StepId
-from wizard.ui.files.commands import Files
-from wizard.ui.files.exports import Exports
+from wizard.flow.guided.steps import WIZARD_STEPS, StepId
+from wizard.ui.files.commands import FileCommands
+from wizard.ui.files.exports import ExportController
 from wizard.ui.pages.availability import AvailabilityPage
 from wizard.ui.pages.backup import BackupPage
 from wizard.ui.pages.budget import BudgetPage
 from wizard.ui.pages.customer import CustomerPage
 from wizard.ui.pages.hand_over import HandOverPage
 from wizard.ui.pages.offer import OfferPage
-from wizard.ui.pages.page import READABLE, SIDE, Page
+from wizard.ui.pages.page import MAX_READABLE_WIDTH, PAGE_MARGIN, Page
 from wizard.ui.pages.plain import PLAIN_PAGES, PlainPage
 from wizard.ui.pages.plain_result import PlainResultPage
 from wizard.ui.pages.recommendation import RecommendationPage
 from wizard.ui.pages.sites import SitesPage
 from wizard.ui.pages.storage import StoragePage
 from wizard.ui.pages.workload import WorkloadPage
-from wizard.ui.runtime.scheduler import Steps, Turns
-from wizard.ui.shell.actions import Actions
-from wizard.ui.shell.change_summary import Changing
-from wizard.ui.shell.panel import Panel
-from wizard.ui.shell.price_line import SoFar, Total
-from wizard.ui.shell.rail import Rail
+from wizard.ui.runtime.scheduler import StepScheduler, WorkSteps
+from wizard.ui.shell.actions import WindowActions
+from wizard.ui.shell.change_summary import ChangeMonitor
+from wizard.ui.shell.panel import SizingPanel
+from wizard.ui.shell.price_line import EstimateLabel, OfferTotalLabel
+from wizard.ui.shell.rail import StepRail
 from wizard.ui.state.session import Session
-from wizard.ui.text.i18n import shown, tip
-from wizard.ui.text.screen_reader import say
-from wizard.ui.theme import dress
-from wizard.ui.widgets.base import FirstUse, label
-from wizard.ui.widgets.results.figure import Cut
+from wizard.ui.text.i18n import escape_tooltip, localise
+from wizard.ui.text.screen_reader import announce
+from wizard.ui.theme import apply_style_sheet
+from wizard.ui.widgets.base import FirstUseHint, create_label
+from wizard.ui.widgets.results.figure import ElidedLabel
 from wizard.ui.widgets.stack import PageStack
-from wizard.ui.widgets.tab_order import put_in_order
+from wizard.ui.widgets.tab_order import set_visual_tab_order
 
-_PAGES: Final[dict[StepId, Callable[[Session], Page]]] = {
+_EXPERT_PAGE_TYPES: Final[dict[StepId, Callable[[Session], Page]]] = {
     StepId.CUSTOMER: CustomerPage,
     StepId.WORKLOAD: WorkloadPage,
     StepId.SITES: SitesPage,
@@ -50,128 +50,134 @@ _PAGES: Final[dict[StepId, Callable[[Session], Page]]] = {
     StepId.RECOMMENDATION: RecommendationPage,
     StepId.OFFER: OfferPage,
 }
-_PLAIN: Final[dict[StepId, Callable[[Session], Page]]] = {
+_PLAIN_PAGE_TYPES: Final[dict[StepId, Callable[[Session], Page]]] = {
     **PLAIN_PAGES,
     StepId.RECOMMENDATION: PlainResultPage,
     StepId.OFFER: HandOverPage,
 }
-_NARROW: Final = 1080
+_MIN_WIDTH_FOR_PANEL: Final = 1080
 """Below this window width the sizing panel is hidden."""
-_ROOMY: Final = 1340
+_MIN_WIDTH_FOR_PREVIEW: Final = 1340
 """From this window width on, the PDF preview is shown next to the offer."""
-_BESIDE: Final = {"term", "link"}
+_SECONDARY_ROLES: Final = {"term", "link"}
 """Roles of buttons that never get a page's initial focus."""
 
 
 class ProjectView(QWidget):
     """The nine wizard steps of one project. Rebuilt when the language or mode changes."""
 
-    def __init__(self, session: Session, files: Files, exports: Exports, actions: Actions, index: int) -> None:
+    def __init__(
+        self, session: Session, files: FileCommands, exports: ExportController, actions: WindowActions, index: int
+    ) -> None:
         super().__init__()
         self._session, self._files, self._exports, self._actions = session, files, exports, actions
-        self._index = index
-        self.turns = Turns(self)
-        self._room = 0
-        self._panel: Panel | None = None
-        self._changing = Changing(session, self)
-        self.rail = Rail(session)
+        self._step_index = index
+        self.scheduler = StepScheduler(self)
+        self._window_width = 0
+        self._panel: SizingPanel | None = None
+        self._change_monitor = ChangeMonitor(session, self)
+        self.rail = StepRail(session)
         self.pages: dict[StepId, Page] = {}
         self.stack = PageStack()
         middle = QVBoxLayout()
         middle.setSpacing(0)
         middle.addWidget(self.stack, 1)
-        footer = self._footer()
+        footer = self._build_footer()
         middle.addWidget(footer)
         self._body = body = QHBoxLayout(self)
         body.setContentsMargins(0, 0, 0, 0)
         body.setSpacing(0)
         body.addWidget(self.rail)
         body.addLayout(middle, 1)
-        for part in (self.rail, footer):
-            dress(part)
-        self.rail.chosen.connect(self.go_to)
+        for widget in (self.rail, footer):
+            apply_style_sheet(widget)
+        self.rail.step_chosen.connect(self.go_to)
 
     @property
-    def panel(self) -> Panel:
+    def panel(self) -> SizingPanel:
         """The sizing panel, created when first needed."""
-        return self._panel or self._place(Panel(self._session, self._changing))
+        return self._panel or self._insert_panel(SizingPanel(self._session, self._change_monitor))
 
-    def beside(self, width: int) -> Steps:
+    def build_side_panel(self, width: int) -> WorkSteps:
         """Build the sizing panel if a window of this width has room for it."""
-        if self._panel is None and self._has_room(width):
-            made = Panel(self._session, self._changing)
+        if self._panel is None and self._shows_panel(width):
+            panel = SizingPanel(self._session, self._change_monitor)
             yield
             if self._panel is None:
-                self._place(made)
+                self._insert_panel(panel)
                 yield
-        self.fit(width)
+        self.fit_to_window(width)
 
-    def _place(self, made: Panel) -> Panel:
-        self._panel = made
-        made.fit(self._room)
-        made.hide()
+    def _insert_panel(self, panel: SizingPanel) -> SizingPanel:
+        self._panel = panel
+        panel.fit_to_window(self._window_width)
+        panel.hide()
         # The offer preview may be further to the right.
-        self._body.insertWidget(2, made)
-        dress(made)
-        made.findings_requested.connect(self._on_findings)
-        return made
+        self._body.insertWidget(2, panel)
+        apply_style_sheet(panel)
+        panel.findings_requested.connect(self._on_findings)
+        return panel
 
-    def _footer(self) -> QWidget:
+    def _build_footer(self) -> QWidget:
         footer = QWidget()
         footer.setObjectName("footer")
         footer.setAttribute(Qt.WidgetAttribute.WA_StyledBackground)
         # Align with the page above, whose width is limited in plain mode.
-        line = QWidget()
+        inner = QWidget()
         if self._session.plain:
-            line.setMaximumWidth(READABLE)
-        whole = QHBoxLayout(footer)
-        whole.setContentsMargins(0, 0, 0, 0)
-        whole.addWidget(line)
-        row = QHBoxLayout(line)
-        row.setContentsMargins(SIDE, 8, SIDE, 8)
+            inner.setMaximumWidth(MAX_READABLE_WIDTH)
+        outer = QHBoxLayout(footer)
+        outer.setContentsMargins(0, 0, 0, 0)
+        outer.addWidget(inner)
+        row = QHBoxLayout(inner)
+        row.setContentsMargins(PAGE_MARGIN, 8, PAGE_MARGIN, 8)
         self.back_button, self.next_button = QToolButton(), QToolButton()
-        for made, name in ((self.back_button, "back"), (self.next_button, "next")):
-            made.setDefaultAction(self._actions[name])
-            made.setAccessibleName(self._actions[name].text())
-            made.setFocusPolicy(Qt.FocusPolicy.StrongFocus)
+        for button, name in ((self.back_button, "back"), (self.next_button, "next")):
+            button.setDefaultAction(self._actions[name])
+            button.setAccessibleName(self._actions[name].text())
+            button.setFocusPolicy(Qt.FocusPolicy.StrongFocus)
         self.next_button.setProperty("role", "primary")
         row.addWidget(self.back_button)
-        row.addWidget(self._words(), 1)
+        row.addWidget(self._build_status_area(), 1)
         row.addWidget(self.next_button)
         return footer
 
-    def _words(self) -> QWidget:
+    def _build_status_area(self) -> QWidget:
         """Build the labels between the buttons: the price, and below it the status message."""
-        words = QWidget()
-        lines = QVBoxLayout(words)
+        area = QWidget()
+        lines = QVBoxLayout(area)
         lines.setContentsMargins(0, 0, 0, 0)
         lines.setSpacing(0)
-        self.so_far = SoFar(self._session) if self._session.plain else None
-        self.total = None if self._session.plain else Total(self._session)
-        for line in (self.so_far, self.total):
+        self.estimate_label = EstimateLabel(self._session) if self._session.plain else None
+        self.total_label = None if self._session.plain else OfferTotalLabel(self._session)
+        for line in (self.estimate_label, self.total_label):
             if line is not None:
                 lines.addWidget(line)
         # Without the estimate label there is room to wrap onto a second line.
-        self.status = label("", "caption", wrap=True) if self.so_far is None else label("", "caption", made=Cut())
+        self.status = (
+            create_label("", "caption", wrap=True)
+            if self.estimate_label is None
+            else create_label("", "caption", widget=ElidedLabel())
+        )
         self.status.setAlignment(Qt.AlignmentFlag.AlignCenter)
         lines.addWidget(self.status)
-        self.say("")
-        self._session.project_changed.connect(self._on_project)
-        return words
+        self.show_status("")
+        self._session.project_changed.connect(self._on_project_changed)
+        return area
 
     # --- pages -------------------------------------------------------------------------------------------------------
 
-    def _make(self, step: StepId) -> Generator[None, None, Page]:
+    def _build_page(self, step: StepId) -> Generator[None, None, Page]:
         """Build the page of a step; if building is interrupted, it starts again when the page is next needed."""
-        page = (_PLAIN if self._session.plain else _PAGES)[step](self._session)
-        yield from self.stack.making(page, page.build())
+        page = (_PLAIN_PAGE_TYPES if self._session.plain else _EXPERT_PAGE_TYPES)[step](self._session)
+        yield from self.stack.build_page_in_steps(page, page.build_in_steps())
         if not self._session.plain:
-            page.explain(step)
+            page.show_first_use_hint(step)
         self.pages[step] = page
-        self._connect(page)
+        self._connect_page(page)
         return page
 
-    def _connect(self, page: Page) -> None:
+    def _connect_page(self, page: Page) -> None:
         files = self._files
         page.step_requested.connect(self.go_to_step)
         if isinstance(page, HandOverPage):
@@ -179,9 +185,9 @@ class ProjectView(QWidget):
         if isinstance(page, PlainPage | WorkloadPage):
             page.import_requested.connect(files.import_inventory)
         if isinstance(page, WorkloadPage):
-            page.reading_chosen.connect(files.read_again)
-            page.columns_requested.connect(files.show_columns)
-            page.list_asked.connect(files.show_pasted)
+            page.import_options_changed.connect(files.reimport_with_options)
+            page.columns_requested.connect(files.review_columns)
+            page.review_requested.connect(files.review_pasted_list)
         if isinstance(page, OfferPage):
             self._connect_offer(page)
 
@@ -192,168 +198,174 @@ class ProjectView(QWidget):
         page.offer_requested.connect(self._actions["plain"].trigger)
         page.folder_requested.connect(exports.show_folder)
         files.busy_changed.connect(page.show_busy)
-        exports.exported.connect(page.show_written)
-        exports.answers_saved.connect(page.show_answers)
+        exports.exported.connect(page.show_saved_files)
+        exports.answers_saved.connect(page.show_answers_file)
 
     def _connect_offer(self, page: OfferPage) -> None:
         files, exports = self._files, self._exports
         page.export_requested.connect(exports.export)
         page.send_requested.connect(exports.send)
-        page.again_requested.connect(exports.write_again)
+        page.reexport_requested.connect(exports.export_revision)
         page.cancel_requested.connect(exports.cancel)
         page.folder_requested.connect(exports.show_folder)
-        page.file_requested.connect(exports.pick)
+        page.file_requested.connect(exports.pick_order_file)
         exports.progress_changed.connect(page.show_progress)
         files.busy_changed.connect(page.show_busy)
-        exports.exported.connect(page.show_written)
-        page.show_written(exports.written)
+        exports.exported.connect(page.show_saved_files)
+        page.show_saved_files(exports.written_files)
         # The preview is created with the offer page.
         page.preview.hide()
         self._body.addWidget(page.preview)
-        dress(page.preview)
+        apply_style_sheet(page.preview)
 
     # --- steps -------------------------------------------------------------------------------------------------------
 
     @property
-    def index(self) -> int:
+    def step_index(self) -> int:
         """The zero-based index of the current step."""
-        return self._index
+        return self._step_index
 
     @property
     def step(self) -> StepId:
         """The step that is shown."""
-        return STEPS[self._index].id
+        return WIZARD_STEPS[self._step_index].id
 
     @property
-    def begun(self) -> bool:
+    def has_page(self) -> bool:
         """Whether a page exists or is being built."""
-        return bool(self.pages) or self.turns.busy
+        return bool(self.pages) or self.scheduler.busy
 
     def go_to(self, index: int) -> None:
         """Show a step and put the focus on its first control."""
-        self._begin(index)
-        self.turns.run(self._arrive(index, focus=True))
-        if self.turns.busy:
-            self.stack.await_page(shown(STEPS[index].title))
+        self._select_step(index)
+        self.scheduler.run(self._switch_to_page(index, focus=True))
+        if self.scheduler.busy:
+            self.stack.buffer_keys(localise(WIZARD_STEPS[index].title))
 
     def go_to_step(self, step: StepId) -> None:
         """Show a step by its id."""
-        self.go_to([known.id for known in STEPS].index(step))
+        self.go_to([candidate.id for candidate in WIZARD_STEPS].index(step))
 
-    def go_on(self) -> None:
+    def go_next(self) -> None:
         """Show the next step."""
-        self.go_to(min(self._index + 1, len(STEPS) - 1))
+        self.go_to(min(self._step_index + 1, len(WIZARD_STEPS) - 1))
 
     def go_back(self) -> None:
         """Show the step before."""
-        self.go_to(max(self._index - 1, 0))
+        self.go_to(max(self._step_index - 1, 0))
 
     def show_step(self, index: int) -> None:
         """Show a step and leave the focus where it is."""
-        self._begin(index)
-        self.turns.run(self._arrive(index, focus=False))
+        self._select_step(index)
+        self.scheduler.run(self._switch_to_page(index, focus=False))
 
-    def _begin(self, index: int) -> None:
+    def _select_step(self, index: int) -> None:
         """Mark a step as current immediately, before its page is ready."""
-        if self.stack.typed:
+        if self.stack.buffered_keys:
             # Keys are buffered for the page still being built: finish it first, so that it receives them.
-            self.turns.finish()
-        self._index = index
-        self._session.visited.add(STEPS[index].id)
+            self.scheduler.run_remaining()
+        self._step_index = index
+        self._session.visited.add(WIZARD_STEPS[index].id)
         self.rail.show_current(index)
-        if self.so_far is not None:
+        if self.estimate_label is not None:
             # The last two pages ask no questions, and the first of them shows the estimate in full.
-            self.so_far.setVisible(STEPS[index].id in PLAIN_PAGES)
+            self.estimate_label.setVisible(WIZARD_STEPS[index].id in PLAIN_PAGES)
         self._actions["back"].setEnabled(index > 0)
-        self._actions["next"].setEnabled(index < len(STEPS) - 1)
+        self._actions["next"].setEnabled(index < len(WIZARD_STEPS) - 1)
 
-    def prepared(self, index: int) -> bool:
+    def is_page_ready(self, index: int) -> bool:
         """Return whether a step's page is built and up to date."""
-        page = self.pages.get(STEPS[index].id)
-        return page is not None and not page.stale
+        page = self.pages.get(WIZARD_STEPS[index].id)
+        return page is not None and not page.is_stale
 
-    def prepare(self, index: int) -> Steps:
+    def prepare_page(self, index: int) -> WorkSteps:
         """Build a step's page if necessary and bring it up to date."""
-        step = STEPS[index].id
+        step = WIZARD_STEPS[index].id
         page = self.pages.get(step)
         if page is None:
-            page = yield from self._make(step)
+            page = yield from self._build_page(step)
             yield
         try:
-            while page.stale:
-                yield from page.catch_up()
+            while page.is_stale:
+                yield from page.run_refresh_steps()
                 yield
         except BaseException:
             if page is not self.stack.currentWidget():
                 page.hide()
             raise
 
-    def _arrive(self, index: int, *, focus: bool) -> Steps:
+    def _switch_to_page(self, index: int, *, focus: bool) -> WorkSteps:
         """Show a step's page once it is ready; the previous page stays until then."""
-        yield from self.prepare(index)
-        page = self.pages[STEPS[index].id]
+        yield from self.prepare_page(index)
+        page = self.pages[WIZARD_STEPS[index].id]
         page.verticalScrollBar().setValue(0)
         self.stack.show_page(page)
-        put_in_order(page)
-        self._share()
+        set_visual_tab_order(page)
+        self._update_side_widgets()
         if focus:
-            if not _focus_first(page):
+            if not _focus_first_control(page):
                 # Newly created controls become visible in the next event-loop iteration.
                 yield
-                _focus_first(page)
-            self.stack.hand_on()
+                _focus_first_control(page)
+            self.stack.replay_keys()
 
-    def _on_project(self) -> None:
+    def _on_project_changed(self) -> None:
         # The last status message is now out of date.
-        self.say("")
+        self.show_status("")
 
     def _on_findings(self) -> None:
         self.go_to_step(StepId.RECOMMENDATION)
 
     # --- layout -----------------------------------------------------------------------------------------------------
 
-    def fit(self, width: int) -> None:
+    def fit_to_window(self, width: int) -> None:
         """Distribute the window width among page, panel and preview."""
-        self._room = width
-        self._share()
+        self._window_width = width
+        self._update_side_widgets()
         if self._panel is not None:
-            self._panel.fit(width)
+            self._panel.fit_to_window(width)
 
-    def _share(self) -> None:
+    def _update_side_widgets(self) -> None:
         # Plain mode has no panel: a self-assessment gives a price range and no node details. On the offer page the
         # preview replaces the panel.
         offer = self.pages.get(StepId.OFFER)
-        preview = isinstance(offer, OfferPage) and self.step is StepId.OFFER and self._room >= _ROOMY
+        preview = (
+            isinstance(offer, OfferPage) and self.step is StepId.OFFER and self._window_width >= _MIN_WIDTH_FOR_PREVIEW
+        )
         if isinstance(offer, OfferPage):
-            offer.preview.fit(self._room)
+            offer.preview.fit_to_window(self._window_width)
             offer.preview.setVisible(preview)
-        beside = self._has_room(self._room) and not preview
-        if self.total is not None:
+        show_panel = self._shows_panel(self._window_width) and not preview
+        if self.total_label is not None:
             # One price is always visible: in the panel, or in this label.
-            self.total.setVisible(not beside)
-        if beside or self._panel is not None:
-            self.panel.setVisible(beside)
+            self.total_label.setVisible(not show_panel)
+        if show_panel or self._panel is not None:
+            self.panel.setVisible(show_panel)
 
-    def _has_room(self, width: int) -> bool:
+    def _shows_panel(self, width: int) -> bool:
         """Return whether the sizing panel is shown in a window of this width."""
-        return width >= _NARROW and not self._session.plain
+        return width >= _MIN_WIDTH_FOR_PANEL and not self._session.plain
 
-    def say(self, words: str) -> None:
+    def show_status(self, message: str) -> None:
         """Show a message in the status line and announce it."""
-        self.status.setText(words)
-        self.status.setToolTip(tip(words))
-        self.status.setVisible(bool(words))
-        say(words)
+        self.status.setText(message)
+        self.status.setToolTip(escape_tooltip(message))
+        self.status.setVisible(bool(message))
+        announce(message)
 
 
-def _focus_first(page: QWidget) -> bool:
+def _focus_first_control(page: QWidget) -> bool:
     """Focus the first control of a page; return whether there is one."""
-    first = page.nextInFocusChain()
-    while first is not None and page.isAncestorOf(first):
-        reached = first.isVisible() and first.isEnabled() and first.focusPolicy() & Qt.FocusPolicy.TabFocus
+    widget = page.nextInFocusChain()
+    while widget is not None and page.isAncestorOf(widget):
+        focusable = widget.isVisible() and widget.isEnabled() and widget.focusPolicy() & Qt.FocusPolicy.TabFocus
         # Prefer an input over the help and links next to it.
-        if reached and first.property("role") not in _BESIDE and not isinstance(first.parentWidget(), FirstUse):
-            first.setFocus(Qt.FocusReason.TabFocusReason)
+        if (
+            focusable
+            and widget.property("role") not in _SECONDARY_ROLES
+            and not isinstance(widget.parentWidget(), FirstUseHint)
+        ):
+            widget.setFocus(Qt.FocusReason.TabFocusReason)
             return True
-        first = first.nextInFocusChain()
+        widget = widget.nextInFocusChain()
     return False

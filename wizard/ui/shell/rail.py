@@ -8,32 +8,32 @@ from PySide6.QtCore import QPointF, QRectF, QSize, Qt, Signal
 from PySide6.QtGui import QColor, QFont, QFontMetrics, QKeyEvent, QPainter, QPaintEvent, QPen
 from PySide6.QtWidgets import QAbstractButton, QSizePolicy, QVBoxLayout, QWidget
 
-from wizard.flow.guided.questions import open_problems
-from wizard.flow.guided.steps import STEPS, Step, StepId
+from wizard.flow.guided.questions import open_question_problems
+from wizard.flow.guided.steps import WIZARD_STEPS, StepId, WizardStep
 from wizard.model.text import Text
 from wizard.ui import theme
-from wizard.ui.runtime.guarding import guarded
+from wizard.ui.runtime.guarding import guard_exceptions
 from wizard.ui.state import step_status
 from wizard.ui.state.session import Session
-from wizard.ui.text.i18n import keys, shown, tip, tr
-from wizard.ui.widgets.base import draw_ground, label
+from wizard.ui.text.i18n import escape_tooltip, format_shortcuts, localise, tr
+from wizard.ui.widgets.base import create_label, draw_background
 
 _WIDTH: Final = 240
 _HEIGHT: Final = 52
-_TITLE_LINE, _NOTE_LINE, _AIR = 18, 16, 12
-_DOT: Final = 22.0
+_TITLE_HEIGHT, _NOTE_HEIGHT, _PADDING = 18, 16, 12
+_BADGE_SIZE: Final = 22.0
 _TEXT_X: Final = 50
 
 
 class StepButton(QAbstractButton):
     """One step: a badge, its title, and a note with a key figure or a problem."""
 
-    def __init__(self, number: int, step: Step) -> None:
+    def __init__(self, number: int, step: WizardStep) -> None:
         super().__init__()
         self.number, self.step = number, step
         self.current = False
         self.state, self.note, self.title = "open", "", ""
-        self._shown: tuple[object, ...] = ()
+        self._last_state: tuple[object, ...] = ()
         self.setCheckable(False)
         self.setFocusPolicy(Qt.FocusPolicy.StrongFocus)
         self.setSizePolicy(QSizePolicy.Policy.Expanding, QSizePolicy.Policy.Fixed)
@@ -42,22 +42,28 @@ class StepButton(QAbstractButton):
 
     def show_state(self, state: str, note: str, reason: str, *, current: bool, plain: bool = False) -> None:
         """Show the step's state (done, open, question or wrong), as text as well as colour."""
-        shown_now = (state, note, reason, current, plain)
-        if shown_now == self._shown:
+        new_state = (state, note, reason, current, plain)
+        if new_state == self._last_state:
             return
-        self._shown = shown_now
+        self._last_state = new_state
         self.state, self.note, self.current = state, note, current
-        title = shown(self.step.plain if plain else self.step.title)
+        title = localise(self.step.plain_title if plain else self.step.title)
         self.title = title
-        words = {"done": tr("done"), "question": tr("open question"), "wrong": tr("needs attention"), "open": ""}[state]
+        state_text = {"done": tr("done"), "question": tr("open question"), "wrong": tr("needs attention"), "open": ""}[
+            state
+        ]
         parts = [
             tr("Step {n}: {title}", n=self.number, title=title),
             tr("current step") if current else "",
-            words,
+            state_text,
             note,
         ]
         self.setAccessibleName(", ".join(part for part in parts if part))
-        self.setToolTip(tip("\n".join(filter(None, [f"{title} ({keys(f'Ctrl+{self.number}')})", reason or note]))))
+        self.setToolTip(
+            escape_tooltip(
+                "\n".join(filter(None, [f"{title} ({format_shortcuts(f'Ctrl+{self.number}')})", reason or note]))
+            )
+        )
         self.updateGeometry()
         self.update()
 
@@ -65,22 +71,22 @@ class StepButton(QAbstractButton):
         """Return the button's size, which grows for a two-line note."""
         width = _WIDTH - 16
         lines = self._note_lines(width)
-        return QSize(width, max(_HEIGHT, _TITLE_LINE + _NOTE_LINE * len(lines) + _AIR))
+        return QSize(width, max(_HEIGHT, _TITLE_HEIGHT + _NOTE_HEIGHT * len(lines) + _PADDING))
 
     def _note_lines(self, width: int) -> list[str]:
-        return note_lines(self.note, QFontMetrics(theme.font(12)), width - _TEXT_X - 10)
+        return wrap_note(self.note, QFontMetrics(theme.font(12)), width - _TEXT_X - 10)
 
-    @guarded
+    @guard_exceptions
     def paintEvent(self, event: QPaintEvent) -> None:
         """Draw the step."""
         painter = QPainter(self)
-        draw_ground(painter, self, "accent-soft" if self.current else "hover" if self.underMouse() else None)
-        self._draw_mark(painter)
-        self._draw_words(painter)
+        draw_background(painter, self, "accent-soft" if self.current else "hover" if self.underMouse() else None)
+        self._draw_badge(painter)
+        self._draw_labels(painter)
         painter.end()
 
-    def _draw_mark(self, painter: QPainter) -> None:
-        dot = QRectF(14, (self.height() - _DOT) / 2, _DOT, _DOT)
+    def _draw_badge(self, painter: QPainter) -> None:
+        dot = QRectF(14, (self.height() - _BADGE_SIZE) / 2, _BADGE_SIZE, _BADGE_SIZE)
         role = {"done": "accent", "question": "amber", "wrong": "red", "open": "line"}[self.state]
         filled = self.state == "done" or (self.current and self.state == "open")
         tint = theme.colour("accent" if filled else role)
@@ -103,20 +109,20 @@ class StepButton(QAbstractButton):
         x, y = dot.x(), dot.y()
         painter.drawPolyline([QPointF(x + 6.5, y + 11.5), QPointF(x + 9.7, y + 14.6), QPointF(x + 15.5, y + 7.8)])
 
-    def _draw_words(self, painter: QPainter) -> None:
+    def _draw_labels(self, painter: QPainter) -> None:
         width = self.width() - _TEXT_X - 10
         role = {"question": "amber", "wrong": "red"}.get(self.state, "quiet")
         small, lines = theme.font(12), self._note_lines(self.width())
-        y = (self.height() - _TITLE_LINE - _NOTE_LINE * len(lines)) / 2
+        y = (self.height() - _TITLE_HEIGHT - _NOTE_HEIGHT * len(lines)) / 2
         weight = QFont.Weight.DemiBold if self.current else QFont.Weight.Medium
-        area = QRectF(_TEXT_X, y, width, _TITLE_LINE)
-        _write(painter, self.title, area, theme.colour("ink"), theme.font(13, weight))
+        area = QRectF(_TEXT_X, y, width, _TITLE_HEIGHT)
+        _draw_elided_text(painter, self.title, area, theme.colour("ink"), theme.font(13, weight))
         for number, line in enumerate(lines):
-            area = QRectF(_TEXT_X, y + _TITLE_LINE + _NOTE_LINE * number, width, _NOTE_LINE)
-            _write(painter, line, area, theme.colour(role), small)
+            area = QRectF(_TEXT_X, y + _TITLE_HEIGHT + _NOTE_HEIGHT * number, width, _NOTE_HEIGHT)
+            _draw_elided_text(painter, line, area, theme.colour(role), small)
 
 
-def note_lines(note: str, metrics: QFontMetrics, width: int) -> list[str]:
+def wrap_note(note: str, metrics: QFontMetrics, width: int) -> list[str]:
     """Wrap a note into at most two lines; the second may be elided when drawn."""
     if not note or metrics.horizontalAdvance(note) <= width:
         return [note] if note else []
@@ -125,17 +131,17 @@ def note_lines(note: str, metrics: QFontMetrics, width: int) -> list[str]:
     return [line for line in (" ".join(words[:fits]), " ".join(words[fits:])) if line]
 
 
-def _write(painter: QPainter, text: str, area: QRectF, ink: QColor, font: QFont) -> None:
+def _draw_elided_text(painter: QPainter, text: str, area: QRectF, ink: QColor, font: QFont) -> None:
     painter.setFont(font)
     painter.setPen(ink)
-    cut = painter.fontMetrics().elidedText(text, Qt.TextElideMode.ElideRight, int(area.width()))
-    painter.drawText(area, Qt.AlignmentFlag.AlignLeft | Qt.AlignmentFlag.AlignVCenter, cut)
+    elided = painter.fontMetrics().elidedText(text, Qt.TextElideMode.ElideRight, int(area.width()))
+    painter.drawText(area, Qt.AlignmentFlag.AlignLeft | Qt.AlignmentFlag.AlignVCenter, elided)
 
 
-class Rail(QWidget):
+class StepRail(QWidget):
     """All steps. The arrow keys move between them; Enter or Space opens one."""
 
-    chosen = Signal(int)
+    step_chosen = Signal(int)
 
     def __init__(self, session: Session) -> None:
         super().__init__()
@@ -148,22 +154,22 @@ class Rail(QWidget):
         column = QVBoxLayout(self)
         column.setContentsMargins(8, 12, 8, 12)
         column.setSpacing(4)
-        self.buttons = [StepButton(number, step) for number, step in enumerate(STEPS, 1)]
-        for step in self.buttons:
-            step.clicked.connect(self._on_clicked)
-            column.addWidget(step)
+        self.buttons = [StepButton(number, step) for number, step in enumerate(WIZARD_STEPS, 1)]
+        for button in self.buttons:
+            button.clicked.connect(self._on_clicked)
+            column.addWidget(button)
         column.addStretch(1)
-        self.saved = label("", "caption", wrap=True)
-        self.saved.setIndent(14)
-        self.saved.setObjectName("saved")
-        column.addWidget(self.saved)
+        self.autosave_label = create_label("", "caption", wrap=True)
+        self.autosave_label.setIndent(14)
+        self.autosave_label.setObjectName("saved")
+        column.addWidget(self.autosave_label)
         session.state_changed.connect(self.refresh)
         session.order_changed.connect(self.refresh)
         self.refresh()
 
-    def show_saved(self, words: str) -> None:
+    def show_autosave_status(self, message: str) -> None:
         """Show when the project was last autosaved."""
-        self.saved.setText(words)
+        self.autosave_label.setText(message)
 
     def show_current(self, index: int) -> None:
         """Mark the step that is shown."""
@@ -173,29 +179,34 @@ class Rail(QWidget):
     def refresh(self) -> None:
         """Show the state of every step."""
         session = self._session
-        for index, step in enumerate(self.buttons):
-            problems = step_status.problems(session, step.step) if self._counts(step.step) else []
+        for index, button in enumerate(self.buttons):
+            problems = step_status.step_problems(session, button.step) if self._shows_problems(button.step) else []
             blocking = [problem for problem in problems if problem.blocking]
             state = "wrong" if blocking else "question" if problems else "done"
-            subtitle = shown(self._subtitle(step.step))
-            if not problems and not step_status.touched(session, step.step):
+            subtitle = localise(self._subtitle(button.step))
+            if not problems and not step_status.is_started(session, button.step):
                 state = "open"
-            note = shown((blocking or problems)[0].text) if problems else subtitle
-            reason = "\n".join(shown(problem.text) for problem in problems)
-            step.show_state(state, note, reason, current=index == self._current, plain=session.plain)
+            note = localise((blocking or problems)[0].text) if problems else subtitle
+            reason = "\n".join(localise(problem.text) for problem in problems)
+            button.show_state(state, note, reason, current=index == self._current, plain=session.plain)
 
-    def _counts(self, step: Step) -> bool:
+    def _shows_problems(self, step: WizardStep) -> bool:
         """Return whether to show a step's problems; plain mode hides them until the step is reached."""
         session = self._session
-        return not session.plain or not step.parts or step_status.touched(session, step) or bool(session.why_not())
+        return (
+            not session.plain
+            or not step.sections
+            or step_status.is_started(session, step)
+            or bool(session.sizing_error_text())
+        )
 
-    def _subtitle(self, step: Step) -> Text | None:
+    def _subtitle(self, step: WizardStep) -> Text | None:
         session = self._session
         if session.plain:
-            assumed = len(open_problems(session.project, step.id))
+            assumed = len(open_question_problems(session.project, step.id))
             return Text("{n} assumed", n=assumed) if assumed else None
         if step.id is StepId.OFFER and session.assessment is not None:
-            total = session.total()
+            total = session.offer_total()
             return (
                 None
                 if total is None
@@ -206,7 +217,7 @@ class Rail(QWidget):
     def keyPressEvent(self, event: QKeyEvent) -> None:
         """Move the focus up and down."""
         move = {Qt.Key.Key_Down: 1, Qt.Key.Key_Up: -1}.get(Qt.Key(event.key()))
-        focused = next((number for number, step in enumerate(self.buttons) if step.hasFocus()), None)
+        focused = next((number for number, button in enumerate(self.buttons) if button.hasFocus()), None)
         if move is None or focused is None:
             super().keyPressEvent(event)
             return
@@ -215,4 +226,4 @@ class Rail(QWidget):
     def _on_clicked(self) -> None:
         sender = self.sender()
         if isinstance(sender, StepButton):
-            self.chosen.emit(sender.number - 1)
+            self.step_chosen.emit(sender.number - 1)

@@ -9,19 +9,19 @@ from PySide6.QtCore import QEvent, QObject, Qt, QTimer, Signal
 from PySide6.QtGui import QAction, QActionGroup, QKeyEvent, QResizeEvent
 from PySide6.QtWidgets import QHBoxLayout, QMenu, QSizePolicy, QToolButton, QWidget
 
-from wizard.ui.runtime.guarding import guarded
-from wizard.ui.shell.actions import Actions
+from wizard.ui.runtime.guarding import guard_exceptions
+from wizard.ui.shell.actions import WindowActions
 from wizard.ui.text import i18n
-from wizard.ui.text.i18n import tip, tr
-from wizard.ui.theme import Mode
-from wizard.ui.widgets.base import label
-from wizard.ui.widgets.results.figure import Cut
+from wizard.ui.text.i18n import escape_tooltip, tr
+from wizard.ui.theme import ThemeMode
+from wizard.ui.widgets.base import create_label
+from wizard.ui.widgets.results.figure import ElidedLabel
 
 if TYPE_CHECKING:
-    from wizard.ui.state.services import Outset
+    from wizard.ui.state.services import StartupServices
     from wizard.ui.state.session import Session
 
-_ROOMY, _NARROW = 1340, 1150
+_MIN_WIDTH_FOR_PRODUCT, _MIN_WIDTH_FOR_TOOLS = 1340, 1150
 """Window widths below which the product name and the Tools button give way to the project title.
 
 They remain available in the window title and the File menu.
@@ -35,45 +35,50 @@ class TopBar(QWidget):
     language_chosen = Signal(str)
     mode_chosen = Signal(object)
 
-    def __init__(self, outset: Outset, actions: Actions, mode: Mode) -> None:
+    def __init__(self, startup: StartupServices, actions: WindowActions, mode: ThemeMode) -> None:
         super().__init__()
-        self._outset, self._actions = outset, actions
-        self._menus: list[QToolButton] = []
+        self._startup, self._actions = startup, actions
+        self._menu_buttons: list[QToolButton] = []
         self.setObjectName("topbar")
         self.setAttribute(Qt.WidgetAttribute.WA_StyledBackground)
         row = QHBoxLayout(self)
         row.setContentsMargins(24, 10, 16, 10)
         row.setSpacing(6)
-        self.title = label("", "quiet", made=Cut())
+        self.title = create_label("", "quiet", widget=ElidedLabel())
         self.title.setSizePolicy(QSizePolicy.Policy.Ignored, QSizePolicy.Policy.Preferred)
         self.title.setMinimumWidth(0)
-        self._product = label("Rackwright", "product")
-        self._product.setIndent(0)
-        row.addWidget(self._product)
-        self.file_button = self._menu_button(tr("File"), tr("File"), self._file_menu())
-        self.mode_button = self._menu_button(tr("View"), tr("Colour scheme"), self._mode_menu(mode))
-        self.tools_button = self._menu_button(tr("Tools"), tr("Tools"), self._tools_menu())
-        self.help_button = self._menu_button("?", tr("Help"), self._help_menu())
-        for made in (self.file_button, self.mode_button, self.tools_button, self.help_button):
-            row.addWidget(made)
+        self._product_label = create_label("Rackwright", "product")
+        self._product_label.setIndent(0)
+        row.addWidget(self._product_label)
+        self.file_button = self._create_menu_button(tr("File"), tr("File"), self._build_file_menu())
+        self.mode_button = self._create_menu_button(tr("View"), tr("Colour scheme"), self._build_view_menu(mode))
+        self.tools_button = self._create_menu_button(tr("Tools"), tr("Tools"), self._build_tools_menu())
+        self.help_button = self._create_menu_button("?", tr("Help"), self._build_help_menu())
+        for button in (self.file_button, self.mode_button, self.tools_button, self.help_button):
+            row.addWidget(button)
         actions["menu"].triggered.connect(self.file_button.showMenu)
         row.addSpacing(4)
         row.addWidget(self.title, 1)
         row.addStretch()
-        self._steps_back = [self._button(actions[name], "flat") for name in ("undo", "redo")]
-        for made in self._steps_back:
-            made.setToolButtonStyle(Qt.ToolButtonStyle.ToolButtonIconOnly)
-            row.addWidget(made)
-        to_file = [self._button(actions["save"], ""), self._button(actions["export"], "primary")]
-        for made in to_file:
-            row.addWidget(made)
+        self._undo_buttons = [self._create_action_button(actions[name], "flat") for name in ("undo", "redo")]
+        for button in self._undo_buttons:
+            button.setToolButtonStyle(Qt.ToolButtonStyle.ToolButtonIconOnly)
+            row.addWidget(button)
+        file_buttons = [
+            self._create_action_button(actions["save"], ""),
+            self._create_action_button(actions["export"], "primary"),
+        ]
+        for button in file_buttons:
+            row.addWidget(button)
         # Permanent buttons come last, so that they do not move when the others appear or disappear.
-        self._plain = self._button(actions["plain"], "flat")
-        self.language_button = self._menu_button(i18n.current().code.upper(), tr("Language"), self._language_menu())
-        for made in (self._plain, self.language_button):
-            row.addWidget(made)
-        self._of_project = [*self._steps_back, *to_file]
-        self.show_project(shown=True)
+        self._plain_button = self._create_action_button(actions["plain"], "flat")
+        self.language_button = self._create_menu_button(
+            i18n.current_language().code.upper(), tr("Language"), self._build_language_menu()
+        )
+        for button in (self._plain_button, self.language_button):
+            row.addWidget(button)
+        self._project_buttons = [*self._undo_buttons, *file_buttons]
+        self.set_project_controls_visible(visible=True)
 
     def attach(self, session: Session) -> None:
         """Connect the project title to a session."""
@@ -82,136 +87,136 @@ class TopBar(QWidget):
         session.project_changed.connect(self.refresh)
         self.refresh()
 
-    def show_project(self, *, shown: bool) -> None:
+    def set_project_controls_visible(self, *, visible: bool) -> None:
         """Show or hide the controls that need an open project."""
-        for made in (*self._of_project, self.title):
-            made.setVisible(shown)
+        for widget in (*self._project_buttons, self.title):
+            widget.setVisible(visible)
         # Hide Export in plain mode: a self-assessment must not look like an offer.
-        self._of_project[-1].setVisible(shown and not self._actions.plain)
-        self._share()
+        self._project_buttons[-1].setVisible(visible and not self._actions.plain)
+        self._fit_to_width()
 
     def refresh(self) -> None:
         """Update the project title."""
         project, path = self._session.project, self._session.path
         parts = [project.title or tr("New project"), project.customer.name, path.name if path else ""]
-        words = " · ".join(" ".join(part.split()) for part in parts if part.strip())
-        self.title.setText(words + (tr(" (modified)") if self._session.dirty else ""))
-        self.title.setToolTip(tip("\n".join([self.title.text(), *([str(path)] if path else [])])))
+        title = " · ".join(" ".join(part.split()) for part in parts if part.strip())
+        self.title.setText(title + (tr(" (modified)") if self._session.dirty else ""))
+        self.title.setToolTip(escape_tooltip("\n".join([self.title.text(), *([str(path)] if path else [])])))
 
-    def _button(self, action: QAction, role: str) -> QToolButton:
-        made = QToolButton()
-        made.setDefaultAction(action)
-        made.setFocusPolicy(Qt.FocusPolicy.StrongFocus)
-        made.setToolButtonStyle(Qt.ToolButtonStyle.ToolButtonTextOnly)
-        made.setAccessibleName(action.text())
-        made.setObjectName(f"do-{action.text()}")
+    def _create_action_button(self, action: QAction, role: str) -> QToolButton:
+        button = QToolButton()
+        button.setDefaultAction(action)
+        button.setFocusPolicy(Qt.FocusPolicy.StrongFocus)
+        button.setToolButtonStyle(Qt.ToolButtonStyle.ToolButtonTextOnly)
+        button.setAccessibleName(action.text())
+        button.setObjectName(f"do-{action.text()}")
         if role:
-            made.setProperty("role", role)
-        return made
+            button.setProperty("role", role)
+        return button
 
-    def _menu_button(self, text: str, name: str, menu: QMenu) -> QToolButton:
-        made = QToolButton()
-        made.setText(text)
-        made.setToolTip(name)
+    def _create_menu_button(self, text: str, name: str, menu: QMenu) -> QToolButton:
+        button = QToolButton()
+        button.setText(text)
+        button.setToolTip(name)
         # Voice control users speak the visible label.
-        made.setAccessibleName(text if text.isalpha() else name)
+        button.setAccessibleName(text if text.isalpha() else name)
         if text.isalpha():
-            made.setShortcut(f"Alt+{text[0]}")
-        made.setProperty("role", "flat")
-        made.setFocusPolicy(Qt.FocusPolicy.StrongFocus)
-        made.setPopupMode(QToolButton.ToolButtonPopupMode.InstantPopup)
-        menu.setParent(made, menu.windowFlags())
-        made.setMenu(menu)
+            button.setShortcut(f"Alt+{text[0]}")
+        button.setProperty("role", "flat")
+        button.setFocusPolicy(Qt.FocusPolicy.StrongFocus)
+        button.setPopupMode(QToolButton.ToolButtonPopupMode.InstantPopup)
+        menu.setParent(button, menu.windowFlags())
+        button.setMenu(menu)
         menu.installEventFilter(self)
-        self._menus.append(made)
-        return made
+        self._menu_buttons.append(button)
+        return button
 
     def eventFilter(self, watched: QObject, event: QEvent) -> bool:
         """Switch between menus with the arrow keys, like a menu bar."""
         if isinstance(watched, QMenu) and isinstance(event, QKeyEvent) and event.type() is QEvent.Type.KeyPress:
-            at = cast("QAction | None", watched.activeAction())
+            active = cast("QAction | None", watched.activeAction())
             step = {Qt.Key.Key_Left: -1, Qt.Key.Key_Right: 1}.get(Qt.Key(event.key()), 0)
-            if step and not (step > 0 and at is not None and at.menu() is not None):
-                seen = [one for one in self._menus if one.isVisible()]
-                beside = seen[([one.menu() for one in seen].index(watched) + step) % len(seen)]
+            if step and not (step > 0 and active is not None and active.menu() is not None):
+                visible = [button for button in self._menu_buttons if button.isVisible()]
+                neighbour = visible[([button.menu() for button in visible].index(watched) + step) % len(visible)]
                 watched.close()
-                QTimer.singleShot(0, beside, beside.showMenu)
+                QTimer.singleShot(0, neighbour, neighbour.showMenu)
                 return True
         return super().eventFilter(watched, event)
 
-    def _file_menu(self) -> QMenu:
+    def _build_file_menu(self) -> QMenu:
         menu = QMenu(self)
         actions = self._actions
         menu.addActions([actions["new"], actions["open"]])
-        self._recent = menu.addMenu(tr("Open recent"))
-        self._recent.aboutToShow.connect(self.fill_recent)
+        self._recent_menu = menu.addMenu(tr("Open recent"))
+        self._recent_menu.aboutToShow.connect(self.fill_recent_menu)
         menu.addSeparator()
         menu.addActions([actions["save"], actions["save_as"], actions["nameless"]])
         menu.addActions([actions["copy_new"], actions["copy_variant"]])
         menu.addSeparator()
         menu.addActions([actions["import"], actions["export"], actions["print"]])
         menu.addSeparator()
-        self._tools = self._tools_menu()
-        menu.addMenu(self._tools)
+        self._tools_submenu = self._build_tools_menu()
+        menu.addMenu(self._tools_submenu)
         menu.addSeparator()
         menu.addAction(actions["quit"])
-        self.fill_recent()
+        self.fill_recent_menu()
         return menu
 
-    def _tools_menu(self) -> QMenu:
+    def _build_tools_menu(self) -> QMenu:
         menu = QMenu(tr("Tools"), self)
         menu.addActions([self._actions[name] for name in ("drill", "prices", "branding", "tender", "handover")])
         return menu
 
-    @guarded
+    @guard_exceptions
     def resizeEvent(self, event: QResizeEvent) -> None:
         """Refit the bar to the new width."""
         super().resizeEvent(event)
-        self._share()
+        self._fit_to_width()
 
-    def _share(self) -> None:
+    def _fit_to_width(self) -> None:
         """Hide secondary controls to leave room for the project title."""
-        self._product.setVisible(self.width() >= _ROOMY or self.title.isHidden())
-        self.tools_button.setVisible(self.width() >= _NARROW)
+        self._product_label.setVisible(self.width() >= _MIN_WIDTH_FOR_PRODUCT or self.title.isHidden())
+        self.tools_button.setVisible(self.width() >= _MIN_WIDTH_FOR_TOOLS)
         # Wide enough for either of its labels.
-        words, measure = self._plain.text(), self._plain.fontMetrics().horizontalAdvance
-        room = self._plain.sizeHint().width() - measure(words)
-        self._plain.setMinimumWidth(room + max(measure(tr("Expert mode")), measure(tr("Guided mode"))))
+        text, measure = self._plain_button.text(), self._plain_button.fontMetrics().horizontalAdvance
+        padding = self._plain_button.sizeHint().width() - measure(text)
+        self._plain_button.setMinimumWidth(padding + max(measure(tr("Expert mode")), measure(tr("Guided mode"))))
 
-    def _help_menu(self) -> QMenu:
+    def _build_help_menu(self) -> QMenu:
         menu = QMenu(self)
         menu.addActions([self._actions["help"], self._actions["keys"], self._actions["about"]])
         return menu
 
-    def fill_recent(self) -> None:
+    def fill_recent_menu(self) -> None:
         """List the recent projects that still exist."""
-        self._recent.clear()
-        paths = [path for path in self._outset.recent.paths() if path.is_file()]
+        self._recent_menu.clear()
+        paths = [path for path in self._startup.recent.paths() if path.is_file()]
         for path in paths:
-            action = self._recent.addAction(path.name.replace("&", "&&"))
-            action.setToolTip(tip(str(path)))
+            action = self._recent_menu.addAction(path.name.replace("&", "&&"))
+            action.setToolTip(escape_tooltip(str(path)))
             action.setData(str(path))
             action.triggered.connect(self._on_recent)
-        self._recent.setEnabled(bool(paths))
+        self._recent_menu.setEnabled(bool(paths))
 
-    def _language_menu(self) -> QMenu:
+    def _build_language_menu(self) -> QMenu:
         menu, group = QMenu(self), QActionGroup(self)
-        for code, name in self._outset.languages.items():
-            self._choice(menu, group, name, code, checked=code == i18n.current().code)
+        for code, name in self._startup.languages.items():
+            self._add_choice(menu, group, name, code, checked=code == i18n.current_language().code)
         group.triggered.connect(self._on_language)
         return menu
 
-    def _mode_menu(self, mode: Mode) -> QMenu:
+    def _build_view_menu(self, mode: ThemeMode) -> QMenu:
         menu, group = QMenu(self), QActionGroup(self)
-        names = {Mode.SYSTEM: tr("Same as system"), Mode.LIGHT: tr("Light"), Mode.DARK: tr("Dark")}
-        for known, name in names.items():
-            self._choice(menu, group, name, known.value, checked=known is mode)
+        names = {ThemeMode.SYSTEM: tr("Same as system"), ThemeMode.LIGHT: tr("Light"), ThemeMode.DARK: tr("Dark")}
+        for option, name in names.items():
+            self._add_choice(menu, group, name, option.value, checked=option is mode)
         group.triggered.connect(self._on_mode)
         menu.addSeparator()
         menu.addActions([self._actions["find"], self._actions["fullscreen"]])
         return menu
 
-    def _choice(self, menu: QMenu, group: QActionGroup, name: str, value: str, *, checked: bool) -> None:
+    def _add_choice(self, menu: QMenu, group: QActionGroup, name: str, value: str, *, checked: bool) -> None:
         action = menu.addAction(name)
         action.setCheckable(True)
         action.setChecked(checked)
@@ -227,4 +232,4 @@ class TopBar(QWidget):
         self.language_chosen.emit(action.data())
 
     def _on_mode(self, action: QAction) -> None:
-        self.mode_chosen.emit(Mode(action.data()))
+        self.mode_chosen.emit(ThemeMode(action.data()))

@@ -9,95 +9,95 @@ from PySide6.QtGui import QGuiApplication, QKeyEvent
 from PySide6.QtWidgets import QLineEdit, QMainWindow, QPushButton, QToolButton, QWidget
 from shiboken6 import isValid
 
-from wizard.ui.shell.actions import Actions
+from wizard.ui.shell.actions import WindowActions
 
 if TYPE_CHECKING:
-    from wizard.ui.state.services import Choices
+    from wizard.ui.state.services import UserPreferences
 
-USUAL: Final = (1440, 900)
-_FRAME: Final = (8, 48)
+DEFAULT_WINDOW_SIZE: Final = (1440, 900)
+_FRAME_SIZE: Final = (8, 48)
 """Maximum width and height of the system's window decoration."""
 
 
 class WindowBehaviour(QObject):
     """Preserves a window's geometry and focus, and handles keys that no control accepted."""
 
-    def __init__(self, window: QMainWindow, actions: Actions, choices: Choices) -> None:
+    def __init__(self, window: QMainWindow, actions: WindowActions, preferences: UserPreferences) -> None:
         super().__init__(window)
-        self._window, self._actions, self._choices = window, actions, choices
-        self._left: QWidget | None = None
-        self._went_to: QWidget | None = None
+        self._window, self._actions, self._preferences = window, actions, preferences
+        self._saved_focus: QWidget | None = None
+        self._fallback_focus: QWidget | None = None
         window.installEventFilter(self)
         actions["fullscreen"].triggered.connect(self._on_fullscreen)
 
     # --- geometry ---------------------------------------------------------------------------------------------------
 
-    def open_in_place(self) -> None:
+    def restore_geometry(self) -> None:
         """Restore the saved geometry; on first start use the default size, limited to the screen."""
-        window, kept = self._window, self._choices.get("window") or ""
-        if window.restoreGeometry(QByteArray.fromBase64(kept.encode("ascii", "ignore"))):
+        window, saved = self._window, self._preferences.get("window") or ""
+        if window.restoreGeometry(QByteArray.fromBase64(saved.encode("ascii", "ignore"))):
             window.setWindowState(window.windowState() & ~Qt.WindowState.WindowFullScreen)
             return
         screen = QGuiApplication.primaryScreen().availableGeometry()
-        room = (screen.width() - _FRAME[0], screen.height() - _FRAME[1])
-        window.resize(min(USUAL[0], room[0]), min(USUAL[1], room[1]))
+        available = (screen.width() - _FRAME_SIZE[0], screen.height() - _FRAME_SIZE[1])
+        window.resize(min(DEFAULT_WINDOW_SIZE[0], available[0]), min(DEFAULT_WINDOW_SIZE[1], available[1]))
         # Centre the window: the system's placement may put its bottom edge off screen.
-        free = (screen.width() - _FRAME[0] - window.width(), screen.height() - _FRAME[1] - window.height())
+        free = (screen.width() - _FRAME_SIZE[0] - window.width(), screen.height() - _FRAME_SIZE[1] - window.height())
         window.move(screen.x() + free[0] // 2, screen.y() + free[1] // 2)
-        if room[0] < USUAL[0] or room[1] < USUAL[1]:
+        if available[0] < DEFAULT_WINDOW_SIZE[0] or available[1] < DEFAULT_WINDOW_SIZE[1]:
             window.setWindowState(Qt.WindowState.WindowMaximized)
 
-    def keep_place(self) -> None:
+    def save_geometry(self) -> None:
         """Save the geometry for the next start."""
-        self._choices.set("window", bytes(self._window.saveGeometry().toBase64().data()).decode("ascii"))
+        self._preferences.set("window", bytes(self._window.saveGeometry().toBase64().data()).decode("ascii"))
 
     def _on_fullscreen(self) -> None:
         self._window.setWindowState(self._window.windowState() ^ Qt.WindowState.WindowFullScreen)
 
     # --- the focus ---------------------------------------------------------------------------------------------------
 
-    def hold_focus(self) -> None:
+    def save_focus(self) -> None:
         """Record the focused widget: it is disabled during background work, and Qt then moves the focus on."""
-        self._left, self._went_to = self._window.focusWidget(), None
-        QTimer.singleShot(0, self, self._on_handed_on)
+        self._saved_focus, self._fallback_focus = self._window.focusWidget(), None
+        QTimer.singleShot(0, self, self._record_fallback_focus)
 
-    def give_back_focus(self) -> None:
+    def restore_focus(self) -> None:
         """Restore the focus once the buttons are enabled again, unless the user has moved it."""
-        QTimer.singleShot(0, self, self._on_done)
+        QTimer.singleShot(0, self, self._restore_saved_focus)
 
-    def _on_handed_on(self) -> None:
-        self._went_to = self._window.focusWidget()
+    def _record_fallback_focus(self) -> None:
+        self._fallback_focus = self._window.focusWidget()
 
-    def _on_done(self) -> None:
-        left, self._left = self._left, None
-        if left is not None and isValid(left) and self._window.focusWidget() in (None, self._went_to):
-            left.setFocus(Qt.FocusReason.OtherFocusReason)
+    def _restore_saved_focus(self) -> None:
+        saved, self._saved_focus = self._saved_focus, None
+        if saved is not None and isValid(saved) and self._window.focusWidget() in (None, self._fallback_focus):
+            saved.setFocus(Qt.FocusReason.OtherFocusReason)
 
     # --- keys --------------------------------------------------------------------------------------------------------
 
     def eventFilter(self, watched: QObject, event: QEvent) -> bool:
         """Handle keys that no control accepted, and redraw the icons when the theme changes."""
         if event.type() is QEvent.Type.ApplicationPaletteChange:
-            self._actions.draw()
+            self._actions.update_icons()
         if isinstance(event, QKeyEvent) and event.type() is QEvent.Type.KeyPress:
             if event.key() in (Qt.Key.Key_Return, Qt.Key.Key_Enter):
-                return self._press()
+                return self._handle_enter()
             if event.key() == Qt.Key.Key_Escape:
-                return self._leave()
+                return self._handle_escape()
         return super().eventFilter(watched, event)
 
-    def _press(self) -> bool:
-        at = self._window.focusWidget()
-        if not isinstance(at, QPushButton | QToolButton) or not at.isEnabled():
+    def _handle_enter(self) -> bool:
+        focused = self._window.focusWidget()
+        if not isinstance(focused, QPushButton | QToolButton) or not focused.isEnabled():
             return False
-        at.click()
+        focused.click()
         return True
 
-    def _leave(self) -> bool:
-        at = self._window.focusWidget()
+    def _handle_escape(self) -> bool:
+        focused = self._window.focusWidget()
         # Only search and filter fields have a clear button.
-        if isinstance(at, QLineEdit) and at.isClearButtonEnabled() and at.text():
-            at.clear()
+        if isinstance(focused, QLineEdit) and focused.isClearButtonEnabled() and focused.text():
+            focused.clear()
             return True
         if self._window.isFullScreen():
             self._on_fullscreen()

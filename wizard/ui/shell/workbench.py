@@ -12,31 +12,31 @@ from PySide6.QtGui import QDragEnterEvent
 from PySide6.QtWidgets import QWidget
 
 from wizard.flow.guided.steps import new_project
-from wizard.flow.inventory.dropping import what_happens
-from wizard.ui.files.autosave import Autosave, Left
-from wizard.ui.files.commands import Files
+from wizard.flow.inventory.dropping import preview_drop
+from wizard.ui.files.autosave import Autosave, OrphanedAutosave
+from wizard.ui.files.commands import FileCommands
 from wizard.ui.files.dialogs import Dialogs
-from wizard.ui.files.exports import Exports, Written
-from wizard.ui.help.about import about
-from wizard.ui.help.guide import Guide
+from wizard.ui.files.exports import ExportController, WrittenFiles
+from wizard.ui.help.about import about_lines
+from wizard.ui.help.guide import GuideDialog
 from wizard.ui.runtime.worker import Worker
-from wizard.ui.shell.actions import Actions
+from wizard.ui.shell.actions import WindowActions
 from wizard.ui.state.services import Services
 from wizard.ui.state.session import Session
-from wizard.ui.text.i18n import shown, tr
-from wizard.ui.tools.toolbox import Tools
-from wizard.ui.widgets.inventory.drop import DropOverlay, files_of
+from wizard.ui.text.i18n import localise, tr
+from wizard.ui.tools.toolbox import ToolLauncher
+from wizard.ui.widgets.inventory.drop import DropOverlay, local_file_paths
 
-_TOOLS_MS: Final = 2_000
+_PRELOAD_TOOLS_DELAY_MS: Final = 2_000
 """Delay before the tools are preloaded, so that the window has settled."""
 
 
 class StatusDisplay(Protocol):
     """The window content, as far as the workbench uses it."""
 
-    def made_view(self) -> object: ...
-    def say(self, words: str) -> None: ...
-    def show_saved(self, words: str) -> None: ...
+    def ensure_view(self) -> object: ...
+    def show_status(self, message: str) -> None: ...
+    def show_autosave_status(self, message: str) -> None: ...
 
 
 class Navigation(Protocol):
@@ -48,7 +48,7 @@ class Navigation(Protocol):
     def view(self) -> object: ...
     @property
     def at_start(self) -> bool: ...
-    def show_steps(self) -> None: ...
+    def show_project(self) -> None: ...
     def show_start(self) -> None: ...
 
 
@@ -56,121 +56,126 @@ class Workbench(QObject):
     """Session, file commands, exports and tools of one window; reports their outcomes in its status line."""
 
     def __init__(
-        self, services: Services, dialogs: Dialogs | None, window: QWidget, navigation: Navigation, actions: Actions
+        self,
+        services: Services,
+        dialogs: Dialogs | None,
+        window: QWidget,
+        navigation: Navigation,
+        actions: WindowActions,
     ) -> None:
         super().__init__(window)
         self._window, self._navigation, self._actions = window, navigation, actions
         self.dialogs = dialogs or Dialogs()
         self.session = Session(services, window)
-        self.files = Files(self.session, self.dialogs, window)
-        self.exports = Exports(self.session, self.dialogs, self.files, window)
+        self.files = FileCommands(self.session, self.dialogs, window)
+        self.exports = ExportController(self.session, self.dialogs, self.files, window)
         self.autosave = Autosave(self.session, window)
-        self.tools = Tools(self.session, self.dialogs, actions, window)
-        self.drop = DropOverlay(window)
-        self._reader = Worker((), self)
-        self._reader.answered.connect(self._make_pages)
+        self.tools = ToolLauncher(self.session, self.dialogs, actions, window)
+        self.drop_overlay = DropOverlay(window)
+        self._import_worker = Worker((), self)
+        self._import_worker.result_ready.connect(self._build_first_page)
         self.session.bug_found.connect(self._on_bug)
         self.files.cancelled.connect(self._on_cancelled)
-        self.files.saving.notice.connect(self._say)
+        self.files.saver.notice.connect(self._show_status)
         self.exports.exported.connect(self._on_exported)
-        self.exports.copy_saved.connect(self._say)
+        self.exports.copy_saved.connect(self._show_status)
         self.autosave.saved.connect(self._on_autosaved)
         self.autosave.failed.connect(self._on_autosave_failed)
-        self.drop.dropped.connect(self._on_dropped)
-        QTimer.singleShot(_TOOLS_MS, self.tools, self.tools.read_ahead)
+        self.drop_overlay.dropped.connect(self._on_dropped)
+        QTimer.singleShot(_PRELOAD_TOOLS_DELAY_MS, self.tools, self.tools.preload_modules)
 
     @property
-    def begun(self) -> bool:
+    def has_project(self) -> bool:
         """Whether there is a project to return to."""
         session, project = self.session, self.session.project
         return project != new_project(project.customer.language) or bool(session.drafts) or session.path is not None
 
-    def read_pages(self) -> None:
+    def preload_pages(self) -> None:
         """Import the step pages in the background and build the first one ahead of time."""
-        self._reader.ask(lambda: import_module("wizard.ui.shell.project_view"))
+        self._import_worker.submit(lambda: import_module("wizard.ui.shell.project_view"))
 
-    def _make_pages(self) -> None:
-        self._navigation.content.made_view()
+    def _build_first_page(self) -> None:
+        self._navigation.content.ensure_view()
         QTimer.singleShot(0, self, lambda: self._navigation.view)
 
-    def finish(self) -> None:
+    def shut_down(self) -> None:
         """Stop or wait for all background work, before the window closes."""
-        for worker in (self._reader, self.tools, self.session, self.files, self.autosave):
-            worker.finish()
+        for component in (self._import_worker, self.tools, self.session, self.files, self.autosave):
+            component.shut_down()
 
-    def new_guide(self) -> Guide:
+    def create_guide(self) -> GuideDialog:
         """Create the user guide window."""
-        return Guide(self._actions, self._window)
+        return GuideDialog(self._actions, self._window)
 
-    def about(self) -> None:
+    def show_about(self) -> None:
         """Show the About box."""
-        self.dialogs.about(self._window, list(about(self.session.services)))
+        self.dialogs.show_about(self._window, list(about_lines(self.session.services)))
 
-    def recover(self, left: Left) -> None:
+    def recover_autosave(self, orphan: OrphanedAutosave) -> None:
         """Open an autosave left by a crash."""
-        if self.files.may_leave():
-            self.autosave.restore(left)
-            self._navigation.show_steps()
+        if self.files.confirm_leave():
+            self.autosave.restore(orphan)
+            self._navigation.show_project()
 
-    def discard(self, left: Left) -> None:
+    def discard_autosave(self, orphan: OrphanedAutosave) -> None:
         """Delete an autosave left by a crash."""
-        self.autosave.discard(left)
+        self.autosave.discard(orphan)
         self._navigation.show_start()
 
-    def announce(self, event: QDragEnterEvent) -> None:
+    def show_drop_overlay(self, event: QDragEnterEvent) -> None:
         """Show an overlay that describes the effect of dropping the files."""
-        if paths := files_of(event.mimeData()):
+        if paths := local_file_paths(event.mimeData()):
             event.acceptProposedAction()
             guests = sum(group.count for group in self.session.project.workload.groups)
-            self.drop.announce(what_happens(paths, at_start=self._navigation.at_start, guests=guests))
+            self.drop_overlay.show_drop_action(preview_drop(paths, at_start=self._navigation.at_start, guests=guests))
 
-    def cancel(self) -> None:
+    def cancel_reading(self) -> None:
         """Cancel the file that is being read."""
         self.files.cancel()
-        self._say(tr("Cancelled. Nothing was changed."))
+        self._show_status(tr("Cancelled. Nothing was changed."))
 
     def undo(self) -> None:
         """Undo the last change and name it in the status line."""
         name = self.session.undo_name
         self.session.undo()
-        self._say(tr("Undone: {name}", name=shown(name)) if name else "")
+        self._show_status(tr("Undone: {name}", name=localise(name)) if name else "")
 
     def redo(self) -> None:
         """Redo the last undone change and name it in the status line."""
         name = self.session.redo_name
         self.session.redo()
-        self._say(tr("Redone: {name}", name=shown(name)) if name else "")
+        self._show_status(tr("Redone: {name}", name=localise(name)) if name else "")
 
-    def _on_autosaved(self, at: datetime | None) -> None:
-        self._navigation.content.show_saved(
-            "" if at is None else tr("Autosaved at {time}", time=f"{at.astimezone():%H:%M:%S}")
+    def _on_autosaved(self, saved_at: datetime | None) -> None:
+        self._navigation.content.show_autosave_status(
+            "" if saved_at is None else tr("Autosaved at {time}", time=f"{saved_at.astimezone():%H:%M:%S}")
         )
 
     def _on_autosave_failed(self, reason: str) -> None:
-        self._navigation.content.show_saved(tr("Autosave failed: {reason}", reason=reason[:120]))
+        self._navigation.content.show_autosave_status(tr("Autosave failed: {reason}", reason=reason[:120]))
 
-    def _say(self, words: str) -> None:
-        self._navigation.content.say(words)
+    def _show_status(self, message: str) -> None:
+        self._navigation.content.show_status(message)
 
     def _on_cancelled(self) -> None:
-        self._say(tr("Cancelled. The files in the folder are unchanged."))
+        self._show_status(tr("Cancelled. The files in the folder are unchanged."))
 
-    def _on_exported(self, paths: Written | None) -> None:
+    def _on_exported(self, paths: WrittenFiles | None) -> None:
         if paths is not None:
-            self._say(tr("Created: {names}", names=", ".join(path.name for path in paths)))
+            self._show_status(tr("Created: {names}", names=", ".join(path.name for path in paths)))
 
     def _on_bug(self, details: str) -> None:
-        self.dialogs.report(self._window, details)
+        self.dialogs.show_bug_report(self._window, details)
 
     def _on_dropped(self, paths: list[Path]) -> None:
         if not paths:
             return
-        what = what_happens(paths, at_start=self._navigation.at_start)
-        if what.action == "prices":
-            self.tools.read_prices(paths[0])
-        elif what.action == "tender" and not what.fits:
-            self.dialogs.faults(self._window, shown(what.title), (shown(what.text),))
-        elif what.action == "tender":
-            self.tools.read_requirements(paths[0])
+        drop = preview_drop(paths, at_start=self._navigation.at_start)
+        if drop.action == "prices":
+            self.tools.open_price_list(paths[0])
+        elif drop.action == "tender" and not drop.acceptable:
+            self.dialogs.show_errors(self._window, localise(drop.title), (localise(drop.text),))
+        elif drop.action == "tender":
+            self.tools.open_requirement_list(paths[0])
         else:
-            self.files.take(paths, anew=self._navigation.at_start)
+            self.files.handle_files(paths, as_new_project=self._navigation.at_start)

@@ -6,114 +6,114 @@ from typing import TYPE_CHECKING, Final
 
 from PySide6.QtCore import QObject, QTimer, Signal
 
-from wizard.ui.runtime.worker import Answer, Worker
+from wizard.ui.runtime.worker import Worker, WorkResult
 
 if TYPE_CHECKING:
     from wizard.model.assessment import Assessment
     from wizard.model.project import Project
     from wizard.ui.state.services import Services
 
-_QUIET_MS: Final = 500
-USUAL: Final = 36
+_DEBOUNCE_MS: Final = 500
+TYPICAL_TRIAL_COUNT: Final = 36
 """Approximate number of trials in an exploration, used to scale the progress bar."""
 
 
-class Explorer(QObject):
+class WhatIfExplorer(QObject):
     """Explores the latest assessment on its own thread, once it is wanted and typing has paused."""
 
     changed = Signal()
-    found = Signal(object)
+    explored = Signal(object)
     """Carries the assessment with its exploration."""
     bug_found = Signal(str)
-    _tried = Signal(object)
+    _trial_started = Signal(object)
 
     def __init__(self, services: Services, parent: QObject) -> None:
         super().__init__(parent)
         self._explore = services.explore
-        self._wanted = self._given_up = False
-        self._newest: tuple[Project, Assessment] | None = None
-        self._about: Assessment | None = None
+        self._wanted = self._cancelled = False
+        self._latest: tuple[Project, Assessment] | None = None
+        self._in_progress: Assessment | None = None
         """The assessment being explored."""
-        self.tried = 0
+        self.trial_count = 0
         self._worker = Worker(services.faults, self)
-        self._worker.answered.connect(self._on_answered)
-        self._tried.connect(self._on_tried)
-        self._timer = QTimer(self, singleShot=True, interval=_QUIET_MS)
-        self._timer.timeout.connect(self._begin)
+        self._worker.result_ready.connect(self._on_result)
+        self._trial_started.connect(self._on_trial_started)
+        self._timer = QTimer(self, singleShot=True, interval=_DEBOUNCE_MS)
+        self._timer.timeout.connect(self._start_trials)
 
     @property
     def running(self) -> bool:
         """Whether trials are running or scheduled."""
-        return self._timer.isActive() or self._about is not None
+        return self._timer.isActive() or self._in_progress is not None
 
     @property
-    def given_up(self) -> bool:
+    def is_cancelled(self) -> bool:
         """Whether the user cancelled the exploration for this project."""
-        return self._given_up
+        return self._cancelled
 
-    def want(self, wanted: bool) -> None:
+    def set_wanted(self, wanted: bool) -> None:
         """Set whether the results are being viewed; trials run only while they are."""
         self._wanted = wanted
         if wanted:
-            self._begin_soon()
+            self._schedule_start()
         else:
-            self._halt()
+            self._stop_trials()
 
-    def again(self) -> None:
+    def restart(self) -> None:
         """Restart after a cancellation."""
-        self._given_up = False
-        self._begin_soon()
+        self._cancelled = False
+        self._schedule_start()
 
     def cancel(self) -> None:
         """Stop until the project changes or a restart is requested."""
-        self._given_up = True
-        self._halt()
+        self._cancelled = True
+        self._stop_trials()
 
-    def finish(self) -> None:
+    def shut_down(self) -> None:
         """Stop and wait for the worker, before the window closes."""
-        self._halt()
-        self._worker.finish()
+        self._stop_trials()
+        self._worker.shut_down()
 
-    def _halt(self) -> None:
+    def _stop_trials(self) -> None:
         self._timer.stop()
-        self._about = None
+        self._in_progress = None
         self._worker.cancel()
         self.changed.emit()
 
-    def forget(self) -> None:
+    def invalidate(self) -> None:
         """Stop because the project has changed and its new assessment is pending."""
-        self._given_up, self._newest = False, None
+        self._cancelled, self._latest = False, None
         if self.running:
-            self._halt()
+            self._stop_trials()
 
-    def take(self, project: Project, assessment: Assessment) -> None:
+    def set_assessment(self, project: Project, assessment: Assessment) -> None:
         """Set the assessment to explore."""
-        self._newest = project, assessment
-        self._begin_soon()
+        self._latest = project, assessment
+        self._schedule_start()
 
-    def _begin_soon(self) -> None:
-        if self._wanted and not self._given_up and self._newest is not None and self._newest[1].exploration is None:
+    def _schedule_start(self) -> None:
+        if self._wanted and not self._cancelled and self._latest is not None and self._latest[1].exploration is None:
             self._timer.start()
             self.changed.emit()
 
-    def _begin(self) -> None:
-        if self._newest is None:
+    def _start_trials(self) -> None:
+        if self._latest is None:
             return
-        (project, assessment), explore = self._newest, self._explore
-        self._about, self.tried = assessment, 0
-        self._worker.ask(lambda: explore(project, assessment, lambda: self._tried.emit(assessment)))
+        (project, assessment), explore = self._latest, self._explore
+        self._in_progress, self.trial_count = assessment, 0
+        self._worker.submit(lambda: explore(project, assessment, lambda: self._trial_started.emit(assessment)))
         self.changed.emit()
 
-    def _on_tried(self, about: Assessment) -> None:
-        if about is self._about:
-            self.tried += 1
+    def _on_trial_started(self, assessment: Assessment) -> None:
+        if assessment is self._in_progress:
+            self.trial_count += 1
             self.changed.emit()
 
-    def _on_answered(self, answer: Answer) -> None:
-        about, self._about = self._about, None
-        if answer.report is not None:
-            self.bug_found.emit(answer.report)
-        elif answer.value is not None and self._newest is not None and about is self._newest[1]:
-            self._newest = self._newest[0], answer.value
-            self.found.emit(answer.value)
+    def _on_result(self, result: WorkResult) -> None:
+        assessment, self._in_progress = self._in_progress, None
+        if result.bug_trace is not None:
+            self.bug_found.emit(result.bug_trace)
+        elif result.value is not None and self._latest is not None and assessment is self._latest[1]:
+            self._latest = self._latest[0], result.value
+            self.explored.emit(result.value)
         self.changed.emit()

@@ -9,37 +9,37 @@ from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING, Protocol
 
-from wizard.flow.project.field_paths import spoken
-from wizard.model.faults import Fault, system_fault
+from wizard.flow.project.field_paths import describe_field_error
+from wizard.model.faults import Fault, fault_from_os_error
 
 if TYPE_CHECKING:
     from wizard.engine.explore.fitting import PartKind
-    from wizard.flow.export.branding import BrandDesk
-    from wizard.flow.inventory.importing import Draft, Reading
-    from wizard.flow.inventory.machine_lists import ReadInventory
+    from wizard.flow.export.branding import BrandingService
+    from wizard.flow.inventory.importing import ImportOptions, ProjectDraft
+    from wizard.flow.inventory.machine_lists import InventoryReader
     from wizard.flow.ordering import Order
-    from wizard.flow.prices.service import PriceDesk
+    from wizard.flow.prices.service import CatalogueService
     from wizard.flow.sizing import Sizer
-    from wizard.flow.tender.service import TenderDesk
+    from wizard.flow.tender.service import TenderService
     from wizard.model.assessment import Assessment
     from wizard.model.catalogue import Part
     from wizard.model.commercial import Particulars
     from wizard.model.inventory import Inventory
-    from wizard.model.offer import Offer, OfferChange, View
+    from wizard.model.offer import Offer, OfferChange, OfferView
     from wizard.model.project import Project, Revision
     from wizard.model.rulebook import Rulebook
     from wizard.model.text import Language, Text
-    from wizard.process import Run
+    from wizard.process import TaskRunner
 
 
-class MakeOffer(Protocol):
+class OfferBuilder(Protocol):
     """Builds the offer for an assessment."""
 
-    def __call__(self, project: Project, assessment: Assessment, *, on: date, view: View) -> Offer:
+    def __call__(self, project: Project, assessment: Assessment, *, on: date, view: OfferView) -> Offer:
         """Return the offer of the recommended topology."""
 
 
-class WriteOrder(Protocol):
+class OrderWriter(Protocol):
     """Writes the documents of an offer."""
 
     def __call__(
@@ -48,7 +48,7 @@ class WriteOrder(Protocol):
         """Return the written files; ``progress`` receives the percentage done."""
 
 
-class SendOrder(Protocol):
+class OrderSender(Protocol):
     """Writes a sent offer and the project that records it, atomically."""
 
     def __call__(
@@ -78,7 +78,7 @@ class RecentFiles(Protocol):
         """Remove a file from the list."""
 
 
-class Choices(Protocol):
+class UserPreferences(Protocol):
     """Preferences that persist between runs."""
 
     def get(self, name: str) -> str | None:
@@ -88,14 +88,14 @@ class Choices(Protocol):
         """Store a preference."""
 
 
-class Explore(Protocol):
+class ExploreFunction(Protocol):
     """Computes how different answers would change an assessment."""
 
     def __call__(self, project: Project, assessment: Assessment, tell: Callable[[], None] = ...) -> Assessment:
         """Return the assessment with its exploration; ``tell`` is called before every trial."""
 
 
-class Outset(Protocol):
+class StartupServices(Protocol):
     """The minimal services that the start page needs, and access to the rest."""
 
     @property
@@ -103,14 +103,14 @@ class Outset(Protocol):
         """The most recently opened projects."""
 
     @property
-    def choices(self) -> Choices:
+    def preferences(self) -> UserPreferences:
         """The stored preferences."""
 
     @property
     def languages(self) -> dict[str, str]:
         """The native name of each language, by code."""
 
-    def whole(self) -> Services:
+    def load_services(self) -> Services:
         """Return all services; this may import much of the program."""
 
 
@@ -119,61 +119,61 @@ class Services:
     """All external dependencies of the GUI. ``faults`` are the exception types that report invalid input."""
 
     size: Callable[[Project, date], Assessment]
-    explore: Explore
-    particulars: Callable[[str], Particulars]
+    explore: ExploreFunction
+    vendor_details: Callable[[str], Particulars]
     """Returns the branding's vendor details and conditions for a language."""
-    make_offer: MakeOffer
-    complete: Callable[[Offer, Project], Offer]
+    make_offer: OfferBuilder
+    complete_offer: Callable[[Offer, Project], Offer]
     """Adds the parts of an offer that need further assessments.
 
     These are the changes since the last revision, computed from the vendor's own project, and the next expansion.
     """
-    begin: Callable[[], None]
+    warm_up: Callable[[], None]
     """Starts the document process ahead of the first export, because that is slow."""
-    write_order: WriteOrder
-    send_order: SendOrder
-    write_again: Callable[[Path, Revision, Path], tuple[Path, ...]]
+    write_order: OrderWriter
+    send_order: OrderSender
+    export_revision: Callable[[Path, Revision, Path], tuple[Path, ...]]
     """Writes the files of a sent revision again, exactly as sent, from the project file into a folder."""
     write_pdf: Callable[[Offer, Language, Order], bytes]
-    changes: Callable[[Project, date], tuple[OfferChange, ...]]
+    changes_since_revision: Callable[[Project, date], tuple[OfferChange, ...]]
     """Returns the changes since the last sent revision, by cause."""
     read_project: Callable[[Path], Project]
     write_project: Callable[[Project, Path, str | None], str]
     """Overwrites a known version of the project file and returns the new version."""
-    read_inventory: ReadInventory
-    draft: Callable[[Inventory, Language, Reading], Draft]
+    read_inventory: InventoryReader
+    draft_project: Callable[[Inventory, Language, ImportOptions], ProjectDraft]
     rulebook: Callable[[], Rulebook]
-    parts: Callable[[], Mapping[str, Mapping[str, str]]]
+    part_names: Callable[[], Mapping[str, Mapping[str, str]]]
     """Returns the names of the catalogue's parts, by kind (platform, cpu, drive) and id."""
-    offered: Callable[[Project, PartKind], Sequence[Part]]
+    offered_parts: Callable[[Project, PartKind], Sequence[Part]]
     """Returns the parts of a kind that a project may select, at the prices of its offer."""
-    unfit: Callable[[Project, date, PartKind], Iterator[tuple[str, Text | None]]]
+    unfit_reasons: Callable[[Project, date, PartKind], Iterator[tuple[str, Text | None]]]
     """Tries each of those parts and yields why no design can use it, or None."""
     currency: Callable[[], str]
     """Returns the catalogue's currency."""
-    prices: PriceDesk
-    brands: Callable[[], BrandDesk]
+    prices: CatalogueService
+    load_branding: Callable[[], BrandingService]
     """Called on demand, because the document renderer is slow to import."""
-    tender: TenderDesk
+    tender: TenderService
     sizer: Callable[[], Sizer]
     """Returns the catalogue and rulebook, used to size a sold offer again."""
-    run: Run
+    run_task: TaskRunner
     """Runs a function in the document process."""
     language: Callable[[str], Language]
     languages: dict[str, str]
     recent: RecentFiles
-    choices: Choices
+    preferences: UserPreferences
     today: Callable[[], date]
     faults: tuple[type[Fault | OSError], ...]
 
-    def whole(self) -> Services:
+    def load_services(self) -> Services:
         """Return ``self``, so that the full services can also be used as start-up services."""
         return self
 
 
-def fault_lines(
+def error_lines(
     error: Fault | OSError, language: Language, heading: str = "", *, exact: bool = False
 ) -> tuple[str, ...]:
     """Return the message of an expected error, one line per reason; ``exact`` keeps raw field paths."""
-    fault = system_fault(error) if isinstance(error, OSError) else error
-    return fault.lines_in(language, heading, str if exact else partial(spoken, language=language))
+    fault = fault_from_os_error(error) if isinstance(error, OSError) else error
+    return fault.lines_in(language, heading, str if exact else partial(describe_field_error, language=language))

@@ -12,43 +12,43 @@ from typing import TYPE_CHECKING, Any
 from PySide6.QtCore import QObject, QTimer, Signal
 
 from wizard.flow.guided.steps import StepId, new_project
-from wizard.flow.ordering import USUAL
-from wizard.flow.project.field_paths import spoken
-from wizard.flow.project.history import History
-from wizard.flow.results.outcome import offered
+from wizard.flow.ordering import DEFAULT_ORDER
+from wizard.flow.project.field_paths import describe_field_error
+from wizard.flow.project.history import UndoHistory
+from wizard.flow.results.outcome import offered_solution
 from wizard.model.project import GuestGroup, Project
 from wizard.model.text import Text
-from wizard.ui.runtime.worker import Answer, Worker
-from wizard.ui.state.exploring import Explorer
-from wizard.ui.state.services import Services, fault_lines
-from wizard.ui.state.undoing import Draft, Undoable
+from wizard.ui.runtime.worker import Worker, WorkResult
+from wizard.ui.state.exploring import WhatIfExplorer
+from wizard.ui.state.services import Services, error_lines
+from wizard.ui.state.undoing import InputDraft, Undoable
 from wizard.ui.text import i18n
 
 if TYPE_CHECKING:
-    from wizard.flow.inventory.importing import Reading
+    from wizard.flow.inventory.importing import ImportOptions
     from wizard.flow.inventory.machine_lists import MachineList
     from wizard.model.assessment import Assessment
     from wizard.model.inventory import AuditEntry, Inventory
-    from wizard.model.offer import Offer, View
+    from wizard.model.offer import Offer, OfferView
 
 
 @dataclass(frozen=True)
-class Imported:
+class InventoryImport:
     """An imported inventory with its import options, audit entries and resulting rows."""
 
-    found: MachineList
+    machines: MachineList
     """The files as read, kept for a later review."""
     inventory: Inventory
-    reading: Reading
+    options: ImportOptions
     audit: tuple[AuditEntry, ...]
     groups: tuple[GuestGroup, ...]
-    joined: tuple[GuestGroup, ...] = ()
+    kept_groups: tuple[GuestGroup, ...] = ()
     """The rows of ``groups`` that existed before the import."""
 
-    def others(self, groups: tuple[GuestGroup, ...]) -> tuple[GuestGroup, ...]:
+    def non_imported_groups(self, groups: tuple[GuestGroup, ...]) -> tuple[GuestGroup, ...]:
         """Return the rows that did not come from this import, if it added to existing rows."""
-        names = {row.name for row in self.groups} - {row.name for row in self.joined}
-        return tuple(row for row in groups if row.name not in names) if self.joined else ()
+        names = {row.name for row in self.groups} - {row.name for row in self.kept_groups}
+        return tuple(row for row in groups if row.name not in names) if self.kept_groups else ()
 
 
 class Session(Undoable[Project, str], QObject):
@@ -64,8 +64,8 @@ class Session(Undoable[Project, str], QObject):
     state_changed = Signal()
     language_changed = Signal()
     mode_changed = Signal()
-    products_wanted = Signal()
-    drill_wanted = Signal(object)
+    offer_parts_requested = Signal()
+    drill_requested = Signal(object)
     bug_found = Signal(str)
 
     def __init__(self, services: Services, parent: QObject | None = None) -> None:
@@ -76,28 +76,28 @@ class Session(Undoable[Project, str], QObject):
         """The known version of the file: empty if there is no file, None if any version may be overwritten."""
         self.assessment: Assessment | None = None
         self.assessed_project: Project | None = None
-        self.milliseconds: int | None = None
+        self.sizing_ms: int | None = None
         self.faults: tuple[str, ...] = ()
         self.drafts = {}
-        self._undone: dict[str, Draft] = {}
+        self._undone_drafts: dict[str, InputDraft] = {}
         """Drafts that belong to an undone change, kept for redo."""
-        self.imports: list[Imported] = []
-        self.view: View = "customer"
-        self.order = USUAL
-        self.requirements: Path | None = None
+        self.imports: list[InventoryImport] = []
+        self.view: OfferView = "customer"
+        self.order = DEFAULT_ORDER
+        self.requirements_path: Path | None = None
         """The tender requirement list that was opened last."""
         self.visited: set[StepId] = set()
-        self.plain = services.choices.get("mode") == "plain"
-        self._reported = ""
-        self._history = History(new_project(i18n.current().code))
+        self.plain = services.preferences.get("mode") == "plain"
+        self._last_bug_trace = ""
+        self._history = UndoHistory(new_project(i18n.current_language().code))
         self._worker = Worker(services.faults, self)
-        self._worker.answered.connect(self._on_answered)
+        self._worker.result_ready.connect(self._on_sized)
         self._worker.busy_changed.connect(self.busy_changed)
         # Start sizing only after a change is fully applied and painted: both threads then compete for the GIL.
         self._timer = QTimer(self, singleShot=True, interval=0)
-        self._timer.timeout.connect(self._on_pause)
-        self.explorer = Explorer(services, self)
-        self.explorer.found.connect(self._on_explored)
+        self._timer.timeout.connect(self._start_sizing)
+        self.explorer = WhatIfExplorer(services, self)
+        self.explorer.explored.connect(self._on_explored)
         self.explorer.bug_found.connect(self.bug_found)
         self.pages_worker = Worker(services.faults, self)
         self.changes_worker = Worker(services.faults, self)
@@ -118,69 +118,69 @@ class Session(Undoable[Project, str], QObject):
         """Whether the assessment of the current project is still pending."""
         return self._timer.isActive() or self._worker.busy
 
-    def change(self, project: Project, name: Text, key: str | None = None) -> None:
+    def apply_change(self, project: Project, name: Text, key: str | None = None) -> None:
         """Make ``project`` the current one; consecutive edits with the same ``key`` form one undo step."""
-        if self._history.change(project, name, key):
+        if self._history.record_change(project, name, key):
             self._after_change()
 
-    def seal(self) -> None:
+    def end_edit(self) -> None:
         """End the current edit, so that the next one is a separate undo step."""
-        self._history.seal()
+        self._history.seal_step()
 
     def set_order(self, **changes: Any) -> None:
         """Change the export options, which are not part of the project."""
         self.order = replace(self.order, **changes)
         self.order_changed.emit()
 
-    def keep_offer_number(self, number: str) -> None:
+    def store_offer_number(self, number: str) -> None:
         """Store the number under which the offer was exported; undo does not remove it."""
         if not self.project.offer.number:
-            from wizard.flow.offer.offer_number import with_number
+            from wizard.flow.offer.offer_number import with_offer_number
 
-            self._history.rewrite(lambda project: with_number(project, number))
+            self._history.rewrite(lambda project: with_offer_number(project, number))
             self._after_change()
 
-    def freeze(self, project: Project) -> None:
+    def freeze_revision(self, project: Project) -> None:
         """Continue from a project with a sent revision, and clear the history so that sending cannot be undone."""
-        self._history = History(project)
+        self._history = UndoHistory(project)
         self._history.mark_unsaved()
         self._after_change()
 
     def undo(self) -> None:
         """Discard the last invalid input if there is one, otherwise undo the last change."""
         last = next(reversed(self.drafts.values()), None)
-        if last is not None and last.came_with is None:
+        if last is not None and last.origin is None:
             self.drafts.popitem()
             self.project_changed.emit()
             self.state_changed.emit()
             return
         undone = self.project
         if self._history.undo():
-            self._undone = {**self._undone, **self._came_with(self.drafts, undone)}
-            self.drafts = {key: one for key, one in self.drafts.items() if one.came_with is not undone}
+            self._undone_drafts = {**self._undone_drafts, **self._drafts_of(self.drafts, undone)}
+            self.drafts = {key: draft for key, draft in self.drafts.items() if draft.origin is not undone}
             self._after_change()
 
     def redo(self) -> None:
         """Redo the last undone change."""
         if self._history.redo():
-            self.drafts |= self._came_with(self._undone, self.project)
+            self.drafts |= self._drafts_of(self._undone_drafts, self.project)
             self._after_change()
 
     @staticmethod
-    def _came_with(drafts: dict[str, Draft], project: Project) -> dict[str, Draft]:
-        return {key: one for key, one in drafts.items() if one.came_with is project}
+    def _drafts_of(drafts: dict[str, InputDraft], project: Project) -> dict[str, InputDraft]:
+        return {key: draft for key, draft in drafts.items() if draft.origin is project}
 
     def open(self, project: Project, path: Path | None, *, version: str | None = None, saved: bool = True) -> None:
         """Open another project, with a new undo history."""
-        self._history = History(project)
+        self._history = UndoHistory(project)
         if not saved:
             self._history.mark_unsaved()
         self.path, self.version = path, version
         self.drafts.clear()
         self.visited.clear()
         self.imports.clear()
-        self.assessment, self.milliseconds, self.faults = None, None, ()
-        self.requirements = None
+        self.assessment, self.sizing_ms, self.faults = None, None, ()
+        self.requirements_path = None
         self.replaced.emit()
         self._after_change()
 
@@ -197,15 +197,15 @@ class Session(Undoable[Project, str], QObject):
 
     # --- drafts: input that cannot be parsed yet --------------------------------------------------------------------
 
-    def keep_draft(self, path: str, draft: Draft) -> None:
+    def store_draft(self, path: str, draft: InputDraft) -> None:
         """Store invalid input, so that it is not lost."""
         self.drafts.pop(path, None)
         self.drafts[path] = draft
         self.state_changed.emit()
 
-    def keep_drafts(self, drafts: Mapping[str, Draft]) -> None:
+    def store_drafts(self, drafts: Mapping[str, InputDraft]) -> None:
         """Store invalid inputs that came with the last change; they are undone and redone with it."""
-        self.drafts |= {path: replace(draft, came_with=self.project) for path, draft in drafts.items()}
+        self.drafts |= {path: replace(draft, origin=self.project) for path, draft in drafts.items()}
         self.state_changed.emit()
 
     def drop_draft(self, path: str) -> None:
@@ -222,7 +222,7 @@ class Session(Undoable[Project, str], QObject):
 
     def move_drafts(self, path: str, rows: dict[int, int | None]) -> None:
         """Re-key a table's drafts; ``rows`` maps old to new row numbers, or to None for deleted rows."""
-        moved: dict[str, Draft] = {}
+        moved: dict[str, InputDraft] = {}
         for key, draft in self.drafts.items():
             head, _, tail = key.removeprefix(f"{path}.").partition(".")
             if key.startswith(f"{path}.") and head.isdigit():
@@ -233,51 +233,58 @@ class Session(Undoable[Project, str], QObject):
                 moved[key] = draft
         self.drafts = moved
 
-    def imported(self) -> Imported | None:
+    def current_import(self) -> InventoryImport | None:
         """Return the import that the project's rows came from, which undo and redo can change."""
         groups = self.project.workload.groups
-        exact = next((one for one in reversed(self.imports) if one.groups is groups), None)
+        exact = next((candidate for candidate in reversed(self.imports) if candidate.groups is groups), None)
         if exact is not None or not self.imports:
             return exact
         kept = {id(group) for group in groups}
-        return next((one for one in reversed(self.imports) if any(id(group) in kept for group in one.groups)), None)
+        return next(
+            (candidate for candidate in reversed(self.imports) if any(id(group) in kept for group in candidate.groups)),
+            None,
+        )
 
     # --- language and mode ------------------------------------------------------------------------------------------
 
     def set_language(self, code: str) -> None:
         """Switch the interface language; the project is unchanged."""
-        if code == i18n.current().code:
+        if code == i18n.current_language().code:
             return
-        i18n.use(self.services.language(code))
-        self.services.choices.set("language", code)
+        i18n.set_language(self.services.language(code))
+        self.services.preferences.set("language", code)
         self.language_changed.emit()
 
     def set_plain(self, *, plain: bool) -> None:
         """Switch between plain and expert mode; the project is unchanged."""
         if plain != self.plain:
             self.plain = plain
-            self.services.choices.set("mode", "plain" if plain else "expert")
+            self.services.preferences.set("mode", "plain" if plain else "expert")
             self.mode_changed.emit()
 
     # --- sizing -----------------------------------------------------------------------------------------------------
 
-    def finish(self) -> None:
+    def shut_down(self) -> None:
         """Stop all workers, before the window closes."""
         self._timer.stop()
-        self.explorer.finish()
-        self.pages_worker.finish()
-        self.changes_worker.finish()
-        self.concessions_worker.finish()
-        self.costs_worker.finish()
-        self.remedies_worker.finish()
-        self.parts_worker.finish()
-        self._worker.finish()
+        self.explorer.shut_down()
+        self.pages_worker.shut_down()
+        self.changes_worker.shut_down()
+        self.concessions_worker.shut_down()
+        self.costs_worker.shut_down()
+        self.remedies_worker.shut_down()
+        self.parts_worker.shut_down()
+        self._worker.shut_down()
 
-    def why_not(self) -> str:
+    def sizing_error_text(self) -> str:
         """Return why the project cannot be sized; empty if it simply has no guests yet."""
-        return "\n".join(spoken(line, i18n.current()) for line in self.faults) if self.project.workload.groups else ""
+        return (
+            "\n".join(describe_field_error(line, i18n.current_language()) for line in self.faults)
+            if self.project.workload.groups
+            else ""
+        )
 
-    def size_anew(self) -> None:
+    def request_sizing(self) -> None:
         """Size the project again, after parts or prices have changed."""
         self._after_change()
 
@@ -297,69 +304,69 @@ class Session(Undoable[Project, str], QObject):
             One of ``services.faults``, if the offer cannot be built yet.
         """
         assessment = self.assessment
-        if assessment is None or offered(assessment) is None:
+        if assessment is None or offered_solution(assessment) is None:
             return None
-        return self._offer(self.assessed_project or self.project, assessment)
+        return self._build_offer(self.assessed_project or self.project, assessment)
 
-    def _offer(self, project: Project, assessment: Assessment) -> Offer:
+    def _build_offer(self, project: Project, assessment: Assessment) -> Offer:
         if not self.order.explore and assessment.exploration is not None:
             assessment = replace(assessment, exploration=None)
         services = self.services
         return services.make_offer(project, assessment, on=services.today(), view=self.view)
 
-    def total(self) -> Decimal | None:
+    def offer_total(self) -> Decimal | None:
         """Return the offer's net total over its term, or the design's price if no offer can be built yet."""
         try:
             offer = self.make_offer()
         except self.services.faults:
-            bought = offered(self.assessment)
-            return None if bought is None else bought.price.total_net
+            solution = offered_solution(self.assessment)
+            return None if solution is None else solution.price.total_net
         return None if offer is None else offer.total_net
 
-    def parts_alone(self) -> Text | None:
+    def explain_total_difference(self) -> Text | None:
         """Explain why the offer total differs from the price that designs are compared by, if it does."""
-        bought, total = offered(self.assessment), self.total()
-        if bought is None or total in (None, bought.price.total_net):
+        solution, total = offered_solution(self.assessment), self.offer_total()
+        if solution is None or total in (None, solution.price.total_net):
             return None
         return Text(
             "Designs are compared on hardware and subscriptions: {sized:money} {currency}. With your own items, "
             "quantities and discounts, the offer comes to {offered:money} {currency}.",
-            sized=bought.price.total_net,
+            sized=solution.price.total_net,
             offered=total,
-            currency=bought.price.currency,
+            currency=solution.price.currency,
         )
 
     def _after_change(self) -> None:
         self._timer.start()
-        self.explorer.forget()
+        self.explorer.invalidate()
         self.project_changed.emit()
         self.state_changed.emit()
         self.busy_changed.emit(True)
 
-    def _on_pause(self) -> None:
+    def _start_sizing(self) -> None:
         project, size, today = self.project, self.services.size, self.services.today()
 
-        def work() -> tuple[Project, Assessment]:
+        def size_project() -> tuple[Project, Assessment]:
             assessment = size(project, today)
-            if offered(assessment) is not None:
+            if offered_solution(assessment) is not None:
                 # All totals come from the offer: build it now, so that it is cached when the GUI needs it.
                 with suppress(*self.services.faults):
-                    self._offer(project, assessment)
+                    self._build_offer(project, assessment)
             return project, assessment
 
-        self._worker.ask(work)
+        self._worker.submit(size_project)
 
-    def _on_answered(self, answer: Answer) -> None:
+    def _on_sized(self, result: WorkResult) -> None:
         if self._timer.isActive():
             return
-        self.assessed_project, self.assessment = answer.value or (None, None)
-        self.milliseconds = answer.milliseconds if answer.value is not None else None
-        self.faults = () if answer.fault is None else fault_lines(answer.fault, i18n.current(), exact=True)
-        if answer.value is not None:
-            self.explorer.take(*answer.value)
+        self.assessed_project, self.assessment = result.value or (None, None)
+        self.sizing_ms = result.milliseconds if result.value is not None else None
+        self.faults = () if result.fault is None else error_lines(result.fault, i18n.current_language(), exact=True)
+        if result.value is not None:
+            self.explorer.set_assessment(*result.value)
         self.assessed.emit()
         self.state_changed.emit()
         # The same bug recurs on every keystroke: report it once.
-        if answer.report is not None and answer.report != self._reported:
-            self._reported = answer.report
-            self.bug_found.emit(answer.report)
+        if result.bug_trace is not None and result.bug_trace != self._last_bug_trace:
+            self._last_bug_trace = result.bug_trace
+            self.bug_found.emit(result.bug_trace)

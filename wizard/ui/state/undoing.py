@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import Generic, TypeVar
 
-from wizard.flow.project.history import History
+from wizard.flow.project.history import UndoHistory
 from wizard.model.text import Text
 
 _Value = TypeVar("_Value")
@@ -13,21 +13,21 @@ _Key = TypeVar("_Key")
 
 
 @dataclass(frozen=True, slots=True)
-class Draft:
+class InputDraft:
     """User input that cannot be parsed yet, kept verbatim with its error message."""
 
     text: str
     message: str
     name: Text
-    came_with: object = None
+    origin: object = None
     """The value whose change created it, as a paste creates rejected cells; undo reverts both together."""
 
 
 class Undoable(Generic[_Value, _Key]):
     """Mixin for an object with an undo history and drafts of invalid input."""
 
-    drafts: dict[_Key, Draft]
-    _history: History[_Value]
+    drafts: dict[_Key, InputDraft]
+    _history: UndoHistory[_Value]
 
     @property
     def dirty(self) -> bool:
@@ -38,7 +38,7 @@ class Undoable(Generic[_Value, _Key]):
     def undo_name(self) -> Text | None:
         """The name of the change that undo would revert."""
         last = next(reversed(self.drafts.values()), None)
-        return last.name if last is not None and last.came_with is None else self._history.undo_name
+        return last.name if last is not None and last.origin is None else self._history.undo_name
 
     @property
     def redo_name(self) -> Text | None:

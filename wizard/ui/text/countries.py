@@ -10,41 +10,45 @@ from PySide6.QtCore import QCollator, QLocale
 
 from wizard.ui.text import i18n
 
-_LETTERS: Final = 2
+_CODE_LENGTH: Final = 2
 """Length of a country code; groups of countries have three digits."""
-_NO_COUNTRIES: Final = frozenset({"AC", "CP", "DG", "EA", "EU", "IC", "QO", "TA"})
+_NON_ISO_TERRITORIES: Final = frozenset({"AC", "CP", "DG", "EA", "EU", "IC", "QO", "TA"})
 """Unicode territories that are not countries in ISO 3166."""
 
 
 @cache
-def english_names() -> Mapping[str, str]:
-    names = {QLocale.territoryToCode(one): QLocale.territoryToString(one) for one in QLocale.Country}
-    return {code: name for code, name in names.items() if len(code) == _LETTERS and code not in _NO_COUNTRIES}
+def english_country_names() -> Mapping[str, str]:
+    names = {QLocale.territoryToCode(territory): QLocale.territoryToString(territory) for territory in QLocale.Country}
+    return {
+        code: name for code, name in names.items() if len(code) == _CODE_LENGTH and code not in _NON_ISO_TERRITORIES
+    }
 
 
-def countries(first: Sequence[str] = ()) -> tuple[dict[str, str], dict[str, str]]:
+def country_names(preferred: Sequence[str] = ()) -> tuple[dict[str, str], dict[str, str]]:
     """Return country names by code in alphabetical order: the ``preferred`` ones, and the rest."""
-    return _sorted(i18n.current().code, tuple(first))
+    return _sorted_country_names(i18n.current_language().code, tuple(preferred))
 
 
 @cache
-def _sorted(code: str, first: tuple[str, ...]) -> tuple[dict[str, str], dict[str, str]]:
-    translate, order = i18n.current().translate, QCollator(QLocale(code))
-    named = [(translate(name), known) for known, name in english_names().items()]
-    named.sort(key=lambda one: order.sortKey(one[0]))
+def _sorted_country_names(language_code: str, preferred: tuple[str, ...]) -> tuple[dict[str, str], dict[str, str]]:
+    translate, collator = i18n.current_language().translate, QCollator(QLocale(language_code))
+    named = [(translate(name), code) for code, name in english_country_names().items()]
+    named.sort(key=lambda pair: collator.sortKey(pair[0]))
     return (
-        {known: name for name, known in named if known in first},
-        {known: name for name, known in named if known not in first},
+        {code: name for name, code in named if code in preferred},
+        {code: name for name, code in named if code not in preferred},
     )
 
 
 @cache
-def currencies(of: tuple[str, ...]) -> tuple[str, ...]:
+def currency_codes(country_codes: tuple[str, ...]) -> tuple[str, ...]:
     """Return the distinct currency codes of the given countries, in order."""
-    every, code = QLocale.Language.AnyLanguage, QLocale.CurrencySymbolFormat.CurrencyIsoCode
-    found = (
-        one.currencySymbol(code)
-        for country in of
-        for one in QLocale.matchingLocales(every, QLocale.Script.AnyScript, QLocale.codeToTerritory(country))[:1]
+    any_language, iso_format = QLocale.Language.AnyLanguage, QLocale.CurrencySymbolFormat.CurrencyIsoCode
+    symbols = (
+        locale.currencySymbol(iso_format)
+        for country in country_codes
+        for locale in QLocale.matchingLocales(any_language, QLocale.Script.AnyScript, QLocale.codeToTerritory(country))[
+            :1
+        ]
     )
-    return tuple(dict.fromkeys(found))
+    return tuple(dict.fromkeys(symbols))

@@ -9,56 +9,63 @@ from typing import Final
 from wizard.model.faults import InputFault
 from wizard.model.project import ServerDrives, ServerPorts
 from wizard.model.text import Language, Text
-from wizard.ui.text.parsers import NumberEntry, SizeEntry, is_unknown, write_number
+from wizard.ui.text.parsers import NumberCodec, SizeCodec, format_exact_number, is_unknown
 
-_BETWEEN: Final = re.compile(r"[+;]|,\s|(?<=[a-z]),", re.IGNORECASE)
-_COUNTED: Final = re.compile(r"(\d{1,9}) ?[x×*] ?(.+)", re.IGNORECASE)
-_KINDS: Final = {"ssd": "flash", "nvme": "flash", "flash": "flash", "hdd": "disk", "festplatte": "disk"}
-_WORDS: Final = re.compile(rf"\b({'|'.join(_KINDS)}|sas|sata)[sn]?\b", re.IGNORECASE)
-_WRITTEN: Final = {"flash": " SSD", "disk": " HDD", None: ""}
-_SPEED: Final = re.compile(r"g(bit/s|bit|b/s|bps|be|b)?$", re.IGNORECASE)
+_SEPARATOR: Final = re.compile(r"[+;]|,\s|(?<=[a-z]),", re.IGNORECASE)
+_COUNT_AND_ITEM: Final = re.compile(r"(\d{1,9}) ?[x×*] ?(.+)", re.IGNORECASE)
+_DRIVE_KINDS: Final = {"ssd": "flash", "nvme": "flash", "flash": "flash", "hdd": "disk", "festplatte": "disk"}
+_DRIVE_KEYWORDS: Final = re.compile(rf"\b({'|'.join(_DRIVE_KINDS)}|sas|sata)[sn]?\b", re.IGNORECASE)
+_KIND_SUFFIXES: Final = {"flash": " SSD", "disk": " HDD", None: ""}
+_SPEED_UNIT: Final = re.compile(r"g(bit/s|bit|b/s|bps|be|b)?$", re.IGNORECASE)
 
 
-def _sets(text: str) -> Iterator[tuple[int, str]]:
+def _split_counted_items(text: str) -> Iterator[tuple[int, str]]:
     """Yield the count and description of each item; the count defaults to one."""
-    for part in _BETWEEN.split(" ".join(text.split())):
-        if words := part.strip():
-            found = _COUNTED.fullmatch(words)
-            yield (int(found[1]), found[2]) if found else (1, words)
+    for part in _SEPARATOR.split(" ".join(text.split())):
+        if item := part.strip():
+            match = _COUNT_AND_ITEM.fullmatch(item)
+            yield (int(match[1]), match[2]) if match else (1, item)
 
 
-class DrivesEntry:
+class DrivesCodec:
     """Text format for sets of identical drives."""
 
     def parse(self, text: str, language: Language) -> tuple[ServerDrives, ...]:
         """Parse the drives; return an empty tuple if they are unknown."""
-        return () if is_unknown(text) else tuple(self._one(*each, language) for each in _sets(text))
+        return (
+            () if is_unknown(text) else tuple(self._parse_set(*item, language) for item in _split_counted_items(text))
+        )
 
-    def _one(self, count: int, words: str, language: Language) -> ServerDrives:
-        kinds = {_KINDS.get(word.casefold()) for word in _WORDS.findall(words)} - {None}
-        size = SizeEntry().parse(_WORDS.sub("", words).strip(), language)
+    def _parse_set(self, count: int, description: str, language: Language) -> ServerDrives:
+        kinds = {_DRIVE_KINDS.get(word.casefold()) for word in _DRIVE_KEYWORDS.findall(description)} - {None}
+        size = SizeCodec().parse(_DRIVE_KEYWORDS.sub("", description).strip(), language)
         if size is None or len(kinds) > 1:
             raise InputFault(Text("use the format 8 × 3.84 TB SSD + 2 × 12 TB HDD"))
         return ServerDrives.model_validate({"count": count, "size": size, "kind": next(iter(kinds), None)})
 
-    def write(self, value: tuple[ServerDrives, ...], language: Language) -> str:
+    def to_text(self, value: tuple[ServerDrives, ...], language: Language) -> str:
         """Format the drives in input notation."""
-        return " + ".join(f"{one.count} × {SizeEntry().write(one.size, language)}{_WRITTEN[one.kind]}" for one in value)
+        return " + ".join(
+            f"{drives.count} × {SizeCodec().to_text(drives.size, language)}{_KIND_SUFFIXES[drives.kind]}"
+            for drives in value
+        )
 
 
-class PortsEntry:
+class PortsCodec:
     """Text format for sets of identical network ports."""
 
     def parse(self, text: str, language: Language) -> tuple[ServerPorts, ...]:
         """Parse the ports; return an empty tuple if they are unknown."""
-        return () if is_unknown(text) else tuple(self._one(*each, language) for each in _sets(text))
+        return (
+            () if is_unknown(text) else tuple(self._parse_set(*item, language) for item in _split_counted_items(text))
+        )
 
-    def _one(self, count: int, words: str, language: Language) -> ServerPorts:
-        gbps = NumberEntry().parse(_SPEED.sub("", words), language)
+    def _parse_set(self, count: int, description: str, language: Language) -> ServerPorts:
+        gbps = NumberCodec().parse(_SPEED_UNIT.sub("", description), language)
         if gbps is None:
             raise InputFault(Text("use the format 2 × 25 + 2 × 1"))
         return ServerPorts.model_validate({"count": count, "gbps": gbps})
 
-    def write(self, value: tuple[ServerPorts, ...], language: Language) -> str:
+    def to_text(self, value: tuple[ServerPorts, ...], language: Language) -> str:
         """Format the ports in input notation."""
-        return " + ".join(f"{one.count} × {write_number(one.gbps, language)}" for one in value)
+        return " + ".join(f"{ports.count} × {format_exact_number(ports.gbps, language)}" for ports in value)

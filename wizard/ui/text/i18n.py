@@ -14,31 +14,31 @@ from PySide6.QtGui import QKeySequence
 from wizard.model.text import ENGLISH, Language, Text
 
 _current = [ENGLISH]
-_of_qt: dict[str, QTranslator] = {}
+_qt_translators: dict[str, QTranslator] = {}
 
 
-def use(language: Language) -> None:
+def set_language(language: Language) -> None:
     """Set the interface language."""
     _current[0] = language
-    _teach_qt(language.code)
+    _install_qt_translator(language.code)
 
 
-def _teach_qt(code: str) -> None:
+def _install_qt_translator(code: str) -> None:
     """Translate Qt's own strings too: key names and standard dialogs."""
     app = QCoreApplication.instance()
-    if app is None or code in _of_qt:
+    if app is None or code in _qt_translators:
         return
-    while _of_qt:
-        app.removeTranslator(_of_qt.popitem()[1])
-    made = QTranslator(app)
-    if code != ENGLISH.code and made.load(
+    while _qt_translators:
+        app.removeTranslator(_qt_translators.popitem()[1])
+    translator = QTranslator(app)
+    if code != ENGLISH.code and translator.load(
         f"qtbase_{code}", QLibraryInfo.path(QLibraryInfo.LibraryPath.TranslationsPath)
     ):
-        _of_qt[code] = made
-        app.installTranslator(made)
+        _qt_translators[code] = translator
+        app.installTranslator(translator)
 
 
-def current() -> Language:
+def current_language() -> Language:
     """Return the interface language."""
     return _current[0]
 
@@ -48,22 +48,22 @@ def tr(template: str, /, **values: object) -> str:
     return Text.of(template, **values).render(_current[0])
 
 
-def shown(text: Text | None) -> str:
+def localise(text: Text | None) -> str:
     """Render a ``Text`` in the interface language; None gives an empty string."""
     return "" if text is None else text.render(_current[0])
 
 
-def tip(text: str) -> str:
+def escape_tooltip(text: str) -> str:
     """Escape text for a tooltip, where Qt would interpret markup in user-supplied names."""
     return f"<qt>{escape(text)}</qt>".replace("\n", "<br>") if "<" in text else text
 
 
-def keys(*names: str | QKeySequence) -> str:
+def format_shortcuts(*names: str | QKeySequence) -> str:
     """Format key sequences with the key names of the interface language, such as “Strg+S”."""
     native = QKeySequence.SequenceFormat.NativeText
     return ", ".join(QKeySequence(name).toString(native) for name in names)
 
 
-def day(value: date) -> str:
+def format_date(value: date) -> str:
     """Format a date in the interface language."""
     return _current[0].day(value)

@@ -14,30 +14,30 @@ from typing import Any, Protocol, TypeVar
 
 from pydantic import ValidationError
 
-from wizard.model.days import days
+from wizard.model.days import parse_dates
 from wizard.model.faults import InputFault
-from wizard.model.numerals import measures, readings
+from wizard.model.numerals import parse_numbers, parse_quantities
 from wizard.model.text import MINUS, Language, Text
-from wizard.model.units import GB, GIB, KB, KIB, MB, MIB, TB, TIB, sizes
+from wizard.model.units import GB, GIB, KB, KIB, MB, MIB, TB, TIB, parse_size_input
 from wizard.ui.text import i18n
 from wizard.ui.text.i18n import tr
 
-_BINARY = ((TIB, "TiB"), (GIB, "GiB"), (MIB, "MiB"), (KIB, "KiB"))
-_DECIMAL = ((TB, "TB"), (GB, "GB"), (MB, "MB"), (KB, "kB"))
-_PLACES = 9
-_MOST_NAMES = 3
-_LARGEST = 10**15
+_BINARY_UNITS = ((TIB, "TiB"), (GIB, "GiB"), (MIB, "MiB"), (KIB, "KiB"))
+_DECIMAL_UNITS = ((TB, "TB"), (GB, "GB"), (MB, "MB"), (KB, "kB"))
+_MAX_DECIMAL_PLACES = 9
+_MAX_SUGGESTIONS = 3
+_MAX_AMOUNT = 10**15
 """A larger amount is a typing error and exceeds the precision of money arithmetic."""
 _Value = TypeVar("_Value")
 
 
-class Entry(Protocol):
+class FieldCodec(Protocol):
     """Parses and formats one kind of field value."""
 
     def parse(self, text: str, language: Language) -> Any:
         """Parse a text; return None if the value is unknown."""
 
-    def write(self, value: Any, language: Language) -> str:
+    def to_text(self, value: Any, language: Language) -> str:
         """Format a value without loss of precision."""
 
 
@@ -46,12 +46,12 @@ def is_unknown(text: str) -> bool:
     return text.strip().casefold() in {"", "?", "-", "–", "unknown", tr("unknown").casefold()}
 
 
-def only(found: Sequence[_Value], text: str, write: Callable[[_Value], str]) -> _Value:
+def require_unambiguous(candidates: Sequence[_Value], text: str, format_value: Callable[[_Value], str]) -> _Value:
     """Return the only interpretation of a text; raise an input error if there are none or two."""
-    if not found:
+    if not candidates:
         raise InputFault(Text("“{text}” is not a number", text=text.strip()[:40]))
-    if len(found) > 1:
-        first, second = map(write, found)
+    if len(candidates) > 1:
+        first, second = map(format_value, candidates)
         raise InputFault(
             Text(
                 "“{text}” could mean {first} or {second}: enter one of them",
@@ -60,18 +60,18 @@ def only(found: Sequence[_Value], text: str, write: Callable[[_Value], str]) -> 
                 second=second,
             )
         )
-    return found[0]
+    return candidates[0]
 
 
-def write_number(value: Fraction | Decimal | int, language: Language) -> str:
+def format_exact_number(value: Fraction | Decimal | int, language: Language) -> str:
     """Format a number without grouping and with all its decimals, so that it parses back unchanged."""
-    plain = language.number(value, _PLACES).replace(language.usage.thousands, "").replace(MINUS, "-")
+    plain = language.number(value, _MAX_DECIMAL_PLACES).replace(language.usage.thousands, "").replace(MINUS, "-")
     # Three decimals could be mistaken for a thousands group.
-    return plain if len(readings(plain)) == 1 else f"{plain}0"
+    return plain if len(parse_numbers(plain)) == 1 else f"{plain}0"
 
 
 @dataclass(frozen=True)
-class TextEntry:
+class TextCodec:
     """Free text. With ``optional``, empty text means unknown."""
 
     optional: bool = False
@@ -80,62 +80,64 @@ class TextEntry:
         """Return the text unchanged, or None if it is optional and blank."""
         return None if self.optional and not text.strip() else text
 
-    def write(self, value: str | None, language: Language) -> str:
+    def to_text(self, value: str | None, language: Language) -> str:
         """Return the text, or an empty string for None."""
         return value or ""
 
 
 @dataclass(frozen=True)
-class CodeEntry:
+class UpperCaseCodec:
     """A short upper-case code, such as a country or currency code."""
 
     def parse(self, text: str, language: Language) -> str | None:
         """Return the code in upper case."""
         return None if is_unknown(text) else text.strip().upper()
 
-    def write(self, value: str | None, language: Language) -> str:
+    def to_text(self, value: str | None, language: Language) -> str:
         """Return the code."""
         return value or ""
 
 
 @dataclass(frozen=True)
-class NamedEntry:
+class NamedCodeCodec:
     """A code entered directly, by name or by a prefix of its name; ``names`` maps codes to names."""
 
     names: Mapping[str, str]
-    letters: int
+    code_length: int
 
     def parse(self, text: str, language: Language) -> str | None:
         """Return the code that a text identifies unambiguously; codes without a name are accepted too."""
         if is_unknown(text):
             return None
-        typed, code = text.strip(), self.code(text)
-        begun = [known for known, name in self.names.items() if name.casefold().startswith(typed.casefold())]
-        exact = [known for known in begun if self.names[known].casefold() == typed.casefold()]
+        typed, code = text.strip(), self.as_code(text)
+        prefix_matches = [
+            candidate for candidate, name in self.names.items() if name.casefold().startswith(typed.casefold())
+        ]
+        exact = [candidate for candidate in prefix_matches if self.names[candidate].casefold() == typed.casefold()]
         # Input as short as a code may be meant as one, such as “UK”: do not complete it as a prefix.
-        if exact or (len(begun) == 1 and len(typed) > self.letters):
-            return (exact or begun)[0]
-        if code is not None and set(begun) <= {code}:
+        if exact or (len(prefix_matches) == 1 and len(typed) > self.code_length):
+            return (exact or prefix_matches)[0]
+        if code is not None and set(prefix_matches) <= {code}:
             return code
-        if begun:
-            several = ", ".join(self.names[known] for known in begun[:_MOST_NAMES])
-            raise InputFault(Text("“{text}” could be {names} …", text=typed, names=several))
-        if len(typed) < self.letters:
-            raise InputFault(Text("a code must have {n:letter|letters}", n=self.letters))
+        if prefix_matches:
+            suggestions = ", ".join(self.names[candidate] for candidate in prefix_matches[:_MAX_SUGGESTIONS])
+            raise InputFault(Text("“{text}” could be {names} …", text=typed, names=suggestions))
+        if len(typed) < self.code_length:
+            raise InputFault(Text("a code must have {n:letter|letters}", n=self.code_length))
         raise InputFault(Text("“{text}” is not in the list", text=typed[:40]))
 
-    def code(self, text: str) -> str | None:
+    def as_code(self, text: str) -> str | None:
         """Return the text as a code if it has the form of one, otherwise None."""
         code = text.strip().upper()
-        return code if len(code) == self.letters and code.isascii() and code.isalpha() else None
+        return code if len(code) == self.code_length and code.isascii() and code.isalpha() else None
 
-    def write(self, value: str | None, language: Language) -> str:
+    def to_text(self, value: str | None, language: Language) -> str:
         """Return the code's name, or the code itself if it has none."""
         return "" if value is None else self.names.get(value, value)
 
 
 @dataclass(frozen=True)
-class NumberEntry:
+class NumberCodec:
     """A number with an optional unit suffix; ``whole`` rejects fractions."""
 
     unit: str = ""
@@ -145,25 +147,25 @@ class NumberEntry:
         """Return the exact number."""
         if is_unknown(text):
             return None
-        found = measures(text, self.unit)
+        candidates = parse_quantities(text, self.unit)
         if self.whole:
-            found = found[:1]  # for a whole number, an ambiguous separator groups thousands
+            candidates = candidates[:1]  # for a whole number, an ambiguous separator groups thousands
         elif self.unit == "%":
-            found = found[-1:]  # for a percentage, an ambiguous separator is the decimal point
-        number = only(found, text, lambda value: write_number(value, language))
+            candidates = candidates[-1:]  # for a percentage, an ambiguous separator is the decimal point
+        number = require_unambiguous(candidates, text, lambda value: format_exact_number(value, language))
         if not self.whole:
             return number
         if number.denominator != 1:
             raise InputFault(Text("“{text}” is not a whole number", text=text.strip()[:40]))
         return int(number)
 
-    def write(self, value: Fraction | int | None, language: Language) -> str:
+    def to_text(self, value: Fraction | int | None, language: Language) -> str:
         """Format the number without its unit, which is shown next to the field."""
-        return "" if value is None else write_number(value, language)
+        return "" if value is None else format_exact_number(value, language)
 
 
 @dataclass(frozen=True)
-class MoneyEntry:
+class MoneyCodec:
     """An amount with at most two decimals; three digits after a single separator are thousands."""
 
     def parse(self, text: str, language: Language) -> Decimal | None:
@@ -172,21 +174,21 @@ class MoneyEntry:
             return None
         plain = text.strip().removeprefix("€").removeprefix("EUR").removesuffix("€").removesuffix("EUR")
         thousands = len(plain) < len(text.strip()) and plain.rstrip().endswith("T")  # TEUR, T€
-        found = readings(f"{plain.rstrip()[:-1]}k" if thousands else plain)[:1]
-        number = only(found, text, str)
-        if abs(number) >= _LARGEST:
+        candidates = parse_numbers(f"{plain.rstrip()[:-1]}k" if thousands else plain)[:1]
+        number = require_unambiguous(candidates, text, str)
+        if abs(number) >= _MAX_AMOUNT:
             raise InputFault(Text("“{text}” is too large for an amount", text=text.strip()[:40]))
         if (number * 100).denominator != 1:
             raise InputFault(Text("“{text}” has more than two decimal places", text=text.strip()[:40]))
         return (Decimal(number.numerator) / Decimal(number.denominator)).quantize(Decimal("0.01"))
 
-    def write(self, value: Decimal | None, language: Language) -> str:
+    def to_text(self, value: Decimal | None, language: Language) -> str:
         """Format the amount."""
         return "" if value is None else language.money(value)
 
 
 @dataclass(frozen=True)
-class DecimalEntry:
+class DecimalCodec:
     """A small decimal, such as a percentage or a price per kWh, with as many places as were entered.
 
     A ``large`` one, such as an exchange rate, may have a thousands separator; ambiguous input is then rejected.
@@ -198,25 +200,27 @@ class DecimalEntry:
         """Return the exact number."""
         if is_unknown(text):
             return None
-        found = measures(text, "%")
-        number = only(found if self.large else found[-1:], text, lambda value: write_number(value, language))
+        candidates = parse_quantities(text, "%")
+        number = require_unambiguous(
+            candidates if self.large else candidates[-1:], text, lambda value: format_exact_number(value, language)
+        )
         return Decimal(number.numerator) / Decimal(number.denominator)
 
-    def write(self, value: Decimal | None, language: Language) -> str:
+    def to_text(self, value: Decimal | None, language: Language) -> str:
         """Format the number."""
-        return "" if value is None else write_number(value, language)
+        return "" if value is None else format_exact_number(value, language)
 
 
 @dataclass(frozen=True)
-class DateEntry:
+class DateCodec:
     """A date in any language's notation or in ISO 8601."""
 
     def parse(self, text: str, language: Language) -> date | None:
         """Parse the date."""
         if is_unknown(text):
             return None
-        found = days(text)
-        if not found:
+        candidates = parse_dates(text)
+        if not candidates:
             raise InputFault(
                 Text(
                     "“{text}” is not a valid date: use the format {example}",
@@ -224,63 +228,65 @@ class DateEntry:
                     example=language.day_in_figures(date(2026, 12, 31)),
                 )
             )
-        return only(found, text, language.day_in_figures)
+        return require_unambiguous(candidates, text, language.day_in_figures)
 
-    def write(self, value: date | None, language: Language) -> str:
+    def to_text(self, value: date | None, language: Language) -> str:
         """Format the date in digits."""
         return "" if value is None else language.day_in_figures(value)
 
 
 @dataclass(frozen=True)
-class SizeEntry:
+class SizeCodec:
     """A size with a unit; ``default_unit`` applies to a bare number.
 
     Memory and virtual disks are ``binary``: 16 GB is interpreted, and then displayed, as 16 GiB.
     """
 
     binary: bool = False
-    bare: str = ""
+    default_unit: str = ""
 
     def parse(self, text: str, language: Language) -> int | None:
         """Return the size in bytes."""
         if is_unknown(text):
             return None
-        found = sizes(text, binary=self.binary, bare=self.bare)
-        if not found:
+        candidates = parse_size_input(text, binary=self.binary, default_unit=self.default_unit)
+        if not candidates:
             raise InputFault(
                 Text("“{text}” is not a valid size: enter a number and a unit, such as 16 GiB", text=text[:40])
             )
-        return only(found, text, lambda value: self.write(value, language))
+        return require_unambiguous(candidates, text, lambda value: self.to_text(value, language))
 
-    def write(self, value: int | None, language: Language) -> str:
+    def to_text(self, value: int | None, language: Language) -> str:
         """Return the shortest text that parses to exactly this size, preferring binary units on a tie."""
         if value is None:
             return ""
-        units = _BINARY if self.binary else (*_BINARY, *_DECIMAL)
+        units = _BINARY_UNITS if self.binary else (*_BINARY_UNITS, *_DECIMAL_UNITS)
         texts = [
-            f"{write_number(Fraction(value, factor), language)} {unit}" for factor, unit in units if value >= factor
+            f"{format_exact_number(Fraction(value, factor), language)} {unit}"
+            for factor, unit in units
+            if value >= factor
         ]
-        exact = [text for text in texts if sizes(text, binary=self.binary) == (value,)]
+        exact = [text for text in texts if parse_size_input(text, binary=self.binary) == (value,)]
         return min(exact, key=len, default=f"{value} B")
 
 
-GUEST_SIZE = SizeEntry(binary=True, bare="GB")
+GUEST_SIZE_CODEC = SizeCodec(binary=True, default_unit="GB")
 """Codec for a guest's memory or disk size."""
 
 
-def explain(error: ValidationError) -> str:
+def describe_validation_error(error: ValidationError) -> str:
     """Describe a model validation error in the interface language."""
     first = error.errors(include_url=False)[0]
     limits = first.get("ctx", {})
     match first["type"]:
         case "greater_than_equal":
-            return tr("at least {limit:number}", limit=_limit(limits["ge"]))
+            return tr("at least {limit:number}", limit=_parse_limit(limits["ge"]))
         case "greater_than":
-            return tr("more than {limit:number}", limit=_limit(limits["gt"]))
+            return tr("more than {limit:number}", limit=_parse_limit(limits["gt"]))
         case "less_than_equal":
-            return tr("at most {limit:number}", limit=_limit(limits["le"]))
+            return tr("at most {limit:number}", limit=_parse_limit(limits["le"]))
         case "less_than":
-            return tr("less than {limit:number}", limit=_limit(limits["lt"]))
+            return tr("less than {limit:number}", limit=_parse_limit(limits["lt"]))
         case "string_too_long":
             return tr("at most {limit:character|characters}", limit=limits["max_length"])
         case "decimal_max_places":
@@ -291,29 +297,33 @@ def explain(error: ValidationError) -> str:
             return tr("a value is required")
         case "string_pattern_mismatch":
             return tr("capital letters only, such as AT or EUR")
-    for words, said in (
+    for marker, message in (
         ("same name", tr("this name is already in use")),
         ("two decimals", tr("at most {limit:decimal place|decimal places}", limit=2)),
         ("self-assessment", tr("a self-assessment can only be a budgetary quote")),
         ("a markup and a margin", tr("enter either a markup or a margin, not both")),
     ):
-        if first["type"] == "value_error" and words in first["msg"]:
-            return said
+        if first["type"] == "value_error" and marker in first["msg"]:
+            return message
     return str(first["msg"]).removeprefix("Value error, ")
 
 
-def _limit(value: Any) -> Fraction:
+def _parse_limit(value: Any) -> Fraction:
     # The limit of an amount comes as the text "Decimal('0')".
     return Fraction(str(value).removeprefix("Decimal('").removesuffix("')"))
 
 
-REFUSALS = (InputFault, ValidationError)
+INPUT_ERRORS = (InputFault, ValidationError)
 """Exceptions raised when input cannot be parsed or fails model validation."""
 
 
-def refusal(error: InputFault | ValidationError) -> str:
+def describe_input_error(error: InputFault | ValidationError) -> str:
     """Describe why input was rejected, in the interface language."""
     if isinstance(error, ValidationError):
-        return explain(error)
+        return describe_validation_error(error)
     cause = error.__cause__
-    return explain(cause) if isinstance(cause, ValidationError) else " ".join(error.lines_in(i18n.current()))
+    return (
+        describe_validation_error(cause)
+        if isinstance(cause, ValidationError)
+        else " ".join(error.lines_in(i18n.current_language()))
+    )

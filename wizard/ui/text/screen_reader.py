@@ -15,102 +15,102 @@ from PySide6.QtGui import QAccessible, QAccessibleAnnouncementEvent
 from PySide6.QtWidgets import QAccessibleWidget, QApplication, QWidget
 from shiboken6 import isValid
 
-_PAUSE_MS: Final = 300
+_DEBOUNCE_MS: Final = 300
 """Delay that lets the key echo come first. Messages within it are merged, as each would interrupt the last."""
-_ANSWER_MS: Final = 200
-_roles: Final[list[QAccessibleWidget]] = []
+_DBUS_TIMEOUT_MS: Final = 200
+_accessible_interfaces: Final[list[QAccessibleWidget]] = []
 """Keeps the interfaces alive in Python until Qt deletes each with its widget."""
 
 
-def say(words: str, about: str = "") -> None:
+def announce(message: str, topic: str = "") -> None:
     """Announce a message regardless of the focus; it replaces a pending one with the same ``topic``."""
-    if words and QAccessible.isActive():
-        _speech().add(words, about or words)
+    if message and QAccessible.isActive():
+        _get_announcer().enqueue(message, topic or message)
 
 
-def describe(control: QWidget, words: str) -> None:
+def set_accessible_description(control: QWidget, description: str) -> None:
     """Set a control's description; an announcement placed there stays until the control loses the focus."""
     # Qt also notifies about an unchanged description, which would be read out on every keystroke.
-    same = words == control.accessibleDescription()
-    if not same and (not QAccessible.isActive() or _speech().lets_describe(control, words)):
-        control.setAccessibleDescription(words)
+    same = description == control.accessibleDescription()
+    if not same and (not QAccessible.isActive() or _get_announcer().allows_description(control, description)):
+        control.setAccessibleDescription(description)
 
 
-def read_as(part: QWidget, role: QAccessible.Role) -> None:
+def set_accessible_role(widget: QWidget, role: QAccessible.Role) -> None:
     """Set a new widget's accessible role. It is lost if a signal is later connected to a Python method of it."""
-    told = QAccessibleWidget(part, role)
-    QAccessible.registerAccessibleInterface(told)
-    _roles[:] = [*filter(isValid, _roles), told]
+    interface = QAccessibleWidget(widget, role)
+    QAccessible.registerAccessibleInterface(interface)
+    _accessible_interfaces[:] = [*filter(isValid, _accessible_interfaces), interface]
 
 
 @cache
-def _speech() -> _Speech:
+def _get_announcer() -> _Announcer:
     application = QApplication.instance()
     assert isinstance(application, QApplication)
-    return _Speech(application)
+    return _Announcer(application)
 
 
-class _Speech(QObject):
+class _Announcer(QObject):
     """Collects messages briefly, then announces them together."""
 
     def __init__(self, application: QApplication) -> None:
         super().__init__(application)
-        self._sentences: dict[str, str] = {}
-        self._at: QWidget | None = None
-        self._own = ""
+        self._pending: dict[str, str] = {}
+        self._borrowed_control: QWidget | None = None
+        self._original_description = ""
         """The description of the control that currently carries an announcement instead."""
-        self._pause = QTimer(self, singleShot=True, interval=_PAUSE_MS)
-        self._pause.timeout.connect(self._speak)
+        self._timer = QTimer(self, singleShot=True, interval=_DEBOUNCE_MS)
+        self._timer.timeout.connect(self._announce_pending)
         application.focusChanged.connect(self._on_focus)
 
-    def add(self, words: str, about: str) -> None:
+    def enqueue(self, message: str, topic: str) -> None:
         """Queue a message for announcement after a short delay."""
-        self._sentences.pop(about, None)
-        self._sentences[about] = words
-        self._pause.start()
+        self._pending.pop(topic, None)
+        self._pending[topic] = message
+        self._timer.start()
 
-    def lets_describe(self, control: QWidget, words: str) -> bool:
+    def allows_description(self, control: QWidget, description: str) -> bool:
         """Return whether a control's description may be set; restoring the old one would be read out as new."""
-        if control is not self._at:
+        if control is not self._borrowed_control:
             return True
-        if words == self._own:
+        if description == self._original_description:
             return False
-        self._at = None
+        self._borrowed_control = None
         return True
 
-    def _speak(self) -> None:
-        words = " ".join(one if one[-1] in ".!?…" else f"{one}." for one in self._sentences.values())
-        self._sentences.clear()
+    def _announce_pending(self) -> None:
+        text = " ".join(message if message[-1] in ".!?…" else f"{message}." for message in self._pending.values())
+        self._pending.clear()
         listener = QApplication.focusWidget() or QApplication.activeWindow()
         if listener is None:
             return
-        if _hears_events():
-            QAccessible.updateAccessibility(QAccessibleAnnouncementEvent(listener, words))
+        if _supports_announcements():
+            QAccessible.updateAccessibility(QAccessibleAnnouncementEvent(listener, text))
             return
-        if listener is not self._at:
-            self._at, self._own = listener, listener.accessibleDescription()
+        if listener is not self._borrowed_control:
+            self._borrowed_control, self._original_description = listener, listener.accessibleDescription()
         # Identical text would not trigger a change notification.
-        listener.setAccessibleDescription(words if listener.accessibleDescription() != words else f"{words} ")
+        listener.setAccessibleDescription(text if listener.accessibleDescription() != text else f"{text} ")
 
     def _on_focus(self) -> None:
         # Defer until the screen reader has seen the focus change, or it would read out the restored description.
-        QTimer.singleShot(0, self, self._give_back)
+        QTimer.singleShot(0, self, self._restore_description)
 
-    def _give_back(self) -> None:
-        if self._at is not None and self._at is not QApplication.focusWidget():
-            at, self._at = self._at, None
-            if isValid(at):
-                at.setAccessibleDescription(self._own)
+    def _restore_description(self) -> None:
+        if self._borrowed_control is not None and self._borrowed_control is not QApplication.focusWidget():
+            control, self._borrowed_control = self._borrowed_control, None
+            if isValid(control):
+                control.setAccessibleDescription(self._original_description)
 
 
-def _hears_events() -> bool:
+def _supports_announcements() -> bool:
     """Return whether a screen reader listens for announcement events; Windows and macOS always forward them."""
     if sys.platform != "linux":
         return True
     from PySide6.QtDBus import QDBus, QDBusConnection, QDBusMessage
 
-    place = "org.a11y.atspi.Registry"
-    question = QDBusMessage.createMethodCall(place, "/org/a11y/atspi/registry", place, "GetRegisteredEvents")
+    service = "org.a11y.atspi.Registry"
+    request = QDBusMessage.createMethodCall(service, "/org/a11y/atspi/registry", service, "GetRegisteredEvents")
     # This is Qt's own accessibility connection. PySide can only print the list in the reply.
-    answer = QDBusConnection("a11y").call(question, QDBus.CallMode.Block, _ANSWER_MS)
-    return "Object:Announcement" in repr(answer)
+    reply = QDBusConnection("a11y").call(request, QDBus.CallMode.Block, _DBUS_TIMEOUT_MS)
+    return "Object:Announcement" in repr(reply)

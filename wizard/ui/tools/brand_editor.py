@@ -8,8 +8,8 @@ from typing import Any
 
 from PySide6.QtCore import QObject, Signal
 
-from wizard.flow.project.history import History
-from wizard.model.brand import Brand, BrandFile, Words
+from wizard.flow.project.history import UndoHistory
+from wizard.model.brand import Brand, BrandFile, BrandTextKind
 from wizard.model.text import Text
 
 
@@ -22,9 +22,9 @@ class BrandEditor(QObject):
         super().__init__(parent)
         self.path: Path | None = None
         """The branding's folder; None if no branding is active."""
-        self.refused: dict[str, tuple[str, str]] = {}
+        self.invalid_inputs: dict[str, tuple[str, str]] = {}
         """Invalid input by field: the text entered and the error message."""
-        self._history: History[Brand] = History(Brand())
+        self._history: UndoHistory[Brand] = UndoHistory(Brand())
 
     @property
     def brand(self) -> Brand:
@@ -34,7 +34,7 @@ class BrandEditor(QObject):
     @property
     def dirty(self) -> bool:
         """Whether there are unsaved changes or invalid inputs."""
-        return self._history.dirty or bool(self.refused)
+        return self._history.dirty or bool(self.invalid_inputs)
 
     @property
     def undo_name(self) -> Text | None:
@@ -48,38 +48,38 @@ class BrandEditor(QObject):
 
     def open(self, brand: Brand, path: Path | None) -> None:
         """Start editing another branding."""
-        self._history, self.path = History(brand), path
-        self.refused.clear()
+        self._history, self.path = UndoHistory(brand), path
+        self.invalid_inputs.clear()
         self.changed.emit()
 
-    def take(self, brand: Brand, name: Text, key: str | None = None) -> None:
+    def apply_change(self, brand: Brand, name: Text, key: str | None = None) -> None:
         """Make ``brand`` the current one; consecutive edits with the same ``key`` form one undo step."""
-        if self._history.change(brand, name, key):
+        if self._history.record_change(brand, name, key):
             self.changed.emit()
 
-    def put(self, field: str, value: Any, name: Text, *, typed: bool = True) -> None:
+    def set_field(self, field: str, value: Any, name: Text, *, merge_undo: bool = True) -> None:
         """Set one field; with ``merge_undo``, consecutive keystrokes form one undo step."""
-        self.refused.pop(field, None)
+        self.invalid_inputs.pop(field, None)
         if getattr(self.brand, field) == value:
             self.changed.emit()
             return
-        self.take(replace(self.brand, **{field: value}), name, field if typed else None)
+        self.apply_change(replace(self.brand, **{field: value}), name, field if merge_undo else None)
 
-    def refuse(self, field: str, typed: str, why: str) -> None:
+    def store_invalid_input(self, field: str, text: str, message: str) -> None:
         """Store a field's invalid input with its error message."""
-        self.refused[field] = (typed, why)
+        self.invalid_inputs[field] = (text, message)
         self.changed.emit()
 
-    def write(self, code: str, place: Words, text: str, name: Text) -> None:
+    def set_template(self, code: str, slot: BrandTextKind, text: str, name: Text) -> None:
         """Set the template for one slot and language; blank text removes it."""
         texts = dict(self.brand.texts)
         if text.strip():
-            texts[code, place] = BrandFile(f"{place}.{code}.txt", text.encode("utf-8", "replace"))
+            texts[code, slot] = BrandFile(f"{slot}.{code}.txt", text.encode("utf-8", "replace"))
         else:
-            texts.pop((code, place), None)
-        self.take(replace(self.brand, texts=texts), name, f"{code}.{place}")
+            texts.pop((code, slot), None)
+        self.apply_change(replace(self.brand, texts=texts), name, f"{code}.{slot}")
 
-    def mark_kept(self, path: Path) -> None:
+    def mark_saved(self, path: Path) -> None:
         """Record that the branding is saved in ``path``."""
         self.path = path
         self._history.mark_saved()
@@ -87,9 +87,9 @@ class BrandEditor(QObject):
 
     def undo(self) -> None:
         """Discard invalid inputs and undo the last change."""
-        refused = bool(self.refused)
-        self.refused.clear()
-        if self._history.undo() or refused:
+        had_invalid = bool(self.invalid_inputs)
+        self.invalid_inputs.clear()
+        if self._history.undo() or had_invalid:
             self.changed.emit()
 
     def redo(self) -> None:

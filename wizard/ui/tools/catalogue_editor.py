@@ -8,14 +8,14 @@ from typing import Any
 
 from PySide6.QtCore import QObject, Signal
 
-from wizard.flow.prices.edits import copied, edited, removed
-from wizard.flow.project.history import History
+from wizard.flow.prices.edits import copy_part, edit_part, remove_part
+from wizard.flow.project.history import UndoHistory
 from wizard.model.catalogue import Catalogue, Part
 from wizard.model.text import Text
 from wizard.ui.state.session import Session
-from wizard.ui.state.undoing import Draft, Undoable
+from wizard.ui.state.undoing import InputDraft, Undoable
 from wizard.ui.text import i18n
-from wizard.ui.text.parsers import REFUSALS, refusal
+from wizard.ui.text.parsers import INPUT_ERRORS, describe_input_error
 
 
 class CatalogueEditor(Undoable[Catalogue, tuple[str, str]], QObject):
@@ -29,7 +29,7 @@ class CatalogueEditor(Undoable[Catalogue, tuple[str, str]], QObject):
         self.path = path
         """The user's catalogue file; None for the bundled catalogue."""
         self.drafts = {}
-        self._history = History(catalogue)
+        self._history = UndoHistory(catalogue)
 
     @property
     def catalogue(self) -> Catalogue:
@@ -38,53 +38,55 @@ class CatalogueEditor(Undoable[Catalogue, tuple[str, str]], QObject):
 
     def open(self, catalogue: Catalogue, path: Path | None) -> None:
         """Start editing another catalogue."""
-        self._history = History(catalogue)
+        self._history = UndoHistory(catalogue)
         self.path = path
         self.drafts.clear()
         self.changed.emit()
 
-    def mark_kept(self, path: Path) -> None:
+    def mark_saved(self, path: Path) -> None:
         """Record that the catalogue is saved at ``path`` and active."""
         self.path = path
         self._history.mark_saved()
         self.changed.emit()
 
-    def own(self, id: str) -> bool:
+    def is_user_part(self, id: str) -> bool:
         """Return whether a part was added by the user."""
-        return id not in self._session.services.prices.bundled().parts
+        return id not in self._session.services.prices.load_bundled().parts
 
     # --- changes -----------------------------------------------------------------------------------------------------
 
-    def take(self, catalogue: Catalogue, name: Text) -> None:
+    def apply_change(self, catalogue: Catalogue, name: Text) -> None:
         """Make ``catalogue`` the current one, as an undoable change."""
-        if self._history.change(catalogue, name):
+        if self._history.record_change(catalogue, name):
             self.changed.emit()
 
-    def edit(self, part: Part, field: str, title: Text, written: str, read: Callable[[], Any]) -> None:
+    def edit_part(self, part: Part, field: str, title: Text, text: str, parse: Callable[[], Any]) -> None:
         """Set a part's field to the result of ``parse``; invalid text is kept as a draft with its error."""
         name = Text("{column} of {part}", column=title, part=part.name[:60])
         key = (part.id, field)
         self.drafts.pop(key, None)
         try:
-            made = edited(self.catalogue, part.id, field, read(), self._session.services.today(), i18n.current())
-        except REFUSALS as error:
-            self.drafts[key] = Draft(written, refusal(error), name)
+            updated = edit_part(
+                self.catalogue, part.id, field, parse(), self._session.services.today(), i18n.current_language()
+            )
+        except INPUT_ERRORS as error:
+            self.drafts[key] = InputDraft(text, describe_input_error(error), name)
         else:
-            self._history.change(made, name)
+            self._history.record_change(updated, name)
         self.changed.emit()
 
-    def copy(self, id: str) -> str:
+    def copy_part(self, id: str) -> str:
         """Add a copy of a part and return its id."""
         part = self.catalogue.parts[id]
-        made, new = copied(self.catalogue, id, self._session.services.today(), i18n.current())
-        self.take(made, Text("Copy of {part}", part=part.name[:60]))
-        return new
+        updated, new_id = copy_part(self.catalogue, id, self._session.services.today(), i18n.current_language())
+        self.apply_change(updated, Text("Copy of {part}", part=part.name[:60]))
+        return new_id
 
-    def remove(self, id: str) -> None:
+    def remove_part(self, id: str) -> None:
         """Remove a part that the user added."""
         part = self.catalogue.parts[id]
         self.drafts = {key: draft for key, draft in self.drafts.items() if key[0] != id}
-        self.take(removed(self.catalogue, id), Text("{part} removed", part=part.name[:60]))
+        self.apply_change(remove_part(self.catalogue, id), Text("{part} removed", part=part.name[:60]))
 
     def undo(self) -> None:
         """Discard the last invalid input if there is one, otherwise undo the last change."""

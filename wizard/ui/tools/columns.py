@@ -10,54 +10,60 @@ from typing import Any
 from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QSizePolicy, QVBoxLayout, QWidget
 
-from wizard.model.understood import AS_SAID, Sureness, Understood
+from wizard.model.understood import REASON_USER_CHOICE, ColumnCertainty, TableInterpretation
 from wizard.ui.text.i18n import tr
-from wizard.ui.widgets.base import label
-from wizard.ui.widgets.inventory.read_columns import Meanings, ReadTables
+from wizard.ui.widgets.base import create_label
+from wizard.ui.widgets.inventory.read_columns import ColumnMappingView, MappableFields
 
 
-class ColumnsForm(QWidget):
+class ColumnMappingForm(QWidget):
     """Column mapping editor. ``changed`` carries the heading for each field, empty if it has no column."""
 
     changed = Signal(dict)
 
-    def __init__(self, meanings: Meanings) -> None:
+    def __init__(self, meanings: MappableFields) -> None:
         super().__init__()
         self._proposed: dict[str, str] = {}
-        self._said: dict[str, str] = {}
+        self._overrides: dict[str, str] = {}
         """The user's field for each heading, the latest last.
 
         Kept apart from the proposal, so that a field that is only passed with the arrow keys returns to its original
         column.
         """
-        self._tables = ReadTables(meanings)
+        self._tables = ColumnMappingView(meanings)
         self._tables.setSizePolicy(QSizePolicy.Policy.Ignored, QSizePolicy.Policy.Fixed)
-        self._tables.meant.connect(self.mean)
+        self._tables.column_mapped.connect(self.assign_column)
         column = QVBoxLayout(self)
         column.setContentsMargins(0, 0, 0, 0)
-        words = tr("Correct any errors; your choices also apply to the next list with these headings.")
-        column.addWidget(label(words, "caption", wrap=True))
+        hint = tr("Correct any errors; your choices also apply to the next list with these headings.")
+        column.addWidget(create_label(hint, "caption", wrap=True))
         column.addWidget(self._tables)
 
-    def forget(self) -> None:
+    def reset_mapping(self) -> None:
         """Clear the mapping for a new list."""
-        self._proposed, self._said = {}, {}
+        self._proposed, self._overrides = {}, {}
 
-    def show_table(self, table: Understood, columns: Mapping[Any, str]) -> None:
+    def show_table(self, table: TableInterpretation, columns: Mapping[Any, str]) -> None:
         """Show the list with the given heading for each field."""
-        read = Counter(one.field for one in table.columns)
-        every_once = {one.field: one.heading for one in table.columns if one.field and read[one.field] == 1}
-        found = {field: heading for field, heading in {**every_once, **columns}.items() if heading not in self._said}
-        self._proposed = found | self._proposed
-        every = (
-            replace(one, reason=AS_SAID, sure=Sureness.CERTAIN) if self._said.get(one.heading) == one.field else one
-            for one in table.columns
+        field_counts = Counter(column.field for column in table.columns)
+        unique = {
+            column.field: column.heading for column in table.columns if column.field and field_counts[column.field] == 1
+        }
+        proposed = {
+            field: heading for field, heading in {**unique, **columns}.items() if heading not in self._overrides
+        }
+        self._proposed = proposed | self._proposed
+        annotated = (
+            replace(column, reason=REASON_USER_CHOICE, sure=ColumnCertainty.CERTAIN)
+            if self._overrides.get(column.heading) == column.field
+            else column
+            for column in table.columns
         )
-        self._tables.show_tables([replace(table, columns=tuple(every))])
+        self._tables.show_tables([replace(table, columns=tuple(annotated))])
 
-    def mean(self, heading: str, field: str) -> None:
+    def assign_column(self, heading: str, field: str) -> None:
         """Map a column to a field. An empty field ignores the column; an empty heading marks the field as absent."""
-        self._said.pop(heading, None)
-        self._said[heading] = field
-        kept = {name: "" if words in self._said else words for name, words in self._proposed.items()}
-        self.changed.emit(kept | {name: words for words, name in self._said.items() if name})
+        self._overrides.pop(heading, None)
+        self._overrides[heading] = field
+        proposed = {name: "" if title in self._overrides else title for name, title in self._proposed.items()}
+        self.changed.emit(proposed | {name: title for title, name in self._overrides.items() if name})

@@ -9,15 +9,15 @@ from PySide6.QtCore import Signal, SignalInstance
 from PySide6.QtWidgets import QHBoxLayout, QPushButton, QWidget
 
 from wizard.model.text import Text
-from wizard.ui.files.dialogs import Dialogs, Unsaved
+from wizard.ui.files.dialogs import Dialogs, UnsavedChoice
 from wizard.ui.state.session import Session
-from wizard.ui.text.i18n import shown, tip, tr
-from wizard.ui.tools.tool import Tool
-from wizard.ui.widgets.base import button, label
-from wizard.ui.widgets.commit import commit_cell
+from wizard.ui.text.i18n import escape_tooltip, localise, tr
+from wizard.ui.tools.tool import ToolDialog
+from wizard.ui.widgets.base import create_button, create_label
+from wizard.ui.widgets.commit import commit_cell_editor
 
 
-class Workpiece(Protocol):
+class UndoableEditor(Protocol):
     """An edited value with its undo history."""
 
     changed: SignalInstance
@@ -41,106 +41,109 @@ class Workpiece(Protocol):
         """Redo the last undone change."""
 
 
-class EditingTool(Tool):
+class EditingTool(ToolDialog):
     """Adds the footer, shortcuts and unsaved-changes prompt. ``saved`` signals that the edits are now in use."""
 
-    kept = Signal()
+    saved = Signal()
 
     def __init__(self, session: Session, dialogs: Dialogs, parent: QWidget, title: str) -> None:
         super().__init__(session, dialogs, parent, title)
-        self._keeping = self.job()
-        self._then: Callable[[], None] | None = None
+        self._save_job = self.create_job()
+        self._after_save: Callable[[], None] | None = None
 
     @property
-    def workpiece(self) -> Workpiece:
+    def undoable_editor(self) -> UndoableEditor:
         """The editor that holds the edited value."""
         raise NotImplementedError
 
-    def keep(self) -> None:
+    def save_and_activate(self) -> None:
         """Save the edits and start using them; :meth:`on_save_succeeded` or :meth:`on_save_failed` follows."""
         raise NotImplementedError
 
-    def unreadable(self) -> Sequence[str]:
+    def invalid_input_lines(self) -> Sequence[str]:
         """Return the invalid inputs, which cannot be saved."""
         return ()
 
-    def forget_unreadable(self) -> None:
+    def discard_invalid_inputs(self) -> None:
         """Discard the invalid inputs."""
 
     # --- building ----------------------------------------------------------------------------------------------------
 
-    def footer(self, save: QPushButton, *more: QPushButton) -> QHBoxLayout:
+    def build_footer(self, save: QPushButton, *extra_buttons: QPushButton) -> QHBoxLayout:
         """Build the footer: undo, redo and status on the left; save buttons and Close on the right."""
-        piece = self.workpiece
-        self.undo_button, self.redo_button = button(tr("Undo"), name="tool-undo"), button(tr("Redo"), name="tool-redo")
-        self.undo_button.clicked.connect(piece.undo)
-        self.redo_button.clicked.connect(piece.redo)
-        self.status = label("", "caption", wrap=True)
+        editor = self.undoable_editor
+        self.undo_button, self.redo_button = (
+            create_button(tr("Undo"), name="tool-undo"),
+            create_button(tr("Redo"), name="tool-redo"),
+        )
+        self.undo_button.clicked.connect(editor.undo)
+        self.redo_button.clicked.connect(editor.redo)
+        self.status = create_label("", "caption", wrap=True)
         self.status.setObjectName("tool-status")
         self.save_button = save
-        save.clicked.connect(self.keep)
-        self.close_button = button(tr("Close"), name="close-tool")
+        save.clicked.connect(self.save_and_activate)
+        self.close_button = create_button(tr("Close"), name="close-tool")
         self.close_button.clicked.connect(self.reject)
         row = QHBoxLayout()
         row.addWidget(self.undo_button)
         row.addWidget(self.redo_button)
         row.addWidget(self.status, 1)
-        for made in (*more, save, self.close_button):
-            row.addWidget(made)
-        for keys, act in (
-            ("Ctrl+Z", piece.undo),
-            ("Ctrl+Y", piece.redo),
-            ("Ctrl+Shift+Z", piece.redo),
+        for widget in (*extra_buttons, save, self.close_button):
+            row.addWidget(widget)
+        for keys, handler in (
+            ("Ctrl+Z", editor.undo),
+            ("Ctrl+Y", editor.redo),
+            ("Ctrl+Shift+Z", editor.redo),
             ("Ctrl+S", self._on_save_key),
         ):
-            self.on_keys(keys, act)
-        piece.changed.connect(self.show_state)
+            self.add_shortcut(keys, handler)
+        editor.changed.connect(self.show_state)
         self.show_state()
         return row
 
     def show_state(self) -> None:
         """Update the undo, redo and save buttons and the unsaved-changes status."""
-        piece = self.workpiece
-        for made, words, name in (
-            (self.undo_button, tr("Undo"), piece.undo_name),
-            (self.redo_button, tr("Redo"), piece.redo_name),
+        editor = self.undoable_editor
+        for widget, caption, name in (
+            (self.undo_button, tr("Undo"), editor.undo_name),
+            (self.redo_button, tr("Redo"), editor.redo_name),
         ):
-            made.setEnabled(name is not None)
-            made.setToolTip(tip(f"{words}: {shown(name)}") if name is not None else words)
-        self.save_button.setEnabled(piece.dirty)
-        self.status.setText(tr("Changed, not in use yet.") if piece.dirty else "")
+            widget.setEnabled(name is not None)
+            widget.setToolTip(escape_tooltip(f"{caption}: {localise(name)}") if name is not None else caption)
+        self.save_button.setEnabled(editor.dirty)
+        self.status.setText(tr("Changed, not in use yet.") if editor.dirty else "")
 
     # --- saving and closing -----------------------------------------------------------------------------------------
 
-    def done_keeping(self, words: str) -> None:
+    def on_save_succeeded(self, message: str) -> None:
         """Report the save and run the action that was waiting for it."""
-        self.status.setText(words)
-        self.kept.emit()
-        then, self._then = self._then, None
-        if then is not None:
-            then()
+        self.status.setText(message)
+        self.saved.emit()
+        action, self._after_save = self._after_save, None
+        if action is not None:
+            action()
 
-    def not_kept(self) -> None:
+    def on_save_failed(self) -> None:
         """Drop the action that was waiting for the save."""
-        self._then = None
+        self._after_save = None
 
-    def leave(self, then: Callable[[], None]) -> None:
+    def confirm_leave(self, action: Callable[[], None]) -> None:
         """Ask about unsaved changes before running ``action``; do nothing while a save is running."""
-        if self._keeping.busy:
+        if self._save_job.busy:
             return
-        if not self.workpiece.dirty:
-            then()
+        if not self.undoable_editor.dirty:
+            action()
             return
-        match self.dialogs.unsaved(self, self.unreadable(), tr("There are unsaved changes.")):
-            case Unsaved.SAVE:
-                self.forget_unreadable()
-                self._then = then
-                self.keep()
-            case Unsaved.DISCARD:
-                then()
+        match self.dialogs.ask_unsaved_changes(self, self.invalid_input_lines(), tr("There are unsaved changes.")):
+            case UnsavedChoice.SAVE:
+                self.discard_invalid_inputs()
+                self._after_save = action
+                self.save_and_activate()
+            case UnsavedChoice.DISCARD:
+                action()
 
     def _on_save_key(self) -> None:
         # A shortcut does not take the focus from a cell editor, so its input would be lost.
-        commit_cell()
-        if self.workpiece.dirty:
-            self.keep()
+        commit_cell_editor()
+        if self.undoable_editor.dirty:
+            self.save_and_activate()

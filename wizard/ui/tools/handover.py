@@ -10,108 +10,113 @@ from PySide6.QtGui import QKeySequence
 from PySide6.QtWidgets import QHBoxLayout, QStackedWidget, QVBoxLayout, QWidget
 
 from wizard.documents.files import handover_folder_name
-from wizard.flow.handover.as_built import write_protocol
-from wizard.flow.handover.plan import plan_of, write_handover
-from wizard.flow.handover.sold import Sold, sold
+from wizard.flow.handover.as_built import write_acceptance_report
+from wizard.flow.handover.plan import build_handover_plan, write_handover
+from wizard.flow.handover.sold import SoldOffer, find_sold_offer
 from wizard.model.faults import InputFault
-from wizard.model.handover import Plan
-from wizard.model.names import listed
+from wizard.model.handover import HandoverPlan
+from wizard.model.names import abbreviate_names
 from wizard.model.project import Project
 from wizard.ui.files.dialogs import Dialogs
-from wizard.ui.runtime.scheduler import Steps
-from wizard.ui.state.services import fault_lines
+from wizard.ui.runtime.scheduler import WorkSteps
+from wizard.ui.state.services import error_lines
 from wizard.ui.state.session import Session
 from wizard.ui.text import i18n
-from wizard.ui.text.i18n import shown, tr
-from wizard.ui.tools.as_built import AsBuilt
-from wizard.ui.tools.handover_entries import REMARK, VALUE, EntriesModel
-from wizard.ui.tools.tool import Tool
-from wizard.ui.widgets.base import button, check, label
+from wizard.ui.text.i18n import localise, tr
+from wizard.ui.tools.as_built import AsBuiltPage
+from wizard.ui.tools.handover_entries import REMARK_COLUMN, VALUE_COLUMN, HandoverEntriesModel
+from wizard.ui.tools.tool import ToolDialog
+from wizard.ui.widgets.base import create_button, create_label, set_checked_silently
 from wizard.ui.widgets.notice import Notice
-from wizard.ui.widgets.tables.edited import EditedView, Refusals
+from wizard.ui.widgets.tables.edited import EditableRecordsView, RejectedInputNotice
 
-_MOST_FAULTS = 3
+_MAX_ERRORS_SHOWN = 3
 
 
-class HandoverTool(Tool):
+class HandoverTool(ToolDialog):
     """Two pages about the sold design. Edited names and addresses are stored in the project."""
 
     guide_page = "handover"
 
     def __init__(self, session: Session, dialogs: Dialogs, parent: QWidget) -> None:
         super().__init__(session, dialogs, parent, tr("Hand-over"))
-        self._planning, self._writing = self.job(), self.job()
-        self._sold: Sold | None = None
-        self._sold_of: Project | None = None
+        self._plan_job, self._write_job = self.create_job(), self.create_job()
+        self._sold: SoldOffer | None = None
+        self._sold_project: Project | None = None
 
-    def build(self) -> Steps:
+    def build(self) -> WorkSteps:
         """Build both pages and start planning the hand-over."""
         session = self.session
-        self.basis = label("", "heading", wrap=True)
-        self.add(self.basis)
-        self.add(self._tabs())
+        self.basis = create_label("", "heading", wrap=True)
+        self.add_section(self.basis)
+        self.add_section(self._build_tabs())
         self.pages = QStackedWidget()
-        self.pages.addWidget(self._names())
+        self.pages.addWidget(self._build_names_page())
         yield
-        self.built = AsBuilt(self)
-        self.pages.addWidget(self.built)
+        self.as_built = AsBuiltPage(self)
+        self.pages.addWidget(self.as_built)
         yield
-        self.add(self.pages, 1)
-        self.add(self._footer())
+        self.add_section(self.pages, 1)
+        self.add_section(self._build_footer())
         yield
-        self.on_keys(QKeySequence.StandardKey.Undo, session.undo)
-        self.on_keys(QKeySequence.StandardKey.Redo, session.redo)
-        session.project_changed.connect(self._plan)
-        for signal in (session.state_changed, self.built.changed, self._writing.busy_changed):
+        self.add_shortcut(QKeySequence.StandardKey.Undo, session.undo)
+        self.add_shortcut(QKeySequence.StandardKey.Redo, session.redo)
+        session.project_changed.connect(self._start_planning)
+        for signal in (session.state_changed, self.as_built.changed, self._write_job.busy_changed):
             signal.connect(self._refresh)
-        self._plan()
+        self._start_planning()
 
     @property
-    def first(self) -> QWidget:
+    def initial_focus(self) -> QWidget:
         """The table, starting with the address range from which all other addresses are proposed."""
         return self.close_button if self.model.plan is None else self.view
 
-    def _tabs(self) -> QHBoxLayout:
+    def _build_tabs(self) -> QHBoxLayout:
         row = QHBoxLayout()
         self.tabs = [
-            button(tr("Names and addresses"), "tab", name="tab-names"),
-            button(tr("As-built versus as-sold"), "tab", name="tab-built"),
+            create_button(tr("Names and addresses"), "tab", name="tab-names"),
+            create_button(tr("As-built versus as-sold"), "tab", name="tab-built"),
         ]
-        for number, made in enumerate(self.tabs):
-            made.setCheckable(True)
-            made.toggled.connect(lambda _, number=number: self.show_page(number))
-            row.addWidget(made)
+        for number, tab in enumerate(self.tabs):
+            tab.setCheckable(True)
+            tab.toggled.connect(lambda _, number=number: self.show_page(number))
+            row.addWidget(tab)
         row.addStretch(1)
         return row
 
-    def _names(self) -> QWidget:
-        self.model = EntriesModel(self.session)
-        self.view = EditedView(
-            self.session, tr("Names and addresses"), self.model, stretch=VALUE, share=(REMARK,), whole=False
+    def _build_names_page(self) -> QWidget:
+        self.model = HandoverEntriesModel(self.session)
+        self.view = EditableRecordsView(
+            self.session,
+            tr("Names and addresses"),
+            self.model,
+            stretch=VALUE_COLUMN,
+            share=(REMARK_COLUMN,),
+            full_height=False,
         )
-        self.hint, self.faults = label("", "quiet", wrap=True), Notice()
+        self.hint, self.error_notice = create_label("", "quiet", wrap=True), Notice()
         page = QWidget()
         column = QVBoxLayout(page)
         column.setContentsMargins(0, 0, 0, 0)
-        for part in (self.hint, self.view, self.faults, Refusals(self.session, self.model.path)):
-            column.addWidget(part, int(part is self.view))
+        for widget in (self.hint, self.view, self.error_notice, RejectedInputNotice(self.session, self.model.path)):
+            column.addWidget(widget, int(widget is self.view))
         column.addStretch()
         return page
 
-    def _footer(self) -> QHBoxLayout:
-        self.status = label("", "caption", wrap=True)
-        self.write_button = button(tr("Create handover folder …"), "primary", name="write-handover")
-        self.protocol_button = button(tr("Create acceptance report …"), "primary", name="write-protocol")
-        self.close_button = button(tr("Close"), name="close-handover")
+    def _build_footer(self) -> QHBoxLayout:
+        self.status = create_label("", "caption", wrap=True)
+        self.write_button = create_button(tr("Create handover folder …"), "primary", name="write-handover")
+        self.protocol_button = create_button(tr("Create acceptance report …"), "primary", name="write-protocol")
+        self.close_button = create_button(tr("Close"), name="close-handover")
         row = QHBoxLayout()
         row.addWidget(self.status, 1)
-        for made, act in (
+        for widget, handler in (
             (self.write_button, self._write_folder),
             (self.protocol_button, self._write_protocol),
             (self.close_button, self.reject),
         ):
-            made.clicked.connect(act)
-            row.addWidget(made)
+            widget.clicked.connect(handler)
+            row.addWidget(widget)
         return row
 
     def show_page(self, number: int) -> None:
@@ -119,52 +124,54 @@ class HandoverTool(Tool):
         self.pages.setCurrentIndex(number)
         self._refresh()
 
-    def take(self, paths: list[Path]) -> None:
+    def handle_files(self, paths: list[Path]) -> None:
         """Add all dropped files to the as-built comparison."""
-        if self.made and paths:
+        if self.is_ready and paths:
             self.show_page(1)
-            self.built.take(paths)
+            self.as_built.add_files(paths)
         else:
-            super().take(paths)
+            super().handle_files(paths)
 
     # --- the plan ---------------------------------------------------------------------------------------------------
 
-    def _plan(self) -> None:
+    def _start_planning(self) -> None:
         project, services = self.session.project, self.session.services
         # Undo can also change answers outside the hand-over, which invalidates the cached sold design.
-        rest = project.model_copy(update={"handover": {}})
-        known = self._sold if rest == self._sold_of else None
+        base_project = project.model_copy(update={"handover": {}})
+        cached = self._sold if base_project == self._sold_project else None
 
-        def work() -> tuple[Sold | None, Plan | InputFault]:
-            what = known
+        def build_plan() -> tuple[SoldOffer | None, HandoverPlan | InputFault]:
+            sale = cached
             try:
-                what = what or sold(rest, services.sizer(), services.today())
-                return what, plan_of(what.offer, project.handover, services.sizer())
+                sale = sale or find_sold_offer(base_project, services.sizer(), services.today())
+                return sale, build_handover_plan(sale.offer, project.handover, services.sizer())
             except InputFault as fault:
-                return what, fault
+                return sale, fault
 
         self.status.clear()
-        self._planning.run("", tr("There is nothing to hand over."), work, partial(self._planned, rest), self.reject)
+        self._plan_job.run(
+            "", tr("There is nothing to hand over."), build_plan, partial(self._on_planned, base_project), self.reject
+        )
 
-    def _planned(self, rest: Project, answer: tuple[Sold | None, Plan | InputFault]) -> None:
-        what, plan = answer
-        if what is not self._sold:
-            sites = what.offer.design.per_site if what and what.offer.extension is None else ()
-            self.built.begin([one.site for one in sites])
-        self._sold, self._sold_of = what, rest
-        self.basis.setText(tr("Basis: {basis}", basis=what.basis) if what else tr("There is nothing to hand over."))
-        self.model.plan = plan if isinstance(plan, Plan) else None
-        self.view.setVisible(isinstance(plan, Plan))
-        if isinstance(plan, Plan):
+    def _on_planned(self, base_project: Project, result: tuple[SoldOffer | None, HandoverPlan | InputFault]) -> None:
+        sale, plan = result
+        if sale is not self._sold:
+            sites = sale.offer.design.per_site if sale and sale.offer.extension is None else ()
+            self.as_built.reset_sites([site.site for site in sites])
+        self._sold, self._sold_project = sale, base_project
+        self.basis.setText(tr("Basis: {basis}", basis=sale.basis) if sale else tr("There is nothing to hand over."))
+        self.model.plan = plan if isinstance(plan, HandoverPlan) else None
+        self.view.setVisible(isinstance(plan, HandoverPlan))
+        if isinstance(plan, HandoverPlan):
             self._show_plan(plan)
         else:
-            self.faults.hide()
-            self.hint.setText("\n".join(fault_lines(plan, i18n.current())))
+            self.error_notice.hide()
+            self.hint.setText("\n".join(error_lines(plan, i18n.current_language())))
         self._refresh()
-        if not self.made:
-            self.ready()
+        if not self.is_ready:
+            self.mark_ready()
 
-    def _show_plan(self, plan: Plan) -> None:
+    def _show_plan(self, plan: HandoverPlan) -> None:
         self.view.show_records(plan.entries)
         hint = tr(
             "All values are suggested from the first two rows. Overwrite any value; clear a cell to restore the "
@@ -173,52 +180,56 @@ class HandoverTool(Tool):
         if plan.unused:
             hint += " " + tr("Kept, but not part of this design: {n:change|changes}.", n=len(plan.unused))
         self.hint.setText(hint)
-        lines = [f"{shown(one.group)}, {shown(one.label)}: {shown(one.fault)}" for one in plan.entries if one.fault]
-        if len(lines) > _MOST_FAULTS:
-            lines[_MOST_FAULTS:] = [tr("and {n} more", n=len(lines) - _MOST_FAULTS)]
-        self.faults.tell("blocker", tr("Fix this before creating the folder"), "\n".join(lines))
-        self.faults.setVisible(bool(lines))
+        lines = [
+            f"{localise(entry.group)}, {localise(entry.label)}: {localise(entry.fault)}"
+            for entry in plan.entries
+            if entry.fault
+        ]
+        if len(lines) > _MAX_ERRORS_SHOWN:
+            lines[_MAX_ERRORS_SHOWN:] = [tr("and {n} more", n=len(lines) - _MAX_ERRORS_SHOWN)]
+        self.error_notice.set_message("blocker", tr("Fix this before creating the folder"), "\n".join(lines))
+        self.error_notice.setVisible(bool(lines))
 
     def _refresh(self) -> None:
         plan, page = self.model.plan, self.pages.currentIndex()
-        refused = any(key.startswith(f"{self.model.path}.") for key in self.session.drafts)
-        can = plan is not None and not plan.faults and not refused, self.built.protocol is not None
-        for number, made in enumerate((self.write_button, self.protocol_button)):
-            check(self.tabs[number], number == page)
-            made.setVisible(number == page)
-            made.setEnabled(can[number] and not self._writing.busy)
+        has_drafts = any(key.startswith(f"{self.model.path}.") for key in self.session.drafts)
+        enabled = plan is not None and not plan.faults and not has_drafts, self.as_built.protocol is not None
+        for number, widget in enumerate((self.write_button, self.protocol_button)):
+            set_checked_silently(self.tabs[number], number == page)
+            widget.setVisible(number == page)
+            widget.setEnabled(enabled[number] and not self._write_job.busy)
 
     # --- writing ----------------------------------------------------------------------------------------------------
 
     def _write_folder(self) -> None:
-        folder = self.dialogs.folder(self, tr("Handover folder"))
+        folder = self.dialogs.ask_folder(self, tr("Handover folder"))
         if folder is None or self._sold is None:
             return
         offer, project, services = self._sold.offer, self.session.project, self.session.services
         language = services.language(project.customer.language)
         folder /= handover_folder_name(offer, language)
 
-        def work() -> tuple[Path, ...]:
+        def write_files() -> tuple[Path, ...]:
             # Plan again: the displayed plan may not include the latest edit.
-            plan = plan_of(offer, project.handover, services.sizer())
-            return services.run(partial(write_handover, plan, folder, language))
+            plan = build_handover_plan(offer, project.handover, services.sizer())
+            return services.run_task(partial(write_handover, plan, folder, language))
 
-        self._write(folder, work)
-        self.session.keep_offer_number(offer.number)
+        self._write_in_background(folder, write_files)
+        self.session.store_offer_number(offer.number)
 
     def _write_protocol(self) -> None:
-        folder = self.dialogs.folder(self, tr("Acceptance report folder"))
-        if folder is None or self.built.protocol is None:
+        folder = self.dialogs.ask_folder(self, tr("Acceptance report folder"))
+        if folder is None or self.as_built.protocol is None:
             return
         services = self.session.services
         language = services.language(self.session.project.customer.language)
-        work = partial(write_protocol, self.built.protocol, folder, language)
-        self._write(folder, lambda: (services.run(work),))
+        work = partial(write_acceptance_report, self.as_built.protocol, folder, language)
+        self._write_in_background(folder, lambda: (services.run_task(work),))
 
-    def _write(self, folder: Path, work: Callable[[], tuple[Path, ...]]) -> None:
-        def written(paths: tuple[Path, ...]) -> None:
-            names = listed([path.name for path in paths])
+    def _write_in_background(self, folder: Path, work: Callable[[], tuple[Path, ...]]) -> None:
+        def on_written(paths: tuple[Path, ...]) -> None:
+            names = abbreviate_names([path.name for path in paths])
             self.status.setText(tr("Saved in {folder}: {names}", folder=str(folder), names=names))
 
         self.status.clear()
-        self._writing.run(tr("Writing …"), tr("The files cannot be saved."), work, written)
+        self._write_job.run(tr("Writing …"), tr("The files cannot be saved."), work, on_written)

@@ -8,20 +8,27 @@ from typing import Final
 from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QVBoxLayout, QWidget
 
-from wizard.flow.prices.lists import VALID_DAYS
+from wizard.flow.prices.lists import DEFAULT_PRICE_VALID_DAYS
 from wizard.model.mappings import PriceField, PriceMapping
 from wizard.model.price_list import PriceTable
 from wizard.model.text import Text
-from wizard.ui.runtime.scheduler import Steps
+from wizard.ui.runtime.scheduler import WorkSteps
 from wizard.ui.text import i18n
-from wizard.ui.text.i18n import shown
-from wizard.ui.text.parsers import REFUSALS, CodeEntry, Entry, MoneyEntry, NumberEntry, refusal
-from wizard.ui.tools.columns import ColumnsForm
-from wizard.ui.widgets.fields.form import Grid, Line
-from wizard.ui.widgets.fields.labelled import Labelled
-from wizard.ui.widgets.inventory.read_columns import Meanings
+from wizard.ui.text.i18n import localise
+from wizard.ui.text.parsers import (
+    INPUT_ERRORS,
+    FieldCodec,
+    MoneyCodec,
+    NumberCodec,
+    UpperCaseCodec,
+    describe_input_error,
+)
+from wizard.ui.tools.columns import ColumnMappingForm
+from wizard.ui.widgets.fields.form import FieldGrid, LineEdit
+from wizard.ui.widgets.fields.labelled import LabelledControl
+from wizard.ui.widgets.inventory.read_columns import MappableFields
 
-FIELDS: Final[dict[PriceField, Text]] = {
+PRICE_FIELD_LABELS: Final[dict[PriceField, Text]] = {
     "part": Text("Part number"),
     "number": Text("Manufacturer’s number"),
     "ean": Text("EAN"),
@@ -36,10 +43,10 @@ FIELDS: Final[dict[PriceField, Text]] = {
     "date": Text("Price date"),
     "valid_until": Text("Price valid until"),
 }
-_FIGURES: Final = frozenset({"list", "discount", "purchase", "selling", "price_unit"})
+_NUMERIC_FIELDS: Final = frozenset({"list", "discount", "purchase", "selling", "price_unit"})
 
 
-class MappingForm(QWidget):
+class PriceMappingForm(QWidget):
     """Edits a price list's mapping. ``changed`` is emitted for every valid edit."""
 
     changed = Signal()
@@ -47,25 +54,25 @@ class MappingForm(QWidget):
     def __init__(self) -> None:
         super().__init__()
         self._mapping = PriceMapping()
-        self._opened: PriceTable | None = None
-        self.lines: dict[str, Labelled] = {}
+        self._table: PriceTable | None = None
+        self.term_fields: dict[str, LabelledControl] = {}
         column = QVBoxLayout(self)
         column.setContentsMargins(0, 0, 0, 0)
         column.setSpacing(10)
-        self.columns = ColumnsForm(Meanings(FIELDS, _FIGURES))
-        self.columns.changed.connect(self._on_chosen)
+        self.columns = ColumnMappingForm(MappableFields(PRICE_FIELD_LABELS, _NUMERIC_FIELDS))
+        self.columns.changed.connect(self._on_columns_changed)
         column.addWidget(self.columns)
-        self._grid = Grid(len(_TERMS))
+        self._grid = FieldGrid(len(_TERM_FIELDS))
         column.addWidget(self._grid)
 
-    def build(self) -> Steps:
+    def build(self) -> WorkSteps:
         """Build the fields for the terms."""
-        for key, name, hint, entry in _TERMS:
-            line = Line()
+        for key, name, hint, codec in _TERM_FIELDS:
+            line = LineEdit()
             line.setObjectName(f"map-{key}")
-            line.textEdited.connect(self._reader(key, entry))
-            self.lines[key] = Labelled(shown(name), line, shown(hint))
-            self._grid.add(self.lines[key])
+            line.textEdited.connect(self._create_edit_handler(key, codec))
+            self.term_fields[key] = LabelledControl(localise(name), line, localise(hint))
+            self._grid.add(self.term_fields[key])
         yield
 
     @property
@@ -73,63 +80,65 @@ class MappingForm(QWidget):
         """The current mapping."""
         return self._mapping
 
-    def open(self, opened: PriceTable) -> None:
+    def show_table(self, table: PriceTable) -> None:
         """Show a price list with its proposed mapping."""
-        self._opened, self._mapping = opened, opened.proposed
-        for key, _, _, entry in _TERMS:
-            control = self.lines[key].control
-            if isinstance(control, Line):
-                control.setText(entry.write(getattr(self._mapping, key), i18n.current()))
-            self.lines[key].say("")
-        self.columns.forget()
+        self._table, self._mapping = table, table.proposed
+        for key, _, _, codec in _TERM_FIELDS:
+            control = self.term_fields[key].control
+            if isinstance(control, LineEdit):
+                control.setText(codec.to_text(getattr(self._mapping, key), i18n.current_language()))
+            self.term_fields[key].show_error("")
+        self.columns.reset_mapping()
         self._show_columns()
 
-    def alias(self, theirs: str, ours: str) -> None:
+    def add_alias(self, supplier_number: str, part_id: str) -> None:
         """Map a supplier's part number to a catalogue part."""
-        self._mapping = self._mapping.model_copy(update={"aliases": {**self._mapping.aliases, theirs: ours}})
+        self._mapping = self._mapping.model_copy(
+            update={"aliases": {**self._mapping.aliases, supplier_number: part_id}}
+        )
         self.changed.emit()
 
-    def forget_aliases(self) -> None:
+    def clear_aliases(self) -> None:
         """Remove all mappings from supplier numbers to catalogue parts."""
         self._mapping = self._mapping.model_copy(update={"aliases": {}})
         self.changed.emit()
 
     def _show_columns(self) -> None:
-        if self._opened is not None:
-            self.columns.show_table(self._opened.understood(self._mapping), self._mapping.columns)
+        if self._table is not None:
+            self.columns.show_table(self._table.understood(self._mapping), self._mapping.columns)
 
-    def _on_chosen(self, said: dict[PriceField, str]) -> None:
-        columns = {field: heading for field, heading in said.items() if heading}
+    def _on_columns_changed(self, headings: dict[PriceField, str]) -> None:
+        columns = {field: heading for field, heading in headings.items() if heading}
         self._mapping = self._mapping.model_copy(update={"columns": columns})
         self._show_columns()
         self.changed.emit()
 
-    def _reader(self, key: str, entry: Entry) -> Callable[[str], None]:
-        def edited(text: str) -> None:
+    def _create_edit_handler(self, key: str, codec: FieldCodec) -> Callable[[str], None]:
+        def on_edited(text: str) -> None:
             try:
-                value = entry.parse(text, i18n.current())
+                value = codec.parse(text, i18n.current_language())
                 self._mapping = PriceMapping.model_validate({**dict(self._mapping), key: value})
-            except REFUSALS as error:
-                self.lines[key].say(refusal(error))
+            except INPUT_ERRORS as error:
+                self.term_fields[key].show_error(describe_input_error(error))
                 return
-            self.lines[key].say("")
+            self.term_fields[key].show_error("")
             self.changed.emit()
 
-        return edited
+        return on_edited
 
 
-_TERMS: Final[tuple[tuple[str, Text, Text, Entry], ...]] = (
-    ("currency", Text("Currency"), Text("if not in the list"), CodeEntry()),
+_TERM_FIELDS: Final[tuple[tuple[str, Text, Text, FieldCodec], ...]] = (
+    ("currency", Text("Currency"), Text("if not in the list"), UpperCaseCodec()),
     (
         "valid_days",
         Text("Valid for (days)"),
-        Text("if not in the list; default {n}", n=VALID_DAYS),
-        NumberEntry(whole=True),
+        Text("if not in the list; default {n}", n=DEFAULT_PRICE_VALID_DAYS),
+        NumberCodec(whole=True),
     ),
     (
         "markup_percent",
         Text("Markup on the purchase price, %"),
         Text("sets the selling price if the list has none"),
-        MoneyEntry(),
+        MoneyCodec(),
     ),
 )

@@ -13,26 +13,26 @@ from PySide6.QtWidgets import (
     QWidget,
 )
 
-from wizard.flow.prices.edits import KINDS
+from wizard.flow.prices.edits import PART_GROUP_LABELS
 from wizard.model.catalogue import Part
 from wizard.model.text import Text
 from wizard.ui.models.grid import RECORD_ROLE
-from wizard.ui.runtime.scheduler import Steps
+from wizard.ui.runtime.scheduler import WorkSteps
 from wizard.ui.state.session import Session
-from wizard.ui.text.i18n import shown, tr
+from wizard.ui.text.i18n import localise, tr
 from wizard.ui.tools.catalogue_editor import CatalogueEditor
-from wizard.ui.tools.part_includes import Includes
+from wizard.ui.tools.part_includes import IncludedItemsBox
 from wizard.ui.tools.parts_model import PartsModel
-from wizard.ui.widgets.base import Combo, button, label
-from wizard.ui.widgets.fields.form import Line
-from wizard.ui.widgets.tables.cells import CellDelegate
+from wizard.ui.widgets.base import ComboBox, create_button, create_label
+from wizard.ui.widgets.fields.form import LineEdit
+from wizard.ui.widgets.tables.cells import CellEditDelegate
 from wizard.ui.widgets.tables.table_view import TableView
 
-_MOST_MESSAGES: Final = 3
-_BESIDE_NAME: Final = 24
-_WIDEST_NAME: Final = 440
-_ALL: Final = ""
-_STATES: Final = (
+_MAX_MESSAGES: Final = 3
+_NAME_PADDING: Final = 24
+_MAX_NAME_WIDTH: Final = 440
+_ALL_KINDS: Final = ""
+_FILTERS: Final = (
     Text("All parts"),
     Text("indicative"),
     Text("estimated"),
@@ -42,9 +42,9 @@ _STATES: Final = (
     Text("In this offer"),
 )
 """The table's filters: all parts, those with a given remark, or those in the offer."""
-_OFFERED: Final = len(_STATES) - 1
-_ORDERED_BY: Final = ("name", "sold_as", "number", "ean", "warranty", "missing")
-_NAME_OF_OFFERED: Final = 270
+_OFFER_FILTER_INDEX: Final = len(_FILTERS) - 1
+_ORDERING_COLUMNS: Final = ("name", "sold_as", "number", "ean", "warranty", "missing")
+_MAX_NAME_WIDTH_IN_OFFER: Final = 270
 
 
 class PartsView(TableView):
@@ -69,83 +69,85 @@ class PartsPage(QWidget):
         self._row.setSpacing(14)
         self._column.setSpacing(10)
 
-    def build(self) -> Steps:
+    def build(self) -> WorkSteps:
         """Build the page, one section per step."""
-        self._row.addWidget(self._kinds())
+        self._row.addWidget(self._build_kind_list())
         self._row.addLayout(self._column, 1)
         yield
-        self._column.addLayout(self._head())
+        self._column.addLayout(self._build_header())
         yield
-        self._column.addWidget(self._table(), 1)
+        self._column.addWidget(self._build_table(), 1)
         yield
-        self.includes = Includes(self._editor)
+        self.includes = IncludedItemsBox(self._editor)
         self._column.addWidget(self.includes)
-        self.messages = label("", "error", wrap=True)
+        self.messages = create_label("", "error", wrap=True)
         self.messages.setObjectName("refused")
         self._column.addWidget(self.messages)
-        self._column.addLayout(self._buttons())
+        self._column.addLayout(self._build_buttons())
         yield
-        self.view.selectionModel().currentChanged.connect(self._on_current)
+        self.view.selectionModel().currentChanged.connect(self._on_current_changed)
         self._editor.changed.connect(self.refresh)
-        self._session.assessed.connect(self._show)  # changed prices may change the design
+        self._session.assessed.connect(self._show_parts)  # changed prices may change the design
         self.refresh()
         yield
 
-    def _table(self) -> PartsView:
+    def _build_table(self) -> PartsView:
         self.view = PartsView()
         self.view.setModel(self.model)
-        self.view.setItemDelegate(CellDelegate(self._session, self.view, self.model.columns))
+        self.view.setItemDelegate(CellEditDelegate(self._session, self.view, self.model.columns))
         for number, column in enumerate(self.model.columns):
             self.view.setColumnWidth(number, column.width)
         return self.view
 
-    def _kinds(self) -> QListWidget:
+    def _build_kind_list(self) -> QListWidget:
         self.kinds = QListWidget()
         self.kinds.setObjectName("kinds")
         self.kinds.setAccessibleName(tr("Part types"))
         self.kinds.setFixedWidth(212)
         # An unpolished list makes its rows too short.
         self.kinds.ensurePolished()
-        for kind in (_ALL, *KINDS):
-            entry = QListWidgetItem(self.kinds)
-            entry.setData(Qt.ItemDataRole.UserRole, kind)
+        for kind in (_ALL_KINDS, *PART_GROUP_LABELS):
+            item = QListWidgetItem(self.kinds)
+            item.setData(Qt.ItemDataRole.UserRole, kind)
         self.kinds.setCurrentRow(0)
-        self.kinds.currentRowChanged.connect(self._show)
+        self.kinds.currentRowChanged.connect(self._show_parts)
         return self.kinds
 
-    def _head(self) -> QHBoxLayout:
-        self.search = Line()
+    def _build_header(self) -> QHBoxLayout:
+        self.search = LineEdit()
         self.search.setObjectName("search-parts")
         self.search.setPlaceholderText(tr("Search: name, number, manufacturer, source …"))
         self.search.setAccessibleName(tr("Search"))
         self.search.setClearButtonEnabled(True)
-        self.search.textChanged.connect(self._show)
-        self.states = Combo()
-        self.states.setObjectName("states")
-        self.states.setAccessibleName(tr("Parts to show"))
-        for words in _STATES:
-            self.states.addItem(shown(words))
-        self.states.setMinimumWidth(150)
-        self.states.currentIndexChanged.connect(self._on_state)
-        self.count = label("", "caption")
+        self.search.textChanged.connect(self._show_parts)
+        self.filter_combo = ComboBox()
+        self.filter_combo.setObjectName("states")
+        self.filter_combo.setAccessibleName(tr("Parts to show"))
+        for title in _FILTERS:
+            self.filter_combo.addItem(localise(title))
+        self.filter_combo.setMinimumWidth(150)
+        self.filter_combo.currentIndexChanged.connect(self._on_filter_changed)
+        self.count_label = create_label("", "caption")
         head = QHBoxLayout()
         head.addWidget(self.search, 1)
-        head.addWidget(self.states)
-        head.addWidget(self.count)
+        head.addWidget(self.filter_combo)
+        head.addWidget(self.count_label)
         return head
 
-    def _buttons(self) -> QHBoxLayout:
-        self.copy_button = button(tr("Copy part"), name="copy-part", hint=tr("Add a copy below the selected part"))
-        self.remove_button = button(
+    def _build_buttons(self) -> QHBoxLayout:
+        self.copy_button = create_button(
+            tr("Copy part"), name="copy-part", hint=tr("Add a copy below the selected part")
+        )
+        self.remove_button = create_button(
             tr("Remove custom part"), name="remove-part", hint=tr("Bundled parts can be marked as not available")
         )
         self.copy_button.clicked.connect(self._on_copy)
         self.remove_button.clicked.connect(self._on_remove)
-        self.about = label("", "caption", wrap=True)
+        self.note_label = create_label("", "caption", wrap=True)
         row = QHBoxLayout()
         row.addWidget(self.copy_button)
         row.addWidget(self.remove_button)
-        row.addWidget(self.about, 1)
+        row.addWidget(self.note_label, 1)
         return row
 
     # --- showing -----------------------------------------------------------------------------------------------------
@@ -154,28 +156,32 @@ class PartsPage(QWidget):
         """Show the current state of the edited catalogue."""
         groups = self._editor.catalogue.groups
         for row in range(self.kinds.count()):
-            entry = self.kinds.item(row)
-            kind = entry.data(Qt.ItemDataRole.UserRole)
-            name, count = (shown(KINDS[kind]), len(groups[kind])) if kind else (tr("All types"), self._all())
-            entry.setText(tr("{name} ({n})", name=name, n=count))
-        self._fit_names()
-        self._show()
+            item = self.kinds.item(row)
+            kind = item.data(Qt.ItemDataRole.UserRole)
+            name, count = (
+                (localise(PART_GROUP_LABELS[kind]), len(groups[kind]))
+                if kind
+                else (tr("All types"), self._part_count())
+            )
+            item.setText(tr("{name} ({n})", name=name, n=count))
+        self._fit_name_column()
+        self._show_parts()
 
-    def show_offered(self) -> None:
+    def filter_to_offer(self) -> None:
         """Show only the offer's parts, with the columns needed to order them."""
-        self.states.setCurrentIndex(_OFFERED)
+        self.filter_combo.setCurrentIndex(_OFFER_FILTER_INDEX)
 
     @property
-    def _of_offer(self) -> bool:
-        return self.states.currentIndex() == _OFFERED
+    def _is_offer_filter(self) -> bool:
+        return self.filter_combo.currentIndex() == _OFFER_FILTER_INDEX
 
-    def _on_state(self) -> None:
-        self.kinds.setVisible(not self._of_offer)
+    def _on_filter_changed(self) -> None:
+        self.kinds.setVisible(not self._is_offer_filter)
         for number, column in enumerate(self.model.columns):
-            self.view.setColumnHidden(number, self._of_offer and column.key not in _ORDERED_BY)
+            self.view.setColumnHidden(number, self._is_offer_filter and column.key not in _ORDERING_COLUMNS)
         self.refresh()
 
-    def _offered(self) -> tuple[Part, ...]:
+    def _offer_parts(self) -> tuple[Part, ...]:
         try:
             offer = self._session.make_offer()
         except self._session.services.faults:
@@ -184,49 +190,49 @@ class PartsPage(QWidget):
         ids = dict.fromkeys(line.part for line in offer.lines) if offer else {}
         return tuple(parts[id] for id in ids if id in parts)
 
-    def _fit_names(self) -> None:
+    def _fit_name_column(self) -> None:
         """Widen the name column to the longest name, up to a limit."""
-        column = next(number for number, one in enumerate(self.model.columns) if one.key == "name")
+        column = next(number for number, column in enumerate(self.model.columns) if column.key == "name")
         longest = max((part.name for part in self._editor.catalogue.parts.values()), key=len, default="")
-        width = self.view.fontMetrics().horizontalAdvance(longest) + _BESIDE_NAME
-        widest = _NAME_OF_OFFERED if self._of_offer else _WIDEST_NAME
+        width = self.view.fontMetrics().horizontalAdvance(longest) + _NAME_PADDING
+        widest = _MAX_NAME_WIDTH_IN_OFFER if self._is_offer_filter else _MAX_NAME_WIDTH
         self.view.setColumnWidth(column, min(max(width, self.model.columns[column].width), widest))
 
-    def _all(self) -> int:
+    def _part_count(self) -> int:
         return len(self._editor.catalogue.parts)
 
-    def _show(self) -> None:
+    def _show_parts(self) -> None:
         current = self.view.currentIndex()
         part: Part | None = current.data(RECORD_ROLE) if current.isValid() else None
-        found = self._found()
-        self.model.show(found)
+        parts = self._filtered_parts()
+        self.model.show(parts)
         if (
             part is not None
             and (row := self.model.row_of(part.id)) is not None
             and not self.view.currentIndex().isValid()
         ):
             self.view.setCurrentIndex(self.model.index(row, current.column()))
-        self.count.setText(tr("{n:number} of {all:number}", n=len(found), all=self._all()))
+        self.count_label.setText(tr("{n:number} of {all:number}", n=len(parts), all=self._part_count()))
         drafts = list(self._editor.drafts.values())
-        lines = [f"{shown(draft.name)}: {draft.message}" for draft in drafts[-_MOST_MESSAGES:]]
-        if len(drafts) > _MOST_MESSAGES:
-            lines.append(tr("and {n} more", n=len(drafts) - _MOST_MESSAGES))
+        lines = [f"{localise(draft.name)}: {draft.message}" for draft in drafts[-_MAX_MESSAGES:]]
+        if len(drafts) > _MAX_MESSAGES:
+            lines.append(tr("and {n} more", n=len(drafts) - _MAX_MESSAGES))
         self.messages.setText("\n".join(lines))
         self.messages.setVisible(bool(lines))
-        self._on_current(self.view.currentIndex())
+        self._on_current_changed(self.view.currentIndex())
 
-    def _found(self) -> list[Part]:
+    def _filtered_parts(self) -> list[Part]:
         groups = self._editor.catalogue.groups
         kind = self.kinds.currentItem().data(Qt.ItemDataRole.UserRole)
         parts = groups[kind] if kind else tuple(self._editor.catalogue.parts.values())
         words = self.search.text().casefold().split()
-        state = self.states.currentText() if self.states.currentIndex() > 0 else ""
-        if self._of_offer:
-            parts, state = self._offered(), ""
+        state = self.filter_combo.currentText() if self.filter_combo.currentIndex() > 0 else ""
+        if self._is_offer_filter:
+            parts, state = self._offer_parts(), ""
         return [
             part
             for part in parts
-            if all(word in _searched(part) for word in words) and (not state or state in self.model.remarks(part))
+            if all(word in _search_text(part) for word in words) and (not state or state in self.model.remarks(part))
         ]
 
     def show_part(self, id: str) -> None:
@@ -234,33 +240,33 @@ class PartsPage(QWidget):
         row = self.model.row_of(id)
         if row is None:
             self.search.clear()
-            self.states.setCurrentIndex(0)
+            self.filter_combo.setCurrentIndex(0)
             row = self.model.row_of(id) or 0
         self.view.setFocus(Qt.FocusReason.OtherFocusReason)
         self.view.setCurrentIndex(self.model.index(row, 1))
 
     # --- actions ----------------------------------------------------------------------------------------------------
 
-    def _part(self) -> Part | None:
+    def _current_part(self) -> Part | None:
         part: Any = self.view.currentIndex().data(RECORD_ROLE)
         return part if isinstance(part, Part) else None
 
-    def _on_current(self, current: QModelIndex) -> None:
-        part = self._part()
+    def _on_current_changed(self, current: QModelIndex) -> None:
+        part = self._current_part()
         self.includes.show_part(part)
         self.copy_button.setEnabled(part is not None)
-        self.remove_button.setEnabled(part is not None and self._editor.own(part.id))
-        self.about.setText("" if part is None else part.note[:200])
+        self.remove_button.setEnabled(part is not None and self._editor.is_user_part(part.id))
+        self.note_label.setText("" if part is None else part.note[:200])
 
     def _on_copy(self) -> None:
-        if (part := self._part()) is not None:
-            self.show_part(self._editor.copy(part.id))
+        if (part := self._current_part()) is not None:
+            self.show_part(self._editor.copy_part(part.id))
 
     def _on_remove(self) -> None:
-        if (part := self._part()) is not None and self._editor.own(part.id):
-            self._editor.remove(part.id)
+        if (part := self._current_part()) is not None and self._editor.is_user_part(part.id):
+            self._editor.remove_part(part.id)
 
 
-def _searched(part: Part) -> str:
-    said = part.id, part.vendor, part.name, part.sold_as, part.number, part.ean, part.price.source, part.note
-    return " ".join(said).casefold()
+def _search_text(part: Part) -> str:
+    fields = part.id, part.vendor, part.name, part.sold_as, part.number, part.ean, part.price.source, part.note
+    return " ".join(fields).casefold()

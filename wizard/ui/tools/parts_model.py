@@ -12,18 +12,18 @@ from wizard.model.catalogue import HostedBackup, Part, Price, Subscription
 from wizard.model.project import Project
 from wizard.model.text import Text
 from wizard.ui import theme
-from wizard.ui.models.columns import Column, Option
-from wizard.ui.models.grid import RECORD_ROLE, GridModel, Index, of_draft
+from wizard.ui.models.columns import CellOption, EditableColumn
+from wizard.ui.models.grid import RECORD_ROLE, AnyModelIndex, BaseTableModel, draft_role_data
 from wizard.ui.text import i18n
-from wizard.ui.text.i18n import shown, tip, tr
-from wizard.ui.text.parsers import DateEntry, MoneyEntry, TextEntry
+from wizard.ui.text.i18n import escape_tooltip, localise, tr
+from wizard.ui.text.parsers import DateCodec, MoneyCodec, TextCodec
 from wizard.ui.tools.catalogue_editor import CatalogueEditor
 
-_STATE: Final = "state"
-_MISSING: Final = "missing"
-_SHOWN: Final = Qt.ItemFlag.ItemIsSelectable | Qt.ItemFlag.ItemIsEnabled | Qt.ItemFlag.ItemNeverHasChildren
-_EDITABLE: Final = _SHOWN | Qt.ItemFlag.ItemIsEditable
-CONFIDENCE: Final = {
+_STATE_KEY: Final = "state"
+_MISSING_KEY: Final = "missing"
+_READ_ONLY_FLAGS: Final = Qt.ItemFlag.ItemIsSelectable | Qt.ItemFlag.ItemIsEnabled | Qt.ItemFlag.ItemNeverHasChildren
+_EDITABLE_FLAGS: Final = _READ_ONLY_FLAGS | Qt.ItemFlag.ItemIsEditable
+CONFIDENCE_LABELS: Final = {
     "A": Text("seen at a reseller"),
     "B": Text("from a third party"),
     "C": Text("estimated"),
@@ -31,90 +31,91 @@ CONFIDENCE: Final = {
 _YES_NO: Final = {True: Text("yes"), False: Text("no")}
 
 
-def _confidences(project: Project) -> list[Option]:
-    return [(level, shown(words)) for level, words in CONFIDENCE.items()]
+def _confidence_options(project: Project) -> list[CellOption]:
+    return [(level, localise(text)) for level, text in CONFIDENCE_LABELS.items()]
 
 
-def _availabilities(project: Project) -> list[Option]:
-    return [(value, shown(words)) for value, words in _YES_NO.items()]
+def _availability_options(project: Project) -> list[CellOption]:
+    return [(value, localise(text)) for value, text in _YES_NO.items()]
 
 
-def columns() -> tuple[Column, ...]:
+def part_columns() -> tuple[EditableColumn, ...]:
     """Return the table's columns; the remark and missing-data columns are read-only."""
     return (
-        Column("vendor", Text("Manufacturer"), TextEntry(), 88),
-        Column("name", Text("Part"), TextEntry(), 218),
-        Column("list_net", Text("Net list price"), MoneyEntry(), 92, numeric=True),
-        Column("discount_percent", Text("Discount %"), MoneyEntry(), 86, numeric=True),
-        Column("purchase_net", Text("Cost, net"), MoneyEntry(), 106, numeric=True),
-        Column("net", Text("Net selling price"), MoneyEntry(), 108, numeric=True),
-        Column(_STATE, Text("Remark"), TextEntry(), 172),
-        Column("valid_until", Text("Valid until"), DateEntry(), 100),
-        Column("available", Text("Orderable"), TextEntry(), 90, options=_availabilities),
-        Column("source", Text("Price source"), TextEntry(), 220),
-        Column("date", Text("Price date"), DateEntry(), 92),
-        Column("confidence", Text("Confidence"), TextEntry(), 128, options=_confidences),
-        Column("sold_as", Text("Actual product"), TextEntry(), 190),
-        Column("number", Text("Manufacturer’s number"), TextEntry(), 160),
-        Column("ean", Text("EAN"), TextEntry(), 126),
-        Column("warranty", Text("Warranty, response time"), TextEntry(), 170),
-        Column(_MISSING, Text("Still missing"), TextEntry(), 260),
-        Column("note", Text("Note"), TextEntry(), 260),
+        EditableColumn("vendor", Text("Manufacturer"), TextCodec(), 88),
+        EditableColumn("name", Text("Part"), TextCodec(), 218),
+        EditableColumn("list_net", Text("Net list price"), MoneyCodec(), 92, numeric=True),
+        EditableColumn("discount_percent", Text("Discount %"), MoneyCodec(), 86, numeric=True),
+        EditableColumn("purchase_net", Text("Cost, net"), MoneyCodec(), 106, numeric=True),
+        EditableColumn("net", Text("Net selling price"), MoneyCodec(), 108, numeric=True),
+        EditableColumn(_STATE_KEY, Text("Remark"), TextCodec(), 172),
+        EditableColumn("valid_until", Text("Valid until"), DateCodec(), 100),
+        EditableColumn("available", Text("Orderable"), TextCodec(), 90, options=_availability_options),
+        EditableColumn("source", Text("Price source"), TextCodec(), 220),
+        EditableColumn("date", Text("Price date"), DateCodec(), 92),
+        EditableColumn("confidence", Text("Confidence"), TextCodec(), 128, options=_confidence_options),
+        EditableColumn("sold_as", Text("Actual product"), TextCodec(), 190),
+        EditableColumn("number", Text("Manufacturer’s number"), TextCodec(), 160),
+        EditableColumn("ean", Text("EAN"), TextCodec(), 126),
+        EditableColumn("warranty", Text("Warranty, response time"), TextCodec(), 170),
+        EditableColumn(_MISSING_KEY, Text("Still missing"), TextCodec(), 260),
+        EditableColumn("note", Text("Note"), TextCodec(), 260),
     )
 
 
-def remarks(part: Part, on: date, *, indicative: bool, own: bool) -> list[str]:
+def part_remarks(part: Part, on: date, *, indicative: bool, is_user_part: bool) -> list[str]:
     """Return the remarks on a part and its price, in the interface language."""
     price = part.price
-    said = {
-        tr("custom part"): own,
+    conditions = {
+        tr("custom part"): is_user_part,
         tr("not available"): not part.available,
         tr("expired"): price.stale(on),
         tr("indicative"): indicative or price.indicative,
         tr("estimated"): price.estimated,
     }
-    return [words for words, is_so in said.items() if is_so]
+    return [remark for remark, applies in conditions.items() if applies]
 
 
-class PartsModel(GridModel[Part, Column]):
+class PartsModel(BaseTableModel[Part, EditableColumn]):
     """A subset of the edited catalogue's parts. Invalid input stays in its cell."""
 
     def __init__(self, editor: CatalogueEditor, on: date, parent: QObject | None = None) -> None:
-        super().__init__(columns(), parent)
+        super().__init__(part_columns(), parent)
         self._editor, self._on = editor, on
-        self._words: dict[tuple[int, int], str] = {}
+        self._display_cache: dict[tuple[int, int], str] = {}
         """Display text by cell, cached because every repaint requests it."""
         self._indicative, self._drafts = editor.catalogue.indicative, dict(editor.drafts)
         """Snapshot of the state that affects cells, apart from their part's values."""
 
     def show(self, parts: Sequence[Part]) -> None:
         """Show other parts, or the same ones with other values."""
-        self._words.clear()
+        self._display_cache.clear()
         indicative, self._indicative = self._indicative, self._editor.catalogue.indicative
         drafts, self._drafts = self._drafts, dict(self._editor.drafts)
         if [part.id for part in parts] != [part.id for part in self._records]:
-            self._take(parts, (part.id for part in self._records), (part.id for part in parts))
-            self._words.clear()
+            self._replace_records(parts, (part.id for part in self._records), (part.id for part in parts))
+            self._display_cache.clear()
             if parts:
                 self.dataChanged.emit(self.index(0, 0), self.index(len(parts) - 1, len(self.columns) - 1))
             return
         before, self._records = self._records, tuple(parts)
         keys = drafts.keys() | self._drafts.keys()
-        drafted = {key[0] for key in keys if drafts.get(key) is not self._drafts.get(key)}
+        draft_changed = {key[0] for key in keys if drafts.get(key) is not self._drafts.get(key)}
         # Signal only the rows that changed: repainting the whole table costs more than everything else.
-        renewed = [
+        changed_rows = [
             row
             for row, (old, new) in enumerate(zip(before, self._records, strict=True))
-            if new.id in drafted or self._look(old, indicative) != self._look(new, self._indicative)
+            if new.id in draft_changed
+            or self._display_state(old, indicative) != self._display_state(new, self._indicative)
         ]
-        if renewed:
-            self.dataChanged.emit(self.index(renewed[0], 0), self.index(renewed[-1], len(self.columns) - 1))
+        if changed_rows:
+            self.dataChanged.emit(self.index(changed_rows[0], 0), self.index(changed_rows[-1], len(self.columns) - 1))
 
-    def _look(self, part: Part, indicative: bool) -> tuple[Any, ...]:
+    def _display_state(self, part: Part, indicative: bool) -> tuple[Any, ...]:
         return (
             indicative or part.price.indicative,
             part.includes,
-            *(_value(part, column.key) for column in self.columns if column.key != _MISSING),
+            *(_field_value(part, column.key) for column in self.columns if column.key != _MISSING_KEY),
         )
 
     def row_of(self, id: str) -> int | None:
@@ -123,42 +124,47 @@ class PartsModel(GridModel[Part, Column]):
 
     def remarks(self, part: Part) -> list[str]:
         """Return the remarks on a part."""
-        return remarks(part, self._on, indicative=self._editor.catalogue.indicative, own=self._editor.own(part.id))
+        return part_remarks(
+            part,
+            self._on,
+            indicative=self._editor.catalogue.indicative,
+            is_user_part=self._editor.is_user_part(part.id),
+        )
 
     # --- Qt model interface -----------------------------------------------------------------------------------------
 
-    def data(self, index: Index, role: int = Qt.ItemDataRole.DisplayRole) -> Any:
+    def data(self, index: AnyModelIndex, role: int = Qt.ItemDataRole.DisplayRole) -> Any:
         """Return a cell's display text, edit text, colour or error, depending on ``role``."""
         if not index.isValid():
             return None
         drafts = self._editor.drafts
-        place = index.row(), index.column()
-        part, column = self._records[place[0]], self.columns[place[1]]
+        cell = index.row(), index.column()
+        part, column = self._records[cell[0]], self.columns[cell[1]]
         draft = drafts.get((part.id, column.key)) if drafts else None
-        if draft is not None and (said := of_draft(draft, role)) is not None:
-            return said
+        if draft is not None and (draft_data := draft_role_data(draft, role)) is not None:
+            return draft_data
         match role:
             case Qt.ItemDataRole.DisplayRole:
-                if place not in self._words:
-                    self._words[place] = self._display(part, column)
-                return self._words[place]
+                if cell not in self._display_cache:
+                    self._display_cache[cell] = self._display_text(part, column)
+                return self._display_cache[cell]
             case Qt.ItemDataRole.ForegroundRole:
-                return theme.colour("quiet") if column.key in (_STATE, _MISSING) or not part.available else None
+                return theme.colour("quiet") if column.key in (_STATE_KEY, _MISSING_KEY) or not part.available else None
             case Qt.ItemDataRole.EditRole:
-                return column.entry.write(_value(part, column.key), i18n.current())
+                return column.entry.to_text(_field_value(part, column.key), i18n.current_language())
             case Qt.ItemDataRole.UserRole:
-                return _value(part, column.key)
+                return _field_value(part, column.key)
             case Qt.ItemDataRole.ToolTipRole:
-                return tip(self._display(part, column))
+                return escape_tooltip(self._display_text(part, column))
         return part if role == RECORD_ROLE else None
 
-    def flags(self, index: Index) -> Qt.ItemFlag:
+    def flags(self, index: AnyModelIndex) -> Qt.ItemFlag:
         """Make all columns editable except the remark and the missing data."""
         if not index.isValid():
             return super().flags(index)
-        return _SHOWN if self.columns[index.column()].key in (_STATE, _MISSING) else _EDITABLE
+        return _READ_ONLY_FLAGS if self.columns[index.column()].key in (_STATE_KEY, _MISSING_KEY) else _EDITABLE_FLAGS
 
-    def setData(self, index: Index, value: Any, role: int = Qt.ItemDataRole.EditRole) -> bool:
+    def setData(self, index: AnyModelIndex, value: Any, role: int = Qt.ItemDataRole.EditRole) -> bool:
         """Parse and apply an edit; invalid input is kept as a draft."""
         if role != Qt.ItemDataRole.EditRole or not index.isValid():
             return False
@@ -166,36 +172,36 @@ class PartsModel(GridModel[Part, Column]):
         if column.options is None and value == self.data(index, role):
             return True
 
-        def read() -> Any:
-            return value if column.options is not None else column.entry.parse(value, i18n.current())
+        def parse() -> Any:
+            return value if column.options is not None else column.entry.parse(value, i18n.current_language())
 
-        self._editor.edit(part, column.key, column.title, str(value), read)
+        self._editor.edit_part(part, column.key, column.title, str(value), parse)
         return True
 
-    def _display(self, part: Part, column: Column) -> str:
-        if column.key == _STATE:
+    def _display_text(self, part: Part, column: EditableColumn) -> str:
+        if column.key == _STATE_KEY:
             return ", ".join(self.remarks(part))
-        value = _value(part, column.key)
+        value = _field_value(part, column.key)
         if column.key == "available":
-            return shown(_YES_NO[value])
+            return localise(_YES_NO[value])
         if column.key == "confidence":
-            return shown(CONFIDENCE[value])
-        return "–" if value is None else column.entry.write(value, i18n.current())
+            return localise(CONFIDENCE_LABELS[value])
+        return "–" if value is None else column.entry.to_text(value, i18n.current_language())
 
 
-def _missing(part: Part) -> str:
+def _describe_missing_data(part: Part) -> str:
     """List the data that a part still lacks for a binding offer."""
     article = part.article
-    said = {
+    conditions = {
         tr("product"): article.of_class,
         tr("part number"): not (part.number or part.ean or isinstance(part, Subscription | HostedBackup)),
         tr("warranty"): article.machine and not part.warranty,
         tr("accessories"): bool(article.lacks),
     }
-    return ", ".join(words for words, is_so in said.items() if is_so)
+    return ", ".join(name for name, is_missing in conditions.items() if is_missing)
 
 
-def _value(part: Part, key: str) -> Any:
-    if key == _MISSING:
-        return _missing(part)
+def _field_value(part: Part, key: str) -> Any:
+    if key == _MISSING_KEY:
+        return _describe_missing_data(part)
     return getattr(part.price if key in Price.model_fields else part, key, None)

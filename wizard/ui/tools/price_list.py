@@ -10,36 +10,38 @@ from PySide6.QtCore import QTimer, Signal
 from PySide6.QtWidgets import QFrame, QHBoxLayout, QVBoxLayout, QWidget
 
 from wizard.model.catalogue import Catalogue
-from wizard.model.mappings import NAMING, PriceMapping
+from wizard.model.mappings import PART_ID_FIELDS, PriceMapping
 from wizard.model.price_list import PriceReport, PriceTable
-from wizard.ui.runtime.scheduler import Steps
+from wizard.ui.runtime.scheduler import WorkSteps
 from wizard.ui.state.session import Session
 from wizard.ui.text.i18n import tr
 from wizard.ui.tools.catalogue_editor import CatalogueEditor
-from wizard.ui.tools.mapping import MappingForm
-from wizard.ui.tools.price_report import ReportTable, Searched, searched
-from wizard.ui.tools.tool import Job
-from wizard.ui.widgets.base import button, label
-from wizard.ui.widgets.busy import with_progress
-from wizard.ui.widgets.inventory.drop_hint import Invitation
+from wizard.ui.tools.mapping import PriceMappingForm
+from wizard.ui.tools.price_report import PriceReportTable, SearchableRows, index_report_rows
+from wizard.ui.tools.tool import BackgroundJob
+from wizard.ui.widgets.base import create_button, create_label
+from wizard.ui.widgets.busy import with_busy_bar_progress
+from wizard.ui.widgets.inventory.drop_hint import DropHint
 from wizard.ui.widgets.notice import Notice
 from wizard.ui.widgets.scroll import ScrollArea
 
-_PAUSE_MS: Final = 150
-_BESIDE_BAR: Final = 8
+_DEBOUNCE_MS: Final = 150
+_SCROLL_BAR_MARGIN: Final = 8
 
 
 class PriceListPage(ScrollArea):
     """Imports a price list in stages; only the last one changes the edited catalogue."""
 
-    take_requested = Signal(object, object, str)
+    apply_requested = Signal(object, object, str)
     """Carries the updated catalogue, the mapping to save and the name of the list."""
 
-    def __init__(self, session: Session, editor: CatalogueEditor, job: Job, choose: Callable[[], Path | None]) -> None:
+    def __init__(
+        self, session: Session, editor: CatalogueEditor, job: BackgroundJob, ask_path: Callable[[], Path | None]
+    ) -> None:
         super().__init__()
-        self._session, self._editor, self._job, self._choose = session, editor, job, choose
-        self._opened: PriceTable | None = None
-        self._made: Catalogue | None = None
+        self._session, self._editor, self._job, self._ask_path = session, editor, job, ask_path
+        self._table: PriceTable | None = None
+        self._updated_catalogue: Catalogue | None = None
         self.setWidgetResizable(True)
         self.setFrameShape(QFrame.Shape.NoFrame)
         inner = QWidget()
@@ -47,46 +49,46 @@ class PriceListPage(ScrollArea):
         self.setWidget(inner)
         self._column = QVBoxLayout(inner)
         self._column.setSpacing(14)
-        self._timer = QTimer(self, singleShot=True, interval=_PAUSE_MS)
-        self._timer.timeout.connect(self._try)
+        self._timer = QTimer(self, singleShot=True, interval=_DEBOUNCE_MS)
+        self._timer.timeout.connect(self._check_rows)
 
-    def build(self) -> Steps:
+    def build(self) -> WorkSteps:
         """Build the page, one section per step; the list's widgets stay hidden until a list is open."""
-        self.report, self.fault = ReportTable(), Notice()
-        for made in (self._file_row(), self.report.summary):
-            self._column.addWidget(made)
+        self.report, self.error_notice = PriceReportTable(), Notice()
+        for widget in (self._build_file_row(), self.report.summary):
+            self._column.addWidget(widget)
         yield
-        self.form = MappingForm()
+        self.form = PriceMappingForm()
         self._column.addWidget(self.form)
         yield from self.form.build()
-        self._column.addWidget(self.fault)
+        self._column.addWidget(self.error_notice)
         self._column.addWidget(self.report)
         yield
-        self.invitation = Invitation(
+        self.invitation = DropHint(
             tr("Drop a supplier’s price list here (CSV or xlsx), or browse for it."),
             tr("You can review the result for every row. Nothing is saved until you confirm."),
         )
         self._column.addWidget(self.invitation, 1)
         self._column.addStretch(0)
         self.form.changed.connect(self._on_changed)
-        self.report.assigned.connect(self.form.alias)
-        self.report.forgotten.connect(self.form.forget_aliases)
-        self._show()
+        self.report.alias_assigned.connect(self.form.add_alias)
+        self.report.clear_aliases_requested.connect(self.form.clear_aliases)
+        self._update_widgets()
         yield
 
-    def _file_row(self) -> QWidget:
+    def _build_file_row(self) -> QWidget:
         box = QWidget()
         row = QHBoxLayout(box)
         row.setContentsMargins(0, 0, 0, 0)
         row.setSpacing(12)
-        self.choose_button = button(tr("Choose a price list …"), name="choose-list", hint=tr("CSV or xlsx"))
+        self.choose_button = create_button(tr("Choose a price list …"), name="choose-list", hint=tr("CSV or xlsx"))
         self.choose_button.clicked.connect(self._on_choose)
-        self.file = label("", "quiet", wrap=True)
-        self.file.setObjectName("list-name")
-        self.use_button = button(tr("Use these prices"), "primary", name="use-prices")
+        self.file_label = create_label("", "quiet", wrap=True)
+        self.file_label.setObjectName("list-name")
+        self.use_button = create_button(tr("Use these prices"), "primary", name="use-prices")
         self.use_button.clicked.connect(self._on_use)
         row.addWidget(self.choose_button)
-        row.addWidget(self.file, 1)
+        row.addWidget(self.file_label, 1)
         row.addWidget(self.use_button)
         return box
 
@@ -98,92 +100,95 @@ class PriceListPage(ScrollArea):
     # --- the file ----------------------------------------------------------------------------------------------------
 
     def _on_choose(self) -> None:
-        path = self._choose()
+        path = self._ask_path()
         if path is not None:
-            self.open(path)
+            self.load_list(path)
 
-    def open(self, path: Path) -> None:
+    def load_list(self, path: Path) -> None:
         """Load a price list; the current one stays until loading succeeds."""
-        desk = self._session.services.prices
+        service = self._session.services.prices
         self._job.run(
             tr("Reading {name} …", name=path.name[:80]),
             tr("The price list cannot be read."),
-            with_progress(self, lambda: desk.open_list(path)),
-            self._on_opened,
+            with_busy_bar_progress(self, lambda: service.open_list(path)),
+            self._on_loaded,
         )
 
-    def _on_opened(self, opened: PriceTable) -> None:
-        self._opened, self._made = opened, None
-        self.form.open(opened)
-        self._show()
-        self._try()
+    def _on_loaded(self, table: PriceTable) -> None:
+        self._table, self._updated_catalogue = table, None
+        self.form.show_table(table)
+        self._update_widgets()
+        self._check_rows()
 
     # --- preview ----------------------------------------------------------------------------------------------------
 
     def _on_changed(self) -> None:
-        self._made = None
+        self._updated_catalogue = None
         self.use_button.setEnabled(False)
         self._timer.start()
 
-    def again(self) -> None:
+    def recheck_list(self) -> None:
         """Check the list again after the catalogue has changed."""
-        if self._opened is not None:
+        if self._table is not None:
             self._on_changed()
 
-    def _try(self) -> None:
-        opened, mapping, catalogue = self._opened, self.form.mapping, self._editor.catalogue
-        if opened is None:
+    def _check_rows(self) -> None:
+        table, mapping, catalogue = self._table, self.form.mapping, self._editor.catalogue
+        if table is None:
             return
         services = self._session.services
-        desk, on = services.prices, services.today()
-        if wrong := _missing(mapping):
-            self._refuse(wrong)
+        service, on = services.prices, services.today()
+        if error := _missing_column_prompt(mapping):
+            self._show_mapping_error(error)
             return
 
-        def work() -> tuple[Catalogue, PriceReport, Searched]:
-            made, report = desk.take(opened, mapping, catalogue, on)
-            return made, report, searched(report, catalogue)
+        def build_report() -> tuple[Catalogue, PriceReport, SearchableRows]:
+            updated, report = service.preview_import(table, mapping, catalogue, on)
+            return updated, report, index_report_rows(report, catalogue)
 
         self._job.run(
-            tr("Checking the rows …"), tr("The price list cannot be read."), with_progress(self, work), self._on_tried
+            tr("Checking the rows …"),
+            tr("The price list cannot be read."),
+            with_busy_bar_progress(self, build_report),
+            self._on_checked,
         )
 
-    def _refuse(self, words: str) -> None:
-        self._made = None
-        self.fault.tell("warning", tr("No rows can be imported yet"), words)
-        self._show(refused=True)
+    def _show_mapping_error(self, message: str) -> None:
+        self._updated_catalogue = None
+        self.error_notice.set_message("warning", tr("No rows can be imported yet"), message)
+        self._update_widgets(has_error=True)
 
-    def _on_tried(self, answer: tuple[Catalogue, PriceReport, Searched]) -> None:
-        self._made, report, rows = answer
+    def _on_checked(self, result: tuple[Catalogue, PriceReport, SearchableRows]) -> None:
+        self._updated_catalogue, report, rows = result
         self.report.show_report(report, rows, self._editor.catalogue, len(self.form.mapping.aliases))
         if not report.taken:
-            self._made = None
-        self._show()
+            self._updated_catalogue = None
+        self._update_widgets()
 
-    def _show(self, *, refused: bool = False) -> None:
-        opened = self._opened
-        self.file.setText(
-            tr("{name}: {n:row|rows}", name=opened.file[:200], n=len(opened.cells)) if opened is not None else ""
+    def _update_widgets(self, *, has_error: bool = False) -> None:
+        table = self._table
+        self.file_label.setText(
+            tr("{name}: {n:row|rows}", name=table.file[:200], n=len(table.cells)) if table is not None else ""
         )
-        self.invitation.setVisible(opened is None)
+        self.invitation.setVisible(table is None)
         # The scroll bar appears only when a list is open.
-        self._column.setContentsMargins(0, 0, 0 if opened is None else _BESIDE_BAR, 0)
-        self.form.setVisible(opened is not None)
-        self.fault.setVisible(refused)
+        self._column.setContentsMargins(0, 0, 0 if table is None else _SCROLL_BAR_MARGIN, 0)
+        self.form.setVisible(table is not None)
+        self.error_notice.setVisible(has_error)
         for widget in (self.report, self.report.summary):
-            widget.setVisible(opened is not None and not refused)
-        self.use_button.setVisible(opened is not None)
-        self.use_button.setEnabled(self._made is not None)
+            widget.setVisible(table is not None and not has_error)
+        self.use_button.setVisible(table is not None)
+        self.use_button.setEnabled(self._updated_catalogue is not None)
 
     def _on_use(self) -> None:
-        opened, made = self._opened, self._made
-        if opened is not None and made is not None:
-            self.take_requested.emit(made, self.form.mapping, opened.file)
+        table, updated = self._table, self._updated_catalogue
+        if table is not None and updated is not None:
+            self.apply_requested.emit(updated, self.form.mapping, table.file)
 
 
-def _missing(mapping: PriceMapping) -> str:
+def _missing_column_prompt(mapping: PriceMapping) -> str:
     """Return a prompt for the first required column that is not mapped, or an empty string."""
-    if NAMING.isdisjoint(mapping.columns):
+    if PART_ID_FIELDS.isdisjoint(mapping.columns):
         return tr("Select the part number column.")
     prices: tuple[Any, ...] = ("list", "purchase", "selling")
     return "" if any(field in mapping.columns for field in prices) else tr("Select a price column.")

@@ -11,32 +11,32 @@ from PySide6.QtCore import QTimer, Signal
 from PySide6.QtGui import QKeySequence
 from PySide6.QtWidgets import QHBoxLayout, QStackedWidget, QVBoxLayout, QWidget
 
-from wizard.flow.tender.answers import blocking
-from wizard.flow.tender.service import Draft, OpenedList
+from wizard.flow.tender.answers import check_exclusion_criteria
+from wizard.flow.tender.service import BidDraft, OpenedRequirementList
 from wizard.model.tender import Answer, RequirementField
 from wizard.model.text import Text
 from wizard.ui.files.dialogs import Dialogs
-from wizard.ui.runtime.scheduler import Steps
+from wizard.ui.runtime.scheduler import WorkSteps
 from wizard.ui.state.session import Session
 from wizard.ui.text.i18n import tr
-from wizard.ui.tools.columns import ColumnsForm
-from wizard.ui.tools.tender_answers import AnswersModel
-from wizard.ui.tools.tender_checklist import Checklist
-from wizard.ui.tools.tool import Tool
-from wizard.ui.widgets.base import button, check, label
-from wizard.ui.widgets.busy import Progress
-from wizard.ui.widgets.fold import Fold
-from wizard.ui.widgets.inventory.drop_hint import Invitation
-from wizard.ui.widgets.inventory.read_columns import Meanings
-from wizard.ui.widgets.tables.edited import EditedView, Refusals
+from wizard.ui.tools.columns import ColumnMappingForm
+from wizard.ui.tools.tender_answers import TenderAnswersModel
+from wizard.ui.tools.tender_checklist import BidChecklist
+from wizard.ui.tools.tool import ToolDialog
+from wizard.ui.widgets.base import create_button, create_label, set_checked_silently
+from wizard.ui.widgets.busy import DeferredProgressBar
+from wizard.ui.widgets.fold import CollapsibleSection
+from wizard.ui.widgets.inventory.drop_hint import DropHint
+from wizard.ui.widgets.inventory.read_columns import MappableFields
+from wizard.ui.widgets.tables.edited import EditableRecordsView, RejectedInputNotice
 
 if TYPE_CHECKING:
-    from wizard.flow.tender.bundle import Bundle
+    from wizard.flow.tender.bundle import BidBundle
 
-_REQUIREMENT: Final = 2
-_ANSWERS: Final = (5, 6)
+_REQUIREMENT_COLUMN: Final = 2
+_LONG_ANSWER_COLUMNS: Final = (5, 6)
 """The explanation and evidence columns, whose texts are as long as the requirement's."""
-_FIELDS: Final[dict[RequirementField, Text]] = {
+_FIELD_LABELS: Final[dict[RequirementField, Text]] = {
     "text": Text("Requirement"),
     "id": Text("Requirement number"),
     "class": Text("Class"),
@@ -46,11 +46,11 @@ _FIELDS: Final[dict[RequirementField, Text]] = {
     "value": Text("Your value"),
     "evidence": Text("Your evidence"),
 }
-_QUIET_MS: Final = 900
-_LISTS: Final = "*.xlsx *.csv *.txt"
+_DEBOUNCE_MS: Final = 900
+_FILE_PATTERNS: Final = "*.xlsx *.csv *.txt"
 
 
-class TenderTool(Tool):
+class TenderTool(ToolDialog):
     """Requirements page and checklist page for one list. The answers are stored in the project."""
 
     guide_page = "tender"
@@ -58,138 +58,153 @@ class TenderTool(Tool):
 
     def __init__(self, session: Session, dialogs: Dialogs, parent: QWidget) -> None:
         super().__init__(session, dialogs, parent, tr("Tender"))
-        self.opened: OpenedList | None = None
-        self.draft: Draft | None = None
-        self.bundle: Bundle | None = None
-        self._reading, self._making, self._writing = self.job(), self.job(), self.job()
-        self._quiet = QTimer(self, singleShot=True, interval=_QUIET_MS)
-        self._quiet.timeout.connect(self._make)
-        if session.requirements is not None and session.requirements.is_file():
-            self.take([session.requirements])
+        self.opened_list: OpenedRequirementList | None = None
+        self.draft: BidDraft | None = None
+        self.bundle: BidBundle | None = None
+        self._read_job, self._bundle_job, self._write_job = self.create_job(), self.create_job(), self.create_job()
+        self._debounce_timer = QTimer(self, singleShot=True, interval=_DEBOUNCE_MS)
+        self._debounce_timer.timeout.connect(self._build_bundle)
+        if session.requirements_path is not None and session.requirements_path.is_file():
+            self.handle_files([session.requirements_path])
 
     @property
     def waiting(self) -> bool:
         """Whether a rebuild of the documents is scheduled."""
-        return self._quiet.isActive()
+        return self._debounce_timer.isActive()
 
     # --- building ---------------------------------------------------------------------------------------------------
 
-    def build(self) -> Steps:
+    def build(self) -> WorkSteps:
         """Build the widgets; a list that was open before is reopened."""
         session = self.session
-        self.add(self._head())
-        self.add(self._columns())
+        self.add_section(self._build_header())
+        self.add_section(self._build_columns_section())
         yield
-        self.invitation = Invitation(
+        self.invitation = DropHint(
             tr("Drop the buyer’s list here, or open it."),
             tr("Answers are suggested from the project, with evidence, for you to correct and complete."),
         )
-        self.add(self.invitation, 1)
-        self.add(self._tabs())
+        self.add_section(self.invitation, 1)
+        self.add_section(self._build_tabs())
         yield
-        self.add(self._pages(), 1)
+        self.add_section(self._build_pages(), 1)
         yield
-        self.add(self._progress_row())
-        self.add(self._footer())
+        self.add_section(self._build_progress_bar())
+        self.add_section(self._build_footer())
         yield
-        for keys, act in ((QKeySequence.StandardKey.Undo, session.undo), (QKeySequence.StandardKey.Redo, session.redo)):
-            self.on_keys(keys, act)
-        session.project_changed.connect(self._on_project)
+        for keys, handler in (
+            (QKeySequence.StandardKey.Undo, session.undo),
+            (QKeySequence.StandardKey.Redo, session.redo),
+        ):
+            self.add_shortcut(keys, handler)
+        session.project_changed.connect(self._on_project_changed)
         self.progress_changed.connect(self.progress.setValue)
-        yield from self._showing()
+        yield from self._refresh_steps()
         yield
-        self.ready()
+        self.mark_ready()
 
     @property
-    def first(self) -> QWidget:
+    def initial_focus(self) -> QWidget:
         """The button that opens a list."""
         return self.open_button
 
-    def _head(self) -> QHBoxLayout:
-        words = QVBoxLayout()
-        words.setSpacing(2)
-        self.place, self.counts = label("", "heading", wrap=True), label("", "caption", wrap=True)
-        self.place.setObjectName("tender-list")
-        self.counts.setObjectName("tender-counts")
-        words.addWidget(self.place)
-        words.addWidget(self.counts)
-        self.open_button = button(tr("Open buyer’s list …"), name="open-list")
+    def _build_header(self) -> QHBoxLayout:
+        titles = QVBoxLayout()
+        titles.setSpacing(2)
+        self.file_label, self.counts_label = (
+            create_label("", "heading", wrap=True),
+            create_label("", "caption", wrap=True),
+        )
+        self.file_label.setObjectName("tender-list")
+        self.counts_label.setObjectName("tender-counts")
+        titles.addWidget(self.file_label)
+        titles.addWidget(self.counts_label)
+        self.open_button = create_button(tr("Open buyer’s list …"), name="open-list")
         self.open_button.clicked.connect(self._on_open)
         row = QHBoxLayout()
-        row.addLayout(words, 1)
+        row.addLayout(titles, 1)
         row.addWidget(self.open_button)
         return row
 
-    def _columns(self) -> Fold:
-        self.columns_fold = Fold(tr("Map columns"), name="tender-columns")
-        self.form = ColumnsForm(Meanings(_FIELDS, figures=("weight",)))
+    def _build_columns_section(self) -> CollapsibleSection:
+        self.columns_fold = CollapsibleSection(tr("Map columns"), name="tender-columns")
+        self.form = ColumnMappingForm(MappableFields(_FIELD_LABELS, numeric=("weight",)))
         self.form.changed.connect(self._on_columns)
         self.columns_fold.body.addWidget(self.form)
         # Only the bidder can confirm that a list has no classes; every requirement is then an exclusion criterion.
-        self.classless = QWidget()
-        none = button(tr("None: all are exclusion criteria"), name="no-classes")
-        none.clicked.connect(lambda: self.form.mean("", "class"))
-        row = QHBoxLayout(self.classless)
+        self.no_class_prompt = QWidget()
+        none_button = create_button(tr("None: all are exclusion criteria"), name="no-classes")
+        none_button.clicked.connect(lambda: self.form.assign_column("", "class"))
+        row = QHBoxLayout(self.no_class_prompt)
         row.setContentsMargins(0, 0, 0, 0)
-        words = tr("Which column shows whether a requirement is an exclusion criterion? Select “Class” above it.")
-        row.addWidget(label(words, "label", wrap=True), 1)
-        row.addWidget(none)
-        self.columns_fold.body.addWidget(self.classless)
+        question = tr("Which column shows whether a requirement is an exclusion criterion? Select “Class” above it.")
+        row.addWidget(create_label(question, "label", wrap=True), 1)
+        row.addWidget(none_button)
+        self.columns_fold.body.addWidget(self.no_class_prompt)
         return self.columns_fold
 
-    def _tabs(self) -> QHBoxLayout:
+    def _build_tabs(self) -> QHBoxLayout:
         row = QHBoxLayout()
         self.tabs = []
         for number, (text, name) in enumerate(
             ((tr("Requirements"), "tab-requirements"), (tr("Checklist"), "tab-checklist"))
         ):
-            made = button(text, "tab", name=name)
-            made.setCheckable(True)
-            made.toggled.connect(lambda _, number=number: self.show_page(number))
-            row.addWidget(made)
-            self.tabs.append(made)
+            tab = create_button(text, "tab", name=name)
+            tab.setCheckable(True)
+            tab.toggled.connect(lambda _, number=number: self.show_page(number))
+            row.addWidget(tab)
+            self.tabs.append(tab)
         row.addStretch(1)
         return row
 
-    def _pages(self) -> QStackedWidget:
-        self.model = AnswersModel(self.session)
-        self.view = EditedView(
-            self.session, tr("Requirements and answers"), self.model, stretch=_REQUIREMENT, share=_ANSWERS, whole=False
+    def _build_pages(self) -> QStackedWidget:
+        self.model = TenderAnswersModel(self.session)
+        self.view = EditableRecordsView(
+            self.session,
+            tr("Requirements and answers"),
+            self.model,
+            stretch=_REQUIREMENT_COLUMN,
+            share=_LONG_ANSWER_COLUMNS,
+            full_height=False,
         )
         self.view.setObjectName("requirements")
-        self.view.selectionModel().currentChanged.connect(self._show_words)
-        self.words = label("", "quiet", wrap=True)
-        self.words.setObjectName("buyers-words")
+        self.view.selectionModel().currentChanged.connect(self._show_requirement_text)
+        self.requirement_label = create_label("", "quiet", wrap=True)
+        self.requirement_label.setObjectName("buyers-words")
         answers = QWidget()
         column = QVBoxLayout(answers)
         column.setContentsMargins(0, 0, 0, 0)
-        for widget, stretch in ((self.view, 1), (self.words, 0), (Refusals(self.session, self.model.path), 0)):
+        for widget, stretch in (
+            (self.view, 1),
+            (self.requirement_label, 0),
+            (RejectedInputNotice(self.session, self.model.path), 0),
+        ):
             column.addWidget(widget, stretch)
-        self.checklist = Checklist()
+        self.checklist = BidChecklist()
         self.pages = QStackedWidget()
         for page in (answers, self.checklist):
             self.pages.addWidget(page)
         return self.pages
 
-    def _progress_row(self) -> QWidget:
-        self.progress = Progress(tr("Bid progress"))
+    def _build_progress_bar(self) -> QWidget:
+        self.progress = DeferredProgressBar(tr("Bid progress"))
         self.progress.setObjectName("tender-progress")
         self.progress.hide()
         return self.progress
 
-    def _footer(self) -> QHBoxLayout:
-        self.status = label("", "caption", wrap=True)
+    def _build_footer(self) -> QHBoxLayout:
+        self.status = create_label("", "caption", wrap=True)
         self.status.setObjectName("tender-status")
-        self.draft_button = button(tr("Create draft …"), name="write-draft")
-        self.draft_button.clicked.connect(partial(self.write, draft=True))
-        self.write_button = button(tr("Create bid …"), "primary", name="write-bid")
-        self.write_button.clicked.connect(partial(self.write, draft=False))
-        self.close_button = button(tr("Close"), name="close-tender")
+        self.draft_button = create_button(tr("Create draft …"), name="write-draft")
+        self.draft_button.clicked.connect(partial(self.write_bid, draft=True))
+        self.write_button = create_button(tr("Create bid …"), "primary", name="write-bid")
+        self.write_button.clicked.connect(partial(self.write_bid, draft=False))
+        self.close_button = create_button(tr("Close"), name="close-tender")
         self.close_button.clicked.connect(self.reject)
         row = QHBoxLayout()
         row.addWidget(self.status, 1)
-        for made in (self.draft_button, self.write_button, self.close_button):
-            row.addWidget(made)
+        for widget in (self.draft_button, self.write_button, self.close_button):
+            row.addWidget(widget)
         return row
 
     # --- the list ---------------------------------------------------------------------------------------------------
@@ -199,192 +214,203 @@ class TenderTool(Tool):
         self.pages.setCurrentIndex(number)
         self._refresh()
 
-    def read(self, path: Path) -> None:
+    def load_file(self, path: Path) -> None:
         """Open a chosen or dropped requirement list."""
-        desk = self.session.services.tender
-        self._read(path.name, lambda: desk.open(path))
+        service = self.session.services.tender
+        self._load_list(path.name, lambda: service.open_list(path))
 
     def _on_open(self) -> None:
-        path = self.dialogs.file(self, tr("Open buyer’s list"), _LISTS)
+        path = self.dialogs.ask_file(self, tr("Open buyer’s list"), _FILE_PATTERNS)
         if path is not None:
-            self.read(path)
+            self.load_file(path)
 
     def _on_columns(self, columns: dict[RequirementField, str]) -> None:
-        if self.opened is not None:
-            desk, path = self.session.services.tender, self.opened.path
-            self._read(path.name, lambda: desk.open(path, columns), corrected=True)
+        if self.opened_list is not None:
+            service, path = self.session.services.tender, self.opened_list.path
+            self._load_list(path.name, lambda: service.open_list(path, columns), corrected=True)
 
-    def _read(self, name: str, read: Any, *, corrected: bool = False) -> None:
+    def _load_list(self, name: str, open_list: Any, *, corrected: bool = False) -> None:
         """Load a list and propose answers; if loading fails, the open list stays."""
         services, project = self.session.services, self.session.project
         on = services.today()
 
-        def work() -> tuple[OpenedList, Draft | None]:
-            opened = read()
-            if opened.listed is None:
+        def load_and_draft() -> tuple[OpenedRequirementList, BidDraft | None]:
+            opened = open_list()
+            if opened.requirement_list is None:
                 return opened, None
             if corrected:
-                services.tender.remember(opened)
-            return opened, services.tender.draft(project, opened.listed, on)
+                services.tender.save_mapping(opened)
+            return opened, services.tender.draft_answers(project, opened.requirement_list, on)
 
         title = tr("{name} cannot be opened.", name=name)
-        self._reading.run(tr("Reading …"), title, work, partial(self._show_list, corrected=corrected), self._refresh)
+        self._read_job.run(
+            tr("Reading …"), title, load_and_draft, partial(self._show_list, corrected=corrected), self._refresh
+        )
 
-    def _show_list(self, answer: tuple[OpenedList, Draft | None], *, corrected: bool) -> None:
-        self.opened, self.draft = answer
+    def _show_list(self, result: tuple[OpenedRequirementList, BidDraft | None], *, corrected: bool) -> None:
+        self.opened_list, self.draft = result
         self.bundle = None
-        self.session.requirements = self.opened.path
+        self.session.requirements_path = self.opened_list.path
         if not corrected:
-            self.form.forget()
-        self.form.show_table(self.opened.table, self.opened.columns)
-        listed = self.opened.listed
-        self.classless.setVisible(listed is not None and "class" not in self.opened.columns)
-        if listed is None or any(one.klass == "unknown" for one in listed.requirements):
+            self.form.reset_mapping()
+        self.form.show_table(self.opened_list.table, self.opened_list.columns)
+        listed = self.opened_list.requirement_list
+        self.no_class_prompt.setVisible(listed is not None and "class" not in self.opened_list.columns)
+        if listed is None or any(requirement.klass == "unknown" for requirement in listed.requirements):
             self.columns_fold.button.setChecked(True)
         self._refresh()
-        self._quiet.start()
+        self._debounce_timer.start()
 
     # --- answers ----------------------------------------------------------------------------------------------------
 
-    def _answers(self) -> tuple[Answer, ...]:
+    def _current_answers(self) -> tuple[Answer, ...]:
         """Return the current answers, with the page references from the last built documents as evidence."""
-        if self.opened is None or self.opened.listed is None or self.draft is None:
+        if self.opened_list is None or self.opened_list.requirement_list is None or self.draft is None:
             return ()
-        found = self.session.services.tender.again(self.session.project, self.draft)
+        answers = self.session.services.tender.refresh_answers(self.session.project, self.draft)
         if self.bundle is None:
-            return found
-        proven = {one.requirement.row: one.evidence for one in self.bundle.answers}
+            return answers
+        evidence_by_row = {answer.requirement.row: answer.evidence for answer in self.bundle.answers}
         return tuple(
-            one if one.evidence else replace(one, evidence=proven.get(one.requirement.row, "")) for one in found
+            answer if answer.evidence else replace(answer, evidence=evidence_by_row.get(answer.requirement.row, ""))
+            for answer in answers
         )
 
-    def _on_project(self) -> None:
+    def _on_project_changed(self) -> None:
         if self.draft is not None:
             self._refresh()
-            self._quiet.start()
+            self._debounce_timer.start()
 
-    def _make(self) -> None:
+    def _build_bundle(self) -> None:
         """Build the documents once typing pauses; they supply the evidence and the list of missing items."""
-        opened, session = self.opened, self.session
-        if opened is None or self.draft is None or self._writing.busy:
+        opened, session = self.opened_list, self.session
+        if opened is None or self.draft is None or self._write_job.busy:
             return
         project, on = session.project, session.services.today()
         language = session.services.language(project.customer.language)
 
-        def made(bundle: Bundle) -> None:
+        def on_built(bundle: BidBundle) -> None:
             self.bundle = bundle
             self._refresh()
 
-        self._making.run(
+        self._bundle_job.run(
             tr("Preparing page references and checklist …"),
             tr("The bid cannot be created."),
-            lambda: session.services.tender.bundle(project, opened, on, language),
-            made,
+            lambda: session.services.tender.build_bundle(project, opened, on, language),
+            on_built,
         )
 
     def _refresh(self) -> None:
-        self.turns.run(self._showing())
+        self.scheduler.run(self._refresh_steps())
 
-    def _showing(self) -> Steps:
+    def _refresh_steps(self) -> WorkSteps:
         """Update the list summary, the answers and the checklist, one per step."""
-        answers = self._answers()
-        blockers = tuple(blocking(answers))
-        bundle = self.bundle if self.bundle and tuple(blocking(self.bundle.answers)) == blockers else None
-        against = bundle.blockers if bundle is not None else blockers
-        self._say_list(answers)
-        for made in (self.draft_button, self.write_button):
-            made.setEnabled(bool(answers) and not self._writing.busy)
-        if against:
+        answers = self._current_answers()
+        blockers = tuple(check_exclusion_criteria(answers))
+        bundle = (
+            self.bundle if self.bundle and tuple(check_exclusion_criteria(self.bundle.answers)) == blockers else None
+        )
+        all_blockers = bundle.blockers if bundle is not None else blockers
+        self._show_list_summary(answers)
+        for widget in (self.draft_button, self.write_button):
+            widget.setEnabled(bool(answers) and not self._write_job.busy)
+        if all_blockers:
             self.write_button.setEnabled(False)
-        self.tabs[1].setText(tr("Checklist ({n:blocker|blockers})", n=len(against)) if against else tr("Checklist"))
-        for number, made in enumerate(self.tabs):
-            check(made, number == self.pages.currentIndex())
+        self.tabs[1].setText(
+            tr("Checklist ({n:blocker|blockers})", n=len(all_blockers)) if all_blockers else tr("Checklist")
+        )
+        for number, widget in enumerate(self.tabs):
+            set_checked_silently(widget, number == self.pages.currentIndex())
         yield
         self.view.show_records(answers)
         self.view.setVisible(bool(answers))
-        self._show_words()
+        self._show_requirement_text()
         yield
         if self.pages.currentWidget() is self.checklist:
-            yield from self.checklist.showing(bundle, blockers)
+            yield from self.checklist.refresh_steps(bundle, blockers)
 
-    def _say_list(self, answers: tuple[Answer, ...]) -> None:
-        opened = self.opened
+    def _show_list_summary(self, answers: tuple[Answer, ...]) -> None:
+        opened = self.opened_list
         self.invitation.setVisible(opened is None)
-        for part in (self.columns_fold, self.pages, *self.tabs):
-            part.setVisible(opened is not None)
+        for widget in (self.columns_fold, self.pages, *self.tabs):
+            widget.setVisible(opened is not None)
         if opened is None:
-            self.place.setText(tr("No list is open yet."))
-            self.counts.setText(
+            self.file_label.setText(tr("No list is open yet."))
+            self.counts_label.setText(
                 tr("Open or drop the buyer’s requirements list (workbook or CSV). It is never modified.")
             )
             return
-        self.place.setText(opened.path.name)
-        if opened.listed is None:
-            self.counts.setText(tr("Select the requirements column and the answer column."))
+        self.file_label.setText(opened.path.name)
+        if opened.requirement_list is None:
+            self.counts_label.setText(tr("Select the requirements column and the answer column."))
             return
-        more = ", ".join(other.sheet for other in opened.listed.others)
-        open_ = sum(one.status is None and not one.own for one in answers)
-        blocked = sum(one.blocks for one in answers)
-        self.counts.setText(
+        other_sheets = ", ".join(other.sheet for other in opened.requirement_list.others)
+        unanswered = sum(answer.status is None and not answer.own for answer in answers)
+        blocked = sum(answer.blocks for answer in answers)
+        self.counts_label.setText(
             tr(
                 "Sheet {sheet}. Requirements: {n}; unanswered: {open}; open exclusion criteria: {blocked}.",
-                sheet=opened.listed.sheet or "1",
+                sheet=opened.requirement_list.sheet or "1",
                 n=len(answers),
-                open=open_,
+                open=unanswered,
                 blocked=blocked,
             )
-            + (" " + tr("Not answered here: the requirements on {sheets}.", sheets=more) if more else "")
+            + (
+                " " + tr("Not answered here: the requirements on {sheets}.", sheets=other_sheets)
+                if other_sheets
+                else ""
+            )
         )
 
-    def _show_words(self) -> None:
-        answer = self.view.current()
-        self.words.setVisible(isinstance(answer, Answer))
+    def _show_requirement_text(self) -> None:
+        answer = self.view.current_record()
+        self.requirement_label.setVisible(isinstance(answer, Answer))
         if isinstance(answer, Answer):
-            words = " ".join(answer.requirement.full_text.split())[:1000]
+            text = " ".join(answer.requirement.full_text.split())[:1000]
             if answer.status is None and answer.hint is not None:
-                words += "\n" + tr("The design provides: {hint}", hint=answer.hint)
-            self.words.setText(words)
+                text += "\n" + tr("The design provides: {hint}", hint=answer.hint)
+            self.requirement_label.setText(text)
 
     # --- writing ----------------------------------------------------------------------------------------------------
 
-    def write(self, *, draft: bool) -> None:
+    def write_bid(self, *, draft: bool) -> None:
         """Write the bid, or a draft of it, into a folder."""
-        opened, session = self.opened, self.session
-        folder = self.dialogs.folder(self, tr("Bid folder")) if opened is not None else None
+        opened, session = self.opened_list, self.session
+        folder = self.dialogs.ask_folder(self, tr("Bid folder")) if opened is not None else None
         if opened is None or folder is None:
             return
-        self._quiet.stop()
-        self._making.cancel()
+        self._debounce_timer.stop()
+        self._bundle_job.cancel()
         project, on = session.project, session.services.today()
         language = session.services.language(project.customer.language)
         progress = self.progress_changed.emit
 
-        def work() -> tuple[Bundle, tuple[Path, ...]]:
-            bundle = session.services.tender.bundle(project, opened, on, language, progress)
+        def build_and_write() -> tuple[BidBundle, tuple[Path, ...]]:
+            bundle = session.services.tender.build_bundle(project, opened, on, language, progress)
             progress(95)
-            return bundle, session.services.tender.write(bundle, folder, language, draft=draft)
+            return bundle, session.services.tender.write_bundle(bundle, folder, language, draft=draft)
 
         self.progress.setValue(0)
         self.progress.show()
         title = tr("The bid cannot be saved.")
-        self._writing.run(tr("Writing …"), title, work, self._written, self._not_written)
+        self._write_job.run(tr("Writing …"), title, build_and_write, self._on_written, self._on_write_failed)
         self._refresh()
 
     def cancel(self) -> None:
         """Cancel running jobs; no further file is started."""
         super().cancel()
-        if self.made:
+        if self.is_ready:
             self.progress.hide()
             self.status.setText(tr("Cancelled."))
             self._refresh()
 
-    def _not_written(self) -> None:
+    def _on_write_failed(self) -> None:
         self.progress.hide()
         self._refresh()
 
-    def _written(self, answer: tuple[Bundle, tuple[Path, ...]]) -> None:
-        bundle, paths = answer
-        self.session.keep_offer_number(bundle.offer.number)
+    def _on_written(self, result: tuple[BidBundle, tuple[Path, ...]]) -> None:
+        bundle, paths = result
+        self.session.store_offer_number(bundle.offer.number)
         self.bundle = bundle
         self.progress.hide()
         self._refresh()

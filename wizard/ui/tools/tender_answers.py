@@ -6,104 +6,109 @@ from typing import Any, Final
 
 from PySide6.QtCore import QObject
 
-from wizard.flow.tender.answers import CLASSES, STATUS_WORDS, change_answer, status_words
+from wizard.flow.tender.answers import (
+    ANSWER_STATUS_LABELS,
+    REQUIREMENT_CLASS_LABELS,
+    change_bidder_answer,
+    describe_answer_status,
+)
 from wizard.model.project import Project
 from wizard.model.tender import Answer
 from wizard.model.text import Text
-from wizard.ui.models.columns import Column, Option
-from wizard.ui.models.edited import EditedModel
+from wizard.ui.models.columns import CellOption, EditableColumn
+from wizard.ui.models.edited import EditableRecordsModel
 from wizard.ui.state.session import Session
 from wizard.ui.text import i18n
-from wizard.ui.text.i18n import shown, tr
-from wizard.ui.text.parsers import TextEntry
+from wizard.ui.text.i18n import localise, tr
+from wizard.ui.text.parsers import TextCodec
 
-_BREAK: Final = "\u200b"
+_ZERO_WIDTH_SPACE: Final = "\u200b"
 """Lets a file name wrap onto the next line."""
-EDITED: Final = ("status", "value", "comment", "evidence")
+EDITABLE_COLUMNS: Final = ("status", "value", "comment", "evidence")
 
 
-def _statuses(project: Project) -> list[Option]:
-    known: list[Option] = [(None, tr("as suggested"))]
-    return known + [(status, shown(words)) for status, words in STATUS_WORDS.items()]
+def _status_options(project: Project) -> list[CellOption]:
+    options: list[CellOption] = [(None, tr("as suggested"))]
+    return options + [(status, localise(text)) for status, text in ANSWER_STATUS_LABELS.items()]
 
 
-def columns() -> tuple[Column, ...]:
+def answer_columns() -> tuple[EditableColumn, ...]:
     """Return the columns; the first three are the buyer's."""
-    typed = TextEntry(optional=True)
+    optional_text = TextCodec(optional=True)
     return (
-        Column("id", Text("No."), TextEntry(), 56),
-        Column("klass", Text("Class"), TextEntry(), 164),
-        Column("text", Text("Requirement"), TextEntry(), 176),
-        Column("status", Text("Answer"), TextEntry(), 130, options=_statuses),
-        Column("value", Text("Figure"), typed, 88, numeric=True),
-        Column("comment", Text("Explanation"), typed, 150),
-        Column("evidence", Text("Evidence"), typed, 170),
+        EditableColumn("id", Text("No."), TextCodec(), 56),
+        EditableColumn("klass", Text("Class"), TextCodec(), 164),
+        EditableColumn("text", Text("Requirement"), TextCodec(), 176),
+        EditableColumn("status", Text("Answer"), TextCodec(), 130, options=_status_options),
+        EditableColumn("value", Text("Figure"), optional_text, 88, numeric=True),
+        EditableColumn("comment", Text("Explanation"), optional_text, 150),
+        EditableColumn("evidence", Text("Evidence"), optional_text, 170),
     )
 
 
-class AnswersModel(EditedModel[Answer]):
+class TenderAnswersModel(EditableRecordsModel[Answer]):
     """One row per requirement. Manual answers override the proposed ones."""
 
     def __init__(self, session: Session, parent: QObject | None = None) -> None:
-        super().__init__(session, "tender.answer", columns(), parent)
+        super().__init__(session, "tender.answer", answer_columns(), parent)
 
-    def key(self, record: Answer) -> str:
+    def record_key(self, record: Answer) -> str:
         """Return the row of the buyer's list."""
         return str(record.requirement.row)
 
-    def name(self, record: Answer, column: Column) -> Text:
+    def undo_label(self, record: Answer, column: EditableColumn) -> Text:
         """Return the column and the requirement."""
         name = record.requirement.id or str(record.requirement.row)
         return Text("{column}, requirement {n}", column=column.title, n=name[:40])
 
-    def changed(self, record: Answer, column: Column, value: Any) -> Project:
+    def apply_edit(self, record: Answer, column: EditableColumn, value: Any) -> Project:
         """Return the project with a manual answer; an empty value restores the proposal."""
-        return change_answer(self.session.project, record.requirement, **{column.key: value})
+        return change_bidder_answer(self.session.project, record.requirement, **{column.key: value})
 
-    def editable(self, record: Answer, column: Column) -> bool:
+    def is_editable(self, record: Answer, column: EditableColumn) -> bool:
         """Return whether a column belongs to the answer rather than the buyer's text."""
-        return column.key in EDITED
+        return column.key in EDITABLE_COLUMNS
 
-    def raw(self, record: Answer, column: Column) -> Any:
+    def option_value(self, record: Answer, column: EditableColumn) -> Any:
         """Return the manually chosen status, if any."""
-        own = record.requirement.own_answer(self.session.project.tender)
-        return own.status if own is not None else None
+        manual = record.requirement.own_answer(self.session.project.tender)
+        return manual.status if manual is not None else None
 
-    def typed(self, record: Answer, column: Column) -> str:
+    def edit_text(self, record: Answer, column: EditableColumn) -> str:
         """Return the editor's initial text."""
         value = getattr(record, column.key, "")
-        return shown(value) if isinstance(value, Text) else str(value or "")
+        return localise(value) if isinstance(value, Text) else str(value or "")
 
-    def hint(self, record: Answer, column: Column) -> str:
+    def tooltip_text(self, record: Answer, column: EditableColumn) -> str:
         """Return a cell's full text or, for an open answer, a hint about the design."""
         if column.key == "status" and record.status is None and record.hint is not None:
-            return shown(record.hint)
-        return record.requirement.full_text if column.key == "text" else self.write(record, column)
+            return localise(record.hint)
+        return record.requirement.full_text if column.key == "text" else self.display_text(record, column)
 
-    def ink(self, record: Answer, column: Column) -> str | None:
+    def text_colour_role(self, record: Answer, column: EditableColumn) -> str | None:
         """Return the colour role; red marks blockers, which text and a symbol also indicate."""
         if record.blocks and column.key in ("klass", "status"):
             return "red"
         if record.requirement.klass == "unknown" and column.key == "klass":
             return "red"
-        return "quiet" if column.key in EDITED and not record.own else None
+        return "quiet" if column.key in EDITABLE_COLUMNS and not record.own else None
 
-    def write(self, record: Answer, column: Column) -> str:
+    def display_text(self, record: Answer, column: EditableColumn) -> str:
         """Return a cell's display text."""
         requirement = record.requirement
         match column.key:
             case "id":
                 return requirement.id or str(requirement.row)
             case "klass":
-                words = CLASSES[requirement.klass].render(i18n.current())
+                class_name = REQUIREMENT_CLASS_LABELS[requirement.klass].render(i18n.current_language())
                 if requirement.klass != "exclusion":
-                    return words
-                said = tr("✕ {kind}: open", kind=words) if record.blocks else f"✓ {words}"
-                return said.replace(" ", "\u00a0", 1)
+                    return class_name
+                marked = tr("✕ {kind}: open", kind=class_name) if record.blocks else f"✓ {class_name}"
+                return marked.replace(" ", "\u00a0", 1)
             case "text":
                 return requirement.full_text
             case "status":
-                return shown(status_words(record))
+                return localise(describe_answer_status(record))
             case "evidence":
-                return self.typed(record, column).replace("_", f"_{_BREAK}")
-        return self.typed(record, column)
+                return self.edit_text(record, column).replace("_", f"_{_ZERO_WIDTH_SPACE}")
+        return self.edit_text(record, column)

@@ -9,21 +9,21 @@ from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QFrame, QVBoxLayout, QWidget
 
 from wizard.model.text import Text
-from wizard.ui.runtime.scheduler import Steps
-from wizard.ui.text.i18n import shown, tr
-from wizard.ui.widgets.base import clear, label, seen_once, there
+from wizard.ui.runtime.scheduler import WorkSteps
+from wizard.ui.text.i18n import localise, tr
+from wizard.ui.widgets.base import clear_layout, create_label, not_none, suspend_layout_and_painting
 from wizard.ui.widgets.scroll import ScrollArea
 
 if TYPE_CHECKING:
-    from wizard.flow.tender.bundle import Bundle
+    from wizard.flow.tender.bundle import BidBundle
 
 
-_APART, _AT_ONCE = 12, 8
-_Line = tuple[str, str, str]
+_SECTION_SPACING, _LINES_PER_STEP = 12, 8
+_ChecklistLine = tuple[str, str, str]
 """Text, style role and severity level."""
 
 
-class Checklist(ScrollArea):
+class BidChecklist(ScrollArea):
     """Checklist lines with a symbol each, grouped under headings."""
 
     def __init__(self) -> None:
@@ -39,40 +39,40 @@ class Checklist(ScrollArea):
         self._rows.setContentsMargins(0, 6, 0, 6)
         self._rows.setSpacing(4)
         self.setWidget(inner)
-        self._lines: list[_Line] = []
+        self._lines: list[_ChecklistLine] = []
 
-    def showing(self, bundle: Bundle | None, blockers: Sequence[Text]) -> Steps:
+    def refresh_steps(self, bundle: BidBundle | None, blockers: Sequence[Text]) -> WorkSteps:
         """Show the checklist, a few lines per step: blockers at once, the rest once the documents are built."""
-        if (lines := _lines(bundle, blockers)) == self._lines:
+        if (lines := _checklist_lines(bundle, blockers)) == self._lines:
             return
         self._lines = []
-        with seen_once(there(self.widget())):
-            clear(self._rows)
+        with suspend_layout_and_painting(not_none(self.widget())):
+            clear_layout(self._rows)
             for number, line in enumerate(lines, start=1):
-                self._say(*line)
-                if number % _AT_ONCE == 0:
+                self._add_line(*line)
+                if number % _LINES_PER_STEP == 0:
                     yield
             self._rows.addStretch(1)
             # The last labels become visible in the next event-loop iteration.
             yield
         self._lines = lines
 
-    def _say(self, words: str, role: str, level: str) -> None:
+    def _add_line(self, text: str, role: str, level: str) -> None:
         if role == "heading" and self._rows.count():
-            self._rows.addSpacing(_APART)
-        made = label(words, role, wrap=True)
+            self._rows.addSpacing(_SECTION_SPACING)
+        line_label = create_label(text, role, wrap=True)
         if level:
-            made.setProperty("level", level)
-        self._rows.addWidget(made)
+            line_label.setProperty("level", level)
+        self._rows.addWidget(line_label)
 
 
-def _lines(bundle: Bundle | None, blockers: Sequence[Text]) -> list[_Line]:
-    against = bundle.blockers if bundle is not None else blockers
+def _checklist_lines(bundle: BidBundle | None, blockers: Sequence[Text]) -> list[_ChecklistLine]:
+    all_blockers = bundle.blockers if bundle is not None else blockers
     lines = [(tr("Blocks submission:"), "heading", "")]
-    lines += [(f"✕ {shown(text)}", "", "blocker") for text in against] or [(tr("✓ nothing"), "", "good")]
+    lines += [(f"✕ {localise(text)}", "", "blocker") for text in all_blockers] or [(tr("✓ nothing"), "", "good")]
     if bundle is None:
         return [*lines, (tr("Checking what is left to do …"), "caption", "")]
     lines.append((tr("Still to do:"), "heading", ""))
-    lines += [(f"☐ {shown(text)}", "", "") for text in bundle.missing]
+    lines += [(f"☐ {localise(text)}", "", "") for text in bundle.missing]
     lines.append((tr("Files (without your own terms):"), "heading", ""))
     return lines + [(f"{file.name} · {len(file.content) // 1024 + 1} KiB", "", "") for file in bundle.files]

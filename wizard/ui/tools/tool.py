@@ -11,19 +11,19 @@ from PySide6.QtGui import QDragEnterEvent, QDropEvent, QKeySequence, QShortcut
 from PySide6.QtWidgets import QDialog, QLayout, QVBoxLayout, QWidget
 
 from wizard.ui.files.dialogs import Dialogs
-from wizard.ui.runtime.scheduler import Steps, Turns
-from wizard.ui.runtime.worker import Answer, Worker
-from wizard.ui.state.services import fault_lines
+from wizard.ui.runtime.scheduler import StepScheduler, WorkSteps
+from wizard.ui.runtime.worker import Worker, WorkResult
+from wizard.ui.state.services import error_lines
 from wizard.ui.state.session import Session
 from wizard.ui.text import i18n
-from wizard.ui.theme import dress
-from wizard.ui.widgets.base import show_now
+from wizard.ui.theme import apply_style_sheet
+from wizard.ui.widgets.base import show_immediately
 from wizard.ui.widgets.busy import BusyBar
-from wizard.ui.widgets.inventory.drop import files_of
+from wizard.ui.widgets.inventory.drop import local_file_paths
 from wizard.ui.widgets.stack import PageStack
 
 
-class Job(QObject):
+class BackgroundJob(QObject):
     """One kind of background work of a tool, such as reading a file, with busy state and error display."""
 
     busy_changed = Signal(str)
@@ -32,53 +32,55 @@ class Job(QObject):
         # Owned by the session, so that work still running when the tool closes can end by itself.
         super().__init__(session)
         self._tool, self._dialogs = tool, dialogs
-        self._then: Callable[[Any], None] | None = None
-        self._failed: Callable[[], None] | None = None
-        self._title = ""
+        self._on_success: Callable[[Any], None] | None = None
+        self._on_failure: Callable[[], None] | None = None
+        self._error_title = ""
         self._worker = Worker(session.services.faults, self)
-        self._worker.answered.connect(self._on_answered)
+        self._worker.result_ready.connect(self._on_result)
 
     @property
     def busy(self) -> bool:
         """Whether a result is pending."""
-        return self._then is not None
+        return self._on_success is not None
 
     def run(
         self,
-        words: str,
-        title: str,
+        busy_text: str,
+        error_title: str,
         function: Callable[[], Any],
-        then: Callable[[Any], None],
-        failed: Callable[[], None] | None = None,
+        on_success: Callable[[Any], None],
+        on_failure: Callable[[], None] | None = None,
     ) -> None:
         """Run ``function`` on the worker and pass its result on, or show its error under ``error_title``."""
-        self._title, self._then, self._failed = title, then, failed
-        self.busy_changed.emit(words)
-        self._worker.ask(function)
+        self._error_title, self._on_success, self._on_failure = error_title, on_success, on_failure
+        self.busy_changed.emit(busy_text)
+        self._worker.submit(function)
 
     def cancel(self) -> None:
         """Cancel the running work and discard its result."""
         self._worker.cancel()
-        self._then = None
+        self._on_success = None
         self.busy_changed.emit("")
 
-    def _on_answered(self, answer: Answer) -> None:
-        then, self._then = self._then, None
+    def _on_result(self, result: WorkResult) -> None:
+        on_success, self._on_success = self._on_success, None
         self.busy_changed.emit("")
-        if then is None:
+        if on_success is None:
             return
-        if answer.report is None and answer.fault is None:
-            then(answer.value)
+        if result.bug_trace is None and result.fault is None:
+            on_success(result.value)
             return
-        if self._failed is not None:
-            self._failed()
-        if answer.report is not None:
-            self._dialogs.report(self._tool, answer.report)
-        elif answer.fault is not None:
-            self._dialogs.faults(self._tool, self._title, fault_lines(answer.fault, i18n.current(), self._title))
+        if self._on_failure is not None:
+            self._on_failure()
+        if result.bug_trace is not None:
+            self._dialogs.show_bug_report(self._tool, result.bug_trace)
+        elif result.fault is not None:
+            self._dialogs.show_errors(
+                self._tool, self._error_title, error_lines(result.fault, i18n.current_language(), self._error_title)
+            )
 
 
-class Tool(QDialog):
+class ToolDialog(QDialog):
     """A dialog over the project, created each time it is opened: first its frame, then its content in steps."""
 
     guide_page = ""
@@ -87,7 +89,7 @@ class Tool(QDialog):
 
     def __init__(self, session: Session, dialogs: Dialogs, parent: QWidget, title: str) -> None:
         super().__init__(parent)
-        dress(self)
+        apply_style_sheet(self)
         QShortcut(QKeySequence("F1"), self, lambda: self.guide_requested.emit(self.guide_page))
         self.session, self.dialogs = session, dialogs
         self.setWindowTitle(title)
@@ -95,9 +97,9 @@ class Tool(QDialog):
         self.setWindowFlag(Qt.WindowType.WindowContextHelpButtonHint, on=False)
         self.setWindowFlag(Qt.WindowType.WindowMaximizeButtonHint, on=True)
         self.setAcceptDrops(True)
-        self.made = False
-        self.turns = Turns(self)
-        self._dropped: list[Path] = []
+        self.is_ready = False
+        self.scheduler = StepScheduler(self)
+        self._pending_files: list[Path] = []
         self._stack, self._body = PageStack(), QWidget()
         frame = QVBoxLayout(self)
         frame.setContentsMargins(0, 0, 0, 0)
@@ -109,109 +111,109 @@ class Tool(QDialog):
         self.busy_bar = BusyBar()
         self.busy_bar.cancelled.connect(self.cancel)
         frame.addWidget(self.busy_bar)
-        self._jobs: list[Job] = []
+        self._jobs: list[BackgroundJob] = []
 
     # --- building ---------------------------------------------------------------------------------------------------
 
-    def build(self) -> Steps:
+    def build(self) -> WorkSteps:
         """Build the content, a little per step; call :meth:`mark_ready` afterwards, or once all data is loaded."""
         raise NotImplementedError
 
     @property
-    def first(self) -> QWidget:
+    def initial_focus(self) -> QWidget:
         """The control that gets the initial focus."""
         raise NotImplementedError
 
-    def add(self, part: QWidget | QLayout, stretch: int = 0) -> None:
+    def add_section(self, section: QWidget | QLayout, stretch: int = 0) -> None:
         """Append a widget or layout below the others."""
-        if isinstance(part, QLayout):
-            part.setContentsMargins(0, 0, 0, 0)
-            inner, part = part, QWidget()
-            part.setLayout(inner)
-        self._column.addWidget(part, stretch)
-        show_now(part)
+        if isinstance(section, QLayout):
+            section.setContentsMargins(0, 0, 0, 0)
+            inner, section = section, QWidget()
+            section.setLayout(inner)
+        self._column.addWidget(section, stretch)
+        show_immediately(section)
 
-    def on_keys(self, keys: str | QKeySequence.StandardKey, act: Callable[[], None]) -> None:
+    def add_shortcut(self, keys: str | QKeySequence.StandardKey, handler: Callable[[], None]) -> None:
         """Add a dialog-wide shortcut; until the tool is ready, its keys are buffered like other input."""
-        QShortcut(QKeySequence(keys), self, act).setEnabled(self.made)
+        QShortcut(QKeySequence(keys), self, handler).setEnabled(self.is_ready)
 
     def open(self) -> None:
         """Show the dialog; keys pressed before it is built are replayed to its first control."""
-        self._stack.await_page(self.windowTitle())
+        self._stack.buffer_keys(self.windowTitle())
         super().open()
-        self.turns.run(self._fill())
+        self.scheduler.run(self._build_content())
 
-    def _fill(self) -> Steps:
+    def _build_content(self) -> WorkSteps:
         yield
-        self._stack.set_stage(self._body)
+        self._stack.stage_page(self._body)
         yield from self.build()
 
-    def ready(self) -> None:
+    def mark_ready(self) -> None:
         """Show the content in the next event-loop iteration, and replay buffered keys and dropped files."""
-        self.turns.run(self._appear())
+        self.scheduler.run(self._show_content())
 
-    def _appear(self) -> Steps:
+    def _show_content(self) -> WorkSteps:
         yield
         self._stack.show_page(self._body)
-        self.made = True
-        for keys in cast("list[QShortcut]", self.findChildren(QShortcut)):
-            keys.setEnabled(True)
-        self.first.setFocus(Qt.FocusReason.OtherFocusReason)
-        self._stack.hand_on()
-        self.take(self._dropped)
+        self.is_ready = True
+        for shortcut in cast("list[QShortcut]", self.findChildren(QShortcut)):
+            shortcut.setEnabled(True)
+        self.initial_focus.setFocus(Qt.FocusReason.OtherFocusReason)
+        self._stack.replay_keys()
+        self.handle_files(self._pending_files)
 
     # --- work --------------------------------------------------------------------------------------------------------
 
-    def job(self) -> Job:
+    def create_job(self) -> BackgroundJob:
         """Create a background job that reports to this tool's busy bar."""
-        made = Job(self.session, self, self.dialogs)
-        made.busy_changed.connect(self._on_busy)
-        self._jobs.append(made)
-        return made
+        job = BackgroundJob(self.session, self, self.dialogs)
+        job.busy_changed.connect(self._on_busy)
+        self._jobs.append(job)
+        return job
 
     @property
     def busy(self) -> bool:
         """Whether the tool is being built or a job is running."""
-        return self.turns.busy or any(job.busy for job in self._jobs)
+        return self.scheduler.busy or any(job.busy for job in self._jobs)
 
     def cancel(self) -> None:
         """Cancel all jobs and discard their results; close the tool if it is not ready yet."""
-        if self.made:
-            self._end_jobs()
+        if self.is_ready:
+            self._cancel_jobs()
         else:
             self.reject()
 
-    def take(self, paths: list[Path]) -> None:
+    def handle_files(self, paths: list[Path]) -> None:
         """Load dropped files as soon as the tool is ready."""
-        if not self.made:
-            self._dropped = paths
+        if not self.is_ready:
+            self._pending_files = paths
         elif paths:
-            self.read(paths[0])
+            self.load_file(paths[0])
 
-    def read(self, path: Path) -> None:
+    def load_file(self, path: Path) -> None:
         """Load a dropped file."""
         raise NotImplementedError
 
     # --- closing ----------------------------------------------------------------------------------------------------
 
-    def leave(self, then: Callable[[], None]) -> None:
+    def confirm_leave(self, action: Callable[[], None]) -> None:
         """Run ``action``; subclasses first ask about unsaved changes."""
-        then()
+        action()
 
     def reject(self) -> None:
         """Close the tool, on Escape or the Close button."""
-        self.leave(self._close)
+        self.confirm_leave(self._close)
 
     def _close(self) -> None:
-        self.finish()
+        self.shut_down()
         super().reject()
 
-    def finish(self) -> None:
+    def shut_down(self) -> None:
         """Stop building and cancel all jobs."""
-        self.turns.stop()
-        self._end_jobs()
+        self.scheduler.stop()
+        self._cancel_jobs()
 
-    def _end_jobs(self) -> None:
+    def _cancel_jobs(self) -> None:
         for job in self._jobs:
             job.cancel()
 
@@ -223,13 +225,13 @@ class Tool(QDialog):
 
     def dragEnterEvent(self, event: QDragEnterEvent) -> None:
         """Accept dragged files."""
-        if files_of(event.mimeData()):
+        if local_file_paths(event.mimeData()):
             event.acceptProposedAction()
 
     def dropEvent(self, event: QDropEvent) -> None:
         """Accept files dropped anywhere in the dialog."""
         event.acceptProposedAction()
-        self.take(files_of(event.mimeData()))
+        self.handle_files(local_file_paths(event.mimeData()))
 
-    def _on_busy(self, words: str) -> None:
-        self.busy_bar.show_work(words, can_cancel=True)
+    def _on_busy(self, busy_text: str) -> None:
+        self.busy_bar.show_task(busy_text, can_cancel=True)

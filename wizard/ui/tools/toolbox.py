@@ -9,17 +9,17 @@ from typing import TYPE_CHECKING, Final, cast
 from PySide6.QtCore import QObject, Signal
 from PySide6.QtWidgets import QWidget
 
-from wizard.ui.help.guide import Guide
+from wizard.ui.help.guide import GuideDialog
 from wizard.ui.runtime.worker import Worker
 
 if TYPE_CHECKING:
     from wizard.model.project import Topology
     from wizard.ui.files.dialogs import Dialogs
-    from wizard.ui.shell.actions import Actions
+    from wizard.ui.shell.actions import WindowActions
     from wizard.ui.state.session import Session
-    from wizard.ui.tools.tool import Tool
+    from wizard.ui.tools.tool import ToolDialog
 
-_MODULES: Final = (
+_PRELOAD_MODULES: Final = (
     "wizard.importers.sniffing",
     "wizard.ui.tools.prices",
     "wizard.ui.tools.branding",
@@ -31,7 +31,7 @@ _MODULES: Final = (
 """Modules of the importers and tools, preloaded in the background."""
 
 
-class Tools(QObject):
+class ToolLauncher(QObject):
     """Opens the tools of a window, one at a time."""
 
     catalogue_changed = Signal()
@@ -39,48 +39,48 @@ class Tools(QObject):
     brand_changed = Signal()
     """The active branding changed."""
 
-    def __init__(self, session: Session, dialogs: Dialogs, actions: Actions, window: QWidget) -> None:
+    def __init__(self, session: Session, dialogs: Dialogs, actions: WindowActions, window: QWidget) -> None:
         super().__init__(window)
         self._session, self._dialogs, self._actions, self._window = session, dialogs, actions, window
-        self.current: Tool | None = None
-        self._reader = Worker((), session)
-        session.drill_wanted.connect(self.open_drill)
-        session.products_wanted.connect(lambda: self.open_prices(of_offer=True))
+        self.current: ToolDialog | None = None
+        self._import_worker = Worker((), session)
+        session.drill_requested.connect(self.open_drill)
+        session.offer_parts_requested.connect(lambda: self.open_prices(offer_only=True))
 
-    def read_ahead(self) -> None:
+    def preload_modules(self) -> None:
         """Import the importer and tool modules in the background, before they are needed."""
-        begin = self._session.services.begin
+        warm_up = self._session.services.warm_up
 
-        def read() -> None:
-            from wizard.flow.inventory.importing import inventory_endings
+        def preload() -> None:
+            from wizard.flow.inventory.importing import inventory_file_extensions
 
-            begin()
-            for name in _MODULES:
+            warm_up()
+            for name in _PRELOAD_MODULES:
                 import_module(name)
-            inventory_endings()  # imports the modules of all formats
+            inventory_file_extensions()  # imports the modules of all formats
 
-        self._reader.ask(read)
+        self._import_worker.submit(preload)
 
-    def open_prices(self, *, of_offer: bool = False) -> None:
+    def open_prices(self, *, offer_only: bool = False) -> None:
         """Open the prices tool; ``offer_only`` shows the ordering data of the offer's parts."""
         from wizard.ui.tools.prices import PricesTool
 
-        tool = PricesTool(self._session, self._dialogs, self._window, of_offer=of_offer)
-        tool.kept.connect(self.catalogue_changed)
-        self._open(tool)
+        tool = PricesTool(self._session, self._dialogs, self._window, offer_only=offer_only)
+        tool.saved.connect(self.catalogue_changed)
+        self._open_tool(tool)
 
-    def read_prices(self, path: Path) -> None:
+    def open_price_list(self, path: Path) -> None:
         """Open the prices tool and load a supplier's list."""
         self.open_prices()
         if self.current is not None:
-            self.current.take([path])
+            self.current.handle_files([path])
 
     def open_drill(self, topology: Topology | None = None) -> None:
         """Open the failure drill, over the whole window."""
         from wizard.ui.tools.drill import DrillTool
 
         tool = DrillTool(self._session, self._dialogs, self._window, topology)
-        self._open(tool)
+        self._open_tool(tool)
         tool.setGeometry(self._window.geometry())
 
     def open_branding(self) -> None:
@@ -88,35 +88,35 @@ class Tools(QObject):
         from wizard.ui.tools.branding import BrandingTool
 
         tool = BrandingTool(self._session, self._dialogs, self._window)
-        tool.kept.connect(self.brand_changed)
-        self._open(tool)
+        tool.saved.connect(self.brand_changed)
+        self._open_tool(tool)
 
     def open_tender(self) -> None:
         """Open the tender tool."""
         from wizard.ui.tools.tender import TenderTool
 
-        self._open(TenderTool(self._session, self._dialogs, self._window))
+        self._open_tool(TenderTool(self._session, self._dialogs, self._window))
 
-    def read_requirements(self, path: Path) -> None:
+    def open_requirement_list(self, path: Path) -> None:
         """Open the tender tool and load a buyer's list."""
         self.open_tender()
         if self.current is not None:
-            self.current.take([path])
+            self.current.handle_files([path])
 
     def open_handover(self) -> None:
         """Open the hand-over tool."""
         from wizard.ui.tools.handover import HandoverTool
 
-        self._open(HandoverTool(self._session, self._dialogs, self._window))
+        self._open_tool(HandoverTool(self._session, self._dialogs, self._window))
 
-    def finish(self) -> None:
+    def shut_down(self) -> None:
         """Stop the open tool and wait for all tool jobs, before the window closes."""
         if self.current is not None:
-            self.current.finish()
+            self.current.shut_down()
         for worker in cast("list[Worker]", self._session.findChildren(Worker)):
-            worker.finish()
+            worker.shut_down()
 
-    def _open(self, tool: Tool) -> None:
+    def _open_tool(self, tool: ToolDialog) -> None:
         self.current = tool
         tool.finished.connect(self._on_finished)
         tool.guide_requested.connect(self._on_guide)
@@ -126,7 +126,7 @@ class Tools(QObject):
     def _on_guide(self, page: str) -> None:
         # Parent the guide to the tool: the main window is blocked while the tool is open.
         if self.current is not None:
-            Guide(self._actions, self.current).open_at(page)
+            GuideDialog(self._actions, self.current).open_at(page)
 
     def _on_finished(self) -> None:
         tool, self.current = self.current, None

@@ -25,49 +25,49 @@ from shiboken6 import isValid
 
 from wizard.model.text import Text
 from wizard.ui import theme
-from wizard.ui.text.i18n import shown, tr
-from wizard.ui.text.screen_reader import read_as
+from wizard.ui.text.i18n import localise, tr
+from wizard.ui.text.screen_reader import set_accessible_role
 
-_HEADINGS = ("title", "heading")
-_FIGURES = ("figure", "price", "amount", "change", "small")
+_HEADING_ROLES = ("title", "heading")
+_NUMERIC_ROLES = ("figure", "price", "amount", "change", "small")
 T = TypeVar("T")
-GAP = 16
+CARD_GAP = 16
 """Distance between cards."""
-_WIDEST_CHOICE = 560
-INSET = 16
+_MAX_POPUP_WIDTH = 560
+CARD_PADDING = 16
 """Distance from the edge of a card to its content."""
 
 
-class Wrapped(QLabel):
+class WrappedLabel(QLabel):
     """A word-wrapped label that caches its height per width, because enclosing layouts query it repeatedly."""
 
     def __init__(self) -> None:
         super().__init__()
-        self._heights: dict[int, int] = {}
+        self._height_cache: dict[int, int] = {}
 
     def setText(self, text: str) -> None:
         """Set the text and clear the height cache."""
-        self._heights.clear()
+        self._height_cache.clear()
         super().setText(text)
 
     def changeEvent(self, event: QEvent) -> None:
         """Clear the height cache when the font, style or state changes."""
-        self._heights.clear()
+        self._height_cache.clear()
         super().changeEvent(event)
 
     def heightForWidth(self, width: int) -> int:
         """Return the cached height of the text at ``width``."""
-        if width not in self._heights:
-            self._heights[width] = super().heightForWidth(width)
-        return self._heights[width]
+        if width not in self._height_cache:
+            self._height_cache[width] = super().heightForWidth(width)
+        return self._height_cache[width]
 
 
-class Heading(Wrapped):
+class HeadingLabel(WrappedLabel):
     """The title of a page or card, exposed to screen readers as a heading."""
 
     def __init__(self) -> None:
         super().__init__()
-        read_as(self, QAccessible.Role.Heading)
+        set_accessible_role(self, QAccessible.Role.Heading)
 
     def setText(self, text: str) -> None:
         """Set the text and the accessible name."""
@@ -75,45 +75,45 @@ class Heading(Wrapped):
         self.setAccessibleName(text)
 
 
-def label(text: str = "", role: str = "", *, wrap: bool = False, made: QLabel | None = None) -> QLabel:
+def create_label(text: str = "", role: str = "", *, wrap: bool = False, widget: QLabel | None = None) -> QLabel:
     """Create a plain-text label with a style sheet role, so that external text is never parsed as markup."""
-    made = made or (Heading() if role in _HEADINGS else Wrapped() if wrap else QLabel())
-    made.setText(text)
-    made.setTextFormat(Qt.TextFormat.PlainText)
-    made.setWordWrap(wrap)
+    widget = widget or (HeadingLabel() if role in _HEADING_ROLES else WrappedLabel() if wrap else QLabel())
+    widget.setText(text)
+    widget.setTextFormat(Qt.TextFormat.PlainText)
+    widget.setWordWrap(wrap)
     if role:
-        made.setProperty("role", role)
-    if role in _FIGURES:
-        made.setFont(theme.font(theme.BASE_PIXELS, tabular=True))
-    return made
+        widget.setProperty("role", role)
+    if role in _NUMERIC_ROLES:
+        widget.setFont(theme.font(theme.BASE_PIXELS, tabular=True))
+    return widget
 
 
-def button(text: str, role: str = "", *, name: str = "", hint: str = "") -> QPushButton:
+def create_button(text: str, role: str = "", *, name: str = "", hint: str = "") -> QPushButton:
     """Create a push button that accepts keyboard focus."""
-    made = QPushButton(text)
-    made.setAutoDefault(False)
-    made.setFocusPolicy(Qt.FocusPolicy.StrongFocus)
-    made.setAccessibleName(text or hint)
+    button = QPushButton(text)
+    button.setAutoDefault(False)
+    button.setFocusPolicy(Qt.FocusPolicy.StrongFocus)
+    button.setAccessibleName(text or hint)
     if role:
-        made.setProperty("role", role)
+        button.setProperty("role", role)
     if name:
-        made.setObjectName(name)
+        button.setObjectName(name)
     if hint:
-        made.setToolTip(hint)
-    return made
+        button.setToolTip(hint)
+    return button
 
 
-def check(made: QAbstractButton, on: bool) -> None:
+def set_checked_silently(button: QAbstractButton, checked: bool) -> None:
     """Set the checked state without emitting signals.
 
     ``toggled`` is reserved for user actions, because a screen reader toggles a button without clicking it.
     """
-    made.blockSignals(True)
-    made.setChecked(on)
-    made.blockSignals(False)
+    button.blockSignals(True)
+    button.setChecked(checked)
+    button.blockSignals(False)
 
 
-def set_property(widget: QWidget, name: str, value: object) -> None:
+def set_style_property(widget: QWidget, name: str, value: object) -> None:
     """Set a property used in style sheet selectors, and restyle the widget if the value changed."""
     if widget.property(name) != value:
         widget.setProperty(name, value)
@@ -121,13 +121,13 @@ def set_property(widget: QWidget, name: str, value: object) -> None:
         widget.style().polish(widget)
 
 
-def show_now(part: QWidget) -> None:
+def show_immediately(widget: QWidget) -> None:
     """Show a newly added widget now, not in the next event-loop step, unless it was explicitly hidden."""
-    if not part.testAttribute(Qt.WidgetAttribute.WA_WState_ExplicitShowHide):
-        part.show()
+    if not widget.testAttribute(Qt.WidgetAttribute.WA_WState_ExplicitShowHide):
+        widget.show()
 
 
-def draw_ground(painter: QPainter, widget: QWidget, fill: str | None) -> None:
+def draw_background(painter: QPainter, widget: QWidget, fill: str | None) -> None:
     """Draw a custom control's background in the theme colour ``fill``, with a frame if it has focus."""
     painter.setRenderHint(QPainter.RenderHint.Antialiasing)
     painter.setBrush(theme.colour(fill) if fill else Qt.BrushStyle.NoBrush)
@@ -135,20 +135,20 @@ def draw_ground(painter: QPainter, widget: QWidget, fill: str | None) -> None:
     painter.drawRoundedRect(QRectF(widget.rect()).adjusted(1, 1, -1, -1), 6, 6)
 
 
-def rule() -> QFrame:
+def create_separator() -> QFrame:
     """Create a thin separator line."""
-    made = QFrame()
-    made.setProperty("role", "rule")
-    return made
+    separator = QFrame()
+    separator.setProperty("role", "rule")
+    return separator
 
 
 @contextmanager
-def laid_out_once(*parts: QWidget) -> Iterator[None]:
+def suspend_layout(*widgets: QWidget) -> Iterator[None]:
     """Suspend the layouts of ``widgets`` (outermost first) and activate them once on exit.
 
     Otherwise every widget shown on a visible page triggers all enclosing layouts: forty times for forty rows.
     """
-    layouts = [layout for part in parts if (layout := part.layout()) is not None]
+    layouts = [layout for widget in widgets if (layout := widget.layout()) is not None]
     for layout in layouts:
         layout.setEnabled(False)
     try:
@@ -161,38 +161,38 @@ def laid_out_once(*parts: QWidget) -> Iterator[None]:
 
 
 @contextmanager
-def seen_once(part: QWidget) -> Iterator[None]:
+def suspend_layout_and_painting(widget: QWidget) -> Iterator[None]:
     """Defer layout and painting of a widget while it is filled over several event-loop steps."""
-    part.setUpdatesEnabled(False)
+    widget.setUpdatesEnabled(False)
     try:
-        with laid_out_once(part):
+        with suspend_layout(widget):
             yield
     finally:
-        if isValid(part):
-            part.setUpdatesEnabled(True)
+        if isValid(widget):
+            widget.setUpdatesEnabled(True)
 
 
-def there(found: T | None) -> T:
+def not_none(value: T | None) -> T:
     """Assert that an optional value from Qt is not None and return it."""
-    assert found is not None
-    return found
+    assert value is not None
+    return value
 
 
-def held(item: QLayoutItem) -> tuple[QWidget | None, QLayout | None]:
+def layout_item_contents(item: QLayoutItem) -> tuple[QWidget | None, QLayout | None]:
     """Return the widget and the layout of a layout item; both are None for a spacer."""
     return item.widget(), item.layout()
 
 
-def clear(layout: QLayout) -> None:
+def clear_layout(layout: QLayout) -> None:
     """Remove all items from a layout and delete their widgets."""
     while layout.count():
-        widget, inner = held(there(layout.takeAt(0)))
+        widget, child_layout = layout_item_contents(not_none(layout.takeAt(0)))
         if widget is not None:
             # Hide it now: deletion waits for the event loop, and until then it would be drawn over its replacement.
             widget.hide()
             widget.deleteLater()
-        elif inner is not None:
-            clear(inner)
+        elif child_layout is not None:
+            clear_layout(child_layout)
 
 
 class Card(QFrame):
@@ -202,45 +202,45 @@ class Card(QFrame):
         super().__init__()
         self.setProperty("role", "card")
         self.body = QVBoxLayout(self)
-        self.body.setContentsMargins(INSET, INSET - 2, INSET, INSET)
+        self.body.setContentsMargins(CARD_PADDING, CARD_PADDING - 2, CARD_PADDING, CARD_PADDING)
         self.body.setSpacing(10)
-        self.head = QHBoxLayout()
+        self.header = QHBoxLayout()
         if heading:
             self.setAccessibleName(heading)
-            self.head.addWidget(label(heading, "heading", wrap=True), 1)
-            self.body.addLayout(self.head)
+            self.header.addWidget(create_label(heading, "heading", wrap=True), 1)
+            self.body.addLayout(self.header)
         if hint:
-            self.body.addWidget(label(hint, "caption", wrap=True))
+            self.body.addWidget(create_label(hint, "caption", wrap=True))
 
     def add(self, widget: QWidget, stretch: int = 0) -> None:
         """Append a widget to the card."""
         self.body.addWidget(widget, stretch)
 
 
-class FirstUse(QFrame):
+class FirstUseHint(QFrame):
     """An introductory hint that stays visible until the user dismisses it."""
 
-    read = Signal()
+    dismissed = Signal()
 
     def __init__(self, text: Text) -> None:
         super().__init__()
         self.setProperty("role", "notice")
         self.setProperty("level", "advice")
         self.setObjectName("first-use")
-        self.setAccessibleName(shown(text))
+        self.setAccessibleName(localise(text))
         row = QHBoxLayout(self)
         row.setContentsMargins(14, 10, 14, 10)
-        row.addWidget(label(shown(text), wrap=True), 1)
-        done = button(tr("Got it"), name="understood")
-        done.clicked.connect(self._on_read)
-        row.addWidget(done, 0, Qt.AlignmentFlag.AlignTop)
+        row.addWidget(create_label(localise(text), wrap=True), 1)
+        dismiss_button = create_button(tr("Got it"), name="understood")
+        dismiss_button.clicked.connect(self._on_dismissed)
+        row.addWidget(dismiss_button, 0, Qt.AlignmentFlag.AlignTop)
 
-    def _on_read(self) -> None:
-        self.read.emit()
+    def _on_dismissed(self) -> None:
+        self.dismissed.emit()
         self.hide()
 
 
-class Combo(QComboBox):
+class ComboBox(QComboBox):
     """A combo box that ignores the mouse wheel, so that pages scroll past it."""
 
     def __init__(self, parent: QWidget | None = None) -> None:
@@ -259,7 +259,7 @@ class Combo(QComboBox):
     def showPopup(self) -> None:
         """Open the popup wide enough for its items, even if they are longer than the field."""
         view = self.view()
-        view.setMinimumWidth(max(self.width(), min(view.sizeHintForColumn(0) + 32, _WIDEST_CHOICE)))
+        view.setMinimumWidth(max(self.width(), min(view.sizeHintForColumn(0) + 32, _MAX_POPUP_WIDTH)))
         super().showPopup()
 
     def wheelEvent(self, event: QWheelEvent) -> None:

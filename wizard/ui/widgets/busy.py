@@ -9,14 +9,14 @@ from typing import TypeVar, cast
 from PySide6.QtCore import Qt, Signal
 from PySide6.QtWidgets import QHBoxLayout, QProgressBar, QWidget
 
-from wizard.model.progress import in_percent
+from wizard.model.progress import track_progress
 from wizard.ui.text.i18n import tr
-from wizard.ui.widgets.base import button, label
+from wizard.ui.widgets.base import create_button, create_label
 
 T = TypeVar("T")
 
 
-class Progress(QProgressBar):
+class DeferredProgressBar(QProgressBar):
     """A progress bar that repaints with the window; Qt's own flushes all pending painting at every step."""
 
     def __init__(self, name: str) -> None:
@@ -35,7 +35,7 @@ class BusyBar(QWidget):
     """Status text, progress bar and Cancel button of the running background task."""
 
     cancelled = Signal()
-    reached = Signal(int)
+    progress_changed = Signal(int)
     """Progress in percent; may be emitted from any thread."""
 
     def __init__(self) -> None:
@@ -45,41 +45,43 @@ class BusyBar(QWidget):
         row = QHBoxLayout(self)
         row.setContentsMargins(24, 6, 24, 6)
         row.setSpacing(12)
-        self.words = label("", "caption")
-        self.progress = Progress(tr("Progress"))
-        self.reached.connect(self._on_reached)
+        self.status_label = create_label("", "caption")
+        self.progress = DeferredProgressBar(tr("Progress"))
+        self.progress_changed.connect(self._on_progress_changed)
         self.progress.setFixedHeight(8)
-        self.cancel_button = button(tr("Cancel"), name="cancel-work")
+        self.cancel_button = create_button(tr("Cancel"), name="cancel-work")
         self.cancel_button.clicked.connect(self.cancelled)
-        row.addWidget(self.words)
+        row.addWidget(self.status_label)
         row.addWidget(self.progress, 1)
         row.addWidget(self.cancel_button)
         self.hide()
 
-    def show_work(self, words: str, *, can_cancel: bool) -> None:
+    def show_task(self, status: str, *, can_cancel: bool) -> None:
         """Show the status of a task; an empty status hides the bar."""
-        self.words.setText(words)
+        self.status_label.setText(status)
         self.progress.setRange(0, 0)  # indeterminate until the task reports progress
         self.cancel_button.setVisible(can_cancel)
-        self.setVisible(bool(words))
+        self.setVisible(bool(status))
 
-    def _on_reached(self, percent: int) -> None:
+    def _on_progress_changed(self, percent: int) -> None:
         self.progress.setRange(0, 100)
         self.progress.setValue(percent)
 
 
-def with_progress(place: QWidget, work: Callable[[], T]) -> Callable[[], T]:
+def with_busy_bar_progress(widget: QWidget, task: Callable[[], T]) -> Callable[[], T]:
     """Wrap a background task so that it reports progress to the busy bar of the window containing ``widget``."""
-    window = place.window()
-    bars = [bar.reached for bar in cast("list[BusyBar]", window.findChildren(BusyBar)) if bar.window() is window]
+    window = widget.window()
+    signals = [
+        bar.progress_changed for bar in cast("list[BusyBar]", window.findChildren(BusyBar)) if bar.window() is window
+    ]
 
-    def tell(percent: int) -> None:
-        for reached in bars:
+    def emit_progress(percent: int) -> None:
+        for signal in signals:
             with suppress(RuntimeError):  # the window has been destroyed
-                reached.emit(percent)
+                signal.emit(percent)
 
-    def shown() -> T:
-        with in_percent(tell):
-            return work()
+    def run_task() -> T:
+        with track_progress(emit_progress):
+            return task()
 
-    return shown
+    return run_task

@@ -8,32 +8,32 @@ from PySide6.QtCore import QSize, Qt
 from PySide6.QtGui import QResizeEvent
 from PySide6.QtWidgets import QGridLayout, QLayout, QWidget
 
-from wizard.ui.runtime.guarding import guarded
+from wizard.ui.runtime.guarding import guard_exceptions
 
-_ANYWHERE: Final = Qt.AlignmentFlag(0)
+_NO_ALIGNMENT: Final = Qt.AlignmentFlag(0)
 
 
-class Columns(QWidget):
+class ResponsiveColumns(QWidget):
     """Lays widgets out in as many columns as fit and wraps the rest onto further rows."""
 
     def __init__(
         self,
-        most: int,
-        least: int = 0,
+        max_columns: int,
+        min_width: int = 0,
         *,
         gaps: tuple[int, int] = (20, 14),
         fill: bool = False,
-        align: Qt.AlignmentFlag = _ANYWHERE,
+        align: Qt.AlignmentFlag = _NO_ALIGNMENT,
     ) -> None:
         """Use up to ``max_columns`` columns, each at least ``min_width`` wide and wide enough for its content.
 
         With ``fill``, fewer widgets stretch across the full width and hidden widgets take no space.
         """
         super().__init__()
-        self._most, self._least, self._align, self._fill = most, least, align, fill
+        self._max_columns, self._min_width, self._align, self._fill = max_columns, min_width, align, fill
         self._items: list[tuple[QWidget, int]] = []
-        self._arranged: tuple[object, ...] = ()
-        self._rest: QWidget | None = None
+        self._arrangement: tuple[object, ...] = ()
+        self._filler: QWidget | None = None
         self._grid = QGridLayout(self)
         self._grid.setContentsMargins(0, 0, 0, 0)
         self._grid.setHorizontalSpacing(gaps[0])
@@ -44,65 +44,65 @@ class Columns(QWidget):
     def add(self, widget: QWidget, span: int = 1) -> None:
         """Add a widget in the next free cell."""
         self._items.append((widget, span))
-        self.arrange()
+        self.arrange_widgets()
 
-    def arrange(self) -> None:
+    def arrange_widgets(self) -> None:
         """Recompute the grid; call this after a widget is hidden, shown or changes its content."""
-        shown = [(widget, span) for widget, span in self._items if not (self._fill and _is_put_away(widget))]
-        most = min(self._most, len(shown)) if self._fill else self._most
-        columns = next((n for n in range(most, 1, -1) if self._needs(shown, n) <= self.width()), 1)
-        arranged = (columns, *shown)
-        if arranged == self._arranged:
+        visible = [(widget, span) for widget, span in self._items if not (self._fill and _is_explicitly_hidden(widget))]
+        max_columns = min(self._max_columns, len(visible)) if self._fill else self._max_columns
+        columns = next((n for n in range(max_columns, 1, -1) if self._required_width(visible, n) <= self.width()), 1)
+        arrangement = (columns, *visible)
+        if arrangement == self._arrangement:
             return
-        self._arranged = arranged
+        self._arrangement = arrangement
         for widget, _ in self._items:
             self._grid.removeWidget(widget)
-        places = _places(shown, columns)
-        for widget, row, column, span in places:
+        cells = _assign_cells(visible, columns)
+        for widget, row, column, span in cells:
             self._grid.addWidget(widget, row, column, 1, span, self._align)
-        self._hold_free(max((column + span for _, _, column, span in places), default=columns), columns)
-        for column in range(self._most):
+        self._reserve_empty_columns(max((column + span for _, _, column, span in cells), default=columns), columns)
+        for column in range(self._max_columns):
             self._grid.setColumnStretch(column, 1 if column < columns else 0)
         self.updateGeometry()
 
-    def _hold_free(self, taken: int, columns: int) -> None:
+    def _reserve_empty_columns(self, used: int, columns: int) -> None:
         """Put a filler in the unused columns; otherwise the grid drops their gaps and widens the other columns."""
-        if self._rest is not None:
-            self._grid.removeWidget(self._rest)
-        if taken < columns:
-            self._rest = self._rest or QWidget(self)
-            self._grid.addWidget(self._rest, 0, taken, 1, columns - taken)
+        if self._filler is not None:
+            self._grid.removeWidget(self._filler)
+        if used < columns:
+            self._filler = self._filler or QWidget(self)
+            self._grid.addWidget(self._filler, 0, used, 1, columns - used)
 
-    def _needs(self, shown: list[tuple[QWidget, int]], columns: int) -> int:
-        widths = [self._least] * columns
-        for widget, _, column, span in _places(shown, columns):
+    def _required_width(self, visible: list[tuple[QWidget, int]], columns: int) -> int:
+        widths = [self._min_width] * columns
+        for widget, _, column, span in _assign_cells(visible, columns):
             widths[column] = max(widths[column], widget.minimumSizeHint().width() // span)
         return sum(widths) + self._grid.horizontalSpacing() * (columns - 1)
 
     def minimumSizeHint(self) -> QSize:
         """Request the width of a single column."""
-        narrow = max((widget.minimumSizeHint().width() for widget, _ in self._items), default=0)
-        return QSize(narrow, self._grid.minimumSize().height())
+        column_width = max((widget.minimumSizeHint().width() for widget, _ in self._items), default=0)
+        return QSize(column_width, self._grid.minimumSize().height())
 
-    @guarded
+    @guard_exceptions
     def resizeEvent(self, event: QResizeEvent) -> None:
         """Rearrange the widgets for the new width."""
         super().resizeEvent(event)
-        self.arrange()
+        self.arrange_widgets()
 
 
-def _is_put_away(widget: QWidget) -> bool:
+def _is_explicitly_hidden(widget: QWidget) -> bool:
     """Return whether the widget was hidden on purpose; ``isHidden`` is also true before it is first shown."""
     return widget.isHidden() and widget.testAttribute(Qt.WidgetAttribute.WA_WState_ExplicitShowHide)
 
 
-def _places(shown: list[tuple[QWidget, int]], columns: int) -> list[tuple[QWidget, int, int, int]]:
+def _assign_cells(visible: list[tuple[QWidget, int]], columns: int) -> list[tuple[QWidget, int, int, int]]:
     """Return each widget with its row, column and span."""
-    places, taken = [], 0
-    for widget, wanted in shown:
-        span = min(wanted, columns)
-        if taken % columns + span > columns:
-            taken += columns - taken % columns
-        places.append((widget, *divmod(taken, columns), span))
-        taken += span
-    return places
+    cells, used = [], 0
+    for widget, requested_span in visible:
+        span = min(requested_span, columns)
+        if used % columns + span > columns:
+            used += columns - used % columns
+        cells.append((widget, *divmod(used, columns), span))
+        used += span
+    return cells

@@ -5,7 +5,7 @@ from __future__ import annotations
 from PySide6.QtWidgets import QApplication, QTableView
 
 
-def commit_cell() -> None:
+def commit_cell_editor() -> None:
     """Commit the open cell editor as if it had lost focus."""
     editor = QApplication.focusWidget()
     if editor is None or not editor.property("cell"):

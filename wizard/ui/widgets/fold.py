@@ -5,17 +5,17 @@ from __future__ import annotations
 from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QHBoxLayout, QVBoxLayout, QWidget
 
-from wizard.ui.widgets.base import button
+from wizard.ui.widgets.base import create_button
 
 
-class Fold(QWidget):
+class CollapsibleSection(QWidget):
     """A link-style title that expands or collapses the content below it."""
 
     toggled = Signal(bool)
 
-    def __init__(self, words: str, *, name: str = "") -> None:
+    def __init__(self, title: str, *, name: str = "") -> None:
         super().__init__()
-        self.button = button("", "link", name=name)
+        self.button = create_button("", "link", name=name)
         self.button.setCheckable(True)
         self.button.toggled.connect(self._on_toggled)
         self.column = QVBoxLayout(self)
@@ -25,26 +25,26 @@ class Fold(QWidget):
         row.addWidget(self.button)
         row.addStretch(1)
         self.column.addLayout(row)
-        self.inner = QWidget()
-        self.body = QVBoxLayout(self.inner)
+        self.content = QWidget()
+        self.body = QVBoxLayout(self.content)
         self.body.setContentsMargins(0, 0, 0, 0)
         self.body.setSpacing(10)
-        self.inner.hide()
-        self.column.addWidget(self.inner)
-        self._words = ""
-        self.say(words)
+        self.content.hide()
+        self.column.addWidget(self.content)
+        self._title = ""
+        self.set_title(title)
 
     @property
     def is_open(self) -> bool:
         """Whether the section is expanded."""
         return self.button.isChecked()
 
-    def say(self, words: str) -> None:
-        self._words = words
-        self.button.setText(f"{'▾' if self.is_open else '▸'} {words}")
-        self.button.setAccessibleName(words)
+    def set_title(self, title: str) -> None:
+        self._title = title
+        self.button.setText(f"{'▾' if self.is_open else '▸'} {title}")
+        self.button.setAccessibleName(title)
 
-    def _on_toggled(self, opened: bool) -> None:
-        self.inner.setVisible(opened)
-        self.say(self._words)
-        self.toggled.emit(opened)
+    def _on_toggled(self, expanded: bool) -> None:
+        self.content.setVisible(expanded)
+        self.set_title(self._title)
+        self.toggled.emit(expanded)

@@ -8,9 +8,9 @@ from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QFrame, QHBoxLayout, QVBoxLayout
 
 from wizard.model.text import Text
-from wizard.ui.widgets.base import label, set_property
-from wizard.ui.widgets.origin import Origin
-from wizard.ui.widgets.terms import TermButton
+from wizard.ui.widgets.base import create_label, set_style_property
+from wizard.ui.widgets.origin import SourceLabel
+from wizard.ui.widgets.terms import GlossaryButton
 
 
 class Notice(QFrame):
@@ -24,24 +24,24 @@ class Notice(QFrame):
         self.body = layout = QVBoxLayout(self)
         layout.setContentsMargins(12, 8, 12, 8)
         layout.setSpacing(2)
-        self._head, self._text = label("", "label", wrap=True), label("", wrap=True)
-        self._source = Origin()
+        self._heading, self._text = create_label("", "label", wrap=True), create_label("", wrap=True)
+        self._source = SourceLabel()
         row = QHBoxLayout()
-        row.addWidget(self._head, 1)
-        self.about = TermButton()
-        row.addWidget(self.about, 0, Qt.AlignmentFlag.AlignTop)
+        row.addWidget(self._heading, 1)
+        self.glossary_button = GlossaryButton()
+        row.addWidget(self.glossary_button, 0, Qt.AlignmentFlag.AlignTop)
         layout.addLayout(row)
-        for part in (self._text, self._source):
-            layout.addWidget(part)
-        self.tell(level, heading, text, source, terms)
+        for widget in (self._text, self._source):
+            layout.addWidget(widget)
+        self.set_message(level, heading, text, source, terms)
 
-    def tell(self, level: str, heading: str, text: str, source: str = "", terms: Sequence[Text] = ()) -> None:
+    def set_message(self, level: str, heading: str, text: str, source: str = "", terms: Sequence[Text] = ()) -> None:
         """Replace the level, heading, text, source and glossary terms."""
         self.setAccessibleName(f"{heading} {text}")
-        set_property(self, "level", level)
-        set_property(self._head, "level", level if level != "advice" else "good")
-        for part, words in ((self._head, heading), (self._text, text)):
-            part.setText(words)
-            part.setVisible(bool(words))
-        self._source.tell(("", source))
-        self.about.tell(*terms)
+        set_style_property(self, "level", level)
+        set_style_property(self._heading, "level", level if level != "advice" else "good")
+        for widget, content in ((self._heading, heading), (self._text, text)):
+            widget.setText(content)
+            widget.setVisible(bool(content))
+        self._source.show_sources(("", source))
+        self.glossary_button.set_texts(*terms)

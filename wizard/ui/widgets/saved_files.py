@@ -8,11 +8,11 @@ from PySide6.QtCore import Qt, Signal
 from PySide6.QtWidgets import QHBoxLayout, QWidget
 
 from wizard.ui.text.i18n import tr
-from wizard.ui.widgets.base import button
+from wizard.ui.widgets.base import create_button
 from wizard.ui.widgets.notice import Notice
 
 
-class Written(QWidget):
+class SavedFilesNotice(QWidget):
     """Lists saved files; hidden when there are none."""
 
     folder_requested = Signal(object)
@@ -22,7 +22,7 @@ class Written(QWidget):
         self._folder: Path | None = None
         self.notice = Notice()
         self.notice.setObjectName("-".join(filter(None, ("written", name))))
-        self.open_button = button(tr("Open folder"), name="-".join(filter(None, ("open-folder", name))))
+        self.open_button = create_button(tr("Open folder"), name="-".join(filter(None, ("open-folder", name))))
         self.open_button.clicked.connect(lambda: self.folder_requested.emit(self._folder))
         row = QHBoxLayout(self)
         row.setContentsMargins(0, 0, 0, 0)
@@ -30,9 +30,9 @@ class Written(QWidget):
         row.addWidget(self.open_button, 0, Qt.AlignmentFlag.AlignVCenter)
         self.hide()
 
-    def tell(self, heading: str, *paths: Path, then: str = "", level: str = "advice") -> None:
+    def show_files(self, heading: str, *paths: Path, next_step: str = "", level: str = "advice") -> None:
         """List ``paths`` under a heading, followed by the ``next_step`` for the user."""
         self.setVisible(bool(paths))
         if paths:
             self._folder = paths[0].parent
-            self.notice.tell(level, heading, "\n".join([*map(str, paths), *filter(None, [then])]))
+            self.notice.set_message(level, heading, "\n".join([*map(str, paths), *filter(None, [next_step])]))

@@ -9,19 +9,19 @@ from PySide6.QtCore import Qt
 from PySide6.QtGui import QAccessible, QWheelEvent
 from PySide6.QtWidgets import QFrame, QScrollArea, QWidget
 
-from wizard.ui.text.screen_reader import read_as
-from wizard.ui.widgets.base import there
+from wizard.ui.text.screen_reader import set_accessible_role
+from wizard.ui.widgets.base import not_none
 
-_PAUSE: Final = 0.4
+_WHEEL_TIMEOUT_SECONDS: Final = 0.4
 """Time without wheel events after which a scroll gesture counts as finished."""
 
 if TYPE_CHECKING:
-    _ReadAsWidget = QScrollArea
+    _PlainAccessibleScrollArea = QScrollArea
 else:
-    _ReadAsWidget = type("QWidget", (QScrollArea,), {})
+    _PlainAccessibleScrollArea = type("QWidget", (QScrollArea,), {})
 
 
-class ScrollArea(_ReadAsWidget):
+class ScrollArea(_PlainAccessibleScrollArea):
     """Replaces ``QScrollArea``, which crashes when a screen reader requests a hidden scroll bar.
 
     A screen reader counts the children, then requests each one. ``QAccessibleAbstractScrollArea::child`` only knows
@@ -46,29 +46,29 @@ class ScrollPage(ScrollArea):
         self.setHorizontalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
         self.setVerticalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOn)
         self.setFocusPolicy(Qt.FocusPolicy.NoFocus)
-        self.verticalScrollBar().rangeChanged.connect(self._on_range)
+        self.verticalScrollBar().rangeChanged.connect(self._on_range_changed)
         self.verticalScrollBar().setEnabled(False)
-        self._turned = 0.0
+        self._last_wheel_time = 0.0
 
     @property
-    def turning(self) -> bool:
+    def is_wheel_scrolling(self) -> bool:
         """Whether a wheel gesture is currently scrolling the page."""
-        return monotonic() - self._turned < _PAUSE
+        return monotonic() - self._last_wheel_time < _WHEEL_TIMEOUT_SECONDS
 
     def wheelEvent(self, event: QWheelEvent) -> None:
         """Scroll and record the time, so that the gesture continues over any widget that passes under the pointer."""
         super().wheelEvent(event)
-        self._turned = monotonic()
+        self._last_wheel_time = monotonic()
 
     def setWidget(self, widget: QWidget) -> None:
         """Set the content, with a transparent background: Qt paints an opaque widget and its children twice."""
         # Orca skips a widget without a role and reads every label of a panel. For a layered pane it reads only the
         # name.
-        read_as(widget, QAccessible.Role.LayeredPane)
+        set_accessible_role(widget, QAccessible.Role.LayeredPane)
         widget.setAccessibleName(self.accessibleName())
         super().setWidget(widget)
-        for part in (self.viewport(), widget):
-            part.setAutoFillBackground(False)
+        for child in (self.viewport(), widget):
+            child.setAutoFillBackground(False)
 
     def setAccessibleName(self, name: str) -> None:
         """Name the page and its content; screen readers announce the name first when the focus enters the page."""
@@ -76,11 +76,11 @@ class ScrollPage(ScrollArea):
         if (inner := self.widget()) is not None:
             inner.setAccessibleName(name)
 
-    def keep_narrow(self, widest: int) -> None:
+    def limit_content_width(self, max_width: int) -> None:
         """Limit the content to ``max_width`` and centre it in wider windows."""
-        there(self.widget()).setMaximumWidth(widest)
+        not_none(self.widget()).setMaximumWidth(max_width)
         self.setAlignment(Qt.AlignmentFlag.AlignHCenter | Qt.AlignmentFlag.AlignTop)
 
-    def _on_range(self, least: int, most: int) -> None:
+    def _on_range_changed(self, minimum: int, maximum: int) -> None:
         # A disabled scroll bar is not drawn.
-        self.verticalScrollBar().setEnabled(most > least)
+        self.verticalScrollBar().setEnabled(maximum > minimum)

@@ -6,7 +6,7 @@ from PySide6.QtCore import Qt
 from PySide6.QtGui import QKeyEvent
 from PySide6.QtWidgets import QApplication, QStackedWidget, QWidget
 
-from wizard.ui.runtime.scheduler import Steps, made_behind, set_stage
+from wizard.ui.runtime.scheduler import WorkSteps, build_in_background, show_in_background
 
 
 class PageStack(QStackedWidget):
@@ -14,20 +14,20 @@ class PageStack(QStackedWidget):
 
     def __init__(self) -> None:
         super().__init__()
-        self.typed: list[QKeyEvent] = []
+        self.buffered_keys: list[QKeyEvent] = []
         self.setFocusPolicy(Qt.FocusPolicy.NoFocus)
         # A stacked widget shows its first page immediately, so start with an empty one and not a half-built page.
         self.addWidget(QWidget())
 
-    def set_stage(self, page: QWidget) -> None:
+    def stage_page(self, page: QWidget) -> None:
         """Add a page so that it can be built behind the current one."""
         self.addWidget(page)
-        set_stage(page, self.contentsRect())
+        show_in_background(page, self.contentsRect())
 
-    def making(self, page: QWidget, steps: Steps) -> Steps:
+    def build_page_in_steps(self, page: QWidget, steps: WorkSteps) -> WorkSteps:
         """Add a page and run its build steps behind the current one."""
         self.addWidget(page)
-        yield from made_behind(page, self.contentsRect(), steps)
+        yield from build_in_background(page, self.contentsRect(), steps)
 
     def show_page(self, page: QWidget) -> None:
         """Switch to a page that has been built."""
@@ -36,29 +36,29 @@ class PageStack(QStackedWidget):
         # From here on the page provides the accessible name.
         self.setAccessibleName("")
 
-    def await_page(self, name: str) -> None:
+    def buffer_keys(self, name: str) -> None:
         """Buffer key events until the page is ready."""
-        self.typed.clear()
+        self.buffered_keys.clear()
         self.setAccessibleName(name)
         self.setFocus(Qt.FocusReason.OtherFocusReason)
 
-    def hand_on(self) -> None:
+    def replay_keys(self) -> None:
         """Send the buffered keys to the focused widget."""
-        keys, self.typed = self.typed, []
+        keys, self.buffered_keys = self.buffered_keys, []
         for key in keys:
             if (target := self.window().focusWidget()) is not None:
                 QApplication.sendEvent(target, key)
 
-    def take_over(self, other: PageStack) -> None:
+    def replay_keys_from(self, other: PageStack) -> None:
         """Adopt the buffered keys of a replaced stack, and replay them unless this stack is still buffering."""
-        self.typed = other.typed + self.typed
+        self.buffered_keys = other.buffered_keys + self.buffered_keys
         if not self.hasFocus():
-            self.hand_on()
+            self.replay_keys()
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
         """Buffer all keys except Escape while a page is pending."""
         if self.hasFocus() and event.key() != Qt.Key.Key_Escape:
-            self.typed.append(event.clone())
+            self.buffered_keys.append(event.clone())
         else:
             super().keyPressEvent(event)
 

@@ -8,33 +8,33 @@ from itertools import pairwise
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QLayout, QScrollArea, QWidget
 
-from wizard.ui.widgets.base import held, there
+from wizard.ui.widgets.base import layout_item_contents, not_none
 
 
-def put_in_order(page: QWidget) -> None:
+def set_visual_tab_order(page: QWidget) -> None:
     """Make Tab follow the page's layout, visiting each field before its glossary button."""
-    for before, after in pairwise((page, *_stops(page))):
+    for before, after in pairwise((page, *_tab_stops(page))):
         QWidget.setTabOrder(before, after)
 
 
-def _stops(part: QWidget) -> Iterator[QWidget]:
+def _tab_stops(widget: QWidget) -> Iterator[QWidget]:
     """Yield the tab stops within a widget."""
-    if part.focusPolicy() & Qt.FocusPolicy.TabFocus:
-        yield part
-    layout = part.layout()
-    if isinstance(part, QScrollArea) and part.widget() is not None:
-        yield from _stops(there(part.widget()))
+    if widget.focusPolicy() & Qt.FocusPolicy.TabFocus:
+        yield widget
+    layout = widget.layout()
+    if isinstance(widget, QScrollArea) and widget.widget() is not None:
+        yield from _tab_stops(not_none(widget.widget()))
     elif layout is not None:
-        found = list(_in_layout(layout))
+        stops = list(_layout_tab_stops(layout))
         # A widget with a focus proxy is a form field: its control comes before its glossary button.
-        answers = part.focusProxy() is not None
-        yield from sorted(found, key=lambda stop: answers and stop.property("role") == "term")
+        is_field = widget.focusProxy() is not None
+        yield from sorted(stops, key=lambda stop: is_field and stop.property("role") == "term")
 
 
-def _in_layout(layout: QLayout) -> Iterator[QWidget]:
+def _layout_tab_stops(layout: QLayout) -> Iterator[QWidget]:
     for number in range(layout.count()):
-        widget, inner = held(there(layout.itemAt(number)))
+        widget, child_layout = layout_item_contents(not_none(layout.itemAt(number)))
         if widget is not None:
-            yield from _stops(widget)
-        elif inner is not None:
-            yield from _in_layout(inner)
+            yield from _tab_stops(widget)
+        elif child_layout is not None:
+            yield from _layout_tab_stops(child_layout)

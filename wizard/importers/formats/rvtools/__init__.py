@@ -11,28 +11,28 @@ from collections.abc import Mapping
 from dataclasses import replace
 from typing import Any
 
-from wizard.importers.columns.amounts import Sizes
-from wizard.importers.columns.cells import Sheet, squash
-from wizard.importers.columns.headings import bare, forms
-from wizard.importers.files.tables import Source, Table
-from wizard.importers.formats import Format, Match
+from wizard.importers.columns.amounts import SizeParser
+from wizard.importers.columns.cells import FieldSheet, normalise_heading
+from wizard.importers.columns.headings import heading_variants, split_unit
+from wizard.importers.files.tables import ImportSource, RawTable
+from wizard.importers.formats import FormatMatch, InventoryFormat
 from wizard.importers.formats.rvtools import checks, hosts, rows, storage
-from wizard.importers.formats.rvtools.rows import Record
-from wizard.importers.inventory.equipment import PORTS
-from wizard.importers.inventory.guests import note_left_out, plain_name, short_name
-from wizard.importers.inventory.merging import Audit, FoundGuest, FoundHost, Part, key
+from wizard.importers.formats.rvtools.rows import VmRecord
+from wizard.importers.inventory.equipment import PORT_COLUMNS
+from wizard.importers.inventory.guests import note_excluded_rows, sanitise_name, short_host_name
+from wizard.importers.inventory.merging import ImportAudit, ImportedGuest, ImportedHost, InventoryPart, hashed_key
 from wizard.model.faults import FileFault
 from wizard.model.inventory import Guest, SourceFile
-from wizard.model.progress import counted, stage
+from wizard.model.progress import iter_with_progress, progress_stage
 from wizard.model.text import Text
-from wizard.model.understood import Understood
+from wizard.model.understood import TableInterpretation
 from wizard.model.units import MIB
 
 _NAME = "RVTools"
-_OTHER_UNITS = ("gb", "gib", "tb", "tib")
+_CONVERTED_UNITS = ("gb", "gib", "tb", "tib")
 
-_META = {"version": ("rvtoolsversion",), "created": ("xlsxcreationdatetime",)}
-_FIELDS: Mapping[str, Mapping[str, tuple[str, ...]]] = {
+_METADATA_FIELDS = {"version": ("rvtoolsversion",), "created": ("xlsxcreationdatetime",)}
+_FIELDS_BY_SHEET: Mapping[str, Mapping[str, tuple[str, ...]]] = {
     "vinfo": rows.VINFO,
     "vcpu": rows.VCPU,
     "vmemory": rows.VMEMORY,
@@ -41,14 +41,14 @@ _FIELDS: Mapping[str, Mapping[str, tuple[str, ...]]] = {
     "vsnapshot": storage.VSNAPSHOT,
     "vdatastore": storage.VDATASTORE,
     "vhost": hosts.VHOST,
-    "vnic": PORTS,
+    "vnic": PORT_COLUMNS,
     "vusb": rows.VUSB,
-    "vmetadata": _META,
+    "vmetadata": _METADATA_FIELDS,
 }
 
-_NOT_OURS = "moid"
+_FOREIGN_HEADING = "moid"
 """A heading that identifies the vInfo sheet of another tool."""
-_TAB = re.compile(r"tab(d?v[a-z]+)")
+_SHEET_IN_FILE_NAME = re.compile(r"tab(d?v[a-z]+)")
 """The sheet name within a file name, which may also contain a customer name or a date."""
 # Headings that identify the sheet of a CSV file whose name does not.
 _SIGNATURES = (
@@ -58,37 +58,44 @@ _SIGNATURES = (
 )
 
 
-def csv_sheet(path_name: str, headings: tuple[str, ...]) -> str | None:
+def identify_csv_sheet(path_name: str, headings: tuple[str, ...]) -> str | None:
     """Identify the sheet in a CSV file by its RVTools file name or its headings."""
-    if named := _TAB.search(path_name.casefold()):
+    if named := _SHEET_IN_FILE_NAME.search(path_name.casefold()):
         return named[1]
-    squashed = {form for heading in headings for form, _ in forms(heading)}
-    if "vinfovmname" in squashed:
+    normalised = {form for heading in headings for form, _ in heading_variants(heading)}
+    if "vinfovmname" in normalised:
         return "vinfo"
-    return next((sheet for sheet, signs in _SIGNATURES if signs <= squashed), None)
+    return next((sheet for sheet, signature in _SIGNATURES if signature <= normalised), None)
 
 
-_KNOWN = {sheet: {name for names in fields.values() for name in names} for sheet, fields in _FIELDS.items()}
+_KNOWN_HEADINGS = {
+    sheet: {name for names in fields.values() for name in names} for sheet, fields in _FIELDS_BY_SHEET.items()
+}
 
 
-def reads(sheet: str, heading: str) -> bool:
+def uses_column(sheet: str, heading: str) -> bool:
     """Whether a column is imported or identifies the tool that wrote the sheet."""
-    return any(form.removeprefix(sheet) in _KNOWN[sheet] or form == _NOT_OURS for form, _ in forms(heading))
+    return any(
+        form.removeprefix(sheet) in _KNOWN_HEADINGS[sheet] or form == _FOREIGN_HEADING
+        for form, _ in heading_variants(heading)
+    )
 
 
-def match(source: Source) -> Match:
+def match_source(source: ImportSource) -> FormatMatch:
     """Recognise RVTools by its vInfo sheet; Nutanix Collector has one too, with other headings."""
     table = source.tables.get("vinfo")
     if table is None:
-        return Match.NO
-    headings = {squash(heading) for heading in table.header}
+        return FormatMatch.NO
+    headings = {normalise_heading(heading) for heading in table.header}
     if not headings:
-        return Match.YES  # Named like the RVTools sheet; the import then reports that it is empty.
-    known = headings & {"vm", "vinfovmname"} or ({"vmname", "powerstate"} <= headings and _NOT_OURS not in headings)
-    return Match.YES if known else Match.NO
+        return FormatMatch.YES  # Named like the RVTools sheet; the import then reports that it is empty.
+    known = headings & {"vm", "vinfovmname"} or (
+        {"vmname", "powerstate"} <= headings and _FOREIGN_HEADING not in headings
+    )
+    return FormatMatch.YES if known else FormatMatch.NO
 
 
-def read(source: Source) -> Part:
+def read_source(source: ImportSource) -> InventoryPart:
     """Read an RVTools export.
 
     Raises
@@ -96,29 +103,33 @@ def read(source: Source) -> Part:
     FileFault
         If vInfo has no column for the guest name.
     """
-    audit = Audit(source.name)
-    sheets = {name: _sheet(_as_said(source, name), name) for name in _FIELDS if name in source.tables}
+    audit = ImportAudit(source.name)
+    sheets = {
+        name: _build_sheet(_apply_unit_overrides(source, name), name)
+        for name in _FIELDS_BY_SHEET
+        if name in source.tables
+    }
     vinfo = sheets["vinfo"]
-    if not vinfo.has("name"):
+    if not vinfo.has_field("name"):
         raise FileFault(source.name, [Text("the vInfo sheet has no heading for VM names: export it again")])
-    with stage(0, 0.3):
-        records, unnamed = rows.read_rows(vinfo, audit)
-    note_left_out(((record.row, record.excluded) for record in records), "vInfo", audit)
+    with progress_stage(0, 0.3):
+        records, unnamed = rows.read_vinfo_rows(vinfo, audit)
+    note_excluded_rows(((record.row, record.excluded) for record in records), "vInfo", audit)
     sized = [record for record in records if record.excluded is None]
-    with stage(0.3, 0.5):
-        rows.fill_compute(records, sheets.get("vcpu"), sheets.get("vmemory"), audit)
-    with stage(0.5, 0.7):
+    with progress_stage(0.3, 0.5):
+        rows.fill_cpu_and_memory(records, sheets.get("vcpu"), sheets.get("vmemory"), audit)
+    with progress_stage(0.5, 0.7):
         _add_storage(sheets, records, sized, audit)
         if "vusb" in sheets:
-            rows.note_devices(sheets["vusb"], records)
-        found_hosts = _hosts(sheets, sized, audit)
-    checks.note_doubts(sized, audit)
-    questions = checks.questions(sized, vinfo)
-    _note_sheets(sheets, audit)
-    version, created = _meta(sheets.get("vmetadata"))
-    with stage(0.7, 1):
-        guests = tuple(_guest(record, source.digest) for record in counted(records))
-    return Part(
+            rows.mark_usb_passthrough(sheets["vusb"], records)
+        found_hosts = _read_host_sheet(sheets, sized, audit)
+    checks.check_plausibility(sized, audit)
+    questions = checks.unit_questions(sized, vinfo)
+    _note_sheet_issues(sheets, audit)
+    version, created = _read_metadata(sheets.get("vmetadata"))
+    with progress_stage(0.7, 1):
+        guests = tuple(_build_guest(record, source.digest) for record in iter_with_progress(records))
+    return InventoryPart(
         file=SourceFile(name=source.name, format=_NAME, version=version),
         digest=source.digest,
         created=created,
@@ -127,28 +138,34 @@ def read(source: Source) -> Part:
         guests=guests,
         hosts=found_hosts,
         notes=tuple(audit.notes),
-        tables=(Understood("vInfo", (), questions=questions),) if questions else (),
+        tables=(TableInterpretation("vInfo", (), questions=questions),) if questions else (),
     )
 
 
-def _as_said(source: Source, name: str) -> Table:
+def _apply_unit_overrides(source: ImportSource, name: str) -> RawTable:
     """Return a sheet with the user's units added to its headings."""
     table = source.tables[name]
-    said = {bare(heading)[0]: heading for heading in source.given.values()} if name == "vinfo" else {}
-    return replace(table, header=tuple(said.get(squash(text), text) for text in table.header)) if said else table
+    overrides = (
+        {split_unit(heading)[0]: heading for heading in source.column_overrides.values()} if name == "vinfo" else {}
+    )
+    return (
+        replace(table, header=tuple(overrides.get(normalise_heading(text), text) for text in table.header))
+        if overrides
+        else table
+    )
 
 
-def _sheet(table: Table, name: str) -> Sheet:
-    return Sheet(_in_mebibytes(table), _FIELDS[name], name)
+def _build_sheet(table: RawTable, name: str) -> FieldSheet:
+    return FieldSheet(_convert_to_mib(table), _FIELDS_BY_SHEET[name], name)
 
 
-def _in_mebibytes(table: Table) -> Table:
+def _convert_to_mib(table: RawTable) -> RawTable:
     """Convert columns whose heading names GB or TB back to MiB, the unit of RVTools."""
     converted = {
-        at: (rest, Sizes((cells[at] for _, cells in table.rows if at < len(cells)), unit))
-        for at, heading in enumerate(table.header)
-        if heading.rstrip(" )]").casefold().endswith(_OTHER_UNITS)
-        for rest, unit in [bare(heading)]
+        index: (rest, SizeParser((cells[index] for _, cells in table.rows if index < len(cells)), unit))
+        for index, heading in enumerate(table.header)
+        if heading.rstrip(" )]").casefold().endswith(_CONVERTED_UNITS)
+        for rest, unit in [split_unit(heading)]
         if unit
     }
     if not converted:
@@ -156,70 +173,76 @@ def _in_mebibytes(table: Table) -> Table:
     rows = []
     for number, cells in table.rows:
         cells = list(cells)
-        for at, (_, sizes) in converted.items():
-            if at < len(cells) and (size := sizes.bytes(cells[at])) is not None:
-                cells[at] = float(size / MIB)
+        for index, (_, parser) in converted.items():
+            if index < len(cells) and (size := parser.parse_bytes(cells[index])) is not None:
+                cells[index] = float(size / MIB)
         rows.append((number, cells))
-    header = tuple(f"{converted[at][0]}mib" if at in converted else text for at, text in enumerate(table.header))
-    listed = ", ".join(table.header[at].strip() for at in converted)
-    note = Text("{headings}: read in the unit given in the heading", headings=listed[:200])
+    header = tuple(
+        f"{converted[index][0]}mib" if index in converted else text for index, text in enumerate(table.header)
+    )
+    headings = ", ".join(table.header[index].strip() for index in converted)
+    note = Text("{headings}: read in the unit given in the heading", headings=headings[:200])
     return replace(table, header=header, rows=tuple(rows), notes=(*table.notes, note))
 
 
-def _add_storage(sheets: Mapping[str, Sheet], records: list[Record], sized: list[Record], audit: Audit) -> None:
+def _add_storage(
+    sheets: Mapping[str, FieldSheet], records: list[VmRecord], sized: list[VmRecord], audit: ImportAudit
+) -> None:
     if "vdisk" in sheets:
         storage.add_disks(sheets["vdisk"], records, audit)
     if "vpartition" in sheets:
         storage.add_partitions(sheets["vpartition"], records, audit)
-    storage.note_storage(sized, audit)
+    storage.note_storage_fallbacks(sized, audit)
     if "vsnapshot" in sheets:
         storage.note_snapshots(sheets["vsnapshot"], records, audit)
     if "vdatastore" in sheets:
         storage.note_datastores(sheets["vdatastore"], sized, audit)
 
 
-def _hosts(sheets: Mapping[str, Sheet], sized: list[Record], audit: Audit) -> tuple[FoundHost, ...] | None:
+def _read_host_sheet(
+    sheets: Mapping[str, FieldSheet], sized: list[VmRecord], audit: ImportAudit
+) -> tuple[ImportedHost, ...] | None:
     if "vhost" not in sheets:
         return None
-    found = hosts.read_hosts(sheets["vhost"], sheets.get("vnic"), audit)
-    if found:
+    found_hosts = hosts.read_hosts(sheets["vhost"], sheets.get("vnic"), audit)
+    if found_hosts:
         hosts.note_missing_hosts(sheets["vhost"], sized, audit)
-    return found
+    return found_hosts
 
 
-def _note_sheets(sheets: Mapping[str, Sheet], audit: Audit) -> None:
+def _note_sheet_issues(sheets: Mapping[str, FieldSheet], audit: ImportAudit) -> None:
     for sheet in sheets.values():
-        audit.take(sheet)
-    missing = [_SPELLED[name] for name in ("vdisk", "vhost") if not len(sheets.get(name, ()))]
+        audit.add_sheet_notes(sheet)
+    missing = [_SHEET_LABELS[name] for name in ("vdisk", "vhost") if not len(sheets.get(name, ()))]
     if missing:
         audit.add("info", "", Text("the export has no rows in {sheets}", sheets=", ".join(missing)))
     if not len(sheets["vinfo"]):
         audit.add("warning", "vInfo", Text("the sheet has headings but no VMs"))
-    sizes = ("memory", "provisioned", "used", "total_disk", "capacity")
-    headings = {sheet.heading(name) for sheet in sheets.values() for name in sizes}
-    megabytes = sorted(heading for heading in headings if squash(heading).endswith("mb"))
+    size_fields = ("memory", "provisioned", "used", "total_disk", "capacity")
+    headings = {sheet.heading(name) for sheet in sheets.values() for name in size_fields}
+    megabytes = sorted(heading for heading in headings if normalise_heading(heading).endswith("mb"))
     if megabytes:
         audit.add("info", "", Text("{headings}: RVTools writes MB but means MiB", headings=", ".join(megabytes)))
 
 
-_SPELLED = {"vdisk": "vDisk", "vhost": "vHost"}
+_SHEET_LABELS = {"vdisk": "vDisk", "vhost": "vHost"}
 
 
-def _meta(sheet: Sheet | None) -> tuple[str | None, str | None]:
+def _read_metadata(sheet: FieldSheet | None) -> tuple[str | None, str | None]:
     for row in sheet or ():
         return (sheet.text(row, "version"), sheet.text(row, "created")) if sheet else (None, None)
     return None, None
 
 
-def _guest(record: Record, digest: str) -> FoundGuest:
+def _build_guest(record: VmRecord, digest: str) -> ImportedGuest:
     identity = None
     if record.uuid:
-        identity = key("uuid", record.uuid)
+        identity = hashed_key("uuid", record.uuid)
     elif record.vcenter and record.vm_id:
-        identity = key("id", record.vcenter, record.vm_id)
+        identity = hashed_key("id", record.vcenter, record.vm_id)
     guest = Guest(
-        name=plain_name(record.name),
-        key=key("guest", record.vcenter, record.uuid or record.vm_id or f"{digest}/{record.row}"),
+        name=sanitise_name(record.name),
+        key=hashed_key("guest", record.vcenter, record.uuid or record.vm_id or f"{digest}/{record.row}"),
         power=record.power,
         vcpus=record.vcpus,
         memory_bytes=record.memory,
@@ -228,28 +251,28 @@ def _guest(record: Record, digest: str) -> FoundGuest:
         disk_bytes=storage.disk_bytes(record),
         os=record.os,
         cluster=record.cluster or None,
-        host=short_name(record.host) or None,
+        host=short_host_name(record.host) or None,
         obstacles=tuple(sorted(record.obstacles)),
-        **_use(record),
+        **_utilisation_fields(record),
     )
-    return FoundGuest(guest, record.row, record.excluded, record.used, identity, record.vcenter)
+    return ImportedGuest(guest, record.row, record.excluded, record.used, identity, record.vcenter)
 
 
-def _use(record: Record) -> dict[str, Any]:
+def _utilisation_fields(record: VmRecord) -> dict[str, Any]:
     """Return the utilisation of a running guest at the time of the export."""
     if record.power != "on" or (record.cpu_percent is None and record.memory_used is None):
         return {}
-    held = record.memory_used and min(record.memory_used, record.memory or record.memory_used)
-    return {"cpu_percent": record.cpu_percent, "memory_used_bytes": held, "measured_days": 0}
+    memory_used = record.memory_used and min(record.memory_used, record.memory or record.memory_used)
+    return {"cpu_percent": record.cpu_percent, "memory_used_bytes": memory_used, "measured_days": 0}
 
 
-FORMAT = Format(
+FORMAT = InventoryFormat(
     name=Text("RVTools"),
-    endings=("xlsx", "csv"),
-    match=match,
-    read=read,
-    lacks=Text("RVTools does not measure IOPS: enter them for I/O-intensive VMs"),
-    sheets=frozenset(_FIELDS),
-    reads=reads,
-    csv_sheet=csv_sheet,
+    extensions=("xlsx", "csv"),
+    match=match_source,
+    read=read_source,
+    missing_data=Text("RVTools does not measure IOPS: enter them for I/O-intensive VMs"),
+    sheets=frozenset(_FIELDS_BY_SHEET),
+    uses_column=uses_column,
+    csv_sheet=identify_csv_sheet,
 )

@@ -6,12 +6,12 @@ from collections import defaultdict
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
 
-from wizard.importers.columns.cells import Row, Sheet, truth
-from wizard.importers.formats.rvtools.rows import PLACE, Index, Record, mib
-from wizard.importers.inventory.merging import Audit, Level
+from wizard.importers.columns.cells import FieldSheet, SheetRow, parse_bool
+from wizard.importers.formats.rvtools.rows import GUEST_KEY_COLUMNS, VmRecord, VmRecordIndex, mib_to_bytes
+from wizard.importers.inventory.merging import AuditLevel, ImportAudit
 from wizard.model.text import Text
 
-VDISK = PLACE | {
+VDISK = GUEST_KEY_COLUMNS | {
     "capacity": ("capacitymib", "capacitymb", "capacity"),
     "path": ("path", "diskpath"),
     "raw": ("raw",),
@@ -20,12 +20,14 @@ VDISK = PLACE | {
     "sharing": ("sharingmode",),
     "bus": ("sharedbus",),
 }
-VPARTITION = PLACE | {
+VPARTITION = GUEST_KEY_COLUMNS | {
     "disk_key": ("diskkey",),
     "capacity": ("capacitymib", "capacitymb", "capacity"),
     "consumed": ("consumedmib", "consumedmb", "consumed"),
 }
-VSNAPSHOT = PLACE | {"size": ("sizemibtotal", "sizembtotal", "sizemib", "sizemb", "sizemibvmsn", "sizembvmsn")}
+VSNAPSHOT = GUEST_KEY_COLUMNS | {
+    "size": ("sizemibtotal", "sizembtotal", "sizemib", "sizemb", "sizemibvmsn", "sizembvmsn")
+}
 VDATASTORE: Mapping[str, tuple[str, ...]] = {
     "size": ("capacitymib", "capacitymb"),
     "hosts": ("#hosts",),
@@ -33,42 +35,42 @@ VDATASTORE: Mapping[str, tuple[str, ...]] = {
     "type": ("type",),
 }
 
-_SNAPSHOTS_WORTH_A_WORD = 20
+_SNAPSHOT_WARNING_DIVISOR = 20
 """Warn when snapshots exceed the used space divided by this number."""
 
 
 @dataclass
-class _Disks:
+class _DiskTally:
     """Bytes and row numbers by kind of audit note, collected while summing the vDisk rows."""
 
     bytes: dict[str, int] = field(default_factory=lambda: defaultdict(int))
     rows: dict[str, list[int]] = field(default_factory=lambda: defaultdict(list))
-    owners: dict[tuple[str, ...], tuple[Record, bool]] = field(default_factory=dict)
+    owners: dict[tuple[str, ...], tuple[VmRecord, bool]] = field(default_factory=dict)
 
-    def note(self, what: str, row: Row, capacity: int = 0) -> None:
-        self.rows[what].append(row.number)
-        self.bytes[what] += capacity
+    def count_row(self, kind: str, row: SheetRow, capacity: int = 0) -> None:
+        self.rows[kind].append(row.number)
+        self.bytes[kind] += capacity
 
 
-def add_disks(sheet: Sheet, records: list[Record], audit: Audit) -> None:
+def add_disks(sheet: FieldSheet, records: list[VmRecord], audit: ImportAudit) -> None:
     """Add the virtual disks to their guests, a disk that several guests share to the first of them only."""
-    found = _Disks()
-    index = Index(records)
+    tally = _DiskTally()
+    index = VmRecordIndex(records)
     for row in sheet:
-        record = index.find(sheet, row)
-        capacity = mib(sheet.number(row, "capacity"))
+        record = index.find_record(sheet, row)
+        capacity = mib_to_bytes(sheet.number(row, "capacity"))
         if record is None:
-            found.note("stranger", row)
+            tally.count_row("stranger", row)
         elif capacity is None:
-            found.note("unknown", row)
+            tally.count_row("unknown", row)
         elif record.excluded is not None:
-            found.note("left_out", row, capacity)
+            tally.count_row("left_out", row, capacity)
         else:
-            _add_disk(sheet, row, record, capacity, found)
-    for what, text in _DISK_NOTES.items():
-        if rows := found.rows[what]:
+            _add_disk(sheet, row, record, capacity, tally)
+    for kind, text in _DISK_NOTES.items():
+        if rows := tally.rows[kind]:
             audit.add(
-                _DISK_LEVELS.get(what, "warning"), "vDisk", text.filled(count=len(rows), amount=found.bytes[what]), rows
+                _DISK_LEVELS.get(kind, "warning"), "vDisk", text.filled(count=len(rows), amount=tally.bytes[kind]), rows
             )
 
 
@@ -89,62 +91,62 @@ _DISK_NOTES = {
     "unknown": Text("disks without a readable capacity, not counted: {count}"),
     "stranger": Text("rows matching no VM or several VMs in vInfo, not counted: {count}"),
 }
-_DISK_LEVELS: dict[str, Level] = {"virtual": "info", "independent": "info", "left_out": "info"}
+_DISK_LEVELS: dict[str, AuditLevel] = {"virtual": "info", "independent": "info", "left_out": "info"}
 
 
-def _add_disk(sheet: Sheet, row: Row, record: Record, capacity: int, found: _Disks) -> None:
+def _add_disk(sheet: FieldSheet, row: SheetRow, record: VmRecord, capacity: int, tally: _DiskTally) -> None:
     if record.disk_rows is None:
         record.disk_rows = 0
     if path := (sheet.text(row, "path") or "").casefold():
         shared = _is_shared(sheet, row)
-        place = (record.vcenter, record.datacenter, path)
-        owner, owner_shares = found.owners.setdefault(place, (record, shared))
+        location = (record.vcenter, record.datacenter, path)
+        owner, owner_shares = tally.owners.setdefault(location, (record, shared))
         # Local datastores on two hosts may have the same name, so equal paths mean one disk only if the disk is not
         # known to be unshared.
-        mine = (*place, str(record.row))
-        if mine in found.owners or (owner is not record and (shared or owner_shares)):
-            found.note("repeated", row, capacity)
+        guest_key = (*location, str(record.row))
+        if guest_key in tally.owners or (owner is not record and (shared or owner_shares)):
+            tally.count_row("repeated", row, capacity)
             if owner is not record:
                 record.disk_repeated += capacity
                 owner.obstacles.add("shared-disk")
                 record.obstacles.add("shared-disk")
             return
-        found.owners[mine] = (record, shared)
+        tally.owners[guest_key] = (record, shared)
         if owner is not record:
-            found.note("same_path", row)
+            tally.count_row("same_path", row)
     record.disk_rows += capacity
-    if truth(sheet.cell(row, "raw")):
+    if parse_bool(sheet.cell(row, "raw")):
         physical = "physical" in (sheet.text(row, "raw_mode") or "").casefold()
-        found.note("physical" if physical else "virtual", row, capacity)
+        tally.count_row("physical" if physical else "virtual", row, capacity)
         record.obstacles.add("raw-mapping")
     if (sheet.text(row, "mode") or "").casefold().startswith("independent"):
-        found.note("independent", row, capacity)
+        tally.count_row("independent", row, capacity)
 
 
-def _is_shared(sheet: Sheet, row: Row) -> bool:
-    if not (sheet.has("sharing") or sheet.has("bus")):
+def _is_shared(sheet: FieldSheet, row: SheetRow) -> bool:
+    if not (sheet.has_field("sharing") or sheet.has_field("bus")):
         return True
     mode, bus = ((sheet.text(row, field) or "").casefold() for field in ("sharing", "bus"))
     return "multi" in mode or bus.startswith(("physical", "virtual"))
 
 
-def add_partitions(sheet: Sheet, records: list[Record], audit: Audit) -> None:
+def add_partitions(sheet: FieldSheet, records: list[VmRecord], audit: ImportAudit) -> None:
     """Add the file systems to their guests, once each: bind mounts list one under several paths."""
-    index = Index(records)
+    index = VmRecordIndex(records)
     seen: set[tuple[int, str, int | None, int | None]] = set()
     repeated: list[int] = []
     for row in sheet:
-        record = index.find(sheet, row)
+        record = index.find_record(sheet, row)
         if record is None:
             continue
-        capacity, consumed = mib(sheet.number(row, "capacity")), mib(sheet.number(row, "consumed"))
+        capacity, consumed = mib_to_bytes(sheet.number(row, "capacity")), mib_to_bytes(sheet.number(row, "consumed"))
         disk = sheet.text(row, "disk_key")
         if disk is not None:
-            one = (record.row, disk, capacity, consumed)
-            if one in seen:
+            file_system = (record.row, disk, capacity, consumed)
+            if file_system in seen:
                 repeated.append(row.number)
                 continue
-            seen.add(one)
+            seen.add(file_system)
         if capacity is not None:
             record.partitions = (record.partitions or 0) + capacity
         if consumed is not None:
@@ -154,7 +156,7 @@ def add_partitions(sheet: Sheet, records: list[Record], audit: Audit) -> None:
         audit.add("info", "vPartition", text, repeated)
 
 
-def disk_bytes(record: Record) -> int | None:
+def disk_bytes(record: VmRecord) -> int | None:
     """Return the total size of a guest's virtual disks, or None if it is unknown.
 
     Zero is accepted only for a diskless guest that has other files, because simulators write zero everywhere.
@@ -169,52 +171,56 @@ def disk_bytes(record: Record) -> int | None:
     return None if record.provisioned else record.partitions or None
 
 
-def used_bytes(record: Record) -> int | None:
+def used_bytes(record: VmRecord) -> int | None:
     """Return a guest's used space from vInfo, falling back to the usage of its file systems."""
     return record.used or record.consumed or record.used
 
 
-_STAND_INS: dict[Text, Callable[[Record], bool]] = {
-    Text("VMs without disk data in vInfo: {count}; the vDisk rows are added up"): lambda one: (
-        not one.total_disk and bool(one.disk_rows)
+_FALLBACK_NOTES: dict[Text, Callable[[VmRecord], bool]] = {
+    Text("VMs without disk data in vInfo: {count}; the vDisk rows are added up"): lambda record: (
+        not record.total_disk and bool(record.disk_rows)
     ),
     Text(
         "VMs without disk data: {count}; the file systems in vPartition are used instead, which gives a minimum"
-    ): lambda one: not one.total_disk and not one.disk_rows and not one.provisioned and bool(one.partitions),
+    ): lambda record: (
+        not record.total_disk and not record.disk_rows and not record.provisioned and bool(record.partitions)
+    ),
     Text(
         "VMs without a value for used space: {count}; the file system usage in vPartition ({amount:size}) is used "
         "instead"
-    ): lambda one: not one.used and bool(one.consumed),
+    ): lambda record: not record.used and bool(record.consumed),
 }
 
 
-def note_storage(sized: list[Record], audit: Audit) -> None:
+def note_storage_fallbacks(sized: list[VmRecord], audit: ImportAudit) -> None:
     """Report which storage figures were missing and which values replace them."""
-    for text, applies in _STAND_INS.items():
-        if those := [one for one in sized if applies(one)]:
-            amount = sum(one.consumed or 0 for one in those)
-            audit.add("info", "vInfo", text.filled(count=len(those), amount=amount))
-    both = [one for one in sized if one.total_disk and one.disk_rows]
-    total = sum(one.total_disk or 0 for one in both)
-    rows = sum((one.disk_rows or 0) + one.disk_repeated for one in both)
-    if abs(total - rows) * 100 > total:
+    for text, applies in _FALLBACK_NOTES.items():
+        if affected := [record for record in sized if applies(record)]:
+            amount = sum(record.consumed or 0 for record in affected)
+            audit.add("info", "vInfo", text.filled(count=len(affected), amount=amount))
+    both = [record for record in sized if record.total_disk and record.disk_rows]
+    total = sum(record.total_disk or 0 for record in both)
+    vdisk_total = sum((record.disk_rows or 0) + record.disk_repeated for record in both)
+    if abs(total - vdisk_total) * 100 > total:
         text = Text(
-            "the disks add up to {rows:size} but vInfo reports {total:size}; vInfo is used", rows=rows, total=total
+            "the disks add up to {rows:size} but vInfo reports {total:size}; vInfo is used",
+            rows=vdisk_total,
+            total=total,
         )
         audit.add("warning", "vDisk", text)
 
 
-def note_snapshots(sheet: Sheet, records: list[Record], audit: Audit) -> None:
+def note_snapshots(sheet: FieldSheet, records: list[VmRecord], audit: ImportAudit) -> None:
     """Warn about large snapshots: they are not permanent capacity and must be removed before migration."""
-    index = Index(records)
+    index = VmRecordIndex(records)
     size = 0
     for row in sheet:
-        record = index.find(sheet, row)
+        record = index.find_record(sheet, row)
         if record is not None and record.excluded is None:
             record.obstacles.add("snapshot")
-            size += mib(sheet.number(row, "size")) or 0
+            size += mib_to_bytes(sheet.number(row, "size")) or 0
     used = sum(used_bytes(record) or 0 for record in records if record.excluded is None)
-    if size * _SNAPSHOTS_WORTH_A_WORD > used:
+    if size * _SNAPSHOT_WARNING_DIVISOR > used:
         audit.add(
             "warning",
             "vSnapshot",
@@ -222,26 +228,28 @@ def note_snapshots(sheet: Sheet, records: list[Record], audit: Audit) -> None:
         )
 
 
-def note_datastores(sheet: Sheet, sized: list[Record], audit: Audit) -> None:
+def note_datastores(sheet: FieldSheet, sized: list[VmRecord], audit: ImportAudit) -> None:
     """Warn if the guests' figures include replicas or shared blocks."""
     if any((sheet.text(row, "type") or "").casefold() == "vsan" for row in sheet):
         text = Text("vSAN datastores found: Provisioned and In Use include vSAN’s replicas")
         audit.add("warning", "vDatastore", text)
     # Not imported as existing storage: every new design would then rely on an array that may be due for retirement.
     arrays = (row for row in sheet if (sheet.text(row, "type") or "").casefold().startswith(("vmfs", "nfs")))
-    if shared := sum(mib(sheet.number(row, "size")) or 0 for row in arrays if (sheet.number(row, "hosts") or 0) > 1):
+    if shared := sum(
+        mib_to_bytes(sheet.number(row, "size")) or 0 for row in arrays if (sheet.number(row, "hosts") or 0) > 1
+    ):
         text = Text(
             "the hosts share {size:size} of datastores: enter them as existing storage if they will be kept",
             size=shared,
         )
         audit.add("info", "vDatastore", text)
-    held = [size for row in sheet if (size := mib(sheet.number(row, "used"))) is not None]
+    datastore_usage = [size for row in sheet if (size := mib_to_bytes(sheet.number(row, "used"))) is not None]
     used = sum(record.used or 0 for record in sized)
-    if held and sum(held) and used > sum(held):
+    if datastore_usage and sum(datastore_usage) and used > sum(datastore_usage):
         text = Text(
             "the VMs report {used:size} in use, but the datastores contain {held:size}: linked clones share a base "
             "disk",
             used=used,
-            held=sum(held),
+            held=sum(datastore_usage),
         )
         audit.add("warning", "vDatastore", text)

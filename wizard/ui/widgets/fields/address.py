@@ -4,46 +4,46 @@ from __future__ import annotations
 
 from wizard.model.text import Text
 from wizard.ui.state.session import Session
-from wizard.ui.state.undoing import Draft
-from wizard.ui.text.parsers import REFUSALS, refusal
-from wizard.ui.widgets.fields.form import Editor, Field
+from wizard.ui.state.undoing import InputDraft
+from wizard.ui.text.parsers import INPUT_ERRORS, describe_input_error
+from wizard.ui.widgets.fields.form import FormField, MultilineEdit
 
-_HEIGHT = 76
+_EDITOR_HEIGHT = 76
 """Three lines [px]."""
 
 
-def address_editor() -> Editor:
+def create_address_editor() -> MultilineEdit:
     """Create a text editor sized for a postal address."""
-    made = Editor()
-    made.setFixedHeight(_HEIGHT)
-    return made
+    editor = MultilineEdit()
+    editor.setFixedHeight(_EDITOR_HEIGHT)
+    return editor
 
 
-class AddressField(Field):
+class AddressField(FormField):
     """A multi-line form field. Rejected input stays in the editor, with an error message."""
 
-    def __init__(self, session: Session, path: str, name: Text, empty: str = "") -> None:
+    def __init__(self, session: Session, path: str, name: Text, placeholder: str = "") -> None:
         super().__init__(session, path, name)
-        self.edit = address_editor()
-        self.edit.setPlaceholderText(empty)
+        self.edit = create_address_editor()
+        self.edit.setPlaceholderText(placeholder)
         self.edit.textChanged.connect(self._on_edited)
-        self.build(self.edit)
+        self.build_layout(self.edit)
 
     def refresh(self) -> None:
         """Show the draft if there is one, otherwise the project's value."""
         draft = self.session.drafts.get(self.path)
         text = self.value() if draft is None else draft.text
         if self.edit.toPlainText() != text:
-            self.edit.replace(text)
-        self.say(draft.message if draft else "")
+            self.edit.set_text_silently(text)
+        self.show_error(draft.message if draft else "")
 
     def _on_edited(self) -> None:
         text = self.edit.toPlainText()
         try:
-            project = self.changed(text)
-        except REFUSALS as error:
-            self.session.keep_draft(self.path, Draft(text, refusal(error), self.name))
+            project = self.project_with_value(text)
+        except INPUT_ERRORS as error:
+            self.session.store_draft(self.path, InputDraft(text, describe_input_error(error), self.name))
         else:
             self.session.drop_draft(self.path)
-            self.session.change(project, self.name, self.path)
+            self.session.apply_change(project, self.name, self.path)
         self.refresh()

@@ -4,18 +4,20 @@ from __future__ import annotations
 
 from fractions import Fraction
 
-from wizard.flow.project.defaults import defaults
+from wizard.flow.project.defaults import default_answers
 from wizard.ui.text import i18n
 from wizard.ui.text.i18n import tr
 from wizard.ui.widgets.fields.form import LineField
 
 
-class DefaultField(LineField):
+class DefaultValueField(LineField):
     """An optional field whose placeholder shows the value the sizing uses while it is empty."""
 
     def refresh(self) -> None:
         """Show the project's value, with this project's default as the placeholder."""
-        value = defaults(self.session.project, self.session.services.rulebook()).get(self.path, "0")
-        written = tr("a restore from backup") if value == "restore" else i18n.current().number(Fraction(value))
-        self.edit.setPlaceholderText(tr("default: {answer}", answer=written))
+        value = default_answers(self.session.project, self.session.services.rulebook()).get(self.path, "0")
+        default_text = (
+            tr("a restore from backup") if value == "restore" else i18n.current_language().number(Fraction(value))
+        )
+        self.edit.setPlaceholderText(tr("default: {answer}", answer=default_text))
         super().refresh()

@@ -19,27 +19,27 @@ from PySide6.QtWidgets import (
     QWidget,
 )
 
-from wizard.flow.project.answers import answer, answered, is_answered
+from wizard.flow.project.answers import get_answer, is_answered, with_answer
 from wizard.model.faults import InputFault
 from wizard.model.project import Project
 from wizard.model.text import Text
 from wizard.ui.state.session import Session
-from wizard.ui.state.undoing import Draft
+from wizard.ui.state.undoing import InputDraft
 from wizard.ui.text import i18n
-from wizard.ui.text.i18n import shown, tr
-from wizard.ui.text.parsers import REFUSALS, Entry, refusal
-from wizard.ui.text.screen_reader import describe
-from wizard.ui.widgets.base import Combo, check, label, set_property
-from wizard.ui.widgets.columns import Columns
-from wizard.ui.widgets.terms import SIDE, term_button
+from wizard.ui.text.i18n import localise, tr
+from wizard.ui.text.parsers import INPUT_ERRORS, FieldCodec, describe_input_error
+from wizard.ui.text.screen_reader import set_accessible_description
+from wizard.ui.widgets.base import ComboBox, create_label, set_checked_silently, set_style_property
+from wizard.ui.widgets.columns import ResponsiveColumns
+from wizard.ui.widgets.terms import GLOSSARY_BUTTON_SIZE, create_glossary_button
 
-Option = tuple[Any, Text]
-_LEAST, _WIDEST, _MOST = 190, 440, 10_000
+FieldOption = tuple[Any, Text]
+_MIN_COLUMN_WIDTH, _MAX_COLUMN_WIDTH, _COLUMNS_STRETCH = 190, 440, 10_000
 """Width limits of a field column, and the stretch factor of the columns relative to the adjacent spacer."""
-YES_NO_UNKNOWN: tuple[Option, ...] = ((None, Text("unknown")), (True, Text("yes")), (False, Text("no")))
+YES_NO_UNKNOWN: tuple[FieldOption, ...] = ((None, Text("unknown")), (True, Text("yes")), (False, Text("no")))
 
 
-class Line(QLineEdit):
+class LineEdit(QLineEdit):
     """A line edit that leaves undo and redo to the project-wide history.
 
     Text entered by a screen reader or by dictation also counts as user input and emits ``textEdited``.
@@ -47,41 +47,41 @@ class Line(QLineEdit):
 
     def __init__(self, parent: QWidget | None = None) -> None:
         super().__init__(parent)
-        self._known = ""
-        self.textEdited.connect(self._know)
-        self.textChanged.connect(self._on_changed)
+        self._last_text = ""
+        self.textEdited.connect(self._record_text)
+        self.textChanged.connect(self._on_text_changed)
         # Otherwise Qt reports a cursor move later, and a screen reader then treats the field as already read.
         self.home(False)
 
     def setText(self, text: str | None) -> None:
         """Set the text without treating it as user input."""
-        self._know(text or "")
+        self._record_text(text or "")
         super().setText(text or "")
 
-    def _know(self, text: str) -> None:
-        self._known = text
+    def _record_text(self, text: str) -> None:
+        self._last_text = text
 
-    def _on_changed(self, text: str) -> None:
+    def _on_text_changed(self, text: str) -> None:
         # The line edit of a combo box also changes with the selected item.
-        if text != self._known and not isinstance(self.parent(), QComboBox):
+        if text != self._last_text and not isinstance(self.parent(), QComboBox):
             self.textEdited.emit(text)
 
     def event(self, event: QEvent) -> bool:
         """Leave undo and redo to the window."""
-        if event.type() is QEvent.Type.ShortcutOverride and isinstance(event, QKeyEvent) and _is_history(event):
+        if event.type() is QEvent.Type.ShortcutOverride and isinstance(event, QKeyEvent) and _is_undo_or_redo(event):
             event.ignore()
             return False
         return super().event(event)
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
         """Pass undo and redo keys to the parent if no shortcut handled them."""
-        if _is_history(event):
+        if _is_undo_or_redo(event):
             event.ignore()
             return
         super().keyPressEvent(event)
 
 
-class Editor(QPlainTextEdit):
+class MultilineEdit(QPlainTextEdit):
     """A plain-text editor that leaves undo and redo to its owner; Tab moves the focus."""
 
     def __init__(self) -> None:
@@ -91,131 +91,141 @@ class Editor(QPlainTextEdit):
 
     def event(self, event: QEvent) -> bool:
         """Leave undo and redo to the window."""
-        if event.type() is QEvent.Type.ShortcutOverride and isinstance(event, QKeyEvent) and _is_history(event):
+        if event.type() is QEvent.Type.ShortcutOverride and isinstance(event, QKeyEvent) and _is_undo_or_redo(event):
             event.ignore()
             return False
         return super().event(event)
 
-    def written(self) -> tuple[str, ...]:
+    def text_lines(self) -> tuple[str, ...]:
         """Return the lines of text, without trailing empty lines."""
         return tuple(self.toPlainText().rstrip("\n").split("\n")) if self.toPlainText().strip() else ()
 
-    def replace(self, text: str) -> None:
+    def set_text_silently(self, text: str) -> None:
         """Set the text without emitting change signals."""
         self.blockSignals(True)
         self.setPlainText(text)
         self.blockSignals(False)
 
 
-def _is_history(event: QKeyEvent) -> bool:
+def _is_undo_or_redo(event: QKeyEvent) -> bool:
     return event.matches(QKeySequence.StandardKey.Undo) or event.matches(QKeySequence.StandardKey.Redo)
 
 
 @dataclass(frozen=True)
-class Place:
+class ValueAccessor:
     """Getter and setter for a project value that no path can address, such as an edit to one offer item."""
 
-    read: Callable[[Project], Any]
-    put: Callable[[Project, Any], Project]
+    getter: Callable[[Project], Any]
+    setter: Callable[[Project, Any], Project]
 
 
-class Field(QWidget):
+class FormField(QWidget):
     """Base class of form fields: a label above a control, with a hint or error message below."""
 
     def __init__(
-        self, session: Session, path: str, name: Text, hint: Text | None = None, *, place: Place | None = None
+        self,
+        session: Session,
+        path: str,
+        name: Text,
+        hint: Text | None = None,
+        *,
+        accessor: ValueAccessor | None = None,
     ) -> None:
         super().__init__()
-        self._place = place
+        self._accessor = accessor
         self.session, self.path, self.name = session, path, name
-        self._hint_text, self._hint = hint, shown(hint)
+        self._hint_text, self._hint = hint, localise(hint)
         self._column = QVBoxLayout(self)
         self._column.setContentsMargins(0, 0, 0, 0)
         self._column.setSpacing(4)
-        self._message = label(self._hint, "caption", wrap=True)
-        self._around = {"unit": "", "empty": ""}
+        self._message = create_label(self._hint, "caption", wrap=True)
+        self._description_parts = {"unit": "", "empty": ""}
         self.setObjectName(path)
 
-    def build(self, control: QWidget, unit: str = "") -> None:
+    def build_layout(self, control: QWidget, unit: str = "") -> None:
         """Lay out the label, the control with its unit, and the message."""
-        head = label(shown(self.name), "label")
-        head.setBuddy(control)
-        control.setAccessibleName(shown(self.name))
+        name_label = create_label(localise(self.name), "label")
+        name_label.setBuddy(control)
+        control.setAccessibleName(localise(self.name))
         self.setFocusProxy(control)
         heading = QHBoxLayout()
         heading.setSpacing(4)
         # Same height with or without a glossary button, so that adjacent fields line up.
-        heading.addStrut(SIDE)
-        heading.addWidget(head)
-        about = term_button(self.name, self._hint_text)
-        if about is not None:
-            heading.addWidget(about)
+        heading.addStrut(GLOSSARY_BUTTON_SIZE)
+        heading.addWidget(name_label)
+        glossary_button = create_glossary_button(self.name, self._hint_text)
+        if glossary_button is not None:
+            heading.addWidget(glossary_button)
         heading.addStretch(1)
         row = QHBoxLayout()
         row.setSpacing(8)
         row.addWidget(control, 1)
-        self._row = row
+        self._control_row = row
         if unit:
-            self._unit = label(unit, "quiet")
-            row.addWidget(self._unit)
-        self._around["unit"] = unit
-        self._describe()
+            self._unit_label = create_label(unit, "quiet")
+            row.addWidget(self._unit_label)
+        self._description_parts["unit"] = unit
+        self._update_accessible_description()
         self._column.addLayout(heading)
         self._column.addLayout(row)
         self._column.addWidget(self._message)
         self._message.setVisible(bool(self._hint))
         self._column.addStretch(1)
-        if about is not None:
+        if glossary_button is not None:
             # Tab reaches the control before the glossary button.
-            QWidget.setTabOrder(control, about)
+            QWidget.setTabOrder(control, glossary_button)
 
-    def say_unit(self, unit: str) -> None:
+    def set_unit(self, unit: str) -> None:
         """Change the unit shown after the control; the field must have been built with a unit."""
-        self._unit.setText(unit)
-        self._around["unit"] = unit
-        self._describe()
+        self._unit_label.setText(unit)
+        self._description_parts["unit"] = unit
+        self._update_accessible_description()
 
-    def _describe(self, message: str = "") -> None:
+    def _update_accessible_description(self, message: str = "") -> None:
         """Describe the control with the error message, or else with its unit, placeholder and hint."""
         if (control := self.focusProxy()) is not None:
-            describe(control, message or ". ".join(part for part in (*self._around.values(), self._hint) if part))
+            set_accessible_description(
+                control, message or ". ".join(part for part in (*self._description_parts.values(), self._hint) if part)
+            )
 
-    def say(self, message: str) -> None:
+    def show_error(self, message: str) -> None:
         """Show an error message, or restore the hint if the message is empty."""
         hint = self._hint
         if self.path in self.session.project.unknown:
             hint = " ".join(part for part in (tr("Assumed: the customer does not know."), hint) if part)
         self._message.setText(message or hint)
         self._message.setVisible(bool(message or hint))
-        set_property(self._message, "role", "error" if message else "caption")
-        self._describe(message)
+        set_style_property(self._message, "role", "error" if message else "caption")
+        self._update_accessible_description(message)
 
     def value(self) -> Any:
         """Return the field's value in the current project."""
         project = self.session.project
-        return answer(project, self.path) if self._place is None else self._place.read(project)
+        return get_answer(project, self.path) if self._accessor is None else self._accessor.getter(project)
 
-    def changed(self, value: Any) -> Project:
+    def project_with_value(self, value: Any) -> Project:
         """Return a copy of the project with ``value`` set; raise an input error if the model rejects it."""
         project = self.session.project
-        return answered(project, self.path, value) if self._place is None else self._place.put(project, value)
+        return (
+            with_answer(project, self.path, value) if self._accessor is None else self._accessor.setter(project, value)
+        )
 
-    def choose(self, value: Any) -> None:
+    def apply_value(self, value: Any) -> None:
         """Apply ``value`` to the project; if it is rejected, restore the old value and show the error."""
         try:
-            project = self.changed(value)
-        except REFUSALS as error:
+            project = self.project_with_value(value)
+        except INPUT_ERRORS as error:
             self.refresh()
-            self.say(refusal(error))
+            self.show_error(describe_input_error(error))
             return
-        self.session.change(project, self.name)
+        self.session.apply_change(project, self.name)
 
     def refresh(self) -> None:
         """Show the project's current value."""
         raise NotImplementedError
 
 
-class LineField(Field):
+class LineField(FormField):
     """A single-line text field. Invalid input stays in the field, with an error message."""
 
     def __init__(
@@ -223,23 +233,23 @@ class LineField(Field):
         session: Session,
         path: str,
         name: Text,
-        entry: Entry,
+        entry: FieldCodec,
         *,
         hint: Text | None = None,
         unit: str = "",
-        empty: str = "",
-        place: Place | None = None,
+        placeholder: str = "",
+        accessor: ValueAccessor | None = None,
     ) -> None:
-        super().__init__(session, path, name, hint, place=place)
+        super().__init__(session, path, name, hint, accessor=accessor)
         self.entry = entry
-        self.edit = Line()
-        self.edit.setPlaceholderText(empty)
-        self._around["empty"] = empty
+        self.edit = LineEdit()
+        self.edit.setPlaceholderText(placeholder)
+        self._description_parts["empty"] = placeholder
         self.edit.textEdited.connect(self._on_edited)
-        self.edit.editingFinished.connect(self._on_left)
-        self.build(self.control(), unit)
+        self.edit.editingFinished.connect(self._on_editing_finished)
+        self.build_layout(self.create_control(), unit)
 
-    def control(self) -> QWidget:
+    def create_control(self) -> QWidget:
         """Return the widget to place below the label: the line edit or a widget that contains it."""
         return self.edit
 
@@ -248,13 +258,13 @@ class LineField(Field):
         draft = self.session.drafts.get(self.path)
         if draft is not None:
             self._set_text(draft.text)
-        elif not (self.edit.hasFocus() and self._means(self.edit.text())):
-            self._set_text(self.entry.write(self.value(), i18n.current()))
-        self._mark(draft.message if draft else "")
+        elif not (self.edit.hasFocus() and self._parses_to_current_value(self.edit.text())):
+            self._set_text(self.entry.to_text(self.value(), i18n.current_language()))
+        self._show_validation(draft.message if draft else "")
 
-    def _means(self, text: str) -> bool:
+    def _parses_to_current_value(self, text: str) -> bool:
         try:
-            return bool(self.entry.parse(text, i18n.current()) == self.value())
+            return bool(self.entry.parse(text, i18n.current_language()) == self.value())
         except InputFault:
             return False
 
@@ -262,36 +272,36 @@ class LineField(Field):
         if self.edit.text() != text:
             self.edit.setText(text)
 
-    def _mark(self, message: str) -> None:
-        set_property(self.edit, "invalid", bool(message))
-        self.say(message)
+    def _show_validation(self, message: str) -> None:
+        set_style_property(self.edit, "invalid", bool(message))
+        self.show_error(message)
 
     def _on_edited(self, text: str) -> None:
         try:
-            value = self.entry.parse(text, i18n.current())
-            self._accept(value)
-        except REFUSALS as error:
-            self._keep(text, refusal(error))
+            value = self.entry.parse(text, i18n.current_language())
+            self._commit_value(value)
+        except INPUT_ERRORS as error:
+            self._keep_draft(text, describe_input_error(error))
 
-    def _accept(self, value: Any) -> None:
-        project = self.changed(value)
+    def _commit_value(self, value: Any) -> None:
+        project = self.project_with_value(value)
         self.session.drop_draft(self.path)
-        self.session.change(project, self.name, self.path)
-        self._mark("")
+        self.session.apply_change(project, self.name, self.path)
+        self._show_validation("")
 
-    def _keep(self, text: str, message: str) -> None:
-        self.session.keep_draft(self.path, Draft(text, message, self.name))
-        self._mark(message)
+    def _keep_draft(self, text: str, message: str) -> None:
+        self.session.store_draft(self.path, InputDraft(text, message, self.name))
+        self._show_validation(message)
 
-    def _on_left(self) -> None:
-        self.session.seal()
+    def _on_editing_finished(self) -> None:
+        self.session.end_edit()
         if self.path not in self.session.drafts:
             # A row's field also loses focus when that row is deleted.
             with suppress(IndexError):
-                self._set_text(self.entry.write(self.value(), i18n.current()))
+                self._set_text(self.entry.to_text(self.value(), i18n.current_language()))
 
 
-class ChoiceField(Field):
+class ChoiceField(FormField):
     """A field that offers a fixed set of options in a combo box."""
 
     def __init__(
@@ -299,54 +309,60 @@ class ChoiceField(Field):
         session: Session,
         path: str,
         name: Text,
-        options: Sequence[Option],
+        options: Sequence[FieldOption],
         hint: Text | None = None,
         *,
-        place: Place | None = None,
+        accessor: ValueAccessor | None = None,
     ) -> None:
-        super().__init__(session, path, name, hint, place=place)
-        self.combo = Combo()
+        super().__init__(session, path, name, hint, accessor=accessor)
+        self.combo = ComboBox()
         self._values = [value for value, _ in options]
         for _, text in options:
-            self.combo.addItem(shown(text))
+            self.combo.addItem(localise(text))
         self.combo.activated.connect(self._on_activated)
-        self.build(self.combo)
+        self.build_layout(self.combo)
 
     def refresh(self) -> None:
         """Select the project's current value."""
-        self.say("")
+        self.show_error("")
         value = self.value()
-        if None in self._values and self._place is None and not is_answered(self.session.project, self.path):
+        if None in self._values and self._accessor is None and not is_answered(self.session.project, self.path):
             value = None
         self.combo.setCurrentIndex(self._values.index(value) if value in self._values else -1)
 
     def _on_activated(self, index: int) -> None:
-        self.choose(self._values[index])
+        self.apply_value(self._values[index])
 
 
-def language_field(session: Session, hint: Text | None = None) -> ChoiceField:
+def create_language_field(session: Session, hint: Text | None = None) -> ChoiceField:
     """Create the offer language field; languages other than English and German use their native names."""
     names = {"en": Text("English"), "de": Text("German")}
     options = [(code, names.get(code, Text.of(name))) for code, name in session.services.languages.items()]
     return ChoiceField(session, "customer.language", Text("Offer language"), options, hint)
 
 
-class CheckField(Field):
+class CheckField(FormField):
     """A checkbox field that defaults to unchecked."""
 
     def __init__(
-        self, session: Session, path: str, name: Text, hint: Text | None = None, *, place: Place | None = None
+        self,
+        session: Session,
+        path: str,
+        name: Text,
+        hint: Text | None = None,
+        *,
+        accessor: ValueAccessor | None = None,
     ) -> None:
-        super().__init__(session, path, name, hint, place=place)
-        self.box = QCheckBox(shown(name))
-        self.box.setAccessibleName(shown(name))
-        self.box.setAccessibleDescription(self._hint)
-        self.box.toggled.connect(self.choose)
-        self.setFocusProxy(self.box)
+        super().__init__(session, path, name, hint, accessor=accessor)
+        self.checkbox = QCheckBox(localise(name))
+        self.checkbox.setAccessibleName(localise(name))
+        self.checkbox.setAccessibleDescription(self._hint)
+        self.checkbox.toggled.connect(self.apply_value)
+        self.setFocusProxy(self.checkbox)
         row = QHBoxLayout()
-        row.addWidget(self.box)
-        if (about := term_button(name, hint)) is not None:
-            row.addWidget(about)
+        row.addWidget(self.checkbox)
+        if (glossary_button := create_glossary_button(name, hint)) is not None:
+            row.addWidget(glossary_button)
         row.addStretch(1)
         self._column.addLayout(row)
         self._column.addWidget(self._message)
@@ -356,19 +372,19 @@ class CheckField(Field):
 
     def refresh(self) -> None:
         """Show the project's value, or the model's default if it is unspecified."""
-        check(self.box, bool(self.value()))
+        set_checked_silently(self.checkbox, bool(self.value()))
 
 
-class Grid(QWidget):
+class FieldGrid(QWidget):
     """Lays form fields out in equal columns of limited width."""
 
     def __init__(self, columns: int = 2) -> None:
         super().__init__()
-        self._columns = Columns(columns, _LEAST, align=Qt.AlignmentFlag.AlignTop)
-        self._columns.setMaximumWidth(max(columns, 2) * _WIDEST)
+        self._columns = ResponsiveColumns(columns, _MIN_COLUMN_WIDTH, align=Qt.AlignmentFlag.AlignTop)
+        self._columns.setMaximumWidth(max(columns, 2) * _MAX_COLUMN_WIDTH)
         row = QHBoxLayout(self)
         row.setContentsMargins(0, 0, 0, 0)
-        row.addWidget(self._columns, _MOST)
+        row.addWidget(self._columns, _COLUMNS_STRETCH)
         row.addStretch(1)
 
     def add(self, widget: QWidget, span: int = 1) -> None:
@@ -376,6 +392,6 @@ class Grid(QWidget):
         self._columns.add(widget, span)
 
 
-def unknown_hint() -> str:
+def unknown_placeholder() -> str:
     """Return the placeholder text of a field whose value may be unknown."""
     return tr("unknown")

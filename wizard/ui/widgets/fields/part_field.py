@@ -7,120 +7,120 @@ from typing import TYPE_CHECKING, Final
 from PySide6.QtCore import Qt, QTimer, Signal
 from PySide6.QtGui import QKeyEvent
 
-from wizard.documents.words import Voice
+from wizard.documents.words import Formatter
 from wizard.model.project import Project
 from wizard.model.text import Text
-from wizard.ui.runtime.worker import Answer
+from wizard.ui.runtime.worker import WorkResult
 from wizard.ui.state.session import Session
 from wizard.ui.text import i18n
-from wizard.ui.text.i18n import shown, tr
-from wizard.ui.widgets.base import Combo, button
-from wizard.ui.widgets.fields.form import Field
-from wizard.ui.widgets.fields.part_list import PartList
+from wizard.ui.text.i18n import localise, tr
+from wizard.ui.widgets.base import ComboBox, create_button
+from wizard.ui.widgets.fields.form import FormField
+from wizard.ui.widgets.fields.part_list import PartPicker
 
 if TYPE_CHECKING:
     from wizard.engine.explore.fitting import PartKind
 
-_LOOK_MS: Final = 200
-_OPEN: Final = (Qt.Key.Key_Down, Qt.Key.Key_Up, Qt.Key.Key_Space, Qt.Key.Key_F4)
+_POLL_INTERVAL_MS: Final = 200
+_OPEN_KEYS: Final = (Qt.Key.Key_Down, Qt.Key.Key_Up, Qt.Key.Key_Space, Qt.Key.Key_F4)
 
 
-class PartCombo(Combo):
+class PartComboBox(ComboBox):
     """Displays the selected part. Typing starts a search in the part picker and does not change the selection."""
 
-    opened = Signal(str)
+    picker_requested = Signal(str)
 
     def showPopup(self) -> None:
         """Request the part picker instead of the standard popup."""
-        self.opened.emit("")
+        self.picker_requested.emit("")
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
         """Request the part picker, passing on a typed character as the search text."""
         typed = event.text().strip()
         shortcut = event.modifiers() & (Qt.KeyboardModifier.ControlModifier | Qt.KeyboardModifier.MetaModifier)
-        if event.key() in _OPEN:
-            self.opened.emit("")
+        if event.key() in _OPEN_KEYS:
+            self.picker_requested.emit("")
         elif typed and typed.isprintable() and not shortcut:
-            self.opened.emit(typed)
+            self.picker_requested.emit(typed)
         else:
             event.ignore()
 
 
-class PartField(Field):
+class PartField(FormField):
     """Shows the pinned part, with a button that returns to automatic selection."""
 
     def __init__(self, session: Session, kind: PartKind, name: Text) -> None:
         super().__init__(session, f"preferences.{kind}", name)
         self._kind = kind
-        self._names = session.services.parts()[kind]
-        self._list: PartList | None = None
-        self._about: Project | None = None
-        self._against: dict[str, Text | None] = {}
+        self._names = session.services.part_names()[kind]
+        self._picker: PartPicker | None = None
+        self._checked_project: Project | None = None
+        self._exclusion_reasons: dict[str, Text | None] = {}
         """Filled by the worker thread that checks the parts; the picker shows the results so far."""
-        self.combo = PartCombo()
+        self.combo = PartComboBox()
         self.combo.addItem("")
-        self.combo.opened.connect(self.open_list)
-        self.build(self.combo)
-        self.automatic = button(tr("Automatic"), "link", name=f"automatic-{kind}")
-        self.automatic.setAccessibleName(tr("Automatic: {name}", name=shown(name)))
-        self.automatic.clicked.connect(self._on_automatic)
-        self._row.addWidget(self.automatic)
-        self._look = QTimer(self, interval=_LOOK_MS)
-        self._look.timeout.connect(self._tell)
-        session.parts_worker.answered.connect(self._on_answered)
+        self.combo.picker_requested.connect(self.open_picker)
+        self.build_layout(self.combo)
+        self.automatic_button = create_button(tr("Automatic"), "link", name=f"automatic-{kind}")
+        self.automatic_button.setAccessibleName(tr("Automatic: {name}", name=localise(name)))
+        self.automatic_button.clicked.connect(self._on_automatic)
+        self._control_row.addWidget(self.automatic_button)
+        self._poll_timer = QTimer(self, interval=_POLL_INTERVAL_MS)
+        self._poll_timer.timeout.connect(self._update_picker)
+        session.parts_worker.result_ready.connect(self._on_worker_result)
 
     def refresh(self) -> None:
         """Show the pinned part."""
-        self.say("")
+        self.show_error("")
         pinned = self.value()
         self.combo.setItemText(0, tr("cheapest option") if pinned is None else self._names.get(pinned, pinned))
-        self.automatic.setVisible(pinned is not None)
+        self.automatic_button.setVisible(pinned is not None)
 
-    def open_list(self, typed: str = "") -> None:
+    def open_picker(self, search_text: str = "") -> None:
         """Open the part picker and start checking which parts fit the project."""
         session = self.session
-        if self._list is None:
-            self._list = PartList(self, shown(self.name))
-            self._list.chosen.connect(self.choose)
-            self._list.closed.connect(self._on_closed)
+        if self._picker is None:
+            self._picker = PartPicker(self, localise(self.name))
+            self._picker.part_chosen.connect(self.apply_value)
+            self._picker.closed.connect(self._on_picker_closed)
         currency = session.assessment.currency if session.assessment is not None else session.services.currency()
-        parts = session.services.offered(session.project, self._kind)
-        self._list.open_at(self.combo, parts, self.value(), Voice(i18n.current(), currency), typed)
-        if self._about is not session.project:
-            self._try()
-        self._tell()
+        parts = session.services.offered_parts(session.project, self._kind)
+        self._picker.open_at(self.combo, parts, self.value(), Formatter(i18n.current_language(), currency), search_text)
+        if self._checked_project is not session.project:
+            self._start_fit_check()
+        self._update_picker()
 
-    def _try(self) -> None:
-        session, kind, against = self.session, self._kind, dict[str, Text | None]()
-        project, today, unfit = session.project, session.services.today(), session.services.unfit
-        self._about, self._against = project, against
+    def _start_fit_check(self) -> None:
+        session, kind, reasons = self.session, self._kind, dict[str, Text | None]()
+        project, today, unfit = session.project, session.services.today(), session.services.unfit_reasons
+        self._checked_project, self._exclusion_reasons = project, reasons
 
-        def work() -> dict[str, Text | None]:
+        def check_parts() -> dict[str, Text | None]:
             for id, reason in unfit(project, today, kind):
-                against[id] = reason
-            return against
+                reasons[id] = reason
+            return reasons
 
-        session.parts_worker.ask(work)
-        self._look.start()
+        session.parts_worker.submit(check_parts)
+        self._poll_timer.start()
 
-    def _tell(self) -> None:
-        if self._list is not None and self._list.isVisible():
-            self._list.tell(dict(self._against), done=not self._look.isActive())
+    def _update_picker(self) -> None:
+        if self._picker is not None and self._picker.isVisible():
+            self._picker.show_exclusions(dict(self._exclusion_reasons), done=not self._poll_timer.isActive())
 
-    def _on_answered(self, answer: Answer) -> None:
-        if self._look.isActive():
-            self._look.stop()
-            self._tell()
-            if answer.report is not None:
-                self.session.bug_found.emit(answer.report)
+    def _on_worker_result(self, answer: WorkResult) -> None:
+        if self._poll_timer.isActive():
+            self._poll_timer.stop()
+            self._update_picker()
+            if answer.bug_trace is not None:
+                self.session.bug_found.emit(answer.bug_trace)
 
-    def _on_closed(self) -> None:
-        if self._look.isActive():
+    def _on_picker_closed(self) -> None:
+        if self._poll_timer.isActive():
             # The check is incomplete, so it runs again when the picker is reopened.
-            self._look.stop()
-            self._about = None
+            self._poll_timer.stop()
+            self._checked_project = None
             self.session.parts_worker.cancel()
 
     def _on_automatic(self) -> None:
         self.combo.setFocus(Qt.FocusReason.OtherFocusReason)
-        self.choose(None)
+        self.apply_value(None)

@@ -10,67 +10,71 @@ from PySide6.QtCore import QEvent, QModelIndex, QObject, QPoint, QRect, Qt, Sign
 from PySide6.QtGui import QHideEvent, QKeyEvent
 from PySide6.QtWidgets import QAbstractItemView, QFrame, QVBoxLayout, QWidget
 
-from wizard.documents.words import Voice
+from wizard.documents.words import Formatter
 from wizard.model.catalogue import Cpu, Drive, Part, Platform
 from wizard.model.text import Text
 from wizard.ui import theme
-from wizard.ui.models.grid import RECORD_ROLE, Index
-from wizard.ui.models.records import Field, RecordsModel
-from wizard.ui.runtime.guarding import guarded
+from wizard.ui.models.grid import RECORD_ROLE, AnyModelIndex
+from wizard.ui.models.records import RecordColumn, RecordsModel
+from wizard.ui.runtime.guarding import guard_exceptions
 from wizard.ui.text import i18n
-from wizard.ui.text.i18n import shown, tr
-from wizard.ui.text.screen_reader import say
-from wizard.ui.widgets.base import label
-from wizard.ui.widgets.fields.form import Line
+from wizard.ui.text.i18n import localise, tr
+from wizard.ui.text.screen_reader import announce
+from wizard.ui.widgets.base import create_label
+from wizard.ui.widgets.fields.form import LineEdit
 from wizard.ui.widgets.tables.table_view import ROW_HEIGHT, CellPainter, TableView
 
-_WIDTH: Final = 860
-_EDGE: Final = 8
-_NAME: Final = 380
+_POPUP_WIDTH: Final = 860
+_SCREEN_MARGIN: Final = 8
+_MAX_NAME_WIDTH: Final = 380
 """Maximum width of the name column; longer names are elided and shown in full in the tooltip."""
-_AIR: Final = 24
-_BESIDE: Final = 44
+_NAME_PADDING: Final = 24
+_FRAME_WIDTH: Final = 44
 """Width not available to the columns: the popup's margins and the scroll bar."""
-_MOVES: Final = (Qt.Key.Key_Down, Qt.Key.Key_PageDown)
-_CHOOSE: Final = (Qt.Key.Key_Return, Qt.Key.Key_Enter)
+_DOWN_KEYS: Final = (Qt.Key.Key_Down, Qt.Key.Key_PageDown)
+_ACCEPT_KEYS: Final = (Qt.Key.Key_Return, Qt.Key.Key_Enter)
 
 
-class PartsModel(RecordsModel[Part]):
+class PartPickerModel(RecordsModel[Part]):
     """Table model of parts and their exclusion reasons; excluded parts are shown in a muted colour."""
 
-    def __init__(self, fields: Sequence[Field[Part]], parent: QObject) -> None:
+    def __init__(self, fields: Sequence[RecordColumn[Part]], parent: QObject) -> None:
         super().__init__(fields, parent)
-        self.against: dict[str, Text | None] = {}
+        self.exclusion_reasons: dict[str, Text | None] = {}
 
-    def data(self, index: Index, role: int = Qt.ItemDataRole.DisplayRole) -> Any:
+    def data(self, index: AnyModelIndex, role: int = Qt.ItemDataRole.DisplayRole) -> Any:
         """Return cell data; the accessible text of the first cell describes the whole row."""
         part = self.record(index.row())
-        if part is not None and role == Qt.ItemDataRole.ForegroundRole and self.against.get(part.id) is not None:
+        if (
+            part is not None
+            and role == Qt.ItemDataRole.ForegroundRole
+            and self.exclusion_reasons.get(part.id) is not None
+        ):
             return theme.colour("quiet")
         if part is not None and role == Qt.ItemDataRole.AccessibleTextRole and index.column() == 0:
-            cells = ((column.write(part), shown(column.title)) for column in self.columns[1:])
-            return ", ".join([self.columns[0].write(part), *(f"{title} {cell}" for cell, title in cells if cell)])
+            cells = ((column.format_cell(part), localise(column.title)) for column in self.columns[1:])
+            return ", ".join([self.columns[0].format_cell(part), *(f"{title} {cell}" for cell, title in cells if cell)])
         return super().data(index, role)
 
 
-class PartList(QFrame):
+class PartPicker(QFrame):
     """A popup with a search field above a table of parts, as tall as the screen allows."""
 
-    chosen = Signal(str)
+    part_chosen = Signal(str)
     closed = Signal()
 
-    def __init__(self, over: QWidget, name: str) -> None:
-        super().__init__(over, Qt.WindowType.Popup)
+    def __init__(self, parent: QWidget, name: str) -> None:
+        super().__init__(parent, Qt.WindowType.Popup)
         self.setProperty("role", "popup")
         self.setAccessibleName(name)
         self._parts: Sequence[Part] = ()
-        self._done = False
-        self._voice = Voice(i18n.current(), "EUR")
-        self.line = Line()
-        self.line.setPlaceholderText(tr("Search: part of the name, or a number such as 64"))
-        self.line.setAccessibleName(tr("Search"))
-        self.line.textChanged.connect(self._search)
-        self.line.installEventFilter(self)
+        self._check_finished = False
+        self._formatter = Formatter(i18n.current_language(), "EUR")
+        self.search_edit = LineEdit()
+        self.search_edit.setPlaceholderText(tr("Search: part of the name, or a number such as 64"))
+        self.search_edit.setAccessibleName(tr("Search"))
+        self.search_edit.textChanged.connect(self._apply_search)
+        self.search_edit.installEventFilter(self)
         self.view = TableView()
         self.view.setAccessibleName(name)
         self.view.setSelectionBehavior(QAbstractItemView.SelectionBehavior.SelectRows)
@@ -79,145 +83,158 @@ class PartList(QFrame):
         self.view.setShowGrid(False)
         self.view.setWordWrap(False)
         self.view.installEventFilter(self)
-        self.view.clicked.connect(self._choose)
-        self.said = label("", "caption", wrap=True)
+        self.view.clicked.connect(self._choose_part)
+        self.status_label = create_label("", "caption", wrap=True)
         column = QVBoxLayout(self)
         column.setContentsMargins(10, 10, 10, 10)
         column.setSpacing(8)
-        for part in (self.line, self.view, self.said):
-            column.addWidget(part)
-        theme.dress(self)
+        for widget in (self.search_edit, self.view, self.status_label):
+            column.addWidget(widget)
+        theme.apply_style_sheet(self)
 
     # --- display ------------------------------------------------------------------------------------------------------
 
-    def open_at(self, field: QWidget, parts: Sequence[Part], pinned: str | None, voice: Voice, typed: str) -> None:
+    def open_at(
+        self, field: QWidget, parts: Sequence[Part], pinned: str | None, formatter: Formatter, search_text: str
+    ) -> None:
         """Open the picker below ``field``, or above it if there is more room there."""
-        self._parts, self._voice = parts, voice
-        self.model = PartsModel(self._fields(parts), self)
+        self._parts, self._formatter = parts, formatter
+        self.model = PartPickerModel(self._create_columns(parts), self)
         self.view.setModel(self.model)
         self.view.setItemDelegate(CellPainter(self.view, self.model.columns))
-        self.view.selectionModel().currentRowChanged.connect(self._on_row)
-        self.line.setText(typed)
-        self._search()
-        row = next((row for row, part in enumerate(self.model.shown()) if part.id == pinned), 0)
-        self._place(field)
+        self.view.selectionModel().currentRowChanged.connect(self._on_current_row_changed)
+        self.search_edit.setText(search_text)
+        self._apply_search()
+        row = next((row for row, part in enumerate(self.model.all_records()) if part.id == pinned), 0)
+        self._position_popup(field)
         self.show()
         self.view.selectRow(row)
         self.view.scrollTo(self.model.index(row, 0), QAbstractItemView.ScrollHint.PositionAtCenter)
-        self.line.setFocus(Qt.FocusReason.PopupFocusReason)
+        self.search_edit.setFocus(Qt.FocusReason.PopupFocusReason)
 
-    def _fields(self, parts: Sequence[Part]) -> tuple[Field[Part], ...]:
-        facts = _FACTS[type(parts[0])] if parts else ()
+    def _create_columns(self, parts: Sequence[Part]) -> tuple[RecordColumn[Part], ...]:
+        specs = _SPEC_COLUMNS[type(parts[0])] if parts else ()
         return (
-            Field[Part](Text("Part"), _name),
-            *(Field[Part](title, partial(self._fact, write), width, numeric=True) for title, width, write in facts),
-            Field[Part](Text("Net unit price"), lambda part: self._voice.money(part.price.net), 118, numeric=True),
-            Field[Part](Text("Not possible here"), self._why),
+            RecordColumn[Part](Text("Part"), _part_name),
+            *(
+                RecordColumn[Part](title, partial(self._format_spec, format_spec), width, numeric=True)
+                for title, width, format_spec in specs
+            ),
+            RecordColumn[Part](
+                Text("Net unit price"), lambda part: self._formatter.money(part.price.net), 118, numeric=True
+            ),
+            RecordColumn[Part](Text("Not possible here"), self._exclusion_reason),
         )
 
-    def _fact(self, write: Callable[[Any, Voice], str], part: Part) -> str:
-        return write(part, self._voice)
+    def _format_spec(self, format_spec: Callable[[Any, Formatter], str], part: Part) -> str:
+        return format_spec(part, self._formatter)
 
-    def _why(self, part: Part) -> str:
-        return shown(self.model.against.get(part.id))
+    def _exclusion_reason(self, part: Part) -> str:
+        return localise(self.model.exclusion_reasons.get(part.id))
 
-    def _place(self, field: QWidget) -> None:
+    def _position_popup(self, field: QWidget) -> None:
         """Fit the popup into the screen space below or above the field, no taller than its rows need."""
-        screen = field.screen().availableGeometry().adjusted(_EDGE, _EDGE, -_EDGE, -_EDGE)
-        at = QRect(field.mapToGlobal(QPoint(0, 0)), field.size())
-        width = min(_WIDTH, screen.width())
-        below, above = screen.bottom() - at.bottom(), at.top() - screen.top()
-        others = self.line.sizeHint().height() + 3 * ROW_HEIGHT + 50
-        height = min(others + ROW_HEIGHT * max(len(self._parts), 1), max(below, above))
-        top = at.bottom() if below >= above else at.top() - height
-        left = min(max(at.left(), screen.left()), screen.right() - width)
+        screen = (
+            field.screen()
+            .availableGeometry()
+            .adjusted(_SCREEN_MARGIN, _SCREEN_MARGIN, -_SCREEN_MARGIN, -_SCREEN_MARGIN)
+        )
+        field_rect = QRect(field.mapToGlobal(QPoint(0, 0)), field.size())
+        width = min(_POPUP_WIDTH, screen.width())
+        below, above = screen.bottom() - field_rect.bottom(), field_rect.top() - screen.top()
+        extra_height = self.search_edit.sizeHint().height() + 3 * ROW_HEIGHT + 50
+        height = min(extra_height + ROW_HEIGHT * max(len(self._parts), 1), max(below, above))
+        top = field_rect.bottom() if below >= above else field_rect.top() - height
+        left = min(max(field_rect.left(), screen.left()), screen.right() - width)
         self.setGeometry(left, top, width, height)
-        names = self.view.fontMetrics()
-        longest = max((names.horizontalAdvance(_name(part)) for part in self._parts), default=0) + _AIR
-        widths = [min(longest, _NAME), *(column.width for column in self.model.columns[1:-1])]
+        metrics = self.view.fontMetrics()
+        longest = max((metrics.horizontalAdvance(_part_name(part)) for part in self._parts), default=0) + _NAME_PADDING
+        widths = [min(longest, _MAX_NAME_WIDTH), *(column.width for column in self.model.columns[1:-1])]
         # The reason column takes the remaining width; the current row's full reason is shown below the table.
-        for number, each in enumerate([*widths, width - sum(widths) - _BESIDE]):
-            self.view.setColumnWidth(number, each)
+        for number, column_width in enumerate([*widths, width - sum(widths) - _FRAME_WIDTH]):
+            self.view.setColumnWidth(number, column_width)
 
-    def tell(self, against: dict[str, Text | None], *, done: bool) -> None:
+    def show_exclusions(self, reasons: dict[str, Text | None], *, done: bool) -> None:
         """Show the exclusion reasons found so far."""
-        self.model.against = against
-        self._done = done
+        self.model.exclusion_reasons = reasons
+        self._check_finished = done
         last = self.model.index(self.model.rowCount() - 1, self.model.columnCount() - 1)
         self.model.dataChanged.emit(self.model.index(0, 0), last)
-        self._on_row(self.view.currentIndex())
+        self._on_current_row_changed(self.view.currentIndex())
 
-    def _search(self) -> None:
-        words = self.line.text().casefold().split()
-        self.model.show([part for part in self._parts if all(word in self._searched(part) for word in words)])
+    def _apply_search(self) -> None:
+        words = self.search_edit.text().casefold().split()
+        self.model.set_records(
+            [part for part in self._parts if all(word in self._searchable_text(part) for word in words)]
+        )
         self.view.selectRow(0)
         if self.isVisible():
-            say(tr("{n:number} of {all:number}", n=self.model.rowCount(), all=len(self._parts)), about="parts")
+            announce(tr("{n:number} of {all:number}", n=self.model.rowCount(), all=len(self._parts)), topic="parts")
 
-    def _searched(self, part: Part) -> str:
-        facts = (f"{column.write(part)} {shown(column.title)}" for column in self.model.columns[1:-2])
-        return " ".join((_name(part), *facts)).casefold()
+    def _searchable_text(self, part: Part) -> str:
+        specs = (f"{column.format_cell(part)} {localise(column.title)}" for column in self.model.columns[1:-2])
+        return " ".join((_part_name(part), *specs)).casefold()
 
-    def _on_row(self, current: QModelIndex, before: QModelIndex | None = None) -> None:
+    def _on_current_row_changed(self, current: QModelIndex, previous: QModelIndex | None = None) -> None:
         part = cast("Part | None", current.data(RECORD_ROLE))
-        why = "" if part is None else self._why(part)
-        looking = "" if self._done else tr("Checking compatibility …")
-        self.said.setText(why or looking or ("" if part else tr("not found")))
+        reason = "" if part is None else self._exclusion_reason(part)
+        progress_text = "" if self._check_finished else tr("Checking compatibility …")
+        self.status_label.setText(reason or progress_text or ("" if part else tr("not found")))
 
     # --- selection ----------------------------------------------------------------------------------------------------
 
-    def _choose(self, index: QModelIndex) -> None:
+    def _choose_part(self, index: QModelIndex) -> None:
         part = cast("Part | None", index.data(RECORD_ROLE))
         if part is not None:
             self.close()
-            self.chosen.emit(part.id)
+            self.part_chosen.emit(part.id)
 
     def eventFilter(self, watched: QObject, event: QEvent) -> bool:
         """Choose with Enter, move between search field and table with the arrows, and send typing to the search."""
         if event.type() is not QEvent.Type.KeyPress or not isinstance(event, QKeyEvent):
             return super().eventFilter(watched, event)
         row, key = self.view.currentIndex().row(), event.key()
-        typed = event.text().isprintable() and event.text() != ""
-        if key in _CHOOSE:
-            self._choose(self.view.currentIndex())
-        elif watched is self.line and key in _MOVES:
+        is_printable = event.text().isprintable() and event.text() != ""
+        if key in _ACCEPT_KEYS:
+            self._choose_part(self.view.currentIndex())
+        elif watched is self.search_edit and key in _DOWN_KEYS:
             self.view.setFocus(Qt.FocusReason.OtherFocusReason)
             self.view.selectRow(min(row + 1, self.model.rowCount() - 1))
-        elif watched is self.view and (typed or (key == Qt.Key.Key_Up and row <= 0)):
-            self.line.setFocus(Qt.FocusReason.OtherFocusReason)
-            self.line.insert(event.text() if typed else "")
+        elif watched is self.view and (is_printable or (key == Qt.Key.Key_Up and row <= 0)):
+            self.search_edit.setFocus(Qt.FocusReason.OtherFocusReason)
+            self.search_edit.insert(event.text() if is_printable else "")
         else:
             return super().eventFilter(watched, event)
         return True
 
-    @guarded
+    @guard_exceptions
     def hideEvent(self, event: QHideEvent) -> None:
         """Emit ``closed``."""
         super().hideEvent(event)
         self.closed.emit()
 
 
-def _name(part: Part) -> str:
+def _part_name(part: Part) -> str:
     return f"{part.vendor} {part.name}"
 
 
-def _bays(part: Platform, voice: Voice) -> str:
-    return voice.number(sum(bay.count for bay in part.bays))
+def _format_bay_count(part: Platform, formatter: Formatter) -> str:
+    return formatter.number(sum(bay.count for bay in part.bays))
 
 
-_Fact = tuple[Text, int, Callable[[Any, Voice], str]]
-_FACTS: Final[dict[type[Part], tuple[_Fact, ...]]] = {
+_SpecColumn = tuple[Text, int, Callable[[Any, Formatter], str]]
+_SPEC_COLUMNS: Final[dict[type[Part], tuple[_SpecColumn, ...]]] = {
     Cpu: (
-        (Text("Cores"), 64, lambda part, voice: voice.number(part.cores)),
-        (Text("GHz"), 64, lambda part, voice: voice.number(part.base_ghz)),
+        (Text("Cores"), 64, lambda part, formatter: formatter.number(part.cores)),
+        (Text("GHz"), 64, lambda part, formatter: formatter.number(part.base_ghz)),
     ),
     Platform: (
-        (Text("Processors"), 92, lambda part, voice: voice.number(part.sockets)),
-        (Text("Drives"), 64, _bays),
+        (Text("Processors"), 92, lambda part, formatter: formatter.number(part.sockets)),
+        (Text("Drives"), 64, _format_bay_count),
     ),
     Drive: (
-        (Text("Size"), 90, lambda part, voice: voice.language.sold_size(part.bytes)),
-        (Text("DWPD"), 96, lambda part, voice: "" if part.dwpd is None else voice.number(part.dwpd)),
+        (Text("Size"), 90, lambda part, formatter: formatter.language.sold_size(part.bytes)),
+        (Text("DWPD"), 96, lambda part, formatter: "" if part.dwpd is None else formatter.number(part.dwpd)),
     ),
 }
 """Specification columns per part type: title, width and formatting function."""

@@ -5,25 +5,29 @@ from __future__ import annotations
 from typing import Final
 
 from wizard.engine.explore.fitting import PartKind
-from wizard.model.names import TOPOLOGIES
+from wizard.model.names import TOPOLOGY_LABELS
 from wizard.model.text import Text
 from wizard.ui.state.session import Session
 from wizard.ui.text.i18n import tr
-from wizard.ui.text.parsers import NumberEntry
-from wizard.ui.widgets.fields.form import Field, LineField, Option
+from wizard.ui.text.parsers import NumberCodec
+from wizard.ui.widgets.fields.form import FieldOption, FormField, LineField
 from wizard.ui.widgets.fields.part_field import PartField
 
-TOPOLOGY_OPTIONS: Final[tuple[Option, ...]] = ((None, Text("the cheapest that fits")), *TOPOLOGIES.items())
-_PARTS: Final[dict[PartKind, Text]] = {"platform": Text("Server"), "cpu": Text("Processor"), "drive": Text("Drive")}
+TOPOLOGY_OPTIONS: Final[tuple[FieldOption, ...]] = ((None, Text("the cheapest that fits")), *TOPOLOGY_LABELS.items())
+_PART_LABELS: Final[dict[PartKind, Text]] = {
+    "platform": Text("Server"),
+    "cpu": Text("Processor"),
+    "drive": Text("Drive"),
+}
 
 
-def part_fields(session: Session) -> list[Field]:
+def create_pin_fields(session: Session) -> list[FormField]:
     """Create the fields that pin the server, processor, drive, node count and number of copies."""
-    whole = NumberEntry(whole=True)
-    fields: list[Field] = [PartField(session, kind, name) for kind, name in _PARTS.items()]
+    integer_entry = NumberCodec(whole=True)
+    fields: list[FormField] = [PartField(session, kind, name) for kind, name in _PART_LABELS.items()]
     for path, name in (
         ("preferences.nodes_per_site", Text("Exact nodes per site")),
         ("preferences.copies", Text("Replicas")),
     ):
-        fields.append(LineField(session, path, name, whole, empty=tr("cheapest option")))
+        fields.append(LineField(session, path, name, integer_entry, placeholder=tr("cheapest option")))
     return fields

@@ -11,21 +11,21 @@ from wizard.flow.offers import usual_country, vat_countries
 from wizard.model.text import Text
 from wizard.ui.state.session import Session
 from wizard.ui.text import i18n
-from wizard.ui.text.countries import countries
-from wizard.ui.text.i18n import shown, tr
-from wizard.ui.text.parsers import NamedEntry
-from wizard.ui.theme import dress
-from wizard.ui.widgets.base import Combo, set_property, there
-from wizard.ui.widgets.fields.form import Line, LineField
+from wizard.ui.text.countries import country_names
+from wizard.ui.text.i18n import localise, tr
+from wizard.ui.text.parsers import NamedCodeCodec
+from wizard.ui.theme import apply_style_sheet
+from wizard.ui.widgets.base import ComboBox, not_none, set_style_property
+from wizard.ui.widgets.fields.form import LineEdit, LineField
 
 
-class SearchCombo(Combo):
+class SearchComboBox(ComboBox):
     """An editable combo box with a popup of the names that contain the typed text."""
 
-    def __init__(self, edit: Line, groups: Sequence[Mapping[str, str]]) -> None:
+    def __init__(self, edit: LineEdit, groups: Sequence[Mapping[str, str]]) -> None:
         super().__init__()
         self.setEditable(True)
-        self.setInsertPolicy(Combo.InsertPolicy.NoInsert)
+        self.setInsertPolicy(ComboBox.InsertPolicy.NoInsert)
         self.setLineEdit(edit)
         for group in groups:
             if self.count() and group:
@@ -34,24 +34,24 @@ class SearchCombo(Combo):
                 self.addItem(name, code)
         # Qt's completer would open on every key press. This one is opened explicitly when a search runs.
         self.setCompleter(None)  # type: ignore[arg-type]  # the published types leave no way to have none
-        self.found = QCompleter(self.model(), self)
-        self.found.setWidget(self)
-        self.found.setCaseSensitivity(Qt.CaseSensitivity.CaseInsensitive)
-        self.found.setFilterMode(Qt.MatchFlag.MatchContains)
-        popup = there(self.found.popup())
+        self.search_completer = QCompleter(self.model(), self)
+        self.search_completer.setWidget(self)
+        self.search_completer.setCaseSensitivity(Qt.CaseSensitivity.CaseInsensitive)
+        self.search_completer.setFilterMode(Qt.MatchFlag.MatchContains)
+        popup = not_none(self.search_completer.popup())
         popup.setObjectName("found")
         # A popup is a top-level window, so the style sheet of the field's parents does not apply to it.
-        dress(popup)
-        self.found.activated.connect(self._on_found)
+        apply_style_sheet(popup)
+        self.search_completer.activated.connect(self._on_match_activated)
         self.setCurrentIndex(-1)
 
-    def search(self, text: str) -> bool:
+    def show_matches(self, text: str) -> bool:
         """Show the names that contain ``text`` and return whether there are any."""
-        self.found.setCompletionPrefix(text)
-        self.found.complete()
-        return self.found.completionCount() > 0
+        self.search_completer.setCompletionPrefix(text)
+        self.search_completer.complete()
+        return self.search_completer.completionCount() > 0
 
-    def _on_found(self, name: str) -> None:
+    def _on_match_activated(self, name: str) -> None:
         index = self.findText(name, Qt.MatchFlag.MatchExactly)
         self.setCurrentIndex(index)
         self.activated.emit(index)
@@ -66,7 +66,7 @@ class SearchCombo(Combo):
 class SearchField(LineField):
     """A searchable field that displays a name and stores the corresponding code in the project."""
 
-    entry: NamedEntry
+    entry: NamedCodeCodec
 
     def __init__(
         self,
@@ -77,16 +77,16 @@ class SearchField(LineField):
         *,
         letters: int,
         hint: Text | None = None,
-        empty: str = "",
+        placeholder: str = "",
     ) -> None:
-        self._groups, self._length, self._searching = groups, 0, False
-        names = {code: words for group in groups for code, words in group.items()}
-        super().__init__(session, path, name, NamedEntry(names, letters), hint=hint, empty=empty)
+        self._groups, self._previous_length, self._searching = groups, 0, False
+        names = {code: display_name for group in groups for code, display_name in group.items()}
+        super().__init__(session, path, name, NamedCodeCodec(names, letters), hint=hint, placeholder=placeholder)
 
-    def control(self) -> QWidget:
+    def create_control(self) -> QWidget:
         """Create the combo box that contains the line edit."""
-        self.combo = SearchCombo(self.edit, self._groups)
-        self.edit.setAccessibleName(shown(self.name))
+        self.combo = SearchComboBox(self.edit, self._groups)
+        self.edit.setAccessibleName(localise(self.name))
         self.combo.activated.connect(self._on_activated)
         return self.combo
 
@@ -95,49 +95,57 @@ class SearchField(LineField):
             self.combo.show_text(text)
 
     def _on_edited(self, text: str) -> None:
-        longer, self._length = len(text) > self._length, len(text)
+        text_grew, self._previous_length = len(text) > self._previous_length, len(text)
         self._searching = False
         super()._on_edited(text)
         if self.path not in self.session.drafts:
-            there(self.combo.found.popup()).hide()
-            if longer:
-                self._complete(text)
+            not_none(self.combo.search_completer.popup()).hide()
+            if text_grew:
+                self._autocomplete(text)
 
-    def _keep(self, text: str, message: str) -> None:
+    def _keep_draft(self, text: str, message: str) -> None:
         # Input that still matches some names is incomplete, not wrong.
-        self._searching = self.combo.search(text)
-        super()._keep(text, message)
+        self._searching = self.combo.show_matches(text)
+        super()._keep_draft(text, message)
 
-    def _complete(self, text: str) -> None:
+    def _autocomplete(self, text: str) -> None:
         """Append the rest of the matched name as a selection, so that the next keystroke replaces it."""
-        name = self.entry.write(self.value(), i18n.current())
+        name = self.entry.to_text(self.value(), i18n.current_language())
         if name.casefold().startswith(text.casefold()):
             self.edit.setText(name)
             self.edit.setSelection(len(name), len(text) - len(name))
 
-    def _mark(self, message: str) -> None:
-        said = "" if self._searching else message
-        set_property(self.combo, "invalid", bool(said))
-        self.say(said)
+    def _show_validation(self, message: str) -> None:
+        error = "" if self._searching else message
+        set_style_property(self.combo, "invalid", bool(error))
+        self.show_error(error)
 
-    def _on_left(self) -> None:
+    def _on_editing_finished(self) -> None:
         self._searching = False
-        code = self.entry.code(self.edit.text())
+        code = self.entry.as_code(self.edit.text())
         if self.path in self.session.drafts and code in self.entry.names:
-            self._accept(code)
-        super()._on_left()
+            self._commit_value(code)
+        super()._on_editing_finished()
         draft = self.session.drafts.get(self.path)
-        self._mark(draft.message if draft else "")
+        self._show_validation(draft.message if draft else "")
 
     def _on_activated(self, index: int) -> None:
         value = self.combo.itemData(index)
         self.session.drop_draft(self.path)
-        self.choose(value)
-        self._mark("")
+        self.apply_value(value)
+        self._show_validation("")
 
 
-def country_field(session: Session, hint: Text) -> SearchField:
+def create_country_field(session: Session, hint: Text) -> SearchField:
     """Create the customer's country field; countries with a known VAT rate are listed first."""
-    known, others = countries(vat_countries())
-    usual = tr("default: {answer}", answer=known[usual_country()])
-    return SearchField(session, "customer.country", Text("Country"), (known, others), letters=2, hint=hint, empty=usual)
+    with_vat_rate, others = country_names(vat_countries())
+    placeholder = tr("default: {answer}", answer=with_vat_rate[usual_country()])
+    return SearchField(
+        session,
+        "customer.country",
+        Text("Country"),
+        (with_vat_rate, others),
+        letters=2,
+        hint=hint,
+        placeholder=placeholder,
+    )

@@ -10,41 +10,45 @@ from PySide6.QtCore import QPointF, QRectF, QSize, Qt
 from PySide6.QtGui import QColor, QFont, QFontMetricsF, QPainter, QPaintEvent, QPen, QResizeEvent
 from PySide6.QtWidgets import QSizePolicy, QWidget
 
-from wizard.documents.drawings.scene import Label, Line, Measure, Rect, Scene, Weight
+from wizard.documents.drawings.scene import Label, Line, Rect, Scene, TextMeasurer, Weight
 from wizard.ui import theme
-from wizard.ui.runtime.guarding import guarded
+from wizard.ui.runtime.guarding import guard_exceptions
 
-_WEIGHTS: Final = {"regular": QFont.Weight.Normal, "semibold": QFont.Weight.DemiBold}
-_MEASURED_AT: Final = 100
-_EDGE: Final = 1
+_FONT_WEIGHTS: Final = {"regular": QFont.Weight.Normal, "semibold": QFont.Weight.DemiBold}
+_REFERENCE_FONT_SIZE: Final = 100
+_SIDE_MARGIN: Final = 1
 """Margin on both sides in pixels, because half of a line on the scene's edge lies outside the scene."""
-SCALE: Final = 1.55
+PIXELS_PER_POINT: Final = 1.55
 """Scale of a scene on screen: 7 points are displayed as 11 pixels."""
 
 
 @lru_cache(maxsize=4096)
-def measure(text: str, size: float, weight: Weight) -> float:
+def measure_text_width(text: str, size: float, weight: Weight) -> float:
     """Return the text width in points, measured at a large size because font sizes are whole pixels."""
-    return QFontMetricsF(theme.font(_MEASURED_AT, _WEIGHTS[weight])).horizontalAdvance(text) * size / _MEASURED_AT
+    return (
+        QFontMetricsF(theme.font(_REFERENCE_FONT_SIZE, _FONT_WEIGHTS[weight])).horizontalAdvance(text)
+        * size
+        / _REFERENCE_FONT_SIZE
+    )
 
 
-class Drawing(QWidget):
+class SceneWidget(QWidget):
     """Displays a scene and rebuilds it whenever the widget's width changes."""
 
-    def __init__(self, description: str, least_height: int = 40) -> None:
+    def __init__(self, description: str, min_height: int = 40) -> None:
         super().__init__()
         self.setAccessibleName(description)
-        self.setMinimumHeight(least_height)
+        self.setMinimumHeight(min_height)
         self.setSizePolicy(QSizePolicy.Policy.Expanding, QSizePolicy.Policy.Fixed)
-        self._make: Callable[[Measure, float], Scene] | None = None
+        self._build_scene: Callable[[TextMeasurer, float], Scene] | None = None
         self._scene: Scene | None = None
-        self._shown: object = None
+        self._cache_key: object = None
 
-    def show_scene(self, make: Callable[[Measure, float], Scene] | None, shown: object = None) -> None:
+    def show_scene(self, build_scene: Callable[[TextMeasurer, float], Scene] | None, cache_key: object = None) -> None:
         """Display the scene that ``build_scene`` returns for a width in points, unless ``cache_key`` is unchanged."""
-        if shown is None or shown != self._shown:
-            self._make, self._shown = make, shown
-            self._compose()
+        if cache_key is None or cache_key != self._cache_key:
+            self._build_scene, self._cache_key = build_scene, cache_key
+            self._rebuild_scene()
 
     @property
     def scene(self) -> Scene | None:
@@ -53,82 +57,82 @@ class Drawing(QWidget):
 
     def sizeHint(self) -> QSize:
         """Return the size of the scene."""
-        height = self._scene.height * SCALE if self._scene else self.minimumHeight()
+        height = self._scene.height * PIXELS_PER_POINT if self._scene else self.minimumHeight()
         return QSize(400, round(height))
 
-    @guarded
+    @guard_exceptions
     def resizeEvent(self, event: QResizeEvent) -> None:
         """Rebuild the scene for the new width."""
         if event.oldSize().width() != event.size().width():
-            self._compose()
+            self._rebuild_scene()
         super().resizeEvent(event)
 
-    @guarded
+    @guard_exceptions
     def paintEvent(self, event: QPaintEvent) -> None:
         """Draw the shapes in order."""
         if self._scene is None:
             return
         painter = QPainter(self)
         painter.setRenderHints(QPainter.RenderHint.Antialiasing | QPainter.RenderHint.TextAntialiasing)
-        painter.translate(_EDGE, 0)
-        painter.scale(SCALE, SCALE)
-        draw(painter, self._scene)
+        painter.translate(_SIDE_MARGIN, 0)
+        painter.scale(PIXELS_PER_POINT, PIXELS_PER_POINT)
+        draw_scene(painter, self._scene)
         painter.end()
 
-    def _compose(self) -> None:
-        width = (max(self.width(), 200) - 2 * _EDGE) / SCALE
-        before, self._scene = self._scene, self._make(measure, width) if self._make else None
-        if before == self._scene:
+    def _rebuild_scene(self) -> None:
+        width = (max(self.width(), 200) - 2 * _SIDE_MARGIN) / PIXELS_PER_POINT
+        previous, self._scene = self._scene, self._build_scene(measure_text_width, width) if self._build_scene else None
+        if previous == self._scene:
             return
         if self._scene is not None:
-            self.setFixedHeight(max(round(self._scene.height * SCALE), self.minimumSizeHint().height()))
+            self.setFixedHeight(max(round(self._scene.height * PIXELS_PER_POINT), self.minimumSizeHint().height()))
         self.updateGeometry()
         self.update()
 
 
-class Picture(QWidget):
+class Pictogram(QWidget):
     """A small, fixed, left-aligned scene. It is decorative: the adjacent text carries the same information."""
 
     def __init__(self, scene: Scene) -> None:
         super().__init__()
         self._scene = scene
         self.setAttribute(Qt.WidgetAttribute.WA_TransparentForMouseEvents)
-        self.setFixedHeight(round(scene.height * SCALE))
+        self.setFixedHeight(round(scene.height * PIXELS_PER_POINT))
 
-    @guarded
+    @guard_exceptions
     def paintEvent(self, event: QPaintEvent) -> None:
         """Draw the scene, scaled down if it does not fit."""
         painter = QPainter(self)
         painter.setRenderHint(QPainter.RenderHint.Antialiasing)
-        factor = min(SCALE, self.width() / self._scene.width)
+        factor = min(PIXELS_PER_POINT, self.width() / self._scene.width)
         painter.translate(0, self.height() - self._scene.height * factor)
         painter.scale(factor, factor)
-        draw(painter, self._scene)
+        draw_scene(painter, self._scene)
         painter.end()
 
 
-def draw(painter: QPainter, scene: Scene, shown: QRectF | None = None) -> None:
+def draw_scene(painter: QPainter, scene: Scene, visible: QRectF | None = None) -> None:
     """Draw a scene's shapes in point coordinates, skipping those that are certainly outside ``visible``."""
     for shape in scene.shapes:
-        if shown is not None and not isinstance(shape, Line) and not _meets(shape, shown):
+        if visible is not None and not isinstance(shape, Line) and not _may_be_visible(shape, visible):
             continue
         if isinstance(shape, Rect):
             _draw_rect(painter, shape)
         elif isinstance(shape, Line):
-            painter.setPen(_pen(theme.colour(shape.role), shape.width, shape.dash))
+            painter.setPen(_create_pen(theme.colour(shape.role), shape.width, shape.dash))
             painter.drawPolyline([QPointF(x, y) for x, y in shape.points])
         else:
             _draw_label(painter, shape)
 
 
-def _meets(shape: Rect | Label, shown: QRectF) -> bool:
+def _may_be_visible(shape: Rect | Label, visible: QRectF) -> bool:
     if isinstance(shape, Rect):
-        inside = shape.x <= shown.right() and shape.x + shape.width >= shown.left()
-        return inside and shape.y <= shown.bottom() and shape.y + shape.height >= shown.top()
-    return shown.top() - shape.size <= shape.y <= shown.bottom() + shape.size
+        overlaps_horizontally = shape.x <= visible.right() and shape.x + shape.width >= visible.left()
+        return overlaps_horizontally and shape.y <= visible.bottom() and shape.y + shape.height >= visible.top()
+    return visible.top() - shape.size <= shape.y <= visible.bottom() + shape.size
 
 
-def _pen(colour: QColor, width: float, dash: tuple[float, ...]) -> QPen:
+def _create_pen(colour: QColor, width: float, dash: tuple[float, ...]) -> QPen:
     pen = QPen(colour, width)
     if dash:
         # Square caps would fill the gaps. Qt measures dash lengths in pen widths.
@@ -140,20 +144,20 @@ def _pen(colour: QColor, width: float, dash: tuple[float, ...]) -> QPen:
 
 def _draw_rect(painter: QPainter, rect: Rect) -> None:
     painter.setPen(
-        _pen(theme.colour(rect.stroke), rect.stroke_width, rect.dash) if rect.stroke else QPen(Qt.PenStyle.NoPen)
+        _create_pen(theme.colour(rect.stroke), rect.stroke_width, rect.dash) if rect.stroke else QPen(Qt.PenStyle.NoPen)
     )
     painter.setBrush(theme.colour(rect.fill) if rect.fill else Qt.BrushStyle.NoBrush)
     painter.drawRoundedRect(QRectF(rect.x, rect.y, rect.width, rect.height), rect.radius, rect.radius)
 
 
 def _draw_label(painter: QPainter, label: Label) -> None:
-    width = measure(label.text, label.size, label.weight)
+    width = measure_text_width(label.text, label.size, label.weight)
     x = label.x - {"start": 0.0, "middle": width / 2, "end": width}[label.anchor]
     painter.save()
     painter.translate(x, label.y)
-    factor = label.size / _MEASURED_AT
+    factor = label.size / _REFERENCE_FONT_SIZE
     painter.scale(factor, factor)
-    painter.setFont(theme.font(_MEASURED_AT, _WEIGHTS[label.weight]))
+    painter.setFont(theme.font(_REFERENCE_FONT_SIZE, _FONT_WEIGHTS[label.weight]))
     painter.setPen(theme.colour(label.role))
     painter.drawText(QPointF(0, 0), label.text)
     painter.restore()

@@ -9,157 +9,161 @@ from PySide6.QtCore import QSize, Qt, QTimer
 from PySide6.QtGui import QImage, QPixmap
 from PySide6.QtWidgets import QFrame, QHBoxLayout, QLabel, QVBoxLayout, QWidget
 
-from wizard.ui.runtime.pdfium import page_images
-from wizard.ui.runtime.scheduler import Steps, Turns
-from wizard.ui.runtime.worker import Answer, Worker
-from wizard.ui.state.services import fault_lines
+from wizard.ui.runtime.pdfium import render_page_images
+from wizard.ui.runtime.scheduler import StepScheduler, WorkSteps
+from wizard.ui.runtime.worker import Worker, WorkResult
+from wizard.ui.state.services import error_lines
 from wizard.ui.state.session import Session
 from wizard.ui.text import i18n
 from wizard.ui.text.i18n import tr
-from wizard.ui.widgets.base import button, clear, label, seen_once, there
+from wizard.ui.widgets.base import clear_layout, create_button, create_label, not_none, suspend_layout_and_painting
 from wizard.ui.widgets.scroll import ScrollArea
 
-Write = Callable[[], bytes]
-_WIDTH: Final = 340
-_TOP: Final = 20
+PdfGenerator = Callable[[], bytes]
+_DEFAULT_PAGE_WIDTH: Final = 340
+_TOP_MARGIN: Final = 20
 """Margin above the heading, which lines up with the title of the adjacent page [px]."""
-_SHARE, _ROUNDED, _LEAST, _MOST = 5, 20, 260, 400
+_WINDOW_WIDTH_DIVISOR, _WIDTH_STEP, _MIN_PAGE_WIDTH, _MAX_PAGE_WIDTH = 5, 20, 260, 400
 """Page width: fraction of the window, step and limits [px]. Steps avoid re-rendering for every pixel."""
-_QUIET_MS: Final = 700
-_STEP: Final = 1.25
-_SMALLEST, _LARGEST = 0.5, 3.0
-_AT_ONCE: Final = 10
+_DEBOUNCE_MS: Final = 700
+_ZOOM_STEP: Final = 1.25
+_MIN_ZOOM, _MAX_ZOOM = 0.5, 3.0
+_PAGES_PER_STEP: Final = 10
 """Number of pages added per event-loop step."""
 
 
-class Preview(QWidget):
+class PdfPreview(QWidget):
     """A scrolling column of rendered PDF pages, shown beside the offer page."""
 
-    def __init__(self, session: Session, worker: Worker | None = None, width: int = _WIDTH, top: int = _TOP) -> None:
+    def __init__(
+        self, session: Session, worker: Worker | None = None, width: int = _DEFAULT_PAGE_WIDTH, top: int = _TOP_MARGIN
+    ) -> None:
         super().__init__()
-        self._take(width)
+        self._set_page_width(width)
         self.setObjectName("preview")
-        self._write: Write | None = None
-        self._content: bytes | None = None
+        self._generate_pdf: PdfGenerator | None = None
+        self._pdf_bytes: bytes | None = None
         self.zoom = 1.0
-        self._at = 0
+        self._scroll_position = 0
         """Scroll position at the time the pages were cleared."""
         # The worker lives as long as the session, because rendering may still be running when the window is rebuilt.
         self._worker = worker or session.pages_worker
-        self._worker.answered.connect(self._on_answered)
+        self._worker.result_ready.connect(self._on_worker_result)
         self._session = session
-        self._turns = Turns(self)
-        self._timer = QTimer(self, singleShot=True, interval=_QUIET_MS)
-        self._timer.timeout.connect(self._begin)
+        self._scheduler = StepScheduler(self)
+        self._timer = QTimer(self, singleShot=True, interval=_DEBOUNCE_MS)
+        self._timer.timeout.connect(self._start_rendering)
         column = QVBoxLayout(self)
         column.setContentsMargins(8, top, 8, 8)
-        column.addLayout(self._head())
-        self.area = ScrollArea()
-        self.area.setWidgetResizable(True)
-        self.area.setFrameShape(QFrame.Shape.NoFrame)
-        self.area.setAccessibleName(tr("PDF pages"))
-        self.area.setFocusPolicy(Qt.FocusPolicy.StrongFocus)
+        column.addLayout(self._build_header())
+        self.scroll_area = ScrollArea()
+        self.scroll_area.setWidgetResizable(True)
+        self.scroll_area.setFrameShape(QFrame.Shape.NoFrame)
+        self.scroll_area.setAccessibleName(tr("PDF pages"))
+        self.scroll_area.setFocusPolicy(Qt.FocusPolicy.StrongFocus)
         inner = QWidget()
         inner.setObjectName("page")
         self._pages = QVBoxLayout(inner)
         self._pages.setContentsMargins(0, 0, 0, 0)
         self._pages.setSpacing(12)
-        self.area.setWidget(inner)
-        column.addWidget(self.area, 1)
+        self.scroll_area.setWidget(inner)
+        column.addWidget(self.scroll_area, 1)
 
-    def _take(self, width: int) -> None:
+    def _set_page_width(self, width: int) -> None:
         self._width = width
         self.setFixedWidth(width + 36)
 
-    def fit(self, window_width: int) -> None:
+    def fit_to_window(self, window_width: int) -> None:
         """Size the preview as a fraction of the window width, leaving room for the editing page."""
-        width = min(max(window_width // _SHARE // _ROUNDED * _ROUNDED, _LEAST), _MOST)
+        width = min(
+            max(window_width // _WINDOW_WIDTH_DIVISOR // _WIDTH_STEP * _WIDTH_STEP, _MIN_PAGE_WIDTH), _MAX_PAGE_WIDTH
+        )
         if width != self._width:
-            self._take(width)
-            if self._content is not None and not self._timer.isActive():
-                self._begin(again=True)
+            self._set_page_width(width)
+            if self._pdf_bytes is not None and not self._timer.isActive():
+                self._start_rendering(reuse_pdf=True)
 
-    def _head(self) -> QHBoxLayout:
+    def _build_header(self) -> QHBoxLayout:
         row = QHBoxLayout()
-        row.addWidget(label(tr("Preview"), "heading"))
-        self.status = label(tr("The pages appear here."), "caption", wrap=True)
+        row.addWidget(create_label(tr("Preview"), "heading"))
+        self.status = create_label(tr("The pages appear here."), "caption", wrap=True)
         self.status.setObjectName("preview-status")
         row.addWidget(self.status, 1)
-        for text, name, words, factor in (
-            ("−", "preview-smaller", tr("Zoom out"), 1 / _STEP),
-            ("+", "preview-larger", tr("Zoom in"), _STEP),
+        for text, name, tooltip, factor in (
+            ("−", "preview-smaller", tr("Zoom out"), 1 / _ZOOM_STEP),
+            ("+", "preview-larger", tr("Zoom in"), _ZOOM_STEP),
         ):
-            made = button(text, "flat", name=name, hint=words)
-            made.setAccessibleName(words)
-            made.setProperty("factor", factor)
-            made.clicked.connect(self._on_zoom)
-            row.addWidget(made)
+            zoom_button = create_button(text, "flat", name=name, hint=tooltip)
+            zoom_button.setAccessibleName(tooltip)
+            zoom_button.setProperty("factor", factor)
+            zoom_button.clicked.connect(self._on_zoom)
+            row.addWidget(zoom_button)
         return row
 
     @property
     def busy(self) -> bool:
         """Whether an update of the pages is pending."""
-        return self._timer.isActive() or self._worker.busy or self._turns.busy
+        return self._timer.isActive() or self._worker.busy or self._scheduler.busy
 
-    def show_document(self, write: Write | None) -> None:
+    def show_document(self, generate_pdf: PdfGenerator | None) -> None:
         """Preview the PDF returned by ``generate_pdf`` after a debounce delay; None clears the preview.
 
         The old pages are removed immediately, because they are out of date and may belong to another customer.
         """
-        self._write, self._content = write, None
+        self._generate_pdf, self._pdf_bytes = generate_pdf, None
         self._timer.stop()
         self._worker.cancel()
-        self._turns.stop()
+        self._scheduler.stop()
         if self._pages.count():
-            self._at = self.area.verticalScrollBar().value()
-            clear(self._pages)
-        if write is None:
-            self._at = 0
+            self._scroll_position = self.scroll_area.verticalScrollBar().value()
+            clear_layout(self._pages)
+        if generate_pdf is None:
+            self._scroll_position = 0
             self.status.setText(tr("The pages appear here."))
             return
         self.status.setText(tr("Rendering pages …"))
         self._timer.start()
 
-    def _begin(self, *, again: bool = False) -> None:
-        write, content = self._write, self._content if again else None
-        if write is None:
+    def _start_rendering(self, *, reuse_pdf: bool = False) -> None:
+        generate_pdf, cached_pdf = self._generate_pdf, self._pdf_bytes if reuse_pdf else None
+        if generate_pdf is None:
             return
         width = self._width * self.zoom * self.devicePixelRatioF()
 
-        def work() -> tuple[bytes, list[QImage]]:
-            made = content if content is not None else write()
-            return made, page_images(made, width)
+        def render_pages() -> tuple[bytes, list[QImage]]:
+            pdf = cached_pdf if cached_pdf is not None else generate_pdf()
+            return pdf, render_page_images(pdf, width)
 
-        self._worker.ask(work)
+        self._worker.submit(render_pages)
 
-    def _on_answered(self, answer: Answer) -> None:
-        if answer.report is not None:
+    def _on_worker_result(self, answer: WorkResult) -> None:
+        if answer.bug_trace is not None:
             self.status.setText(tr("The pages cannot be rendered."))
-            self._session.bug_found.emit(answer.report)
+            self._session.bug_found.emit(answer.bug_trace)
         elif answer.fault is not None:
-            self.status.setText(" ".join(fault_lines(answer.fault, i18n.current())))
-        elif self._write is not None:
-            self._content, images = answer.value
-            self._turns.run(self._showing(images))
+            self.status.setText(" ".join(error_lines(answer.fault, i18n.current_language())))
+        elif self._generate_pdf is not None:
+            self._pdf_bytes, images = answer.value
+            self._scheduler.run(self._add_pages_in_steps(images))
 
-    def _showing(self, images: list[QImage]) -> Steps:
+    def _add_pages_in_steps(self, images: list[QImage]) -> WorkSteps:
         """Replace the displayed pages, a few per event-loop step."""
-        at = self.area.verticalScrollBar().value() if self._pages.count() else self._at
-        with seen_once(there(self.area.widget())):
-            clear(self._pages)
+        scroll_position = self.scroll_area.verticalScrollBar().value() if self._pages.count() else self._scroll_position
+        with suspend_layout_and_painting(not_none(self.scroll_area.widget())):
+            clear_layout(self._pages)
             for number, image in enumerate(images, start=1):
-                page = self._page(image)
+                page = self._create_page_label(image)
                 page.setAccessibleName(tr("Page {n} of {count}", n=number, count=len(images)))
                 self._pages.addWidget(page)
-                if number % _AT_ONCE == 0:
+                if number % _PAGES_PER_STEP == 0:
                     yield
             self._pages.addStretch(1)
             # The last pages added become visible in the next step.
             yield
         self.status.setText(tr("{n:page|pages}", n=len(images)))
-        self.area.verticalScrollBar().setValue(at)
+        self.scroll_area.verticalScrollBar().setValue(scroll_position)
 
-    def _page(self, image: QImage) -> QLabel:
+    def _create_page_label(self, image: QImage) -> QLabel:
         ratio = self.devicePixelRatioF()
         image.setDevicePixelRatio(ratio)
         page = QLabel()
@@ -171,5 +175,5 @@ class Preview(QWidget):
     def _on_zoom(self) -> None:
         sender = self.sender()
         if sender is not None:
-            self.zoom = min(max(self.zoom * float(sender.property("factor")), _SMALLEST), _LARGEST)
-            self._begin(again=True)
+            self.zoom = min(max(self.zoom * float(sender.property("factor")), _MIN_ZOOM), _MAX_ZOOM)
+            self._start_rendering(reuse_pdf=True)

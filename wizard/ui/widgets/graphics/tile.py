@@ -7,12 +7,12 @@ from PySide6.QtGui import QResizeEvent
 from PySide6.QtWidgets import QPushButton, QSizePolicy, QVBoxLayout
 
 from wizard.documents.drawings.scene import Scene
-from wizard.ui.runtime.guarding import guarded
-from wizard.ui.widgets.base import label
-from wizard.ui.widgets.graphics.drawing import Picture
+from wizard.ui.runtime.guarding import guard_exceptions
+from wizard.ui.widgets.base import create_label
+from wizard.ui.widgets.graphics.drawing import Pictogram
 
 
-class Tile(QPushButton):
+class TileButton(QPushButton):
     """A button that displays a description and an optional pictogram with its title."""
 
     def __init__(
@@ -31,29 +31,29 @@ class Tile(QPushButton):
         column.setContentsMargins(14, 12, 14, 12)
         column.setSpacing(3)
         if picture is not None:
-            column.addWidget(Picture(picture))
+            column.addWidget(Pictogram(picture))
             column.addSpacing(5)
-        for words, kind in ((title, "tile-title"), (text, "caption")):
-            made = label(words, kind, wrap=True)
-            made.setAttribute(Qt.WidgetAttribute.WA_TransparentForMouseEvents)
-            column.addWidget(made)
+        for content, label_role in ((title, "tile-title"), (text, "caption")):
+            text_label = create_label(content, label_role, wrap=True)
+            text_label.setAttribute(Qt.WidgetAttribute.WA_TransparentForMouseEvents)
+            column.addWidget(text_label)
         column.addStretch(1)
 
     def sizeHint(self) -> QSize:
         """Return the preferred width and the height that the text needs."""
-        return QSize(160, self._height_for(max(self.width(), 160)))
+        return QSize(160, self._layout_height(max(self.width(), 160)))
 
     def minimumSizeHint(self) -> QSize:
         """Return the minimum size at which all text is readable."""
-        return QSize(120, self._height_for(max(self.width(), 120)))
+        return QSize(120, self._layout_height(max(self.width(), 120)))
 
-    @guarded
+    @guard_exceptions
     def resizeEvent(self, event: QResizeEvent) -> None:
         """Adjust the minimum height to the text at the new width."""
         super().resizeEvent(event)
         if event.oldSize().width() != event.size().width():
-            self.setMinimumHeight(self._height_for(event.size().width()))
+            self.setMinimumHeight(self._layout_height(event.size().width()))
 
-    def _height_for(self, width: int) -> int:
+    def _layout_height(self, width: int) -> int:
         layout = self.layout()
         return layout.heightForWidth(width) if layout is not None else 0

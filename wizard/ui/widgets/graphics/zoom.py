@@ -24,22 +24,27 @@ from PySide6.QtGui import (
 )
 from PySide6.QtWidgets import QSizePolicy, QToolTip, QWidget
 
-from wizard.documents.drawings.scene import Area, Measure, Scene
+from wizard.documents.drawings.scene import HoverArea, Scene, TextMeasurer
 from wizard.ui import theme
-from wizard.ui.runtime.guarding import guarded
-from wizard.ui.runtime.scheduler import Steps, Turns
+from wizard.ui.runtime.guarding import guard_exceptions
+from wizard.ui.runtime.scheduler import StepScheduler, WorkSteps
 from wizard.ui.text.i18n import tr
-from wizard.ui.widgets.graphics.drawing import SCALE, draw, measure
+from wizard.ui.widgets.graphics.drawing import PIXELS_PER_POINT, draw_scene, measure_text_width
 
-Make = Callable[[Measure, float], Scene]
-_LEAST_HEIGHT, _MOST_HEIGHT = 180, 600
-STEP: Final = 1.25
-_MOST: Final = 8.0
-_MOVE: Final = 60
-_MOVES: Final = {Qt.Key.Key_Left: (1, 0), Qt.Key.Key_Right: (-1, 0), Qt.Key.Key_Up: (0, 1), Qt.Key.Key_Down: (0, -1)}
+SceneBuilder = Callable[[TextMeasurer, float], Scene]
+_MIN_HEIGHT, _MAX_HEIGHT = 180, 600
+ZOOM_STEP: Final = 1.25
+_MAX_ZOOM: Final = 8.0
+_PAN_STEP: Final = 60
+_PAN_DIRECTIONS: Final = {
+    Qt.Key.Key_Left: (1, 0),
+    Qt.Key.Key_Right: (-1, 0),
+    Qt.Key.Key_Up: (0, 1),
+    Qt.Key.Key_Down: (0, -1),
+}
 
 
-def hint() -> str:
+def zoom_keyboard_help() -> str:
     """Return the help text for the view's keyboard controls."""
     return tr("Arrow keys: move between devices. Plus, minus: zoom. Shift and arrows: pan. 0: fit to view.")
 
@@ -50,29 +55,29 @@ class ZoomView(QWidget):
     def __init__(self, description: str) -> None:
         super().__init__()
         self.setAccessibleName(description)
-        self.setAccessibleDescription(hint())
+        self.setAccessibleDescription(zoom_keyboard_help())
         self.setFocusPolicy(Qt.FocusPolicy.StrongFocus)
         self.setSizePolicy(QSizePolicy.Policy.Expanding, QSizePolicy.Policy.Fixed)
         self.setCursor(Qt.CursorShape.OpenHandCursor)
-        self._make: Make | None = None
-        self._least_width = 0.0
+        self._build_scene: SceneBuilder | None = None
+        self._min_scene_width = 0.0
         self._scene: Scene | None = None
-        self._drawn: tuple[object, QPixmap] | None = None
+        self._render_cache: tuple[object, QPixmap] | None = None
         """Cache key and pixmap of the last rendering."""
-        self._drawing = Turns(self)
-        self._dragged: QPointF | None = None
-        self._chosen: Area | None = None
-        self._at = QPointF(0, 0)
+        self._render_scheduler = StepScheduler(self)
+        self._drag_position: QPointF | None = None
+        self._selected_area: HoverArea | None = None
+        self._offset = QPointF(0, 0)
         self.zoom = 1.0
-        self._turns = Turns(self)
-        self.changed: Callable[[], None] = lambda: None
-        self.pointed: Callable[[str], None] = lambda _: None
+        self._build_scheduler = StepScheduler(self)
+        self.on_view_changed: Callable[[], None] = lambda: None
+        self.on_area_selected: Callable[[str], None] = lambda _: None
         """Called with the description of the selected area."""
 
-    def show_scene(self, make: Make | None, least_width: float = 0.0) -> None:
+    def show_scene(self, build_scene: SceneBuilder | None, min_width: float = 0.0) -> None:
         """Display the scene that ``build_scene`` returns for a width in points; a wider scene is scaled to fit."""
-        self._make, self._least_width = make, least_width
-        self._compose()
+        self._build_scene, self._min_scene_width = build_scene, min_width
+        self._schedule_rebuild()
 
     @property
     def scene(self) -> Scene | None:
@@ -83,162 +88,162 @@ class ZoomView(QWidget):
         """Return the size of the whole scene."""
         return QSize(400, self.height())
 
-    def fit(self) -> None:
+    def zoom_to_fit(self) -> None:
         """Reset zoom and offset so that the whole scene is visible."""
-        self.zoom, self._at = 1.0, QPointF(0, 0)
-        self._update()
+        self.zoom, self._offset = 1.0, QPointF(0, 0)
+        self._clamp_and_repaint()
 
-    def scale_by(self, factor: float, around: QPointF | None = None) -> None:
+    def zoom_by(self, factor: float, anchor: QPointF | None = None) -> None:
         """Zoom around ``anchor`` in widget coordinates, by default the centre."""
-        centre = around or QPointF(self.width() / 2, self.height() / 2)
-        zoom = min(max(self.zoom * factor, 1.0), _MOST)
-        self._at = centre - (centre - self._at) * (zoom / self.zoom)
+        centre = anchor or QPointF(self.width() / 2, self.height() / 2)
+        zoom = min(max(self.zoom * factor, 1.0), _MAX_ZOOM)
+        self._offset = centre - (centre - self._offset) * (zoom / self.zoom)
         self.zoom = zoom
-        self._update()
+        self._clamp_and_repaint()
 
-    def move_by(self, x: float, y: float) -> None:
+    def pan_by(self, x: float, y: float) -> None:
         """Pan by a distance in pixels, without moving past the edges of the scene."""
-        self._at += QPointF(x, y)
-        self._update()
+        self._offset += QPointF(x, y)
+        self._clamp_and_repaint()
 
-    def _update(self) -> None:
+    def _clamp_and_repaint(self) -> None:
         right, bottom = self.width() * (1 - self.zoom), self.height() * (1 - self.zoom)
-        self._at = QPointF(min(max(self._at.x(), right), 0.0), min(max(self._at.y(), bottom), 0.0))
-        self.changed()
+        self._offset = QPointF(min(max(self._offset.x(), right), 0.0), min(max(self._offset.y(), bottom), 0.0))
+        self.on_view_changed()
         self.update()
 
-    def _compose(self) -> None:
-        self._turns.run(self._composing())
+    def _schedule_rebuild(self) -> None:
+        self._build_scheduler.run(self._rebuild_scene_in_steps())
 
-    def _composing(self) -> Steps:
+    def _rebuild_scene_in_steps(self) -> WorkSteps:
         """Build the scene in a separate event-loop step, because a fleet's scene is large."""
         yield
-        width = max((max(self.width(), 200) - 4) / SCALE, self._least_width)
-        self._scene = self._make(measure, width) if self._make else None
-        self.choose(None)
+        width = max((max(self.width(), 200) - 4) / PIXELS_PER_POINT, self._min_scene_width)
+        self._scene = self._build_scene(measure_text_width, width) if self._build_scene else None
+        self.select_area(None)
         if self._scene is not None:
-            height = self._scene.height * self._factor() + 8
-            self.setFixedHeight(round(min(max(height, _LEAST_HEIGHT), _MOST_HEIGHT)))
-        self._update()
+            height = self._scene.height * self._fit_scale() + 8
+            self.setFixedHeight(round(min(max(height, _MIN_HEIGHT), _MAX_HEIGHT)))
+        self._clamp_and_repaint()
 
-    def _factor(self) -> float:
+    def _fit_scale(self) -> float:
         """Return the pixels per point at which the scene fits the view's width."""
         if self._scene is None:
-            return SCALE
-        return min(SCALE, (self.width() - 4) / self._scene.width)
+            return PIXELS_PER_POINT
+        return min(PIXELS_PER_POINT, (self.width() - 4) / self._scene.width)
 
-    def _placed(self) -> tuple[QPointF, float]:
+    def _origin_and_scale(self) -> tuple[QPointF, float]:
         """Return the scene's origin in widget coordinates and the current pixels per point."""
         if self._scene is None:
-            return self._at, SCALE
-        factor = min(self._factor(), (self.height() - 8) / self._scene.height)
-        start = QPointF((self.width() - self._scene.width * factor) / 2, 4)
-        return self._at + start * self.zoom, factor * self.zoom
+            return self._offset, PIXELS_PER_POINT
+        factor = min(self._fit_scale(), (self.height() - 8) / self._scene.height)
+        origin = QPointF((self.width() - self._scene.width * factor) / 2, 4)
+        return self._offset + origin * self.zoom, factor * self.zoom
 
-    @guarded
+    @guard_exceptions
     def paintEvent(self, event: QPaintEvent) -> None:
         """Draw the scene at the current zoom and offset."""
         painter = QPainter(self)
         painter.setRenderHint(QPainter.RenderHint.Antialiasing)
         if self._scene is not None:
-            if self._drawn is None or self._drawn[0] != self._depends_on():
-                self._drawing.run(self._draw_scene())
-            if self._drawn is not None:
-                painter.drawPixmap(0, 0, self._drawn[1])
-        if self._chosen is not None:
+            if self._render_cache is None or self._render_cache[0] != self._render_cache_key():
+                self._render_scheduler.run(self._render_in_steps())
+            if self._render_cache is not None:
+                painter.drawPixmap(0, 0, self._render_cache[1])
+        if self._selected_area is not None:
             painter.setPen(QPen(theme.colour("focus"), 2))
-            painter.drawRoundedRect(self._rect_of(self._chosen).adjusted(-3, -3, 3, 3), 5, 5)
+            painter.drawRoundedRect(self._area_rect(self._selected_area).adjusted(-3, -3, 3, 3), 5, 5)
         if self.hasFocus():
             painter.setPen(QPen(theme.colour("focus"), 2))
             painter.drawRoundedRect(QRectF(self.rect()).adjusted(1, 1, -1, -1), 6, 6)
         painter.end()
 
-    def _depends_on(self) -> object:
+    def _render_cache_key(self) -> object:
         """Return the values that determine the rendered pixmap."""
-        start, factor = self._placed()
+        origin, factor = self._origin_and_scale()
         size, ratio = self.size().toTuple(), self.devicePixelRatioF()
-        return self._scene, start.toTuple(), factor, size, ratio, self.palette().cacheKey()
+        return self._scene, origin.toTuple(), factor, size, ratio, self.palette().cacheKey()
 
-    def _draw_scene(self) -> Steps:
+    def _render_in_steps(self) -> WorkSteps:
         """Render the scene in a separate event-loop step, because it is the slowest part of a page."""
         yield
         if self._scene is None:
             return
-        (start, factor), ratio = self._placed(), self.devicePixelRatioF()
-        picture = QPixmap(self.size() * ratio)
-        picture.setDevicePixelRatio(ratio)
-        picture.fill(Qt.GlobalColor.transparent)
-        painter = QPainter(picture)
+        (origin, factor), ratio = self._origin_and_scale(), self.devicePixelRatioF()
+        pixmap = QPixmap(self.size() * ratio)
+        pixmap.setDevicePixelRatio(ratio)
+        pixmap.fill(Qt.GlobalColor.transparent)
+        painter = QPainter(pixmap)
         painter.setRenderHints(QPainter.RenderHint.Antialiasing | QPainter.RenderHint.TextAntialiasing)
-        painter.translate(start)
+        painter.translate(origin)
         painter.scale(factor, factor)
-        shown = QRectF(self.rect()).translated(-start)
-        left, top = shown.left() / factor, shown.top() / factor
-        draw(painter, self._scene, QRectF(left, top, shown.width() / factor, shown.height() / factor))
+        visible = QRectF(self.rect()).translated(-origin)
+        left, top = visible.left() / factor, visible.top() / factor
+        draw_scene(painter, self._scene, QRectF(left, top, visible.width() / factor, visible.height() / factor))
         painter.end()
-        self._drawn = self._depends_on(), picture
+        self._render_cache = self._render_cache_key(), pixmap
         self.update()
 
     # --- selection ----------------------------------------------------------------------------------------------------
 
-    def _rect_of(self, area: Area) -> QRectF:
-        start, factor = self._placed()
+    def _area_rect(self, area: HoverArea) -> QRectF:
+        origin, factor = self._origin_and_scale()
         return QRectF(
-            start.x() + area.x * factor, start.y() + area.y * factor, area.width * factor, area.height * factor
+            origin.x() + area.x * factor, origin.y() + area.y * factor, area.width * factor, area.height * factor
         )
 
-    def area_at(self, place: QPointF) -> Area | None:
+    def area_at(self, point: QPointF) -> HoverArea | None:
         """Return the selectable area at a point in widget coordinates, if any."""
         areas = self._scene.areas if self._scene else ()
-        return next((area for area in areas if self._rect_of(area).contains(place)), None)
+        return next((area for area in areas if self._area_rect(area).contains(point)), None)
 
-    def choose(self, area: Area | None) -> None:
+    def select_area(self, area: HoverArea | None) -> None:
         """Highlight an area, announce its description and pan it into view."""
-        self._chosen = area
-        words = area.words if area else ""
-        self.pointed(words)
-        self.setAccessibleDescription(". ".join(filter(None, (words, hint()))))
+        self._selected_area = area
+        description = area.description if area else ""
+        self.on_area_selected(description)
+        self.setAccessibleDescription(". ".join(filter(None, (description, zoom_keyboard_help()))))
         QAccessible.updateAccessibility(QAccessibleEvent(self, QAccessible.Event.DescriptionChanged))
         if area is not None:
-            rect = self._rect_of(area)
-            self.move_by(
+            rect = self._area_rect(area)
+            self.pan_by(
                 max(0.0, 8 - rect.left()) - max(0.0, rect.right() + 8 - self.width()),
                 max(0.0, 8 - rect.top()) - max(0.0, rect.bottom() + 8 - self.height()),
             )
         self.update()
 
-    def _choose_towards(self, x: int, y: int) -> None:
+    def _select_in_direction(self, x: int, y: int) -> None:
         """Select the nearest area in a direction, or the first area if none is selected."""
         areas = self._scene.areas if self._scene else ()
-        if self._chosen is None:
-            self.choose(min(areas, key=lambda area: (area.y, area.x), default=None))
+        if self._selected_area is None:
+            self.select_area(min(areas, key=lambda area: (area.y, area.x), default=None))
             return
-        here = _middle(self._chosen)
+        origin = _area_centre(self._selected_area)
 
-        def away(area: Area) -> float:
-            there = _middle(area) - here
-            along = there.x() * x + there.y() * y
-            aside = abs(there.x() * y) + abs(there.y() * x)
-            return along + 3 * aside if along > 1 else math.inf
+        def weighted_distance(area: HoverArea) -> float:
+            offset = _area_centre(area) - origin
+            along = offset.x() * x + offset.y() * y
+            across = abs(offset.x() * y) + abs(offset.y() * x)
+            return along + 3 * across if along > 1 else math.inf
 
-        best = min(areas, key=away, default=None)
-        if best is not None and away(best) < math.inf:
-            self.choose(best)
+        nearest = min(areas, key=weighted_distance, default=None)
+        if nearest is not None and weighted_distance(nearest) < math.inf:
+            self.select_area(nearest)
 
     def event(self, event: QEvent) -> bool:
         """Show a tooltip for the area under the pointer."""
         if event.type() == QEvent.Type.ToolTip and isinstance(event, QHelpEvent):
-            self._show_words(event)
+            self._show_tooltip(event)
             return True
         return super().event(event)
 
-    @guarded
-    def _show_words(self, event: QHelpEvent) -> None:
+    @guard_exceptions
+    def _show_tooltip(self, event: QHelpEvent) -> None:
         area = self.area_at(QPointF(event.pos()))
         if area is None:
             QToolTip.hideText()
         else:
-            QToolTip.showText(event.globalPos(), escape(area.words).replace("\n", "<br>"), self)
+            QToolTip.showText(event.globalPos(), escape(area.description).replace("\n", "<br>"), self)
 
     # --- mouse and keyboard -------------------------------------------------------------------------------------------
 
@@ -247,49 +252,49 @@ class ZoomView(QWidget):
         if not (event.modifiers() & Qt.KeyboardModifier.ControlModifier or self.hasFocus()):
             event.ignore()
             return
-        turns = event.angleDelta().y() / 120
-        self.scale_by(STEP**turns, event.position())
+        notches = event.angleDelta().y() / 120
+        self.zoom_by(ZOOM_STEP**notches, event.position())
         event.accept()
 
     def mousePressEvent(self, event: QMouseEvent) -> None:
         """Start dragging and select the area under the pointer."""
         self.setFocus(Qt.FocusReason.MouseFocusReason)
-        self._dragged = event.position()
-        self.choose(self.area_at(event.position()))
+        self._drag_position = event.position()
+        self.select_area(self.area_at(event.position()))
         self.setCursor(Qt.CursorShape.ClosedHandCursor)
 
     def mouseMoveEvent(self, event: QMouseEvent) -> None:
         """Pan while dragging."""
-        if self._dragged is not None:
-            moved = event.position() - self._dragged
-            self._dragged = event.position()
-            self.move_by(moved.x(), moved.y())
+        if self._drag_position is not None:
+            delta = event.position() - self._drag_position
+            self._drag_position = event.position()
+            self.pan_by(delta.x(), delta.y())
 
     def mouseReleaseEvent(self, event: QMouseEvent) -> None:
         """Stop dragging."""
-        self._dragged = None
+        self._drag_position = None
         self.setCursor(Qt.CursorShape.OpenHandCursor)
 
     def mouseDoubleClickEvent(self, event: QMouseEvent) -> None:
         """Zoom in on the clicked point, or zoom to fit if already zoomed in."""
         if self.zoom > 1:
-            self.fit()
+            self.zoom_to_fit()
         else:
-            self.scale_by(STEP**4, event.position())
+            self.zoom_by(ZOOM_STEP**4, event.position())
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
         """Zoom with plus and minus, select with the arrow keys, and pan with Shift and the arrow keys."""
-        move = _MOVES.get(Qt.Key(event.key()))
+        direction = _PAN_DIRECTIONS.get(Qt.Key(event.key()))
         if event.text() in ("+", "="):
-            self.scale_by(STEP)
+            self.zoom_by(ZOOM_STEP)
         elif event.text() == "-":
-            self.scale_by(1 / STEP)
+            self.zoom_by(1 / ZOOM_STEP)
         elif event.text() == "0":
-            self.fit()
-        elif move is not None and event.modifiers() & Qt.KeyboardModifier.ShiftModifier:
-            self.move_by(move[0] * _MOVE, move[1] * _MOVE)
-        elif move is not None and self._scene is not None and self._scene.areas:
-            self._choose_towards(-move[0], -move[1])
+            self.zoom_to_fit()
+        elif direction is not None and event.modifiers() & Qt.KeyboardModifier.ShiftModifier:
+            self.pan_by(direction[0] * _PAN_STEP, direction[1] * _PAN_STEP)
+        elif direction is not None and self._scene is not None and self._scene.areas:
+            self._select_in_direction(-direction[0], -direction[1])
         else:
             super().keyPressEvent(event)
 
@@ -298,13 +303,13 @@ class ZoomView(QWidget):
         super().focusInEvent(event)
         self.update()
 
-    @guarded
+    @guard_exceptions
     def resizeEvent(self, event: QResizeEvent) -> None:
         """Rebuild the scene for the new width."""
         if event.oldSize().width() != event.size().width():
-            self._compose()
+            self._schedule_rebuild()
         super().resizeEvent(event)
 
 
-def _middle(area: Area) -> QPointF:
+def _area_centre(area: HoverArea) -> QPointF:
     return QPointF(area.x + area.width / 2, area.y + area.height / 2)

@@ -8,14 +8,14 @@ from PySide6.QtCore import QMimeData, QRectF, Qt, QTimer, Signal
 from PySide6.QtGui import QDragEnterEvent, QDragLeaveEvent, QDropEvent, QPainter, QPaintEvent, QPen
 from PySide6.QtWidgets import QFrame, QVBoxLayout, QWidget
 
-from wizard.flow.inventory.dropping import Dropped
+from wizard.flow.inventory.dropping import DropPreview
 from wizard.ui import theme
-from wizard.ui.runtime.guarding import guarded
-from wizard.ui.text.i18n import shown
-from wizard.ui.widgets.base import label, set_property
+from wizard.ui.runtime.guarding import guard_exceptions
+from wizard.ui.text.i18n import localise
+from wizard.ui.widgets.base import create_label, set_style_property
 
-_WIDTH, _EDGE, _VEIL = 460, 14, 225
-_ARRIVES_MS = 250
+_CARD_WIDTH, _FRAME_MARGIN, _BACKGROUND_ALPHA = 460, 14, 225
+_DRAG_ENTER_TIMEOUT_MS = 250
 
 
 class DropOverlay(QWidget):
@@ -26,48 +26,48 @@ class DropOverlay(QWidget):
 
     def __init__(self, window: QWidget) -> None:
         super().__init__(window)
-        theme.dress(self)
+        theme.apply_style_sheet(self)
         self._window = window
         self.setAcceptDrops(True)
         self.setObjectName("drop-overlay")
         card = QFrame()
         card.setProperty("role", "card")
-        card.setFixedWidth(_WIDTH)
+        card.setFixedWidth(_CARD_WIDTH)
         inner = QVBoxLayout(card)
         inner.setContentsMargins(28, 24, 28, 24)
         inner.setSpacing(6)
-        self.title, self.text = label("", "title", wrap=True), label("", "quiet", wrap=True)
-        for words in (self.title, self.text):
-            words.setAlignment(Qt.AlignmentFlag.AlignCenter)
-            inner.addWidget(words)
+        self.title, self.text = create_label("", "title", wrap=True), create_label("", "quiet", wrap=True)
+        for text_label in (self.title, self.text):
+            text_label.setAlignment(Qt.AlignmentFlag.AlignCenter)
+            inner.addWidget(text_label)
         column = QVBoxLayout(self)
         column.addWidget(card, 0, Qt.AlignmentFlag.AlignCenter)
-        self._fits = True
+        self._files_supported = True
         # The drag moves from the window to the overlay; if it never arrives, it has left the window.
-        self._lost = QTimer(self, singleShot=True, interval=_ARRIVES_MS)
-        self._lost.timeout.connect(self.hide)
+        self._hide_timer = QTimer(self, singleShot=True, interval=_DRAG_ENTER_TIMEOUT_MS)
+        self._hide_timer.timeout.connect(self.hide)
         self.hide()
 
-    def announce(self, what: Dropped) -> None:
+    def show_drop_action(self, action: DropPreview) -> None:
         """Cover the window and describe the effect of the drop."""
-        self.title.setText(shown(what.title))
-        self.text.setText(shown(what.text))
+        self.title.setText(localise(action.title))
+        self.text.setText(localise(action.text))
         self.setAccessibleName(f"{self.title.text()}. {self.text.text()}")
-        set_property(self.title, "level", "" if what.fits else "warning")
-        self._fits = what.fits
-        self._lost.stop()
+        set_style_property(self.title, "level", "" if action.acceptable else "warning")
+        self._files_supported = action.acceptable
+        self._hide_timer.stop()
         self.setGeometry(self._window.rect())
         self.show()
         self.raise_()
 
-    def left(self) -> None:
+    def schedule_hide(self) -> None:
         """Hide the overlay shortly, unless the drag enters it first."""
         if self.isVisible():
-            self._lost.start()
+            self._hide_timer.start()
 
     def dragEnterEvent(self, event: QDragEnterEvent) -> None:
         """Take over the drag from the window."""
-        self._lost.stop()
+        self._hide_timer.stop()
         event.acceptProposedAction()
 
     def dragLeaveEvent(self, event: QDragLeaveEvent) -> None:
@@ -78,22 +78,24 @@ class DropOverlay(QWidget):
         """Hide the overlay and emit the dropped files."""
         self.hide()
         event.acceptProposedAction()
-        self.dropped.emit(files_of(event.mimeData()))
+        self.dropped.emit(local_file_paths(event.mimeData()))
 
-    @guarded
+    @guard_exceptions
     def paintEvent(self, event: QPaintEvent) -> None:
         """Draw a translucent background and a frame: solid for supported files, dashed otherwise."""
         painter = QPainter(self)
         painter.setRenderHint(QPainter.RenderHint.Antialiasing)
-        veil = theme.colour("surface")
-        veil.setAlpha(_VEIL)
-        painter.fillRect(self.rect(), veil)
-        line = Qt.PenStyle.SolidLine if self._fits else Qt.PenStyle.DashLine
-        painter.setPen(QPen(theme.colour("accent" if self._fits else "amber"), 2, line))
-        painter.drawRoundedRect(QRectF(self.rect()).adjusted(_EDGE, _EDGE, -_EDGE, -_EDGE), 10, 10)
+        background = theme.colour("surface")
+        background.setAlpha(_BACKGROUND_ALPHA)
+        painter.fillRect(self.rect(), background)
+        pen_style = Qt.PenStyle.SolidLine if self._files_supported else Qt.PenStyle.DashLine
+        painter.setPen(QPen(theme.colour("accent" if self._files_supported else "amber"), 2, pen_style))
+        painter.drawRoundedRect(
+            QRectF(self.rect()).adjusted(_FRAME_MARGIN, _FRAME_MARGIN, -_FRAME_MARGIN, -_FRAME_MARGIN), 10, 10
+        )
         painter.end()
 
 
-def files_of(data: QMimeData) -> list[Path]:
+def local_file_paths(data: QMimeData) -> list[Path]:
     """Return the local file paths in drag-and-drop data."""
     return [Path(url.toLocalFile()) for url in data.urls() if url.isLocalFile()]

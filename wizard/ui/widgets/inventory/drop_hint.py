@@ -5,13 +5,13 @@ from __future__ import annotations
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QFrame, QSizePolicy, QVBoxLayout, QWidget
 
-from wizard.ui.widgets.base import label
+from wizard.ui.widgets.base import create_label
 
 
-class Invitation(QFrame):
+class DropHint(QFrame):
     """A dashed frame that fills the available space. The enclosing window handles the drops."""
 
-    def __init__(self, heading: str, words: str) -> None:
+    def __init__(self, heading: str, description: str) -> None:
         super().__init__()
         self.setProperty("role", "invitation")
         self.setSizePolicy(QSizePolicy.Policy.Expanding, QSizePolicy.Policy.Expanding)
@@ -19,12 +19,12 @@ class Invitation(QFrame):
         column.setContentsMargins(28, 24, 28, 24)
         column.setSpacing(6)
         column.addStretch(1)
-        for text, role in ((heading, "heading"), (words, "quiet")):
-            made = label(text, role, wrap=True)
-            made.setAlignment(Qt.AlignmentFlag.AlignCenter)
-            column.addWidget(made)
+        for text, role in ((heading, "heading"), (description, "quiet")):
+            text_label = create_label(text, role, wrap=True)
+            text_label.setAlignment(Qt.AlignmentFlag.AlignCenter)
+            column.addWidget(text_label)
         column.addStretch(1)
 
-    def add(self, part: QWidget) -> None:
+    def add(self, widget: QWidget) -> None:
         """Add a widget below the text."""
-        self._column.insertWidget(self._column.count() - 1, part, 0, Qt.AlignmentFlag.AlignHCenter)
+        self._column.insertWidget(self._column.count() - 1, widget, 0, Qt.AlignmentFlag.AlignHCenter)

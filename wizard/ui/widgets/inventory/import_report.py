@@ -10,31 +10,31 @@ from typing import Final
 from PySide6.QtCore import Qt, Signal
 from PySide6.QtWidgets import QCheckBox, QHBoxLayout, QVBoxLayout, QWidget
 
-from wizard.flow.inventory.importing import BASES
-from wizard.flow.inventory.migration_obstacles import remarks
+from wizard.flow.inventory.importing import DISK_BASIS_LABELS
+from wizard.flow.inventory.migration_obstacles import migration_summary
 from wizard.model.inventory import Inventory
 from wizard.model.text import Text
-from wizard.ui.state.session import Imported, Session
+from wizard.ui.state.session import InventoryImport, Session
 from wizard.ui.text import i18n
-from wizard.ui.text.i18n import shown, tr
-from wizard.ui.widgets.base import Combo, button, clear, label
+from wizard.ui.text.i18n import localise, tr
+from wizard.ui.widgets.base import ComboBox, clear_layout, create_button, create_label
 from wizard.ui.widgets.notice import Notice
 
-_MOST_REMARKS: Final = 6
-_LEVELS: Final = {"error": "blocker", "warning": "warning"}
+_MAX_REMARKS: Final = 6
+_STYLE_LEVELS: Final = {"error": "blocker", "warning": "warning"}
 
 
 class ImportReport(QWidget):
     """Shown as long as the project's guests are those of the import."""
 
-    reading_chosen = Signal(object, object)
+    import_options_changed = Signal(object, object)
     columns_requested = Signal(object)
 
     def __init__(self, session: Session) -> None:
         super().__init__()
         self._session = session
-        self._shown: Imported | None = None
-        self._all = False
+        self._imported: InventoryImport | None = None
+        self._show_all_remarks = False
         self.setObjectName("import-report")
         self.hide()
         self._column = QVBoxLayout(self)
@@ -43,121 +43,128 @@ class ImportReport(QWidget):
 
     def refresh(self) -> None:
         """Show the report of the import that produced the project's guests, if any."""
-        imported = self._session.imported()
-        if imported is self._shown:
+        imported = self._session.current_import()
+        if imported is self._imported:
             return
-        self._shown, self._all = imported, False
-        self._build()
+        self._imported, self._show_all_remarks = imported, False
+        self._rebuild()
 
-    def _build(self) -> None:
-        clear(self._column)
-        imported = self._shown
+    def _rebuild(self) -> None:
+        clear_layout(self._column)
+        imported = self._imported
         self.setVisible(imported is not None)
         if imported is None:
             return
         inventory = imported.inventory
         names = ", ".join(file.name for file in inventory.files)
-        self._column.addWidget(Notice("advice", tr("Imported: {names}", names=names), "\n".join(_read(inventory))))
+        self._column.addWidget(
+            Notice("advice", tr("Imported: {names}", names=names), "\n".join(_summary_lines(inventory)))
+        )
         if any(table.columns for table in inventory.tables):
-            columns = button(tr("Column mapping"), "link", name="show-columns")
-            columns.clicked.connect(partial(self.columns_requested.emit, imported))
-            self._column.addWidget(columns, 0, Qt.AlignmentFlag.AlignLeft)
-        self._column.addWidget(self._switches(imported))
+            columns_button = create_button(tr("Column mapping"), "link", name="show-columns")
+            columns_button.clicked.connect(partial(self.columns_requested.emit, imported))
+            self._column.addWidget(columns_button, 0, Qt.AlignmentFlag.AlignLeft)
+        self._column.addWidget(self._build_options_row(imported))
         remarks = imported.audit
-        for entry in remarks if self._all else remarks[:_MOST_REMARKS]:
-            line = label(f"{entry.text} ({entry.where})" if entry.where else entry.text, wrap=True)
-            line.setProperty("level", _LEVELS.get(entry.level, "advice"))
+        for entry in remarks if self._show_all_remarks else remarks[:_MAX_REMARKS]:
+            line = create_label(f"{entry.text} ({entry.where})" if entry.where else entry.text, wrap=True)
+            line.setProperty("level", _STYLE_LEVELS.get(entry.level, "advice"))
             self._column.addWidget(line)
-        if len(remarks) > _MOST_REMARKS and not self._all:
-            more = button(tr("{n:more note|more notes}", n=len(remarks) - _MOST_REMARKS), "link", name="more-remarks")
-            more.clicked.connect(self._on_more)
+        if len(remarks) > _MAX_REMARKS and not self._show_all_remarks:
+            more_button = create_button(
+                tr("{n:more note|more notes}", n=len(remarks) - _MAX_REMARKS), "link", name="more-remarks"
+            )
+            more_button.clicked.connect(self._on_show_more)
             row = QHBoxLayout()
-            row.addWidget(more)
+            row.addWidget(more_button)
             row.addStretch(1)
             self._column.addLayout(row)
 
-    def _switches(self, imported: Imported) -> QWidget:
+    def _build_options_row(self, imported: InventoryImport) -> QWidget:
         box = QWidget()
         row = QHBoxLayout(box)
         row.setContentsMargins(0, 0, 0, 0)
         row.setSpacing(12)
-        totals, reading = imported.inventory.totals, imported.reading
-        off = (totals.powered_off or 0) + (totals.suspended or 0)
-        self.off = QCheckBox(
+        totals, options = imported.inventory.totals, imported.options
+        powered_off = (totals.powered_off or 0) + (totals.suspended or 0)
+        self.powered_off_checkbox = QCheckBox(
             tr("Include the powered-off VM")
-            if off == 1
-            else tr("Include the {n:powered-off VM|powered-off VMs}", n=off)
+            if powered_off == 1
+            else tr("Include the {n:powered-off VM|powered-off VMs}", n=powered_off)
         )
-        if not off:
-            self.off.hide()
-        self.off.setAccessibleName(self.off.text())
-        self.off.setObjectName("include-off")
-        self.off.setChecked(reading.include_powered_off)
-        self.off.toggled.connect(self._on_switched)
-        self.basis = Combo()
-        self.basis.setObjectName("storage-basis")
-        self.basis.setAccessibleName(tr("Storage is based on"))
-        for basis, words in BASES.items():
-            self.basis.addItem(shown(words), basis)
-        self.basis.setCurrentIndex(self.basis.findData(reading.basis))
-        self.basis.activated.connect(self._on_switched)
-        head = label(tr("Storage is based on"))
-        head.setBuddy(self.basis)
-        row.addWidget(self.off)
+        if not powered_off:
+            self.powered_off_checkbox.hide()
+        self.powered_off_checkbox.setAccessibleName(self.powered_off_checkbox.text())
+        self.powered_off_checkbox.setObjectName("include-off")
+        self.powered_off_checkbox.setChecked(options.include_powered_off)
+        self.powered_off_checkbox.toggled.connect(self._on_options_changed)
+        self.basis_combo = ComboBox()
+        self.basis_combo.setObjectName("storage-basis")
+        self.basis_combo.setAccessibleName(tr("Storage is based on"))
+        for basis, text in DISK_BASIS_LABELS.items():
+            self.basis_combo.addItem(localise(text), basis)
+        self.basis_combo.setCurrentIndex(self.basis_combo.findData(options.basis))
+        self.basis_combo.activated.connect(self._on_options_changed)
+        basis_label = create_label(tr("Storage is based on"))
+        basis_label.setBuddy(self.basis_combo)
+        row.addWidget(self.powered_off_checkbox)
         row.addStretch(1)
-        row.addWidget(head)
-        row.addWidget(self.basis)
-        self.basis.setMinimumWidth(170)
+        row.addWidget(basis_label)
+        row.addWidget(self.basis_combo)
+        self.basis_combo.setMinimumWidth(170)
         return box
 
-    def _on_switched(self) -> None:
-        if self._shown is not None:
-            counted = {"basis": self.basis.currentData(), "include_powered_off": self.off.isChecked()}
-            reading = replace(self._shown.reading, **counted)
-            self.reading_chosen.emit(self._shown, reading)
+    def _on_options_changed(self) -> None:
+        if self._imported is not None:
+            changes = {
+                "basis": self.basis_combo.currentData(),
+                "include_powered_off": self.powered_off_checkbox.isChecked(),
+            }
+            options = replace(self._imported.options, **changes)
+            self.import_options_changed.emit(self._imported, options)
 
-    def _on_more(self) -> None:
-        self._all = True
-        self._build()
+    def _on_show_more(self) -> None:
+        self._show_all_remarks = True
+        self._rebuild()
 
 
-def _read(inventory: Inventory) -> list[str]:
+def _summary_lines(inventory: Inventory) -> list[str]:
     """Return the import totals, followed by the excluded rows with their reasons."""
-    totals, out = inventory.totals, inventory.excluded
+    totals, excluded = inventory.totals, inventory.excluded
     lines = [tr("{rows:row|rows} read, {guests:VM|VMs} included.", rows=totals.rows, guests=totals.guests)]
     sizes = [
         tr("{n:number} vCPU", n=totals.vcpus) if totals.vcpus is not None else "",
-        *(_sum(totals.memory_bytes, lambda size: Text("{size:size} memory", size=size))),
-        *(_sum(totals.provisioned_bytes, lambda size: Text("{size:size} provisioned", size=size))),
-        *(_sum(totals.used_bytes, lambda size: Text("{size:size} in use", size=size))),
+        *(_format_optional_size(totals.memory_bytes, lambda size: Text("{size:size} memory", size=size))),
+        *(_format_optional_size(totals.provisioned_bytes, lambda size: Text("{size:size} provisioned", size=size))),
+        *(_format_optional_size(totals.used_bytes, lambda size: Text("{size:size} in use", size=size))),
     ]
     lines.append(", ".join(size for size in sizes if size))
     if totals.measured is not None:
-        lines.append(shown(totals.measured.text))
-    lines += [shown(text) for text in remarks(inventory)]
-    left_out = [
-        (out.template, Text("{n:template: it never runs|templates: they never run}", n=out.template)),
+        lines.append(localise(totals.measured.text))
+    lines += [localise(text) for text in migration_summary(inventory)]
+    exclusions = [
+        (excluded.template, Text("{n:template: it never runs|templates: they never run}", n=excluded.template)),
         (
-            out.placeholder,
+            excluded.placeholder,
             Text(
                 "{n:recovery site placeholder: it runs|recovery site placeholders: they run} elsewhere",
-                n=out.placeholder,
+                n=excluded.placeholder,
             ),
         ),
-        (out.vcls, Text("{n:vSphere service VM|vSphere service VMs} (vCLS): Proxmox has none", n=out.vcls)),
+        (excluded.vcls, Text("{n:vSphere service VM|vSphere service VMs} (vCLS): Proxmox has none", n=excluded.vcls)),
         (
-            out.ft_secondary,
+            excluded.ft_secondary,
             Text(
                 "{n:Fault Tolerance secondary: it is not a separate VM|Fault Tolerance secondaries: they are not "
                 "separate VMs}",
-                n=out.ft_secondary,
+                n=excluded.ft_secondary,
             ),
         ),
-        (out.unnamed, Text("{n:row|rows} without a name", n=out.unnamed)),
+        (excluded.unnamed, Text("{n:row|rows} without a name", n=excluded.unnamed)),
     ]
-    lines += [tr("Excluded: {reason}.", reason=words) for count, words in left_out if count]
+    lines += [tr("Excluded: {reason}.", reason=reason) for count, reason in exclusions if count]
     return [line for line in lines if line]
 
 
-def _sum(size: int | None, words: Callable[[int], Text]) -> list[str]:
-    return [] if size is None else [words(size).render(i18n.current())]
+def _format_optional_size(size: int | None, to_text: Callable[[int], Text]) -> list[str]:
+    return [] if size is None else [to_text(size).render(i18n.current_language())]

@@ -7,94 +7,98 @@ from typing import Final
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QHBoxLayout, QVBoxLayout
 
-from wizard.documents.offer.everyday import price_band
-from wizard.documents.words import Voice
-from wizard.flow.results.verdict import Choice, choices, unpriced, with_way
+from wizard.documents.offer.everyday import price_range
+from wizard.documents.words import Formatter
+from wizard.flow.results.verdict import UpgradeOption, unpriced_items_note, upgrade_options, with_upgrade_option
 from wizard.model.assessment import Assessment, DesignPrice
 from wizard.ui.state.session import Session
 from wizard.ui.text import i18n
-from wizard.ui.text.i18n import shown, tr
-from wizard.ui.widgets.base import Card, button, clear, label, rule, set_property
-from wizard.ui.widgets.columns import Columns
+from wizard.ui.text.i18n import localise, tr
+from wizard.ui.widgets.base import Card, clear_layout, create_button, create_label, create_separator, set_style_property
+from wizard.ui.widgets.columns import ResponsiveColumns
 
-_LEAST: Final = 240
+_MIN_CARD_WIDTH: Final = 240
 
 
-def roughly(price: DesignPrice) -> str:
+def format_price_range(price: DesignPrice) -> str:
     """Format a price as the range quoted in a self-assessment."""
-    band, number = price_band(price.total_net), i18n.current().number
+    band, number = price_range(price.total_net), i18n.current_language().number
     return tr("{low} to {high} {currency}", low=number(band.low), high=number(band.high), currency=price.currency)
 
 
-class WayCard(Card):
+class ExtensionCard(Card):
     """The price, runway and requirements of one extension option."""
 
     def __init__(self, session: Session) -> None:
         super().__init__()
         self._session = session
-        self._choice: Choice | None = None
-        self.title, self.price = label("", "name", wrap=True), label("", "price", wrap=session.plain)
-        self._terms = label("", "caption", wrap=True)
+        self._choice: UpgradeOption | None = None
+        self.title, self.price = create_label("", "name", wrap=True), create_label("", "price", wrap=session.plain)
+        self._price_note = create_label("", "caption", wrap=True)
         self._lines = QVBoxLayout()
         self.body.setSpacing(6)
-        for part in (self.title, self.price, self._terms):
-            self.add(part)
+        for widget in (self.title, self.price, self._price_note):
+            self.add(widget)
         self.body.addLayout(self._lines)
         self.body.addSpacing(6)
         self.body.addStretch(1)
         # The button stays visible once the option is selected, so that it keeps the focus.
-        self.take = button(tr("Select"))
-        self.take.clicked.connect(self._on_take)
-        self.body.addWidget(self.take, 0, Qt.AlignmentFlag.AlignLeft)
+        self.select_button = create_button(tr("Select"))
+        self.select_button.clicked.connect(self._on_select)
+        self.body.addWidget(self.select_button, 0, Qt.AlignmentFlag.AlignLeft)
 
-    def show_choice(self, choice: Choice, voice: Voice) -> None:
+    def show_choice(self, choice: UpgradeOption, formatter: Formatter) -> None:
         """Show an extension option."""
-        self._choice, price, title = choice, choice.price, shown(choice.title)
-        set_property(self, "chosen", choice.chosen)
+        self._choice, price, title = choice, choice.price, localise(choice.title)
+        set_style_property(self, "chosen", choice.chosen)
         self.title.setText(title)
-        self.price.setText(roughly(price) if self._session.plain and price.total_net else voice.money(price.total_net))
-        terms = tr("Over {n:year|years}, excl. VAT", n=price.years), shown(unpriced(choice.bill))
-        self._terms.setText("\n".join(filter(None, terms)))
-        clear(self._lines)
-        for name, words in choice.lines:
-            self._add_line(shown(name), shown(words))
-        self.take.setObjectName(f"take-{choice.way or 'new'}")
-        self.take.setText(f"✓ {tr('Selected')}" if choice.chosen else tr("Select"))
-        self.take.setAccessibleName(f"{self.take.text().removeprefix('✓ ')}: {title}, {self.price.text()}")
-        lines = (f"{shown(name)}: {shown(words)}" for name, words in choice.lines)
-        self.take.setAccessibleDescription(". ".join(filter(None, (*terms, *lines))))
+        self.price.setText(
+            format_price_range(price) if self._session.plain and price.total_net else formatter.money(price.total_net)
+        )
+        price_notes = tr("Over {n:year|years}, excl. VAT", n=price.years), localise(unpriced_items_note(choice.bill))
+        self._price_note.setText("\n".join(filter(None, price_notes)))
+        clear_layout(self._lines)
+        for name, value in choice.lines:
+            self._add_line(localise(name), localise(value))
+        self.select_button.setObjectName(f"take-{choice.way or 'new'}")
+        self.select_button.setText(f"✓ {tr('Selected')}" if choice.chosen else tr("Select"))
+        self.select_button.setAccessibleName(
+            f"{self.select_button.text().removeprefix('✓ ')}: {title}, {self.price.text()}"
+        )
+        lines = (f"{localise(name)}: {localise(value)}" for name, value in choice.lines)
+        self.select_button.setAccessibleDescription(". ".join(filter(None, (*price_notes, *lines))))
         self.setAccessibleName(title)
 
-    def _add_line(self, name: str, words: str) -> None:
-        row, said = QHBoxLayout(), label(words, wrap=True)
-        said.setAlignment(Qt.AlignmentFlag.AlignRight)
-        row.addWidget(label(name, "quiet"), 0, Qt.AlignmentFlag.AlignTop)
-        row.addWidget(said, 1)
-        self._lines.addWidget(rule())
+    def _add_line(self, name: str, value: str) -> None:
+        row, value_label = QHBoxLayout(), create_label(value, wrap=True)
+        value_label.setAlignment(Qt.AlignmentFlag.AlignRight)
+        row.addWidget(create_label(name, "quiet"), 0, Qt.AlignmentFlag.AlignTop)
+        row.addWidget(value_label, 1)
+        self._lines.addWidget(create_separator())
         self._lines.addLayout(row)
 
-    def _on_take(self) -> None:
+    def _on_select(self) -> None:
         if self._choice is not None and not self._choice.chosen:
-            self._session.change(with_way(self._session.project, self._choice.way), self._choice.title)
+            self._session.apply_change(with_upgrade_option(self._session.project, self._choice.way), self._choice.title)
 
 
-class Ways(Columns):
+class ExtensionCards(ResponsiveColumns):
     """One card per extension option."""
 
     def __init__(self, session: Session) -> None:
-        super().__init__(4, _LEAST, gaps=(12, 12), fill=True)
+        super().__init__(4, _MIN_CARD_WIDTH, gaps=(12, 12), fill=True)
         self._session = session
-        self._cards: list[WayCard] = []
+        self._cards: list[ExtensionCard] = []
 
-    def show_assessment(self, assessment: Assessment, voice: Voice) -> None:
+    def show_assessment(self, assessment: Assessment, formatter: Formatter) -> None:
         """Show the extensions and the option to buy everything new."""
-        found = choices(assessment)
-        while len(self._cards) < len(found):
-            self._cards.append(WayCard(self._session))
+        options = upgrade_options(assessment)
+        while len(self._cards) < len(options):
+            self._cards.append(ExtensionCard(self._session))
             self.add(self._cards[-1])
-        for card, choice in zip(self._cards, found, strict=False):
-            card.show_choice(choice, voice)
+        for card, choice in zip(self._cards, options, strict=False):
+            card.show_choice(choice, formatter)
         for number, card in enumerate(self._cards):
-            card.setVisible(number < len(found))
-        self.arrange()
-        self.setVisible(bool(found))
+            card.setVisible(number < len(options))
+        self.arrange_widgets()
+        self.setVisible(bool(options))

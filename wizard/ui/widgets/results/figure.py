@@ -10,15 +10,15 @@ from PySide6.QtGui import QKeyEvent, QPainter, QPaintEvent
 from PySide6.QtWidgets import QAbstractButton, QHBoxLayout, QLabel, QSizePolicy, QVBoxLayout, QWidget
 
 from wizard.ui import theme
-from wizard.ui.runtime.guarding import guarded
-from wizard.ui.text.i18n import tip, tr
-from wizard.ui.widgets.base import draw_ground, label
+from wizard.ui.runtime.guarding import guard_exceptions
+from wizard.ui.text.i18n import escape_tooltip, tr
+from wizard.ui.widgets.base import create_label, draw_background
 
-INSET: Final = 8
-_MOVES: Final = {Qt.Key.Key_Down: 1, Qt.Key.Key_Up: -1}
+FIGURE_PADDING: Final = 8
+_FOCUS_STEPS: Final = {Qt.Key.Key_Down: 1, Qt.Key.Key_Up: -1}
 
 
-class Bar(QWidget):
+class BudgetBar(QWidget):
     """A bar showing the share of the budget used; it turns red above 100 %, and adjacent text says so too."""
 
     def __init__(self) -> None:
@@ -33,7 +33,7 @@ class Bar(QWidget):
         self.setAccessibleName("" if share is None else tr("{share:percent} of the budget", share=share))
         self.update()
 
-    @guarded
+    @guard_exceptions
     def paintEvent(self, event: QPaintEvent) -> None:
         """Draw the bar."""
         if self._share is None:
@@ -49,14 +49,14 @@ class Bar(QWidget):
         painter.end()
 
 
-class Cut(QLabel):
+class ElidedLabel(QLabel):
     """A single-line label that yields space to its neighbours and elides its text."""
 
     def minimumSizeHint(self) -> QSize:
         """Request no minimum width."""
         return QSize(0, super().minimumSizeHint().height())
 
-    @guarded
+    @guard_exceptions
     def paintEvent(self, event: QPaintEvent) -> None:
         """Draw the text, elided if it does not fit."""
         if self.fontMetrics().horizontalAdvance(self.text()) <= self.width():
@@ -64,12 +64,12 @@ class Cut(QLabel):
             return
         painter = QPainter(self)
         painter.setPen(self.palette().color(self.foregroundRole()))
-        cut = self.fontMetrics().elidedText(self.text(), Qt.TextElideMode.ElideRight, self.width())
-        painter.drawText(self.rect(), self.alignment(), cut)
+        elided = self.fontMetrics().elidedText(self.text(), Qt.TextElideMode.ElideRight, self.width())
+        painter.drawText(self.rect(), self.alignment(), elided)
         painter.end()
 
 
-class Figure(QAbstractButton):
+class FigureButton(QAbstractButton):
     """A named figure. Click, Enter or Space opens its calculation; the arrow keys move between figures."""
 
     def __init__(self, key: str, name: str, role: str = "figure") -> None:
@@ -80,72 +80,72 @@ class Figure(QAbstractButton):
         self.setCursor(Qt.CursorShape.PointingHandCursor)
         # Buttons do not shrink by default; this one does, and elides its text.
         self.setSizePolicy(QSizePolicy.Policy.Preferred, QSizePolicy.Policy.Fixed)
-        self.name = label(name, "caption", made=Cut())
-        self.value = label("–", role)
-        self.remark = label("", "caption", made=Cut())
-        self.change = label("", "change")
+        self.name = create_label(name, "caption", widget=ElidedLabel())
+        self.value = create_label("–", role)
+        self.remark = create_label("", "caption", widget=ElidedLabel())
+        self.change = create_label("", "change")
         right = Qt.AlignmentFlag.AlignRight
         self.remark.setAlignment(right | Qt.AlignmentFlag.AlignBottom)
         self.change.setAlignment(right)
         rows = QVBoxLayout(self)
-        rows.setContentsMargins(INSET, 6, INSET, 6)
+        rows.setContentsMargins(FIGURE_PADDING, 6, FIGURE_PADDING, 6)
         rows.setSpacing(1)
         # Each row has its own layout, so that a long name does not narrow the remark below it.
-        for left, beside in ((self.name, self.change), (self.value, self.remark)):
+        for left, trailing in ((self.name, self.change), (self.value, self.remark)):
             row = QHBoxLayout()
             row.setSpacing(6)
             row.addWidget(left)
-            row.addWidget(beside, 1)
+            row.addWidget(trailing, 1)
             rows.addLayout(row)
-        for part in (self.name, self.value, self.remark, self.change):
-            part.setAttribute(Qt.WidgetAttribute.WA_TransparentForMouseEvents)
+        for widget in (self.name, self.value, self.remark, self.change):
+            widget.setAttribute(Qt.WidgetAttribute.WA_TransparentForMouseEvents)
             # The button's accessible name includes all labels, and screen readers skip labels that have a buddy. With
             # the button as buddy, a label would be read out before that name.
-            part.setBuddy(self.value)
+            widget.setBuddy(self.value)
 
     def show_figure(self, value: str, remark: str = "") -> None:
         """Set the value and the remark."""
         self.value.setText(value)
         self.remark.setText(remark)
-        self._say()
+        self._update_accessible_text()
 
-    def show_change(self, words: str) -> None:
+    def show_change(self, text: str) -> None:
         """Show how the figure changed; empty text clears the indicator."""
-        if words != self.change.text():
-            self.change.setText(words)
-            self._say()
+        if text != self.change.text():
+            self.change.setText(text)
+            self._update_accessible_text()
             self.update()
 
-    def _say(self) -> None:
+    def _update_accessible_text(self) -> None:
         parts = (self.name.text(), self.value.text(), self.remark.text(), self.change.text())
-        words = " ".join(part for part in parts if part)
-        self.setAccessibleName(words)
+        text = " ".join(part for part in parts if part)
+        self.setAccessibleName(text)
         self.setAccessibleDescription(tr("Opens the calculation"))
         # The labels may be elided, so the tooltip has the full text.
-        self.setToolTip(tip(f"{words}\n{tr('Opens the calculation')}"))
+        self.setToolTip(escape_tooltip(f"{text}\n{tr('Opens the calculation')}"))
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
         """Treat Enter like Space, and move the focus with the arrow keys."""
-        move = _MOVES.get(Qt.Key(event.key()))
+        step = _FOCUS_STEPS.get(Qt.Key(event.key()))
         if event.key() in (Qt.Key.Key_Return, Qt.Key.Key_Enter):
             self.click()
-        elif move is not None and self._go(move):
+        elif step is not None and self._focus_sibling(step):
             event.accept()
         else:
             super().keyPressEvent(event)
 
-    def _go(self, move: int) -> bool:
+    def _focus_sibling(self, step: int) -> bool:
         siblings = (self.parentWidget() or self).children()
-        shown = [one for one in siblings if isinstance(one, Figure) and one.isVisible()]
-        target = shown.index(self) + move if self in shown else -1
-        if not 0 <= target < len(shown):
+        figures = [sibling for sibling in siblings if isinstance(sibling, FigureButton) and sibling.isVisible()]
+        target = figures.index(self) + step if self in figures else -1
+        if not 0 <= target < len(figures):
             return False
-        shown[target].setFocus(Qt.FocusReason.TabFocusReason)
+        figures[target].setFocus(Qt.FocusReason.TabFocusReason)
         return True
 
-    @guarded
+    @guard_exceptions
     def paintEvent(self, event: QPaintEvent) -> None:
         """Draw the background: tinted while a change is shown, lighter on hover, framed when focused."""
         painter = QPainter(self)
-        draw_ground(painter, self, "accent-soft" if self.change.text() else "hover" if self.underMouse() else None)
+        draw_background(painter, self, "accent-soft" if self.change.text() else "hover" if self.underMouse() else None)
         painter.end()

@@ -7,17 +7,17 @@ from collections.abc import Iterable
 from PySide6.QtWidgets import QVBoxLayout, QWidget
 
 from wizard.model.assessment import Finding, Level
-from wizard.model.names import LEVELS
-from wizard.ui.runtime.scheduler import Steps
-from wizard.ui.text.i18n import shown
-from wizard.ui.widgets.base import seen_once
+from wizard.model.names import LEVEL_LABELS
+from wizard.ui.runtime.scheduler import WorkSteps
+from wizard.ui.text.i18n import localise
+from wizard.ui.widgets.base import suspend_layout_and_painting
 from wizard.ui.widgets.notice import Notice
 
-_AT_ONCE = 4
+_NOTICES_PER_STEP = 4
 """Number of notices built per event-loop step."""
 
 
-class Findings(QWidget):
+class FindingList(QWidget):
     """Shows one notice per finding and reuses the notice widgets between updates."""
 
     def __init__(self) -> None:
@@ -27,21 +27,27 @@ class Findings(QWidget):
         self._rows.setSpacing(8)
         self._notices: list[Notice] = []
 
-    def showing(self, findings: Iterable[Finding]) -> Steps:
+    def refresh_in_steps(self, findings: Iterable[Finding]) -> WorkSteps:
         """Show the findings, a few per event-loop step."""
         order = list(Level)
-        found = sorted(findings, key=lambda finding: order.index(finding.level))
-        with seen_once(self):
-            for number, one in enumerate(found):
-                self._notice(number).tell(one.level, shown(LEVELS[one.level]), shown(one.text), one.source, [one.text])
-                if number % _AT_ONCE == _AT_ONCE - 1:
+        ordered = sorted(findings, key=lambda finding: order.index(finding.level))
+        with suspend_layout_and_painting(self):
+            for number, finding in enumerate(ordered):
+                self._get_or_create_notice(number).set_message(
+                    finding.level,
+                    localise(LEVEL_LABELS[finding.level]),
+                    localise(finding.text),
+                    finding.source,
+                    [finding.text],
+                )
+                if number % _NOTICES_PER_STEP == _NOTICES_PER_STEP - 1:
                     yield
-            for notice in self._notices[len(found) :]:
+            for notice in self._notices[len(ordered) :]:
                 notice.hide()
-            self.setVisible(bool(found))
+            self.setVisible(bool(ordered))
             yield
 
-    def _notice(self, number: int) -> Notice:
+    def _get_or_create_notice(self, number: int) -> Notice:
         if number == len(self._notices):
             self._notices.append(Notice())
             self._rows.addWidget(self._notices[number])

@@ -7,21 +7,21 @@ from PySide6.QtWidgets import QHBoxLayout
 
 from wizard.ui.state import step_status
 from wizard.ui.state.session import Session
-from wizard.ui.text.i18n import shown, tr
-from wizard.ui.widgets.base import Card, button, label
+from wizard.ui.text.i18n import localise, tr
+from wizard.ui.widgets.base import Card, create_button, create_label
 
 
-def first_is_awaited(session: Session) -> bool:
+def is_first_result_pending(session: Session) -> bool:
     """Return whether the project has a workload and its first assessment is still being computed."""
     return session.assessment is None and session.busy and not session.faults and bool(session.project.workload.groups)
 
 
-def why_none(session: Session, otherwise: str) -> str:
+def explain_missing_result(session: Session, fallback: str) -> str:
     """Return why there is no result: an error, a running computation, or else ``fallback``."""
-    return session.why_not() or (tr("Calculating …") if first_is_awaited(session) else otherwise)
+    return session.sizing_error_text() or (tr("Calculating …") if is_first_result_pending(session) else fallback)
 
 
-class Missing(Card):
+class MissingResultCard(Card):
     """A message and a button that leads to the first step blocking the sizing."""
 
     step_chosen = Signal(object)
@@ -29,25 +29,25 @@ class Missing(Card):
     def __init__(self, session: Session) -> None:
         super().__init__()
         self._session = session
-        self._words = label("", "quiet", wrap=True)
-        self.button = button("", name="to-missing")
+        self._reason_label = create_label("", "quiet", wrap=True)
+        self.button = create_button("", name="to-missing")
         self.button.clicked.connect(self._on_clicked)
-        self.add(self._words)
+        self.add(self._reason_label)
         row = QHBoxLayout()
         row.addWidget(self.button)
         row.addStretch(1)
         self.body.addLayout(row)
 
-    def tell(self, words: str) -> None:
+    def show_reason(self, reason: str) -> None:
         """Show why there is no result."""
-        self._words.setText(words)
-        blocked = step_status.first_blocked(self._session)
+        self._reason_label.setText(reason)
+        blocked = step_status.first_blocked_step(self._session)
         self.button.setVisible(blocked is not None)
         if blocked is not None:
-            title = blocked.plain if self._session.plain else blocked.title
-            self.button.setText(tr("Go to “{step}”", step=shown(title)))
+            title = blocked.plain_title if self._session.plain else blocked.title
+            self.button.setText(tr("Go to “{step}”", step=localise(title)))
 
     def _on_clicked(self) -> None:
-        blocked = step_status.first_blocked(self._session)
+        blocked = step_status.first_blocked_step(self._session)
         if blocked is not None:
             self.step_chosen.emit(blocked.id)

@@ -8,23 +8,23 @@ from PySide6.QtCore import Qt
 from PySide6.QtGui import QHideEvent
 from PySide6.QtWidgets import QGridLayout, QPushButton
 
-from wizard.documents.drawings.running_out import RunningOut, running_out_scene
-from wizard.documents.words import Voice
-from wizard.flow.results.explaining import explain_lasting
-from wizard.flow.results.verdict import RESOURCES, case, first, until
+from wizard.documents.drawings.running_out import RunwayChartData, runway_scene
+from wizard.documents.words import Formatter
+from wizard.flow.results.explaining import explain_runway
+from wizard.flow.results.verdict import RESOURCE_LABELS, describe_runway_end, failure_case_label, shortest_runway
 from wizard.model.assessment import Assessment
-from wizard.model.existing import Lasting, Standing
-from wizard.model.loads import growth_of
-from wizard.ui.runtime.guarding import guarded
-from wizard.ui.text.i18n import shown, tr
-from wizard.ui.widgets.base import Card, button, clear, label, rule
-from wizard.ui.widgets.graphics.drawing import Drawing
-from wizard.ui.widgets.results.why import WhyCard
+from wizard.model.existing import ExistingAssessment, ResourceRunway
+from wizard.model.loads import growth_parameters
+from wizard.ui.runtime.guarding import guard_exceptions
+from wizard.ui.text.i18n import localise, tr
+from wizard.ui.widgets.base import Card, clear_layout, create_button, create_label, create_separator
+from wizard.ui.widgets.graphics.drawing import SceneWidget
+from wizard.ui.widgets.results.why import ExplanationPopup
 
-_RIGHT = Qt.AlignmentFlag.AlignRight
+_ALIGN_RIGHT = Qt.AlignmentFlag.AlignRight
 
 
-class Dates(Card):
+class RunwayTable(Card):
     """One row per resource and one column per failure case. Each date opens its calculation."""
 
     def __init__(self) -> None:
@@ -33,84 +33,100 @@ class Dates(Card):
         self._grid.setVerticalSpacing(8)
         self.body.addLayout(self._grid)
         self.body.addStretch(1)
-        self._why: WhyCard | None = None
-        self._dates: dict[QPushButton, tuple[Assessment, Standing, Lasting, Voice]] = {}
+        self._popup: ExplanationPopup | None = None
+        self._date_buttons: dict[QPushButton, tuple[Assessment, ExistingAssessment, ResourceRunway, Formatter]] = {}
 
-    def show_standing(self, assessment: Assessment, standing: Standing, voice: Voice) -> None:
+    def show_existing_assessment(
+        self, assessment: Assessment, existing: ExistingAssessment, formatter: Formatter
+    ) -> None:
         """Show the dates, highlighting the earliest if it falls within the planning period."""
-        self._close()
-        clear(self._grid)
-        self._dates.clear()
-        cases = sorted({one.failures for one in standing.lasting})
+        self._close_popup()
+        clear_layout(self._grid)
+        self._date_buttons.clear()
+        cases = sorted({runway.failures for runway in existing.lasting})
         for column, failures in enumerate(cases, 1):
-            head = label(shown(case(failures)), "quiet")
-            head.setContentsMargins(0, 0, 5, 0)
-            self._grid.addWidget(head, 0, column, _RIGHT)
-        for row, (resource, name) in enumerate(RESOURCES.items(), 1):
-            self._grid.addWidget(rule(), 2 * row - 1, 0, 1, len(cases) + 1)
-            self._grid.addWidget(label(shown(name)), 2 * row, 0)
-            own = [one for one in standing.lasting if one.resource == resource]
-            for one in own:
-                made = self._date(one, decides=one is first(standing.lasting) and one.needed > one.available)
-                self._dates[made] = assessment, standing, one, voice
-                self._grid.addWidget(made, 2 * row, cases.index(one.failures) + 1, _RIGHT)
-            if not own:
-                self._grid.addWidget(label(tr("unknown"), "quiet"), 2 * row, len(cases), _RIGHT)
+            header = create_label(localise(failure_case_label(failures)), "quiet")
+            header.setContentsMargins(0, 0, 5, 0)
+            self._grid.addWidget(header, 0, column, _ALIGN_RIGHT)
+        for row, (resource, name) in enumerate(RESOURCE_LABELS.items(), 1):
+            self._grid.addWidget(create_separator(), 2 * row - 1, 0, 1, len(cases) + 1)
+            self._grid.addWidget(create_label(localise(name)), 2 * row, 0)
+            runways = [runway for runway in existing.lasting if runway.resource == resource]
+            for runway in runways:
+                date_button = self._create_date_button(
+                    runway, is_limiting=runway is shortest_runway(existing.lasting) and runway.needed > runway.available
+                )
+                self._date_buttons[date_button] = assessment, existing, runway, formatter
+                self._grid.addWidget(date_button, 2 * row, cases.index(runway.failures) + 1, _ALIGN_RIGHT)
+            if not runways:
+                self._grid.addWidget(create_label(tr("unknown"), "quiet"), 2 * row, len(cases), _ALIGN_RIGHT)
 
-    def _date(self, one: Lasting, *, decides: bool) -> QPushButton:
+    def _create_date_button(self, runway: ResourceRunway, *, is_limiting: bool) -> QPushButton:
         hint = tr("Opens the calculation")
-        made = button(shown(until(one)), "link", name=f"until-{one.resource}-{one.failures}", hint=hint)
-        made.setAccessibleName(f"{_title(one)}: {made.text()}")
-        made.setProperty("level", "blocker" if decides or one.short_today else "")
-        made.clicked.connect(self._on_date)
-        return made
+        date_button = create_button(
+            localise(describe_runway_end(runway)), "link", name=f"until-{runway.resource}-{runway.failures}", hint=hint
+        )
+        date_button.setAccessibleName(f"{_runway_title(runway)}: {date_button.text()}")
+        date_button.setProperty("level", "blocker" if is_limiting or runway.short_today else "")
+        date_button.clicked.connect(self._on_date_clicked)
+        return date_button
 
-    def _on_date(self) -> None:
-        asked = self.sender()
-        if isinstance(asked, QPushButton) and asked in self._dates:
-            assessment, standing, one, voice = self._dates[asked]
-            self._close()
-            self._why = WhyCard(self.window())
-            self._why.show_explanation(asked.accessibleName(), explain_lasting(assessment, standing, one), voice)
-            self._why.open_beside(asked)
+    def _on_date_clicked(self) -> None:
+        sender = self.sender()
+        if isinstance(sender, QPushButton) and sender in self._date_buttons:
+            assessment, existing, runway, formatter = self._date_buttons[sender]
+            self._close_popup()
+            self._popup = ExplanationPopup(self.window())
+            self._popup.show_explanation(
+                sender.accessibleName(), explain_runway(assessment, existing, runway), formatter
+            )
+            self._popup.open_beside(sender)
 
-    def _close(self) -> None:
-        why, self._why = self._why, None
-        if why is not None:
-            why.dismiss()
-            why.deleteLater()
+    def _close_popup(self) -> None:
+        popup, self._popup = self._popup, None
+        if popup is not None:
+            popup.dismiss()
+            popup.deleteLater()
 
-    @guarded
+    @guard_exceptions
     def hideEvent(self, event: QHideEvent) -> None:
         """Close the explanation popup too, because it is a child of the window."""
-        self._close()
+        self._close_popup()
         super().hideEvent(event)
 
 
-class Chart(Card):
+class RunwayChart(Card):
     """Chart of the resource that runs out first, with the effect of the selected or else cheapest extension."""
 
     def __init__(self) -> None:
         super().__init__()
-        self._title = label("", "heading", wrap=True)
-        self.drawing = Drawing(tr("Chart showing which resource runs out first"))
+        self._title = create_label("", "heading", wrap=True)
+        self.drawing = SceneWidget(tr("Chart showing which resource runs out first"))
         self.add(self._title)
         self.add(self.drawing)
         self.body.addStretch(1)
 
-    def show_standing(self, assessment: Assessment, standing: Standing, voice: Voice) -> None:
+    def show_existing_assessment(
+        self, assessment: Assessment, existing: ExistingAssessment, formatter: Formatter
+    ) -> None:
         """Draw the chart of the shortest runway."""
-        now, way = first(standing.lasting), assessment.extension or standing.extension
-        if now is None:
+        shortest, extension = shortest_runway(existing.lasting), assessment.extension or existing.extension
+        if shortest is None:
             return
-        after = () if way is None else way.lasting
-        extended = first(one for one in after if (one.resource, one.failures) == (now.resource, now.failures))
-        chart = RunningOut(now, extended, *growth_of(assessment), assessment.priced_on)
-        self._title.setText(_title(now))
-        self.drawing.show_scene(partial(running_out_scene, chart, voice))
-        said = (f"{words}, {shown(until(one))}" for one, words in chart.levels(voice))
-        self.drawing.setAccessibleDescription(". ".join(said))
+        extended_runways = () if extension is None else extension.lasting
+        extended = shortest_runway(
+            runway
+            for runway in extended_runways
+            if (runway.resource, runway.failures) == (shortest.resource, shortest.failures)
+        )
+        chart = RunwayChartData(shortest, extended, *growth_parameters(assessment), assessment.priced_on)
+        self._title.setText(_runway_title(shortest))
+        self.drawing.show_scene(partial(runway_scene, chart, formatter))
+        descriptions = (
+            f"{name}, {localise(describe_runway_end(runway))}" for runway, name in chart.capacity_levels(formatter)
+        )
+        self.drawing.setAccessibleDescription(". ".join(descriptions))
 
 
-def _title(one: Lasting) -> str:
-    return f"{shown(RESOURCES[one.resource])} · {shown(case(one.failures))}"
+def _runway_title(runway: ResourceRunway) -> str:
+    return f"{localise(RESOURCE_LABELS[runway.resource])} · {localise(failure_case_label(runway.failures))}"

@@ -18,98 +18,98 @@ from PySide6.QtWidgets import (
 )
 from shiboken6 import isValid
 
-from wizard.documents.words import Voice
-from wizard.flow.results.explaining import Explanation, Step
+from wizard.documents.words import Formatter
+from wizard.flow.results.explaining import ExplanationStep, FigureExplanation
 from wizard.model.calculation import Calculation
-from wizard.ui.runtime.scheduler import Steps, Turns
-from wizard.ui.text.i18n import shown, tr
-from wizard.ui.theme import dress
-from wizard.ui.widgets.base import button, clear, label, rule, there
-from wizard.ui.widgets.origin import Origin
+from wizard.ui.runtime.scheduler import StepScheduler, WorkSteps
+from wizard.ui.text.i18n import localise, tr
+from wizard.ui.theme import apply_style_sheet
+from wizard.ui.widgets.base import clear_layout, create_button, create_label, create_separator, not_none
+from wizard.ui.widgets.origin import SourceLabel
 from wizard.ui.widgets.scroll import ScrollArea
-from wizard.ui.widgets.terms import TermButton
+from wizard.ui.widgets.terms import GlossaryButton
 
-_WIDTH: Final = 440
-_EDGE: Final = 12
-_LEAST_HEIGHT: Final = 120
-_SIGN: Final = re.compile(r"\s*(\*\*|//|[*/+])\s*")
+_POPUP_WIDTH: Final = 440
+_WINDOW_MARGIN: Final = 12
+_MIN_HEIGHT: Final = 120
+_OPERATOR_PATTERN: Final = re.compile(r"\s*(\*\*|//|[*/+])\s*")
 
 
-class Derivation(QWidget):
+class CalculationView(QWidget):
     """One calculation: its title, result and formula, and each input with its source."""
 
-    def __init__(self, step: Step, voice: Voice) -> None:
+    def __init__(self, step: ExplanationStep, formatter: Formatter) -> None:
         super().__init__()
         calculation = step.calculation
-        result = voice.figure(calculation.result, calculation.unit)
-        self.setAccessibleName(f"{shown(calculation.title)}: {result}")
+        result = formatter.value_with_unit(calculation.result, calculation.unit)
+        self.setAccessibleName(f"{localise(calculation.title)}: {result}")
         column = QVBoxLayout(self)
         column.setContentsMargins(0, 0, 0, 0)
         column.setSpacing(4)
-        head = QHBoxLayout()
-        title, amount = label(shown(calculation.title), "label", wrap=True), label(result, "amount")
-        _say_as_one(title, amount, self)
-        head.addWidget(title, 1)
-        head.addWidget(amount, 0, Qt.AlignmentFlag.AlignTop)
-        column.addLayout(head)
+        header = QHBoxLayout()
+        title, amount = create_label(localise(calculation.title), "label", wrap=True), create_label(result, "amount")
+        _combine_accessible_labels(title, amount, self)
+        header.addWidget(title, 1)
+        header.addWidget(amount, 0, Qt.AlignmentFlag.AlignTop)
+        column.addLayout(header)
         if calculation.inputs:
-            column.addWidget(label(f"= {_spaced(calculation.formula)}", "formula", wrap=True))
-            column.addLayout(self._inputs(calculation, voice))
+            column.addWidget(create_label(f"= {_format_formula(calculation.formula)}", "formula", wrap=True))
+            column.addLayout(self._build_inputs_grid(calculation, formatter))
         if step.rules:
-            origin = Origin()
-            column.addWidget(origin)
-            origin.tell(*step.rules)
+            source_label = SourceLabel()
+            column.addWidget(source_label)
+            source_label.show_sources(*step.rules)
 
-    def _inputs(self, calculation: Calculation, voice: Voice) -> QGridLayout:
+    def _build_inputs_grid(self, calculation: Calculation, formatter: Formatter) -> QGridLayout:
         grid = QGridLayout()
         grid.setContentsMargins(8, 2, 0, 2)
         grid.setHorizontalSpacing(16)
         grid.setVerticalSpacing(2)
         grid.setColumnStretch(1, 1)
-        for row, (name, value) in enumerate(voice.inputs(calculation)):
-            named, figure = label(name, "caption"), label(value, "small", wrap=True)
-            _say_as_one(named, figure, self)
-            grid.addWidget(named, row, 0, Qt.AlignmentFlag.AlignTop)
-            grid.addWidget(figure, row, 1)
+        for row, (name, value) in enumerate(formatter.calculation_inputs(calculation)):
+            name_label, value_label = create_label(name, "caption"), create_label(value, "small", wrap=True)
+            _combine_accessible_labels(name_label, value_label, self)
+            grid.addWidget(name_label, row, 0, Qt.AlignmentFlag.AlignTop)
+            grid.addWidget(value_label, row, 1)
         return grid
 
 
-def _say_as_one(name: QLabel, figure: QLabel, part: QWidget) -> None:
+def _combine_accessible_labels(name_label: QLabel, value_label: QLabel, owner: QWidget) -> None:
     """Make screen readers announce a value with its name, because they skip labels as short as a number."""
-    name.setAccessibleName(f"{name.text()} = {figure.text()}")
-    figure.setBuddy(part)
+    name_label.setAccessibleName(f"{name_label.text()} = {value_label.text()}")
+    value_label.setBuddy(owner)
 
 
-def _spaced(formula: str) -> str:
+def _format_formula(formula: str) -> str:
     """Add spaces around a formula's operators so that a long formula can wrap."""
-    return _SIGN.sub(lambda found: " × " if found[1] == "*" else f" {found[1]} ", formula)
+    return _OPERATOR_PATTERN.sub(lambda match: " × " if match[1] == "*" else f" {match[1]} ", formula)
 
 
-class WhyCard(QFrame):
+class ExplanationPopup(QFrame):
     """A popup beside the figure it explains. Escape, the Close button or a click elsewhere closes it."""
 
     closed = Signal()
 
-    def __init__(self, over: QWidget) -> None:
-        super().__init__(over)
-        dress(self)
-        self._over = over
+    def __init__(self, parent: QWidget) -> None:
+        super().__init__(parent)
+        apply_style_sheet(self)
+        self._host = parent
         self.setObjectName("why")
         self.setProperty("role", "popup")
-        self._from: QWidget | None = None
-        self._turns = Turns(self)
+        self._anchor: QWidget | None = None
+        self._scheduler = StepScheduler(self)
         self._column = column = QVBoxLayout(self)
         column.setContentsMargins(16, 12, 4, 14)
-        head = QHBoxLayout()
-        self._title = label("", "heading", wrap=True)
-        self.close_button = button(tr("Close"), "link", name="close-why")
+        header = QHBoxLayout()
+        self._title = create_label("", "heading", wrap=True)
+        self.close_button = create_button(tr("Close"), "link", name="close-why")
         self.close_button.clicked.connect(self.dismiss)
-        self.about = TermButton()
-        head.addWidget(self._title, 1)
-        head.addWidget(self.about)
-        head.addWidget(self.close_button)
-        head.setContentsMargins(0, 0, 10, 0)
-        column.addLayout(head)
+        self.glossary_button = GlossaryButton()
+        header.addWidget(self._title, 1)
+        header.addWidget(self.glossary_button)
+        header.addWidget(self.close_button)
+        header.setContentsMargins(0, 0, 10, 0)
+        column.addLayout(header)
         self._scroll = ScrollArea()
         self._scroll.setWidgetResizable(True)
         self._scroll.setFrameShape(QFrame.Shape.NoFrame)
@@ -124,39 +124,39 @@ class WhyCard(QFrame):
         column.addWidget(self._scroll)
         self.hide()
 
-    def show_explanation(self, title: str, found: Explanation, voice: Voice) -> None:
+    def show_explanation(self, title: str, explanation: FigureExplanation, formatter: Formatter) -> None:
         """Show how a figure was calculated, building the content in event-loop steps."""
         self._title.setText(title)
-        self.about.tell(found.sentence, *(step.calculation.title for step in found.steps))
+        self.glossary_button.set_texts(explanation.sentence, *(step.calculation.title for step in explanation.steps))
         self.setAccessibleName(tr("Why? {figure}", figure=title))
         self._scroll.setAccessibleName(self.accessibleName())
-        self._turns.run(self._filling(found, voice))
+        self._scheduler.run(self._fill_in_steps(explanation, formatter))
 
-    def _filling(self, found: Explanation, voice: Voice) -> Steps:
+    def _fill_in_steps(self, explanation: FigureExplanation, formatter: Formatter) -> WorkSteps:
         """Add one calculation per event-loop step, deferring painting until all are laid out."""
         self.setUpdatesEnabled(False)
         try:
-            clear(self._body)
+            clear_layout(self._body)
             yield
-            if found.sentence is not None and shown(found.sentence):
-                self._body.addWidget(label(shown(found.sentence), "quiet", wrap=True))
-            for number, step in enumerate(found.steps):
-                if number or found.sentence is not None:
-                    self._body.addWidget(rule())
-                self._body.addWidget(Derivation(step, voice))
+            if explanation.sentence is not None and localise(explanation.sentence):
+                self._body.addWidget(create_label(localise(explanation.sentence), "quiet", wrap=True))
+            for number, step in enumerate(explanation.steps):
+                if number or explanation.sentence is not None:
+                    self._body.addWidget(create_separator())
+                self._body.addWidget(CalculationView(step, formatter))
                 yield
-            if not found.steps and found.sentence is None:
-                self._body.addWidget(label(tr("This figure is counted, not calculated."), "quiet", wrap=True))
+            if not explanation.steps and explanation.sentence is None:
+                self._body.addWidget(create_label(tr("This figure is counted, not calculated."), "quiet", wrap=True))
             self._body.addStretch(1)
-            self._place()
+            self._position_popup()
         finally:
             if isValid(self):
                 self.setUpdatesEnabled(True)
 
     def open_beside(self, widget: QWidget) -> None:
         """Open to the left of ``widget`` and take the focus."""
-        self._from = widget
-        self._place()
+        self._anchor = widget
+        self._position_popup()
         self.show()
         self.raise_()
         self._scroll.setFocus(Qt.FocusReason.PopupFocusReason)
@@ -168,10 +168,10 @@ class WhyCard(QFrame):
         """Close the popup and return the focus to the figure."""
         if not self.isVisible():
             return
-        inside = self.isAncestorOf(QApplication.focusWidget() or self)
-        self._hide()
-        if inside and self._from is not None:
-            self._from.setFocus(Qt.FocusReason.PopupFocusReason)
+        had_focus = self.isAncestorOf(QApplication.focusWidget() or self)
+        self._close_popup()
+        if had_focus and self._anchor is not None:
+            self._anchor.setFocus(Qt.FocusReason.PopupFocusReason)
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
         """Close with Escape."""
@@ -185,36 +185,38 @@ class WhyCard(QFrame):
         if (
             event.type() in (QEvent.Type.MouseButtonPress, QEvent.Type.FocusIn)
             and isinstance(watched, QWidget)
-            and not self._holds(watched)
+            and not self._owns_widget(watched)
         ):
-            self._hide()
+            self._close_popup()
         return False
 
-    def _holds(self, widget: QWidget) -> bool:
+    def _owns_widget(self, widget: QWidget) -> bool:
         """Return whether a widget is part of the popup or is its anchor, whose own click closes the popup."""
-        return widget is self or widget is self._from or self.isAncestorOf(widget)
+        return widget is self or widget is self._anchor or self.isAncestorOf(widget)
 
-    def _hide(self) -> None:
+    def _close_popup(self) -> None:
         application = QApplication.instance()
         if application is not None:
             application.removeEventFilter(self)
-        self._turns.stop()
+        self._scheduler.stop()
         self.hide()
         self.closed.emit()
 
-    def _place(self) -> None:
+    def _position_popup(self) -> None:
         """Place the popup left of its anchor, as tall as its content but within the window."""
-        parent = self._over
-        if self._from is None:
+        parent = self._host
+        if self._anchor is None:
             return
-        at = self._from.mapTo(parent, QPoint(0, 0))
-        width = min(_WIDTH, parent.width() - 2 * _EDGE)
+        anchor_position = self._anchor.mapTo(parent, QPoint(0, 0))
+        width = min(_POPUP_WIDTH, parent.width() - 2 * _WINDOW_MARGIN)
         self.resize(width, 200)
         self._column.activate()
-        inner = there(self._scroll.widget())
-        room = self._scroll.viewport().width()
-        wanted = inner.heightForWidth(room) if inner.hasHeightForWidth() else inner.sizeHint().height()
-        height = min(max(wanted + 62, _LEAST_HEIGHT), parent.height() - 2 * _EDGE)
-        x = max(_EDGE, at.x() - width - 6)
-        y = min(max(_EDGE, at.y() - 20), parent.height() - height - _EDGE)
+        inner = not_none(self._scroll.widget())
+        available_width = self._scroll.viewport().width()
+        content_height = (
+            inner.heightForWidth(available_width) if inner.hasHeightForWidth() else inner.sizeHint().height()
+        )
+        height = min(max(content_height + 62, _MIN_HEIGHT), parent.height() - 2 * _WINDOW_MARGIN)
+        x = max(_WINDOW_MARGIN, anchor_position.x() - width - 6)
+        y = min(max(_WINDOW_MARGIN, anchor_position.y() - 20), parent.height() - height - _WINDOW_MARGIN)
         self.setGeometry(x, y, width, height)

@@ -4,14 +4,14 @@ from __future__ import annotations
 
 from PySide6.QtCore import Signal
 
-from wizard.flow.guided.questions import Question, open_questions, passed_over, said
+from wizard.flow.guided.questions import SurveyQuestion, open_questions, skipped_questions, survey_answers
 from wizard.ui.state.session import Session
-from wizard.ui.text.i18n import shown, tr
+from wizard.ui.text.i18n import localise, tr
 from wizard.ui.widgets.base import Card
 from wizard.ui.widgets.survey.question_rows import QuestionRows
 
 
-class OpenQuestions(Card):
+class OpenQuestionsCard(Card):
     """Lists open questions, each linked to the step where it is answered.
 
     The customer sees the questions they left open; the partner also sees answers that the sizing does not use.
@@ -32,25 +32,25 @@ class OpenQuestions(Card):
         """Show the currently open questions; hide the card if there is nothing to list."""
         self._rows.clear()
         project, plain = self._session.project, self._session.plain
-        found, passed = open_questions(project), passed_over(project) if plain else []
-        remarks = [] if plain else said(project)
-        self.setVisible(bool(found or passed or remarks))
-        if found or passed:
-            self._rows.add_head(tr("Open questions"))
-        if plain and (found or passed):
-            words = tr("Default answers are assumed for these. Your own answers will make the estimate more accurate.")
-            self._rows.add_head(words, "caption")
-        for question, option in found:
-            self._add(question, tr("unknown; assumed: {option}", option=option.text))
-        for question in passed:
-            self._add(question, tr("not answered yet"))
+        unknown, skipped = open_questions(project), skipped_questions(project) if plain else []
+        remarks = [] if plain else survey_answers(project)
+        self.setVisible(bool(unknown or skipped or remarks))
+        if unknown or skipped:
+            self._rows.add_heading(tr("Open questions"))
+        if plain and (unknown or skipped):
+            hint = tr("Default answers are assumed for these. Your own answers will make the estimate more accurate.")
+            self._rows.add_heading(hint, "caption")
+        for question, option in unknown:
+            self._add_question(question, tr("unknown; assumed: {option}", option=option.text))
+        for question in skipped:
+            self._add_question(question, tr("not answered yet"))
         if remarks:
-            self._rows.add_head(tr("Other answers from the customer"))
+            self._rows.add_heading(tr("Other answers from the customer"))
         for text, answer in remarks:
-            self._rows.add(shown(text), shown(answer))
+            self._rows.add_row(localise(text), localise(answer))
 
-    def _add(self, question: Question, words: str) -> None:
+    def _add_question(self, question: SurveyQuestion, status: str) -> None:
         name = tr("Answer: {question}", question=question.text)
-        said = self._rows.add_link(question, words, tr("Answer now"), name)
+        status_label = self._rows.add_linked_row(question, status, tr("Answer now"), name)
         # Highlighted in expert mode only, because the partner has to follow up.
-        said.setProperty("level", "" if self._session.plain else "warning")
+        status_label.setProperty("level", "" if self._session.plain else "warning")

@@ -7,12 +7,12 @@ from typing import Final
 from PySide6.QtCore import Qt, QTimer, Signal
 from PySide6.QtWidgets import QGridLayout, QLabel, QWidget
 
-from wizard.flow.guided.questions import Question
-from wizard.ui.text.i18n import shown
-from wizard.ui.widgets.base import button, clear, label
+from wizard.flow.guided.questions import SurveyQuestion
+from wizard.ui.text.i18n import localise
+from wizard.ui.widgets.base import clear_layout, create_button, create_label
 
-_TOP: Final = Qt.AlignmentFlag.AlignTop
-_LINK_EDGE: Final = 4
+_ALIGN_TOP: Final = Qt.AlignmentFlag.AlignTop
+_LINK_TOP_PADDING: Final = 4
 """Top padding of a link's text, also applied to the adjacent labels so that they line up."""
 
 
@@ -32,26 +32,26 @@ class QuestionRows(QWidget):
 
     def clear(self) -> None:
         """Remove all rows."""
-        clear(self._grid)
+        clear_layout(self._grid)
 
-    def add_head(self, words: str, role: str = "heading") -> None:
+    def add_heading(self, text: str, role: str = "heading") -> None:
         """Add a line that spans all columns."""
-        self._grid.addWidget(label(words, role, wrap=True), self._grid.rowCount(), 0, 1, 3)
+        self._grid.addWidget(create_label(text, role, wrap=True), self._grid.rowCount(), 0, 1, 3)
 
-    def add(self, question: str, words: str) -> QLabel:
+    def add_row(self, question: str, note: str) -> QLabel:
         """Add a question with a note and return the note's label."""
-        row, said = self._grid.rowCount(), label(words, "quiet", wrap=True)
-        for column, part in enumerate((label(question, wrap=True), said)):
-            part.setContentsMargins(0, _LINK_EDGE, 0, 0)
-            self._grid.addWidget(part, row, column, _TOP)
-        return said
+        row, note_label = self._grid.rowCount(), create_label(note, "quiet", wrap=True)
+        for column, widget in enumerate((create_label(question, wrap=True), note_label)):
+            widget.setContentsMargins(0, _LINK_TOP_PADDING, 0, 0)
+            self._grid.addWidget(widget, row, column, _ALIGN_TOP)
+        return note_label
 
-    def add_link(self, question: Question, words: str, link: str, name: str) -> QLabel:
+    def add_linked_row(self, question: SurveyQuestion, note: str, link_text: str, accessible_name: str) -> QLabel:
         """Add a question with a link to its step; ``accessible_name`` describes the link's target."""
-        said = self.add(shown(question.text), words)
-        go = button(link, "link")
-        go.setAccessibleName(name)
+        note_label = self.add_row(localise(question.text), note)
+        link_button = create_button(link_text, "link")
+        link_button.setAccessibleName(accessible_name)
         # Showing the step deletes this row, so emit only after the click has been handled.
-        go.clicked.connect(lambda: QTimer.singleShot(0, self, lambda: self.step_chosen.emit(question.step)))
-        self._grid.addWidget(go, self._grid.rowCount() - 1, 2, _TOP)
-        return said
+        link_button.clicked.connect(lambda: QTimer.singleShot(0, self, lambda: self.step_chosen.emit(question.step)))
+        self._grid.addWidget(link_button, self._grid.rowCount() - 1, 2, _ALIGN_TOP)
+        return note_label

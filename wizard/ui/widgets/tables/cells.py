@@ -9,42 +9,42 @@ from PySide6.QtCore import QEvent, QModelIndex, QPersistentModelIndex, Qt
 from PySide6.QtGui import QKeyEvent, QKeySequence, QMouseEvent
 from PySide6.QtWidgets import QAbstractItemDelegate, QStyleOptionViewItem, QTableView, QWidget
 
-from wizard.ui.models.columns import Column
+from wizard.ui.models.columns import EditableColumn
 from wizard.ui.state.session import Session
-from wizard.ui.text.i18n import shown
-from wizard.ui.text.parsers import TextEntry
-from wizard.ui.widgets.base import Combo
-from wizard.ui.widgets.fields.form import Line
+from wizard.ui.text.i18n import localise
+from wizard.ui.text.parsers import TextCodec
+from wizard.ui.widgets.base import ComboBox
+from wizard.ui.widgets.fields.form import LineEdit
 from wizard.ui.widgets.tables.table_view import CellPainter
 
 
-class CellLine(Line):
+class CellLineEdit(LineEdit):
     """Line edit for a cell. The text stays fully selected until a key is pressed, so that typing replaces it.
 
     In text cells a second click places the cursor, because text is corrected more often than replaced.
     """
 
-    def __init__(self, parent: QWidget, *, words: bool) -> None:
+    def __init__(self, parent: QWidget, *, is_text: bool) -> None:
         super().__init__(parent)
         self.setProperty("cell", True)
-        self._words, self._whole, self._held = words, True, False
-        self._offered = ""
+        self._is_text, self._select_all_on_click, self._ignore_drag = is_text, True, False
+        self._initial_text = ""
 
-    def offer(self, text: str) -> None:
+    def set_initial_text(self, text: str) -> None:
         """Show the cell's value, unless the user has typed; results arriving meanwhile never overwrite user input."""
         if not self.isModified() and text != self.text():
             self.setText(text)
             self.selectAll()
-            self._offered = text
+            self._initial_text = text
 
     @property
-    def written(self) -> bool:
+    def is_edited(self) -> bool:
         """Whether the user has changed the text."""
-        return self.isModified() or self.text() != self._offered
+        return self.isModified() or self.text() != self._initial_text
 
     def event(self, event: QEvent) -> bool:
         """Handle Ctrl+Z here once the text is edited; the window would undo an unrelated project change."""
-        undo = isinstance(event, QKeyEvent) and event.matches(QKeySequence.StandardKey.Undo) and self.written
+        undo = isinstance(event, QKeyEvent) and event.matches(QKeySequence.StandardKey.Undo) and self.is_edited
         if undo and event.type() is QEvent.Type.ShortcutOverride:
             event.accept()
             return True
@@ -52,46 +52,46 @@ class CellLine(Line):
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
         """Restore the initial text on undo; any other key edits normally and enables cursor placement by mouse."""
-        self._whole = event.matches(QKeySequence.StandardKey.Undo) and self.written
-        if self._whole:
-            self.setText(self._offered)
+        self._select_all_on_click = event.matches(QKeySequence.StandardKey.Undo) and self.is_edited
+        if self._select_all_on_click:
+            self.setText(self._initial_text)
             self.selectAll()
         else:
             super().keyPressEvent(event)
 
     def mousePressEvent(self, event: QMouseEvent) -> None:
         """Keep the text fully selected if editing has not started."""
-        if not self._keep_whole():
+        if not self._keep_all_selected():
             super().mousePressEvent(event)
 
     def mouseDoubleClickEvent(self, event: QMouseEvent) -> None:
         """Keep the text fully selected if editing has not started."""
-        if not self._keep_whole():
+        if not self._keep_all_selected():
             super().mouseDoubleClickEvent(event)
 
     def mouseMoveEvent(self, event: QMouseEvent) -> None:
         """Select by dragging, but ignore movement during a click that selected all the text."""
-        if not self._held:
+        if not self._ignore_drag:
             super().mouseMoveEvent(event)
 
     def mouseReleaseEvent(self, event: QMouseEvent) -> None:
         """Finish the click and allow drag selection again."""
-        if not self._held:
+        if not self._ignore_drag:
             super().mouseReleaseEvent(event)
-        self._held = False
+        self._ignore_drag = False
 
-    def _keep_whole(self) -> bool:
-        self._held = self._whole
-        if self._held:
+    def _keep_all_selected(self) -> bool:
+        self._ignore_drag = self._select_all_on_click
+        if self._ignore_drag:
             self.selectAll()
-            self._whole = not self._words
-        return self._held
+            self._select_all_on_click = not self._is_text
+        return self._ignore_drag
 
 
-class CellDelegate(CellPainter):
+class CellEditDelegate(CellPainter):
     """Edits a cell with a line edit or a combo box."""
 
-    def __init__(self, session: Session, view: QTableView, columns: Sequence[Column]) -> None:
+    def __init__(self, session: Session, view: QTableView, columns: Sequence[EditableColumn]) -> None:
         super().__init__(view, columns)
         self._session, self._columns = session, columns
 
@@ -101,30 +101,30 @@ class CellDelegate(CellPainter):
         """Create the editor for a cell."""
         column = self._columns[index.column()]
         if column.options is None:
-            line = CellLine(parent, words=isinstance(column.entry, TextEntry))
-            line.setAccessibleName(shown(column.title))
-            return line
-        combo = Combo(parent)
+            edit = CellLineEdit(parent, is_text=isinstance(column.entry, TextCodec))
+            edit.setAccessibleName(localise(column.title))
+            return edit
+        combo = ComboBox(parent)
         combo.setProperty("cell", True)
-        combo.setAccessibleName(shown(column.title))
-        for value, words in column.options(self._session.project):
-            combo.addItem(words, value)
+        combo.setAccessibleName(localise(column.title))
+        for value, text in column.options(self._session.project):
+            combo.addItem(text, value)
         combo.activated.connect(self._on_activated)
         return combo
 
     def setEditorData(self, editor: QWidget, index: QModelIndex | QPersistentModelIndex) -> None:
         """Load the cell's value into the editor. Qt calls this on every change signal, even during typing."""
-        if isinstance(editor, CellLine):
-            editor.offer(index.data(Qt.ItemDataRole.EditRole))
-        elif isinstance(editor, Combo) and not editor.view().isVisible():
+        if isinstance(editor, CellLineEdit):
+            editor.set_initial_text(index.data(Qt.ItemDataRole.EditRole))
+        elif isinstance(editor, ComboBox) and not editor.view().isVisible():
             editor.setCurrentIndex(max(editor.findData(index.data(Qt.ItemDataRole.UserRole)), 0))
             editor.setProperty("offered", editor.currentIndex())
 
     def setModelData(self, editor: QWidget, model: Any, index: QModelIndex | QPersistentModelIndex) -> None:
         """Commit the editor's value if the user changed it; otherwise the cell keeps its latest value."""
-        if isinstance(editor, Combo) and editor.currentIndex() != editor.property("offered"):
+        if isinstance(editor, ComboBox) and editor.currentIndex() != editor.property("offered"):
             model.setData(index, editor.currentData(), Qt.ItemDataRole.EditRole)
-        elif isinstance(editor, CellLine) and editor.written:
+        elif isinstance(editor, CellLineEdit) and editor.is_edited:
             model.setData(index, editor.text(), Qt.ItemDataRole.EditRole)
 
     def _on_activated(self) -> None:

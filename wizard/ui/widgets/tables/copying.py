@@ -11,11 +11,11 @@ from typing import Final
 from PySide6.QtCore import QMimeData
 from PySide6.QtGui import QGuiApplication
 
-_KIND: Final = "application/x-rackwright-cells"
+_MIME_TYPE: Final = "application/x-rackwright-cells"
 
 
 @dataclass(frozen=True)
-class Copied:
+class CopySource:
     """The table and columns that cells were copied from, and whether a header row is included."""
 
     table: str
@@ -24,29 +24,29 @@ class Copied:
 
 
 @cache
-def _leave_text_at_exit() -> None:
+def _register_clipboard_cleanup() -> None:
     """Swap our clipboard data for plain text at exit: Qt outlives Python and cannot free Python objects."""
 
-    def leave_text() -> None:
+    def replace_with_plain_text() -> None:
         clipboard = QGuiApplication.clipboard() if QGuiApplication.instance() is not None else None
-        if clipboard is not None and clipboard.mimeData().hasFormat(_KIND):
+        if clipboard is not None and clipboard.mimeData().hasFormat(_MIME_TYPE):
             clipboard.setText(clipboard.text())
 
-    atexit.register(leave_text)
+    atexit.register(replace_with_plain_text)
 
 
-def on_clipboard(text: str, copied: Copied) -> QMimeData:
+def create_cells_mime_data(text: str, source: CopySource) -> QMimeData:
     """Create clipboard data with plain text for all applications and the copy source for this one."""
-    _leave_text_at_exit()
+    _register_clipboard_cleanup()
     data = QMimeData()
     data.setText(text)
-    data.setData(_KIND, json.dumps(asdict(copied)).encode())
+    data.setData(_MIME_TYPE, json.dumps(asdict(source)).encode())
     return data
 
 
-def copied_from(data: QMimeData) -> Copied | None:
+def read_copy_source(data: QMimeData) -> CopySource | None:
     """Return the source of the clipboard's cells, or None if they did not come from one of our tables."""
-    if not data.hasFormat(_KIND):
+    if not data.hasFormat(_MIME_TYPE):
         return None
-    said = json.loads(bytes(data.data(_KIND).data()))
-    return Copied(said["table"], tuple(said["columns"]), said["headed"])
+    payload = json.loads(bytes(data.data(_MIME_TYPE).data()))
+    return CopySource(payload["table"], tuple(payload["columns"]), payload["headed"])

@@ -8,11 +8,11 @@ from PySide6.QtCore import Qt, Signal
 from PySide6.QtWidgets import QVBoxLayout, QWidget
 
 from wizard.ui.models.rows import RowsModel
-from wizard.ui.text.i18n import shown, tr
-from wizard.ui.widgets.base import button, label
-from wizard.ui.widgets.tables.sheet import Added
+from wizard.ui.text.i18n import localise, tr
+from wizard.ui.widgets.base import create_button, create_label
+from wizard.ui.widgets.tables.sheet import AppendedTable
 
-_NAMED: Final = 40
+_MAX_HEADING_CHARS: Final = 40
 
 
 class PasteReport(QWidget):
@@ -23,18 +23,18 @@ class PasteReport(QWidget):
     def __init__(self, model: RowsModel) -> None:
         super().__init__()
         self._model = model
-        self._added: Added | None = None
+        self._added: AppendedTable | None = None
         self._rows = model.rows
         self.setObjectName("paste-report")
-        self.words = label("", wrap=True)
-        self.missing = label("", "error", wrap=True)
-        self.columns = button(tr("Column mapping"), "link", name="pasted-columns")
-        self.columns.clicked.connect(lambda: self.columns_requested.emit(self._added))
+        self.summary_label = create_label("", wrap=True)
+        self.missing_label = create_label("", "error", wrap=True)
+        self.columns_button = create_button(tr("Column mapping"), "link", name="pasted-columns")
+        self.columns_button.clicked.connect(lambda: self.columns_requested.emit(self._added))
         column = QVBoxLayout(self)
         column.setContentsMargins(0, 0, 0, 0)
-        column.addWidget(self.words)
-        column.addWidget(self.missing)
-        column.addWidget(self.columns, 0, Qt.AlignmentFlag.AlignLeft)
+        column.addWidget(self.summary_label)
+        column.addWidget(self.missing_label)
+        column.addWidget(self.columns_button, 0, Qt.AlignmentFlag.AlignLeft)
         self.hide()
 
     def refresh(self) -> None:
@@ -43,28 +43,30 @@ class PasteReport(QWidget):
             self._added = None
             self.hide()
 
-    def tell(self, added: Added) -> None:
+    def show_result(self, added: AppendedTable) -> None:
         """Show how a pasted table was imported."""
         self._added, self._rows = added, self._model.rows
-        rows = tr("{n:row|rows} pasted.", n=len(added.taken.cells))
-        self.words.setText("\n".join((rows, *map(shown, added.taken.remarks))))
-        self.missing.setText("\n".join(self._lacks(added)))
-        self.missing.setVisible(bool(self.missing.text()))
-        self.columns.setVisible(added.found is not None and bool(added.found.tables))
+        count_text = tr("{n:row|rows} pasted.", n=len(added.mapped_rows.cells))
+        self.summary_label.setText("\n".join((count_text, *map(localise, added.mapped_rows.remarks))))
+        self.missing_label.setText("\n".join(self._missing_data_lines(added)))
+        self.missing_label.setVisible(bool(self.missing_label.text()))
+        self.columns_button.setVisible(added.detected is not None and bool(added.detected.tables))
         self.show()
 
-    def _lacks(self, added: Added) -> list[str]:
+    def _missing_data_lines(self, added: AppendedTable) -> list[str]:
         """Describe the skipped columns and the values assumed for required fields that the table lacks."""
-        left = ", ".join(" ".join(heading.split())[:_NAMED] for heading in added.taken.left_out)
-        lines = [tr("Not imported: {names}", names=left)] if left else []
-        if not added.taken.cells or added.start >= len(self._model.rows):
+        skipped = ", ".join(
+            " ".join(heading.split())[:_MAX_HEADING_CHARS] for heading in added.mapped_rows.ignored_headings
+        )
+        lines = [tr("Not imported: {names}", names=skipped)] if skipped else []
+        if not added.mapped_rows.cells or added.start >= len(self._model.rows):
             return lines
         row = self._model.rows[added.start]
-        needed = [key for key, field in type(row).model_fields.items() if field.is_required()]
+        required = [key for key, field in type(row).model_fields.items() if field.is_required()]
         assumed = [
-            f"{shown(column.title)} {self._model.index(added.start, number).data()}"
+            f"{localise(column.title)} {self._model.index(added.start, number).data()}"
             for number, column in enumerate(self._model.columns)
-            if column.key in needed and column.key not in added.taken.fields
+            if column.key in required and column.key not in added.mapped_rows.fields
         ]
         if assumed:
             lines.append(tr("Not in the table, so assumed for every row: {values}", values=", ".join(assumed)))

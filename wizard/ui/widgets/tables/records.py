@@ -9,9 +9,9 @@ from PySide6.QtCore import QTimer
 from PySide6.QtGui import QResizeEvent
 from PySide6.QtWidgets import QAbstractItemView
 
-from wizard.ui.models.records import Field, RecordsModel
-from wizard.ui.runtime.guarding import guarded
-from wizard.ui.runtime.scheduler import Steps, Turns
+from wizard.ui.models.records import RecordColumn, RecordsModel
+from wizard.ui.runtime.guarding import guard_exceptions
+from wizard.ui.runtime.scheduler import StepScheduler, WorkSteps
 from wizard.ui.widgets.tables.table_view import ROW_HEIGHT, CellPainter, TableView
 
 _Record = TypeVar("_Record")
@@ -23,17 +23,17 @@ class RecordsTable(TableView, Generic[_Record]):
     def __init__(
         self,
         name: str,
-        fields: Sequence[Field[Any]],
+        fields: Sequence[RecordColumn[Any]],
         *,
         stretch: int = 0,
-        most_rows: int = 10,
+        max_rows: int = 10,
         wrap: bool = False,
-        least: int = 60,
+        min_stretch_width: int = 60,
     ) -> None:
         super().__init__()
         self.setAccessibleName(name)
         self.records: RecordsModel[_Record] = RecordsModel(fields, self)
-        self._most_rows, self._stretch, self._least = most_rows, stretch, least
+        self._max_rows, self._stretch, self._min_stretch_width = max_rows, stretch, min_stretch_width
         self.setModel(self.records)
         self.setItemDelegate(CellPainter(self, fields))
         self.setEditTriggers(QAbstractItemView.EditTrigger.NoEditTriggers)
@@ -41,47 +41,47 @@ class RecordsTable(TableView, Generic[_Record]):
         self.setShowGrid(False)
         self.setWordWrap(wrap)
         self._wrap = wrap
-        self._turns = Turns(self)
+        self._scheduler = StepScheduler(self)
         header = self.horizontalHeader()
         for number, field in enumerate(fields):
             self.setColumnWidth(number, field.width)
         # Rewrap the text when column widths change, but only once after all columns have been resized.
-        self._resized = QTimer(self, singleShot=True, interval=0)
-        self._resized.timeout.connect(self._settle)
-        header.sectionResized.connect(lambda *_: self._resized.start())
+        self._resize_timer = QTimer(self, singleShot=True, interval=0)
+        self._resize_timer.timeout.connect(self._refit)
+        header.sectionResized.connect(lambda *_: self._resize_timer.start())
 
     def show_records(self, records: Sequence[_Record]) -> None:
         """Replace the records and keep the current row."""
         row = self.currentIndex().row()
-        self.records.show(records)
+        self.records.set_records(records)
         if records:
             self.selectRow(row if 0 <= row < len(records) else 0)
         self._fit_height()
 
-    @guarded
+    @guard_exceptions
     def resizeEvent(self, event: QResizeEvent) -> None:
         """Fit the columns to the new width."""
         super().resizeEvent(event)
-        self._share()
+        self._fit_stretch_column()
 
-    def _share(self) -> None:
+    def _fit_stretch_column(self) -> None:
         """Give the stretch column the remaining width; if that is below its minimum, the table scrolls."""
         columns = range(self.records.columnCount())
-        others = sum(self.columnWidth(number) for number in columns if number != self._stretch)
-        self.setColumnWidth(self._stretch, max(self.viewport().width() - others, self._least))
+        fixed_width = sum(self.columnWidth(number) for number in columns if number != self._stretch)
+        self.setColumnWidth(self._stretch, max(self.viewport().width() - fixed_width, self._min_stretch_width))
 
-    def _settle(self) -> None:
-        self._share()
+    def _refit(self) -> None:
+        self._fit_stretch_column()
         self._fit_height()
 
     def _fit_height(self) -> None:
-        self._turns.run(self._fitting())
+        self._scheduler.run(self._fit_height_in_steps())
 
-    def _fitting(self) -> Steps:
-        shown = range(min(self.records.rowCount(), self._most_rows))
+    def _fit_height_in_steps(self) -> WorkSteps:
+        visible_rows = range(min(self.records.rowCount(), self._max_rows))
         if self._wrap:
-            yield from self.wrapping(shown)
-        rows = sum(self.rowHeight(row) for row in shown) if shown else ROW_HEIGHT
+            yield from self.fit_row_heights_in_steps(visible_rows)
+        rows_height = sum(self.rowHeight(row) for row in visible_rows) if visible_rows else ROW_HEIGHT
         header = self.horizontalHeader()
-        bar = self.horizontalScrollBar().sizeHint().height() if header.length() > self.viewport().width() else 0
-        self.setFixedHeight(header.sizeHint().height() + rows + bar + 2)
+        bar_height = self.horizontalScrollBar().sizeHint().height() if header.length() > self.viewport().width() else 0
+        self.setFixedHeight(header.sizeHint().height() + rows_height + bar_height + 2)

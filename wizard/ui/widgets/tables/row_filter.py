@@ -9,16 +9,16 @@ from PySide6.QtWidgets import QApplication, QHBoxLayout, QTableView, QWidget
 from shiboken6 import isValid
 
 from wizard.ui.models.rows import RowsModel
-from wizard.ui.runtime.scheduler import Steps, Turns
-from wizard.ui.runtime.worker import AT_ONCE, Answer, Worker
+from wizard.ui.runtime.scheduler import StepScheduler, WorkSteps
+from wizard.ui.runtime.worker import MAX_SYNCHRONOUS_ROWS, Worker, WorkResult
 from wizard.ui.text import i18n
 from wizard.ui.text.i18n import tr
-from wizard.ui.widgets.base import label
-from wizard.ui.widgets.fields.form import Line
+from wizard.ui.widgets.base import create_label
+from wizard.ui.widgets.fields.form import LineEdit
 
-_FILTER_FROM: Final = 6
+_MIN_ROWS_FOR_FILTER: Final = 6
 """Row count from which the filter is shown."""
-_AT_ONCE: Final = 500
+_ROWS_PER_STEP: Final = 500
 
 
 class RowFilter(QWidget):
@@ -30,70 +30,70 @@ class RowFilter(QWidget):
         super().__init__()
         self._model, self._view = model, view
         self._filtered = False
-        self._turns = Turns(self)
+        self._scheduler = StepScheduler(self)
         self._worker = Worker((), self)
-        self._worker.answered.connect(self._on_answered)
+        self._worker.result_ready.connect(self._on_worker_result)
         row = QHBoxLayout(self)
         row.setContentsMargins(0, 0, 0, 0)
-        self.line = Line()
-        self.line.setPlaceholderText(tr("Filter: rows containing …"))
-        self.line.setAccessibleName(tr("Filter"))
-        self.line.setClearButtonEnabled(True)
-        self.line.textChanged.connect(self.apply)
+        self.search_edit = LineEdit()
+        self.search_edit.setPlaceholderText(tr("Filter: rows containing …"))
+        self.search_edit.setAccessibleName(tr("Filter"))
+        self.search_edit.setClearButtonEnabled(True)
+        self.search_edit.textChanged.connect(self.apply_filter)
         # Show all rows when another project is opened.
-        model.session.replaced.connect(self.line.clear)
-        self.count = label("", "caption")
-        self.count.hide()
-        row.addWidget(self.line, 1)
-        row.addWidget(self.count)
+        model.session.replaced.connect(self.search_edit.clear)
+        self.count_label = create_label("", "caption")
+        self.count_label.hide()
+        row.addWidget(self.search_edit, 1)
+        row.addWidget(self.count_label)
 
     @property
-    def useful(self) -> bool:
+    def is_needed(self) -> bool:
         """Whether the table has enough rows to filter, or a filter is active."""
-        return self._model.rowCount() >= _FILTER_FROM or bool(self.line.text())
+        return self._model.rowCount() >= _MIN_ROWS_FOR_FILTER or bool(self.search_edit.text())
 
-    def apply(self) -> None:
+    def apply_filter(self) -> None:
         """Hide the rows that do not contain all the search words."""
-        words = self.line.text().casefold().split()
-        rows, texts = self._model.rows, self._model.texts
+        words = self.search_edit.text().casefold().split()
+        rows, texts = self._model.rows, self._model.text_cache
         if not words:
             self._worker.cancel()
             if self._filtered:
-                self._hide([False] * len(rows))
+                self._set_hidden_rows([False] * len(rows))
             self._filtered = False
-            self.count.setText("")
-            self.count.hide()
+            self.count_label.setText("")
+            self.count_label.hide()
             return
         self._filtered = True
-        text = texts.reader(self._model.session.project, i18n.current())
-        if len(rows) <= AT_ONCE:
-            self._show(texts.hidden(rows, words, text))
+        cell_text = texts.create_cell_formatter(self._model.session.project, i18n.current_language())
+        if len(rows) <= MAX_SYNCHRONOUS_ROWS:
+            self._show_result(texts.hidden_flags(rows, words, cell_text))
         else:
-            self._worker.ask(lambda: (rows, texts.hidden(rows, words, text)))
+            self._worker.submit(lambda: (rows, texts.hidden_flags(rows, words, cell_text)))
 
-    def _on_answered(self, answer: Answer) -> None:
-        if answer.report is not None:
-            self.bug_found.emit(answer.report)
+    def _on_worker_result(self, answer: WorkResult) -> None:
+        if answer.bug_trace is not None:
+            self.bug_found.emit(answer.bug_trace)
             return
         rows, hidden = answer.value
         if rows is self._model.rows:
-            self._show(hidden)
+            self._show_result(hidden)
         else:
-            self.apply()
+            self.apply_filter()
 
-    def _show(self, hidden: list[bool]) -> None:
-        self._hide(hidden)
-        self.count.setText(tr("{n:number} of {all:row|rows}", n=hidden.count(False), all=len(hidden)))
-        self.count.show()
+    def _show_result(self, hidden: list[bool]) -> None:
+        self._set_hidden_rows(hidden)
+        self.count_label.setText(tr("{n:number} of {all:row|rows}", n=hidden.count(False), all=len(hidden)))
+        self.count_label.show()
 
-    def _hide(self, hidden: list[bool]) -> None:
+    def _set_hidden_rows(self, hidden: list[bool]) -> None:
         current = self._view.currentIndex().row()
         if 0 <= current < len(hidden) and self._view.isAncestorOf(QApplication.focusWidget() or self):
             # The row being edited stays visible even if it no longer matches.
             hidden[current] = False
-        self._turns.run(self._hiding(hidden))
+        self._scheduler.run(self._hide_rows_in_steps(hidden))
 
-    def _hiding(self, hidden: list[bool]) -> Steps:
+    def _hide_rows_in_steps(self, hidden: list[bool]) -> WorkSteps:
         """Hide rows in batches, one per event-loop step, and repaint only at the end."""
         view, changed = self._view, 0
         view.setUpdatesEnabled(False)
@@ -102,18 +102,18 @@ class RowFilter(QWidget):
                 if view.isRowHidden(row) != hide:
                     view.setRowHidden(row, hide)
                     changed += 1
-                    if changed % _AT_ONCE == 0:
+                    if changed % _ROWS_PER_STEP == 0:
                         yield
         finally:
             if isValid(view):
-                self._leave_hidden()
+                self._move_current_to_visible_row()
                 # If scrolled past the last visible row, the header would otherwise draw every row.
                 view.updateGeometries()
                 view.setUpdatesEnabled(True)
 
-    def _leave_hidden(self) -> None:
+    def _move_current_to_visible_row(self) -> None:
         """Move the current cell out of a hidden row, so that typing cannot change invisible data."""
-        at, view = self._view.currentIndex(), self._view
-        if at.isValid() and view.isRowHidden(at.row()):
-            seen = (row for row in range(self._model.rowCount()) if not view.isRowHidden(row))
-            view.setCurrentIndex(self._model.index(next(seen, -1), at.column()))
+        current, view = self._view.currentIndex(), self._view
+        if current.isValid() and view.isRowHidden(current.row()):
+            visible_rows = (row for row in range(self._model.rowCount()) if not view.isRowHidden(row))
+            view.setCurrentIndex(self._model.index(next(visible_rows, -1), current.column()))

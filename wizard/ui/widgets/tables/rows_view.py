@@ -7,25 +7,25 @@ from typing import Final
 from PySide6.QtCore import QAbstractItemModel, QItemSelectionModel, QKeyCombination, Qt, Signal
 from PySide6.QtGui import QKeyEvent, QKeySequence, QResizeEvent
 
-from wizard.ui.runtime.guarding import guarded
+from wizard.ui.runtime.guarding import guard_exceptions
 from wizard.ui.widgets.tables.table_view import TableView
 
-_FILL_DOWN: Final = QKeyCombination(Qt.KeyboardModifier.ControlModifier, Qt.Key.Key_D)
+_FILL_DOWN_KEY: Final = QKeyCombination(Qt.KeyboardModifier.ControlModifier, Qt.Key.Key_D)
 
 
-class RowsView(TableView):
+class SpreadsheetView(TableView):
     """A table view with spreadsheet shortcuts."""
 
-    own_keys = (QKeySequence.StandardKey.Copy, QKeySequence.StandardKey.Paste)
-    pasted = Signal()
-    copied = Signal()
-    deleted = Signal()
-    filled = Signal()
+    handled_shortcuts = (QKeySequence.StandardKey.Copy, QKeySequence.StandardKey.Paste)
+    paste_requested = Signal()
+    copy_requested = Signal()
+    delete_requested = Signal()
+    fill_down_requested = Signal()
     resized = Signal()
 
-    def __init__(self, *, pastes: bool) -> None:
+    def __init__(self, *, allow_paste: bool) -> None:
         super().__init__(numbered=True)
-        self._pastes = pastes
+        self._allow_paste = allow_paste
         self.setWordWrap(False)
         self.horizontalHeader().setSectionsClickable(True)
         self.horizontalHeader().setSortIndicatorShown(False)
@@ -39,21 +39,21 @@ class RowsView(TableView):
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
         """Handle paste, delete and fill down; pass other keys to the base class."""
-        if event.matches(QKeySequence.StandardKey.Paste) and self._pastes:
-            self.pasted.emit()
+        if event.matches(QKeySequence.StandardKey.Paste) and self._allow_paste:
+            self.paste_requested.emit()
         elif event.key() == Qt.Key.Key_Delete:
-            self.deleted.emit()
-        elif event.keyCombination() == _FILL_DOWN:
-            self.filled.emit()
+            self.delete_requested.emit()
+        elif event.keyCombination() == _FILL_DOWN_KEY:
+            self.fill_down_requested.emit()
         else:
             super().keyPressEvent(event)
 
-    @guarded
+    @guard_exceptions
     def resizeEvent(self, event: QResizeEvent) -> None:
         """Emit ``resized`` so that the owner can fit the columns."""
         super().resizeEvent(event)
         self.resized.emit()
 
-    def copy(self) -> None:
+    def copy_selection(self) -> None:
         """Delegate copying to the owner, which has the exact values."""
-        self.copied.emit()
+        self.copy_requested.emit()

@@ -13,241 +13,262 @@ from PySide6.QtWidgets import QApplication
 
 from wizard.flow.inventory.machine_lists import MachineList
 from wizard.flow.inventory.pasting import PastedRows, PastedTable
-from wizard.importers.columns.cells import squash
+from wizard.importers.columns.cells import normalise_heading
 from wizard.model.text import Text
-from wizard.ui.models.clip import cells_of, text_of
-from wizard.ui.models.columns import Column
+from wizard.ui.models.clip import format_clipboard_table, parse_clipboard_table
+from wizard.ui.models.columns import EditableColumn
 from wizard.ui.models.rows import RowsModel
-from wizard.ui.runtime.worker import AT_ONCE, Answer, Worker
+from wizard.ui.runtime.worker import MAX_SYNCHRONOUS_ROWS, Worker, WorkResult
 from wizard.ui.text import i18n
-from wizard.ui.widgets.tables.copying import Copied, on_clipboard
-from wizard.ui.widgets.tables.rows_view import RowsView
-from wizard.ui.widgets.tables.spreadsheet import Pasted, filled, filled_down, order
+from wizard.ui.widgets.tables.copying import CopySource, create_cells_mime_data
+from wizard.ui.widgets.tables.rows_view import SpreadsheetView
+from wizard.ui.widgets.tables.spreadsheet import PasteResult, fill_rows, fill_rows_down, sorted_row_indices
 
 T = TypeVar("T")
 Rows = tuple[BaseModel, ...]
 
 
 @dataclass(frozen=True)
-class Added:
+class AppendedTable:
     """An external table that was appended, with the index of its first row."""
 
     table: PastedTable
-    found: MachineList | None
+    detected: MachineList | None
     """The detected column mapping, if the table lists machines."""
-    taken: PastedRows
+    mapped_rows: PastedRows
     start: int
 
 
-class Sheet(QObject):
+class SpreadsheetController(QObject):
     """Applies spreadsheet commands to a view's model; large operations run on a worker thread."""
 
-    reading = Signal(int)
+    parsing_started = Signal(int)
     """Emitted with the row count when a large paste is being parsed in the background."""
     changed = Signal()
-    added = Signal(object)
+    table_appended = Signal(object)
     """Emitted after an external table has been appended."""
-    asked = Signal(object, object, bool)
+    review_requested = Signal(object, object, bool)
     """Requests a column mapping review: the list, the accept callback, and whether it was already added."""
     bug_found = Signal(str)
 
-    def __init__(self, view: RowsView, model: RowsModel, name: Text, template: Callable[[], BaseModel | None]) -> None:
+    def __init__(
+        self, view: SpreadsheetView, model: RowsModel, name: Text, create_row: Callable[[], BaseModel | None]
+    ) -> None:
         super().__init__(view)
-        self._view, self._model, self._name, self._template = view, model, name, template
+        self._view, self._model, self._name, self._create_row = view, model, name, create_row
         self._descending = False
-        self._again: Callable[[], None] | None = None
+        self._retry: Callable[[], None] | None = None
         self._worker = Worker((), self)
-        self._worker.answered.connect(self._on_answered)
+        self._worker.result_ready.connect(self._on_worker_result)
 
-    def copy(self) -> None:
+    def copy_selection(self) -> None:
         """Copy the selected cells in spreadsheet format; whole rows include the header row.
 
         This runs synchronously for any number of rows, because the user may paste into another application straight
         away.
         """
         model, view = self._model, self._view
-        numbers, columns, headed = view.rows(), self._columns(), view.copies_headings()
+        row_indices, columns, with_header = view.selected_rows(), self._selected_columns(), view.copy_includes_header()
         drafts, rows = model.session.drafts, model.rows
-        project, language = model.session.project, i18n.current()
+        project, language = model.session.project, i18n.current_language()
 
-        def written(column: Column) -> list[str]:
-            values = [column.value(rows[number]) for number in numbers]
+        def format_column(column: EditableColumn) -> list[str]:
+            values = [column.cell_value(rows[row_index]) for row_index in row_indices]
             # Most values repeat in a large table, so format each only once.
-            texts = {value: column.exact(value, project, language) for value in set(values)}
+            texts = {value: column.clipboard_text(value, project, language) for value in set(values)}
             cells = [texts[value] for value in values]
-            for at, number in enumerate(numbers if drafts else ()):
-                if (draft := drafts.get(f"{model.path}.{number}.{column.key}")) is not None:
-                    cells[at] = draft.text
+            for offset, row_index in enumerate(row_indices if drafts else ()):
+                if (draft := drafts.get(f"{model.path}.{row_index}.{column.key}")) is not None:
+                    cells[offset] = draft.text
             return cells
 
-        titles = [[column.title.render(language) for column in columns]] if headed else []
-        text = text_of([*titles, *zip(*map(written, columns), strict=True)])
-        own = Copied(model.path, tuple(column.key for column in columns), headed)
-        QApplication.clipboard().setMimeData(on_clipboard(text, own))
+        titles = [[column.title.render(language) for column in columns]] if with_header else []
+        text = format_clipboard_table([*titles, *zip(*map(format_column, columns), strict=True)])
+        source = CopySource(model.path, tuple(column.key for column in columns), with_header)
+        QApplication.clipboard().setMimeData(create_cells_mime_data(text, source))
 
-    def paste(self, text: str, own: Copied | None = None) -> None:
+    def paste(self, text: str, source: CopySource | None = None) -> None:
         """Append the clipboard text as rows.
 
         A single cell, or one row or column copied from this table, instead overwrites cells starting at the current
         one.
         """
-        lines, at = cells_of(text), self._view.currentIndex()
-        mine = own is not None and own.table == self._model.path
-        if mine and own is not None and own.headed:
+        lines, current = parse_clipboard_table(text), self._view.currentIndex()
+        same_table = source is not None and source.table == self._model.path
+        if same_table and source is not None and source.headed:
             lines = lines[1:]
         if not lines:
             return
-        one = len(lines) == 1 if mine else len(lines) == len(lines[0]) == 1
-        if at.isValid() and (one or (mine and all(len(line) == 1 for line in lines))):
-            self._write_over(lines, at)
+        is_single = len(lines) == 1 if same_table else len(lines) == len(lines[0]) == 1
+        if current.isValid() and (is_single or (same_table and all(len(line) == 1 for line in lines))):
+            self._overwrite_cells(lines, current)
             return
-        self._model.session.seal()
-        if mine and own is not None:
-            self._add_own(lines, own)
+        self._model.session.end_edit()
+        if same_table and source is not None:
+            self._append_copied_rows(lines, source)
             return
-        table, language = PastedTable(lines, self._words()), i18n.current()
+        table, language = PastedTable(lines, self._heading_aliases()), i18n.current_language()
 
-        def take(found: MachineList | None) -> None:
-            if found is None or found.is_certain:
-                self.add(table, None, found)
+        def on_detected(detected: MachineList | None) -> None:
+            if detected is None or detected.is_certain:
+                self.append_table(table, None, detected)
             else:
-                self.asked.emit(found, partial(self.add, table, None), False)
+                self.review_requested.emit(detected, partial(self.append_table, table, None), False)
 
-        self._do(len(lines), lambda rows: table.found(language), take)
+        self._run_row_task(len(lines), lambda rows: table.as_machine_list(language), on_detected)
 
-    def _add_own(self, lines: list[tuple[str, ...]], own: Copied) -> None:
+    def _append_copied_rows(self, lines: list[tuple[str, ...]], source: CopySource) -> None:
         by_key = {column.key: column for column in self._model.columns}
-        columns, template, read = [by_key[key] for key in own.columns], self._template, self._model.reader()
+        columns, create_row, parse_cell = (
+            [by_key[key] for key in source.columns],
+            self._create_row,
+            self._model.create_cell_parser(),
+        )
 
-        def work(rows: Rows) -> Pasted:
-            return filled(rows, lines, range(len(rows), len(rows) + len(lines)), columns, template, read)
+        def append_rows(rows: Rows) -> PasteResult:
+            return fill_rows(rows, lines, range(len(rows), len(rows) + len(lines)), columns, create_row, parse_cell)
 
-        self._do(len(lines), work, self._take)
+        self._run_row_task(len(lines), append_rows, self._apply_paste)
 
-    def _words(self) -> Mapping[str, Sequence[str]]:
+    def _heading_aliases(self) -> Mapping[str, Sequence[str]]:
         """Return the recognised headings of each visible column, in all languages."""
         session, columns = self._model.session, self._model.columns
         languages = [session.services.language(code) for code in session.services.languages]
         return {
             column.key: tuple(
                 dict.fromkeys(
-                    (*column.known, *map(squash, (column.key, *(column.title.render(one) for one in languages))))
+                    (
+                        *column.heading_aliases,
+                        *map(
+                            normalise_heading, (column.key, *(column.title.render(language) for language in languages))
+                        ),
+                    )
                 )
             )
             for number, column in enumerate(columns)
-            if not self._is_hidden(number)
+            if not self._is_column_hidden(number)
         }
 
-    def ask_again(self, added: Added) -> None:
+    def review_mapping(self, appended: AppendedTable) -> None:
         """Request a review of the column mapping of a table that was already appended."""
-        self.asked.emit(added.found, partial(self.add, added.table, added.start), True)
+        self.review_requested.emit(appended.detected, partial(self.append_table, appended.table, appended.start), True)
 
-    def add(self, table: PastedTable, start: int | None, found: MachineList | None) -> None:
+    def append_table(self, table: PastedTable, start: int | None, detected: MachineList | None) -> None:
         """Append an external table; with ``start``, re-import the one previously appended at that row."""
-        template, read = self._template, self._model.reader()
+        create_row, parse_cell = self._create_row, self._model.create_cell_parser()
         by_key = {column.key: column for column in self._model.columns}
 
-        def work(rows: Rows) -> tuple[PastedRows, Pasted]:
-            kept, taken = rows[:start], table.rows({} if found is None else found.given)
-            numbers = range(len(kept), len(kept) + len(taken.cells))
-            columns = [by_key[field] for field in taken.fields]
-            return taken, filled(kept, taken.cells, numbers, columns, template, read)
+        def append_rows(rows: Rows) -> tuple[PastedRows, PasteResult]:
+            kept, mapped = rows[:start], table.map_rows({} if detected is None else detected.headings_by_field)
+            row_indices = range(len(kept), len(kept) + len(mapped.cells))
+            columns = [by_key[field] for field in mapped.fields]
+            return mapped, fill_rows(kept, mapped.cells, row_indices, columns, create_row, parse_cell)
 
-        def take(made: tuple[PastedRows, Pasted]) -> None:
-            taken, pasted = made
+        def apply_result(result: tuple[PastedRows, PasteResult]) -> None:
+            mapped, pasted = result
             if start is not None:
                 self._model.move_drafts(range(start))
-            self._take(pasted, key=f"{self._model.path}+")
-            self.added.emit(Added(table, found, taken, len(pasted.rows) - len(taken.cells)))
+            self._apply_paste(pasted, key=f"{self._model.path}+")
+            self.table_appended.emit(AppendedTable(table, detected, mapped, len(pasted.rows) - len(mapped.cells)))
 
-        self._do(len(table.lines), work, take)
+        self._run_row_task(len(table.lines), append_rows, apply_result)
         if self._worker.busy:
-            self.reading.emit(len(table.lines))
+            self.parsing_started.emit(len(table.lines))
 
-    def _write_over(self, lines: list[tuple[str, ...]], at: QModelIndex) -> None:
+    def _overwrite_cells(self, lines: list[tuple[str, ...]], current: QModelIndex) -> None:
         """Write one line to all selected rows, or several lines to consecutive rows, skipping hidden cells."""
         view, model = self._view, self._model
-        count, chosen = model.rowCount(), view.rows()
+        count, selected = model.rowCount(), view.selected_rows()
         columns = [
-            one for number, one in enumerate(model.columns) if number >= at.column() and not self._is_hidden(number)
+            column
+            for number, column in enumerate(model.columns)
+            if number >= current.column() and not self._is_column_hidden(number)
         ]
-        numbers = [row for row in range(at.row(), count) if not view.isRowHidden(row)]
-        numbers = [*numbers, *range(count, count + len(lines))][: len(lines)]
-        if len(lines) == 1 and len(chosen) > 1:
-            lines, numbers = lines * len(chosen), chosen
-        template, read = self._template, model.reader()
-        keys = [f"{model.path}.{row}.{column.key}" for row in numbers for column in columns[: len(lines[0])]]
+        row_indices = [row for row in range(current.row(), count) if not view.isRowHidden(row)]
+        row_indices = [*row_indices, *range(count, count + len(lines))][: len(lines)]
+        if len(lines) == 1 and len(selected) > 1:
+            lines, row_indices = lines * len(selected), selected
+        create_row, parse_cell = self._create_row, model.create_cell_parser()
+        keys = [f"{model.path}.{row}.{column.key}" for row in row_indices for column in columns[: len(lines[0])]]
 
-        def take(pasted: Pasted) -> None:
+        def apply_result(pasted: PasteResult) -> None:
             for key in keys:
                 model.session.drop_draft(key)
-            self._take(pasted)
+            self._apply_paste(pasted)
 
-        self._do(len(lines), lambda rows: filled(rows, lines, numbers, columns, template, read), take)
+        self._run_row_task(
+            len(lines), lambda rows: fill_rows(rows, lines, row_indices, columns, create_row, parse_cell), apply_result
+        )
 
     def fill_down(self) -> None:
         """Copy the top selected cells to those below; a single selected row is filled from the row above."""
-        numbers, columns = self._view.rows(), self._columns()
-        if len(numbers) == 1:
-            above = [row for row in range(numbers[0]) if not self._view.isRowHidden(row)]
-            numbers = [*above[-1:], *numbers]
+        row_indices, columns = self._view.selected_rows(), self._selected_columns()
+        if len(row_indices) == 1:
+            above = [row for row in range(row_indices[0]) if not self._view.isRowHidden(row)]
+            row_indices = [*above[-1:], *row_indices]
 
-        def replace(rows: Rows) -> None:
-            self._model.replace(rows, Text("{table}: filled down", table=self._name))
+        def apply_result(rows: Rows) -> None:
+            self._model.replace_rows(rows, Text("{table}: filled down", table=self._name))
 
-        if len(numbers) > 1:
-            self._do(len(numbers), lambda rows: filled_down(rows, numbers, columns), replace)
+        if len(row_indices) > 1:
+            self._run_row_task(len(row_indices), lambda rows: fill_rows_down(rows, row_indices, columns), apply_result)
 
-    def sort(self, column: int, *, descending: bool | None = None) -> None:
+    def sort_by_column(self, column: int, *, descending: bool | None = None) -> None:
         """Sort the project's rows by a column; sorting by the same column again reverses the order."""
         if self._model.rowCount() < 2:
             return
         if descending is None:
             header = self._view.horizontalHeader()
-            again = header.isSortIndicatorShown() and header.sortIndicatorSection() == column
-            descending = again and not self._descending
-        way, by = descending, self._model.columns[column]
+            same_column = header.isSortIndicatorShown() and header.sortIndicatorSection() == column
+            descending = same_column and not self._descending
+        is_descending, sort_column = descending, self._model.columns[column]
 
-        def take(numbers: list[int]) -> None:
-            self._descending = way
-            self._model.arrange(numbers, Text("Sorted by {column}", column=by.title))
-            sign = Qt.SortOrder.DescendingOrder if way else Qt.SortOrder.AscendingOrder
-            self._view.horizontalHeader().setSortIndicator(column, sign)
+        def apply_result(row_indices: list[int]) -> None:
+            self._descending = is_descending
+            self._model.keep_rows_in_order(row_indices, Text("Sorted by {column}", column=sort_column.title))
+            sort_order = Qt.SortOrder.DescendingOrder if is_descending else Qt.SortOrder.AscendingOrder
+            self._view.horizontalHeader().setSortIndicator(column, sort_order)
             self._view.horizontalHeader().setSortIndicatorShown(True)
 
-        self._do(self._model.rowCount(), lambda rows: order(rows, by.value, descending=way), take)
+        self._run_row_task(
+            self._model.rowCount(),
+            lambda rows: sorted_row_indices(rows, sort_column.cell_value, descending=is_descending),
+            apply_result,
+        )
 
-    def _take(self, pasted: Pasted, key: str | None = None) -> None:
+    def _apply_paste(self, pasted: PasteResult, key: str | None = None) -> None:
         """Apply pasted rows as one undo step and keep unparsable cells as drafts."""
         path = self._model.path
-        self._model.replace(pasted.rows, Text("{table}: pasted", table=self._name), key)
-        self._model.session.keep_drafts({f"{path}.{row}.{name}": one for (row, name), one in pasted.drafts.items()})
+        self._model.replace_rows(pasted.rows, Text("{table}: pasted", table=self._name), key)
+        self._model.session.store_drafts(
+            {f"{path}.{row}.{name}": draft for (row, name), draft in pasted.drafts.items()}
+        )
         self.changed.emit()
 
-    def _columns(self) -> Sequence[Column]:
-        return [self._model.columns[number] for number in self._view.columns()]
+    def _selected_columns(self) -> Sequence[EditableColumn]:
+        return [self._model.columns[number] for number in self._view.selected_columns()]
 
-    def _is_hidden(self, column: int) -> bool:
+    def _is_column_hidden(self, column: int) -> bool:
         return self._view.isColumnHidden(column)
 
     # --- background work ----------------------------------------------------------------------------------------------
 
-    def _do(self, size: int, work: Callable[[Rows], T], then: Callable[[T], Any]) -> None:
+    def _run_row_task(self, row_count: int, task: Callable[[Rows], T], on_result: Callable[[T], Any]) -> None:
         """Run ``task`` on the current rows, retrying if they change meanwhile; only one task runs at a time."""
         rows = self._model.rows
-        if size <= AT_ONCE:
-            then(work(rows))
+        if row_count <= MAX_SYNCHRONOUS_ROWS:
+            on_result(task(rows))
         elif not self._worker.busy:
-            self._again = lambda: self._do(size, work, then)
-            self._worker.ask(lambda: (rows, then, work(rows)))
+            self._retry = lambda: self._run_row_task(row_count, task, on_result)
+            self._worker.submit(lambda: (rows, on_result, task(rows)))
 
-    def _on_answered(self, answer: Answer) -> None:
-        again, self._again = self._again, None
-        if answer.report is not None:
-            self.bug_found.emit(answer.report)
+    def _on_worker_result(self, answer: WorkResult) -> None:
+        retry, self._retry = self._retry, None
+        if answer.bug_trace is not None:
+            self.bug_found.emit(answer.bug_trace)
             return
-        rows, then, value = answer.value
+        rows, on_result, value = answer.value
         if rows is self._model.rows:
-            then(value)
-        elif again is not None:
-            again()
+            on_result(value)
+        elif retry is not None:
+            retry()

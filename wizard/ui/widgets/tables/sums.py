@@ -8,27 +8,27 @@ from dataclasses import dataclass
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QGridLayout, QLabel, QWidget
 
-from wizard.ui.widgets.base import clear, label
+from wizard.ui.widgets.base import clear_layout, create_label
 
 
 @dataclass(frozen=True)
-class Sum:
+class TotalLine:
     """One named amount; ``emphasised`` marks the main total."""
 
     key: str
     name: str
     amount: str
-    chief: bool = False
+    emphasised: bool = False
 
 
-class Sums(QWidget):
+class TotalsList(QWidget):
     """Displays total lines. Each amount's object name combines the list's name and the line's key."""
 
-    def __init__(self, name: str, *, left: bool = False) -> None:
+    def __init__(self, name: str, *, align_left: bool = False) -> None:
         """Place the names next to the amounts, or at the left edge with ``align_left``."""
         super().__init__()
-        self._name, self._left = name, left
-        self._kept: list[tuple[str, bool]] = []
+        self._name, self._align_left = name, align_left
+        self._line_keys: list[tuple[str, bool]] = []
         self._labels: list[tuple[QLabel, QLabel]] = []
         self._grid = QGridLayout(self)
         self._grid.setContentsMargins(0, 4, 0, 0)
@@ -36,24 +36,24 @@ class Sums(QWidget):
         self._grid.setHorizontalSpacing(20)
         self._grid.setColumnStretch(0, 1)
 
-    def show_sums(self, sums: Iterable[Sum]) -> None:
+    def show_totals(self, totals: Iterable[TotalLine]) -> None:
         """Show the totals, reusing the labels if the set of lines is unchanged."""
-        lines = tuple(sums)
-        if [(one.key, one.chief) for one in lines] != self._kept:
-            self._kept = [(one.key, one.chief) for one in lines]
-            clear(self._grid)
-            self._labels = [self._line(row, one) for row, one in enumerate(lines)]
-        for one, (name, figure) in zip(lines, self._labels, strict=True):
-            name.setText(one.name)
-            figure.setText(one.amount)
-            figure.setAccessibleName(f"{one.name}: {one.amount}")
+        lines = tuple(totals)
+        if [(line.key, line.emphasised) for line in lines] != self._line_keys:
+            self._line_keys = [(line.key, line.emphasised) for line in lines]
+            clear_layout(self._grid)
+            self._labels = [self._add_line(row, line) for row, line in enumerate(lines)]
+        for line, (name_label, amount_label) in zip(lines, self._labels, strict=True):
+            name_label.setText(line.name)
+            amount_label.setText(line.amount)
+            amount_label.setAccessibleName(f"{line.name}: {line.amount}")
 
-    def _line(self, row: int, one: Sum) -> tuple[QLabel, QLabel]:
-        figure = label("", "figure" if one.chief else "amount")
-        figure.setObjectName(f"{self._name}-{one.key}")
+    def _add_line(self, row: int, line: TotalLine) -> tuple[QLabel, QLabel]:
+        amount_label = create_label("", "figure" if line.emphasised else "amount")
+        amount_label.setObjectName(f"{self._name}-{line.key}")
         # Align the text, not the label: a layout gives an aligned widget the height of only one line.
-        name = label("", "quiet", wrap=True)
-        name.setAlignment(Qt.AlignmentFlag.AlignLeft if self._left else Qt.AlignmentFlag.AlignRight)
-        self._grid.addWidget(name, row, 0)
-        self._grid.addWidget(figure, row, 1, Qt.AlignmentFlag.AlignRight)
-        return name, figure
+        name_label = create_label("", "quiet", wrap=True)
+        name_label.setAlignment(Qt.AlignmentFlag.AlignLeft if self._align_left else Qt.AlignmentFlag.AlignRight)
+        self._grid.addWidget(name_label, row, 0)
+        self._grid.addWidget(amount_label, row, 1, Qt.AlignmentFlag.AlignRight)
+        return name_label, amount_label
