@@ -9,16 +9,16 @@ from hashlib import sha256
 from pathlib import Path
 
 from installer.bootstrap import SetupError
-from installer.packages import contents, deb, trial, windows
+from installer.packages import contents, deb, smoke_test, windows
 
 
 def _build_and_test_all() -> list[Path]:
     setup, portable = windows.build_packages()
     package, wheel = deb.build_package(), contents.build_wheel()
-    with trial.virtual_display() as display:
-        trial.verify_windows_packages(setup, portable, display)
-        for suite in trial.DEBIAN_SUITES:
-            trial.verify_debian_package(package, suite, display)
+    with smoke_test.virtual_display() as display:
+        smoke_test.verify_windows_packages(setup, portable, display)
+        for suite in smoke_test.DEBIAN_SUITES:
+            smoke_test.verify_debian_package(package, suite, display)
     return [setup, portable, package, wheel]
 
 

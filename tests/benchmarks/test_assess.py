@@ -11,7 +11,7 @@ from tests.engine.larger import larger
 from tests.test_work_done import crowd
 from wizard.engine.assess import assess
 from wizard.engine.choice.cheapest import find_cheapest_design
-from wizard.engine.choice.workshop import SearchCache
+from wizard.engine.choice.search_cache import SearchCache
 from wizard.engine.compute.placement import place_on_equal_nodes
 from wizard.engine.topologies import TOPOLOGY_SPECS
 from wizard.model.catalogue import Catalogue

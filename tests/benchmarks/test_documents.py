@@ -15,12 +15,12 @@ from reportlab.platypus import SimpleDocTemplate
 
 from tests.documents.test_examples import DAY, EXAMPLES, assessed
 from wizard.documents.blocks import Document
-from wizard.documents.look import BOTTOM_MARGIN, DEFAULT_THEME, MARGIN, TOP_MARGIN
 from wizard.documents.offer.document import offer_document
+from wizard.documents.page_theme import BOTTOM_MARGIN, DEFAULT_THEME, MARGIN, TOP_MARGIN
 from wizard.documents.pdf.blocks import StoryBuilder
 from wizard.documents.pdf.document import render_pdf
+from wizard.documents.pdf.paragraphs import TaggedParagraph
 from wizard.documents.pdf.rows import LayoutRow
-from wizard.documents.pdf.words import TaggedParagraph
 from wizard.flow.offers import make_offer
 from wizard.flow.quoting import project_attachment
 from wizard.model.text import ENGLISH

@@ -26,12 +26,12 @@ from tests.documents.office import recalculated
 from wizard.documents import fonts
 from wizard.documents.bill_files import bill_csv, bill_json
 from wizard.documents.blocks import Document, Table, format_cell
+from wizard.documents.formatting import Formatter
 from wizard.documents.line_layouts import bundled_layouts, lines_csv
 from wizard.documents.offer.price import price_chapters
 from wizard.documents.offer.source import DocumentSource
-from wizard.documents.package import apply_package_price
+from wizard.documents.package_price import apply_package_price
 from wizard.documents.pdf.document import render_pdf
-from wizard.documents.words import Formatter
 from wizard.documents.workbook.document import workbook
 from wizard.flow.offer import positions
 from wizard.flow.offers import make_offer

@@ -14,8 +14,8 @@ from wizard.documents import fonts
 from wizard.documents.drawings.cables import cable_scene
 from wizard.documents.drawings.rack import build_rack_elevations, rack_scene
 from wizard.documents.drawings.scene import Label
-from wizard.documents.drawings.scenes import topology_scene
-from wizard.documents.words import Formatter
+from wizard.documents.drawings.topology import topology_scene
+from wizard.documents.formatting import Formatter
 from wizard.flow.offers import make_offer
 from wizard.flow.quoting import project_attachment
 from wizard.flow.sizing import bundled_sizer

@@ -7,8 +7,8 @@ from pathlib import Path
 import pytest
 
 from tests.documents.test_examples import DAY, EXAMPLES, assessed
+from wizard.documents.formatting import Formatter
 from wizard.documents.offer.source import DocumentSource
-from wizard.documents.words import Formatter
 from wizard.flow.offers import make_offer
 from wizard.model.calculation import Calculation, TracedNumber
 from wizard.model.text import ENGLISH, Text

@@ -10,8 +10,8 @@ from wizard.engine.demand.context import Context
 from wizard.engine.demand.defaults import resolve_answers
 from wizard.engine.demand.horizon import project_demand
 from wizard.engine.demand.ledger import Ledger
-from wizard.engine.topologies.kind import Shape, StorageKind
 from wizard.engine.topologies.quorum import calculate_quorum
+from wizard.engine.topologies.spec import Shape, StorageKind
 from wizard.model.project import Project, Topology
 from wizard.persistence.catalogues import bundled_catalogue
 from wizard.persistence.rulebook import bundled_rulebook

@@ -20,7 +20,7 @@ from tests.engine.designs import design, made_of
 from tests.engine.existing.test_compatibility import MEETING_PAIRS
 from tests.engine.storage.storage_pairs import STORAGE_PAIRS
 from tests.sentences import unsaid, whole_sentences
-from wizard.engine.backup import copies
+from wizard.engine.backup import copy_rule
 from wizard.model.assessment import Design, Level
 from wizard.model.project import Topology
 from wizard.persistence.catalogues import bundled_catalogue
@@ -953,7 +953,7 @@ def test_no_finding_is_without_its_pair():
     every = [import_module(found.name) for found in pkgutil.walk_packages(wizard.engine.__path__, "wizard.engine.")]
     every = [one for one in every if ".existing." not in one.__name__]  # these are of no design: see its own tests
     made = [one for one in every if "context.finding(" in inspect.getsource(one)]
-    templates = [text for module in (copies, *made) for text in whole_sentences(module)]
+    templates = [text for module in (copy_rule, *made) for text in whole_sentences(module)]
     assert len(templates) > 80
     templates = unsaid(templates, [sentence.removeprefix("Graz: ") for _, sentence, *_ in BACKUP_PAIRS])  # of a site
     templates = unsaid(templates, [sentence for _, sentence, *_ in MEETING_PAIRS])

@@ -16,7 +16,7 @@ from tests.engine.choice.choices import KINDS
 from tests.engine.conftest import group, make_context, make_project
 from wizard.engine.backup import datastore, media, server
 from wizard.engine.backup.extras import plan_backup
-from wizard.engine.choice.workshop import SearchCache
+from wizard.engine.choice.search_cache import SearchCache
 from wizard.engine.compute import cores, memory
 from wizard.engine.demand.formula import Formula
 from wizard.engine.sizing import size_topology

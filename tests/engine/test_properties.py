@@ -12,7 +12,7 @@ from tests.examples import ASKED, examples
 from wizard.engine.assess import assess
 from wizard.engine.capacity import ceph, zfs
 from wizard.engine.choice.cheapest import find_cheapest_design, find_unplaced_guest
-from wizard.engine.choice.workshop import SearchCache
+from wizard.engine.choice.search_cache import SearchCache
 from wizard.engine.topologies import TOPOLOGY_SPECS
 from wizard.model.assessment import Verdict
 from wizard.model.project import Topology

@@ -14,7 +14,7 @@ from tests.engine.choice.test_search import carries
 from tests.engine.conftest import DAY, group, make_context, make_project
 from tests.engine.test_properties import CORNER, RULES, groups, many, price
 from wizard.engine.choice.cheapest import qdevice_cents
-from wizard.engine.choice.workshop import SearchCache
+from wizard.engine.choice.search_cache import SearchCache
 from wizard.engine.sizing import size_expansion, size_new_cluster
 from wizard.engine.stages import ExpansionStage, expansion_topologies
 from wizard.flow.export.preparing import build_full_offer

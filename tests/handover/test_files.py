@@ -16,7 +16,7 @@ from tests.heavy_tools import need_checkers, need_tool
 from wizard.documents.handover.folder import handover_text_files
 from wizard.documents.handover.runbook import wrap_command
 from wizard.engine.demand.defaults import resolve_answers
-from wizard.engine.drill.play import FailureDrill
+from wizard.engine.drill.simulation import FailureDrill
 from wizard.flow.handover.plan import build_handover_plan
 from wizard.flow.sizing import bundled_sizer
 from wizard.model.project import Project, Topology

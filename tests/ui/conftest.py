@@ -27,7 +27,7 @@ from wizard.ui.shell.window import MainWindow
 from wizard.ui.state.services import Services
 from wizard.ui.text import i18n
 from wizard.ui.theme import Theme, ThemeMode, load_fonts
-from wizard.ui.widgets import origin
+from wizard.ui.widgets import source_label
 
 
 @pytest.fixture(autouse=True)
@@ -41,7 +41,7 @@ def _window_settings(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterato
 def opened_pages(monkeypatch: pytest.MonkeyPatch) -> list[str]:
     """Return what a browser would have been asked for: no test opens one."""
     pages: list[str] = []
-    monkeypatch.setattr(origin, "open_in_browser", pages.append)
+    monkeypatch.setattr(source_label, "open_in_browser", pages.append)
     return pages
 
 

@@ -20,7 +20,7 @@ from tests.ui import fakes
 from tests.ui.person import Person
 from wizard.app import build_services
 from wizard.cli import main
-from wizard.documents.words import Formatter
+from wizard.documents.formatting import Formatter
 from wizard.flow.guided.steps import StepId
 from wizard.model.names import TOPOLOGY_LABELS
 from wizard.model.text import ENGLISH

@@ -27,8 +27,8 @@ from wizard.ui.shell.window import MainWindow
 from wizard.ui.state.services import error_lines
 from wizard.ui.text import i18n
 from wizard.ui.text.i18n import tr
-from wizard.ui.widgets.fold import CollapsibleSection
-from wizard.ui.widgets.terms import GlossaryButton, GlossaryPopup
+from wizard.ui.widgets.collapsible import CollapsibleSection
+from wizard.ui.widgets.glossary import GlossaryButton, GlossaryPopup
 
 _LATE = datetime(2026, 11, 22, 9, 41, 7, tzinfo=UTC)
 _DETAILS = 'Traceback (most recent call last):\n  File "wizard/flow/guided/steps.py", line 41, in problems\nKeyError: 4'

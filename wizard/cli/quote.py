@@ -167,7 +167,7 @@ def _run_quote(options: argparse.Namespace) -> int:
 
 
 def _save_defaults(order: Order, project: Project) -> None:
-    from wizard.flow.readers import resolve_column_layout, resolve_edition, save_column_layout, save_edition
+    from wizard.flow.document_defaults import resolve_column_layout, resolve_edition, save_column_layout, save_edition
 
     save_edition(*resolve_edition(order, project.offer.mode))
     save_column_layout(resolve_column_layout(order))
@@ -210,7 +210,7 @@ def _order_from_options(options: argparse.Namespace) -> Order:
 def _with_chapters(order: Order, project: Project, options: argparse.Namespace) -> Order:
     """Return the order with its edition and chapters resolved."""
     from wizard.documents.offer.editions import CUSTOMISABLE_EDITIONS
-    from wizard.flow.readers import resolve_edition
+    from wizard.flow.document_defaults import resolve_edition
     from wizard.model.faults import InputFault
     from wizard.model.text import Text
 

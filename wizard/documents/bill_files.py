@@ -13,10 +13,10 @@ from decimal import Decimal
 from typing import Any
 
 from wizard.documents.blocks import truncate_line
+from wizard.documents.formatting import MAX_NAME_LENGTH, Formatter
 from wizard.documents.offer.bill import article_texts, default_group_title
 from wizard.documents.offer.source import DocumentSource
-from wizard.documents.package import apply_package_price
-from wizard.documents.words import MAX_NAME_LENGTH, Formatter
+from wizard.documents.package_price import apply_package_price
 from wizard.model.bill_file import (
     BILL_FORMAT,
     BILL_SCHEMA,

@@ -13,6 +13,7 @@ from pydantic import TypeAdapter
 
 from wizard.checkpoint import batches_with_checkpoints
 from wizard.engine.backup.extras import plan_backup
+from wizard.engine.choice.catalogue_cache import CatalogueCache, catalogue_cache_for
 from wizard.engine.choice.pins import validate_pinned_parts
 from wizard.engine.choice.ranking import (
     TotalPriceFunction,
@@ -22,15 +23,14 @@ from wizard.engine.choice.ranking import (
     rank_by_price,
     recommend_topology,
 )
-from wizard.engine.choice.stock import CatalogueCache, catalogue_cache_for
-from wizard.engine.choice.workshop import SearchCache
+from wizard.engine.choice.search_cache import SearchCache
 from wizard.engine.default_savings import RelaxedDefault, annotate_savings, find_relaxed_defaults
 from wizard.engine.demand.answers import Answers
 from wizard.engine.demand.context import Context
 from wizard.engine.demand.defaults import resolve_answers
+from wizard.engine.demand.equality_cache import EqualityCache
 from wizard.engine.demand.horizon import project_demand
 from wizard.engine.demand.ledger import Ledger
-from wizard.engine.demand.remembered import EqualityCache
 from wizard.engine.fleet.sites import size_fleet
 from wizard.engine.pricing import OfferPrices, catalogue_at_selling_prices
 from wizard.engine.sizing import size_topology

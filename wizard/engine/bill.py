@@ -15,7 +15,7 @@ from wizard.engine.storage.arrays import PopulatedArray
 from wizard.engine.storage.pools import DrivePool
 from wizard.engine.surplus import surplus_limits
 from wizard.engine.tie_breaker import AuxiliaryMachine
-from wizard.engine.topologies.kind import StorageKind
+from wizard.engine.topologies.spec import StorageKind
 from wizard.model.assessment import BillLine
 from wizard.model.catalogue import Part, QuorumHost
 from wizard.model.money import to_cents

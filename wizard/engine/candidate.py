@@ -11,7 +11,7 @@ if TYPE_CHECKING:  # lets other modules import Candidate without importing the s
     from wizard.engine.network.cabling import Cabling
     from wizard.engine.storage.arrays import PopulatedArray
     from wizard.engine.storage.options import StorageOption
-    from wizard.engine.topologies.kind import Shape
+    from wizard.engine.topologies.spec import Shape
     from wizard.model.catalogue import Cpu
 
 

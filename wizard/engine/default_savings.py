@@ -8,7 +8,7 @@ from decimal import Decimal
 from fractions import Fraction
 
 from wizard.engine.backup.extras import BackupPlan
-from wizard.engine.choice.workshop import SearchCache
+from wizard.engine.choice.search_cache import SearchCache
 from wizard.engine.demand.answers import Answers
 from wizard.engine.demand.context import Context
 from wizard.engine.demand.horizon import project_demand
@@ -16,7 +16,7 @@ from wizard.engine.demand.ledger import Ledger
 from wizard.engine.pricing import OfferPrices
 from wizard.engine.sizing import size_topology
 from wizard.engine.topologies import replicated, single
-from wizard.engine.topologies.kind import TopologySpec
+from wizard.engine.topologies.spec import TopologySpec
 from wizard.model.assessment import Assumption, JudgedTopology
 from wizard.model.rulebook import Rulebook
 from wizard.model.text import Text

@@ -13,20 +13,20 @@ from wizard.engine.backup.findings import check_backup
 from wizard.engine.candidate import Candidate
 from wizard.engine.checks import check_design, sort_by_severity
 from wizard.engine.choice.cheapest import find_unplaced_guest
-from wizard.engine.choice.supplies import peak_power_draw
-from wizard.engine.choice.workshop import SearchCache
+from wizard.engine.choice.power_supplies import peak_power_draw
+from wizard.engine.choice.search_cache import SearchCache
 from wizard.engine.companion_products import check_companion_products, companion_items
-from wizard.engine.compute.apart import record_anti_affinity_nodes
+from wizard.engine.compute.anti_affinity import record_anti_affinity_nodes
 from wizard.engine.compute.figures import build_compute_figures
 from wizard.engine.compute.licences import record_licence_cores
-from wizard.engine.compute.moving import check_migration_obstacles
+from wizard.engine.compute.migration import check_migration_obstacles
 from wizard.engine.demand.context import Context
 from wizard.engine.demand.ledger import Ledger
 from wizard.engine.network.cabling import describe_redundancy
+from wizard.engine.network.contention import calculate_contention, check_bandwidth_contention
 from wizard.engine.network.links import diagram_links
 from wizard.engine.network.patching import build_cable_runs
-from wizard.engine.network.plugs import check_cable_runs, check_existing_array_ports
-from wizard.engine.network.sharing import calculate_contention, check_bandwidth_contention
+from wizard.engine.network.port_findings import check_cable_runs, check_existing_array_ports
 from wizard.engine.network.traffic import calculate_traffic, check_traffic
 from wizard.engine.power import estimate_power
 from wizard.engine.pricing import total_bill
@@ -34,9 +34,9 @@ from wizard.engine.recovery import compute_recovery
 from wizard.engine.storage.figures import build_storage_figures, build_storage_system, redundancy_groups
 from wizard.engine.storage.options import restore_write_rate
 from wizard.engine.tie_breaker import AuxiliaryMachine
-from wizard.engine.topologies.kind import NetworkNeed, StorageKind
-from wizard.engine.topologies.pairs import tie_breaker_site
 from wizard.engine.topologies.quorum import calculate_quorum
+from wizard.engine.topologies.site_pairs import tie_breaker_site
+from wizard.engine.topologies.spec import NetworkNeed, StorageKind
 from wizard.model.assessment import BillLine, Design, DriveSet, Network, NodeSet, PortSet
 from wizard.model.calculation import traced_input
 from wizard.model.catalogue import QuorumHost

@@ -11,7 +11,7 @@ from dataclasses import dataclass, replace
 from decimal import Decimal
 from fractions import Fraction
 
-from wizard.engine.choice.stock import CatalogueCache
+from wizard.engine.choice.catalogue_cache import CatalogueCache
 from wizard.engine.demand.ledger import Ledger, build_calculation
 from wizard.model.assessment import BillLine, Design, DesignPrice, JudgedTopology
 from wizard.model.calculation import Calculation, FormulaInputs, with_provenance

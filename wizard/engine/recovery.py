@@ -8,9 +8,9 @@ from typing import Any
 
 from wizard.engine.demand.context import Context
 from wizard.engine.demand.ledger import Ledger
-from wizard.engine.topologies.kind import Shape, StorageKind
 from wizard.engine.topologies.replication import replication_interval_minutes, replication_transfer
 from wizard.engine.topologies.restart import GUEST_STARTS_FORMULA, guest_start_inputs, ha_restart_minutes
+from wizard.engine.topologies.spec import Shape, StorageKind
 from wizard.model.assessment import Reason, Recovery, RecoveryPart
 from wizard.model.text import Text
 from wizard.model.units import BITS_PER_BYTE, GB, MB, SECONDS_PER_MINUTE

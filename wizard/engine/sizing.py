@@ -7,24 +7,24 @@ from typing import NamedTuple
 
 from wizard.engine.backup.extras import AuxiliaryMachines, BackupPlan, choose_quorum_host, with_separate_networks
 from wizard.engine.candidate import Candidate
-from wizard.engine.choice.adding import cheapest_expansion
 from wizard.engine.choice.cheapest import find_cheapest_design
-from wizard.engine.choice.obstacles import no_design_reason, slow_restart_reason
+from wizard.engine.choice.exclusion_reasons import no_design_reason, slow_restart_reason
+from wizard.engine.choice.expansion import cheapest_expansion
 from wizard.engine.choice.pins import pin_exclusion_reasons as against_pins
 from wizard.engine.choice.pins import pinned_parts_reason, pinned_shapes
 from wizard.engine.choice.ranking import judge_topology
-from wizard.engine.choice.workshop import SearchCache
-from wizard.engine.compute.apart import anti_affinity_reason, filter_by_anti_affinity
+from wizard.engine.choice.search_cache import SearchCache
+from wizard.engine.compute.anti_affinity import anti_affinity_reason, filter_by_anti_affinity
 from wizard.engine.demand.context import Context
 from wizard.engine.design import build_design
 from wizard.engine.recovery import meets_rto, rto_violation
 from wizard.engine.stages import ExpansionStage, expansion_topologies, is_staged, plan_stages
-from wizard.engine.storage.adding import expand_array
 from wizard.engine.storage.arrays import attach_external_storage, no_external_storage_reasons
+from wizard.engine.storage.expansion import expand_array
 from wizard.engine.tie_breaker import AuxiliaryMachine, cheapest_tie_breaker
 from wizard.engine.topologies import TOPOLOGY_SPECS
-from wizard.engine.topologies.kind import Shape, StorageKind, TopologySpec
 from wizard.engine.topologies.racks import distribute_over_racks, rack_loss_reason
+from wizard.engine.topologies.spec import Shape, StorageKind, TopologySpec
 from wizard.model.assessment import JudgedTopology, Reason, Verdict
 from wizard.model.project import Topology
 from wizard.model.text import Text

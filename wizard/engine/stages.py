@@ -9,9 +9,9 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import dataclass, replace
 
-from wizard.engine.backup.adding import backup_full_reason, expand_backup
+from wizard.engine.backup.expansion import backup_full_reason, expand_backup
 from wizard.engine.backup.extras import BackupPlan, plan_backup
-from wizard.engine.choice.workshop import SearchCache
+from wizard.engine.choice.search_cache import SearchCache
 from wizard.engine.demand.context import Context
 from wizard.engine.demand.horizon import project_demand
 from wizard.engine.demand.ledger import Ledger

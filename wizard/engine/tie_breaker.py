@@ -6,12 +6,12 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 
 from wizard.engine.choice.platforms import PlatformVariant
-from wizard.engine.choice.workshop import SearchCache
+from wizard.engine.choice.search_cache import SearchCache
 from wizard.engine.compute.memory import MemorySet
 from wizard.engine.network.cabling import Cabling
 from wizard.engine.storage.bays import cheapest_boot_mirror
 from wizard.engine.topologies import networks
-from wizard.engine.topologies.kind import Fabric, Shape, StorageKind
+from wizard.engine.topologies.spec import Fabric, Shape, StorageKind
 from wizard.model.catalogue import BootDevice, Cpu, Part
 from wizard.model.project import Topology
 

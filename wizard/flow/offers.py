@@ -11,7 +11,7 @@ from functools import cache
 
 from wizard import __version__
 from wizard.assets import AssetKind, asset_folder
-from wizard.engine.demand.remembered import EqualityCache
+from wizard.engine.demand.equality_cache import EqualityCache
 from wizard.flow.offer.accepted_warnings import accepted_warnings
 from wizard.flow.offer.customer_view import (
     at_offer_prices,

@@ -11,14 +11,14 @@ from wizard.documents.files import offer_file_name
 from wizard.documents.offer.branding import load_brand_style
 from wizard.documents.offer.document import offer_document, offer_source
 from wizard.documents.offer.editions import Edition
-from wizard.documents.package import apply_package_price
+from wizard.documents.package_price import apply_package_price
 from wizard.documents.pdf.attachment import PROJECT_FILE_NAME, Attachment
 from wizard.documents.pdf.document import pdf
 from wizard.documents.progress import ProgressCallback
 from wizard.documents.signing import SigningCertificate, sign_pdf
 from wizard.documents.workbook.document import workbook
+from wizard.flow.document_defaults import resolve_column_layout, resolve_edition
 from wizard.flow.ordering import FileKind, Order
-from wizard.flow.readers import resolve_column_layout, resolve_edition
 from wizard.flow.results.drill import offer_with_drill_results
 from wizard.model.brand import Brand
 from wizard.model.faults import with_fault_source
@@ -287,7 +287,7 @@ def _render_lines_csv(offer: Offer, columns: str, language: Language) -> bytes:
 
 def _render_template(offer: Offer, template: Path, language: Language) -> bytes:
     """Fill a partner's workbook template."""
-    from wizard.documents.workbook.own_template import fill_template
+    from wizard.documents.workbook.partner_template import fill_template
 
     source = offer_source(offer, regional(offer, language))
     with with_fault_source(template):

@@ -22,7 +22,7 @@ from wizard.persistence.rulebook import bundled_rulebook
 from wizard.persistence.settings import missing_catalogue_path, read_settings
 
 if TYPE_CHECKING:
-    from wizard.engine.explore.fitting import PartKind
+    from wizard.engine.explore.part_feasibility import PartKind
 
 
 @dataclass(frozen=True, slots=True)
@@ -54,14 +54,14 @@ class Sizer:
 
     def offered(self, project: Project, kind: PartKind) -> tuple[Part, ...]:
         """Return the parts of a kind that a project can pin, priced with its offer terms."""
-        from wizard.engine.explore.fitting import pinnable_parts
+        from wizard.engine.explore.part_feasibility import pinnable_parts
 
         prices = OfferPrices(project.offer, self.catalogue.currency)
         return tuple(map(prices.reprice_part, pinnable_parts(self.catalogue, kind)))
 
     def unfit(self, project: Project, on: date, kind: PartKind) -> Iterator[tuple[str, Text | None]]:
         """Yield each part of a kind with the reason why no design of the project can use it, or None."""
-        from wizard.engine.explore.fitting import evaluate_parts
+        from wizard.engine.explore.part_feasibility import evaluate_parts
 
         return evaluate_parts(project, self.catalogue, self.rulebook, on, kind)
 
@@ -70,7 +70,7 @@ class Sizer:
 
         ``tell`` is called before each of them.
         """
-        from wizard.engine.explore.around import explore_alternatives
+        from wizard.engine.explore.exploration import explore_alternatives
 
         on = assessment.priced_on
         exploration = explore_alternatives(

@@ -11,7 +11,7 @@ from reportlab.pdfgen.canvas import Canvas
 from tests.documents.pdf.test_tables import made
 from wizard.documents import fonts
 from wizard.documents.drawings.scene import PALETTE, Label, Line, Rect, Scene
-from wizard.documents.look import TEXT_WIDTH, PageTheme
+from wizard.documents.page_theme import TEXT_WIDTH, PageTheme
 from wizard.documents.pdf.scene import draw_scene
 
 SCENE = Scene(

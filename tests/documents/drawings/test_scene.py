@@ -7,19 +7,19 @@ import pytest
 
 from tests.documents import sample
 from wizard.documents import fonts
-from wizard.documents.drawings.block import RACK_UNIT_HEIGHT
 from wizard.documents.drawings.cables import cable_scene
 from wizard.documents.drawings.capacity import capacity_scene, capacity_segments
 from wizard.documents.drawings.charts import PriceSwing, swing_scene
-from wizard.documents.drawings.plan import build_topology_graph
+from wizard.documents.drawings.descriptions import topology_alt_text
 from wizard.documents.drawings.rack import MAX_RACK_UNITS, build_rack_elevations, rack_scene
 from wizard.documents.drawings.scene import HoverArea, Label, Line, Rect, Scene
-from wizard.documents.drawings.scenes import MAX_SCENE_HEIGHT, topology_scene
+from wizard.documents.drawings.site_layout import RACK_UNIT_HEIGHT
 from wizard.documents.drawings.site_map import site_map_scene
 from wizard.documents.drawings.sketch import sketch_scene
-from wizard.documents.drawings.words import topology_alt_text
-from wizard.documents.look import SMALL_SIZE
-from wizard.documents.words import Formatter
+from wizard.documents.drawings.topology import MAX_SCENE_HEIGHT, topology_scene
+from wizard.documents.drawings.topology_graph import build_topology_graph
+from wizard.documents.formatting import Formatter
+from wizard.documents.page_theme import SMALL_SIZE
 from wizard.model.assessment import Design
 from wizard.model.cabling import CableRun, PortEnd
 from wizard.model.project import Project, SiteLink

@@ -8,10 +8,10 @@ from tests.documents.offer.test_reading import PATHS
 from tests.documents.test_examples import DAY, assessed
 from wizard.documents import fonts
 from wizard.documents.blocks import Figure, Paragraph
-from wizard.documents.drawings.plan import build_topology_graph
 from wizard.documents.drawings.scene import Label, Rect
+from wizard.documents.drawings.topology_graph import build_topology_graph
 from wizard.documents.offer.cabling import cabling_chapter
-from wizard.documents.offer.comparing import comparison_chapter
+from wizard.documents.offer.comparison import comparison_chapter
 from wizard.documents.offer.design import design_chapters, machine_blocks
 from wizard.documents.offer.document import offer_source
 from wizard.documents.offer.source import DocumentSource

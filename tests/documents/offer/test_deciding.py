@@ -14,7 +14,7 @@ from tests.documents.offer.signed import CUSTOMER, LETTERHEAD, SAID, TERMS, bind
 from tests.documents.test_examples import EXAMPLES
 from wizard.documents.blocks import CHECKBOX, NoteBlock, SignatureBlock
 from wizard.documents.offer.document import offer_document
-from wizard.documents.offer.mishaps import NOT_COVERED, WORK_CONTINUES, WORK_STOPS, failure_scenarios
+from wizard.documents.offer.failure_table import NOT_COVERED, WORK_CONTINUES, WORK_STOPS, failure_scenarios
 from wizard.documents.pdf.document import pdf
 from wizard.flow.offer.accepted_warnings import warning_key
 from wizard.model.brand import Brand, BrandFile

@@ -11,7 +11,7 @@ from tests.documents.helpers import cells, pdf_text
 from tests.documents.offer.signed import LETTERHEAD
 from tests.documents.office import recalculated
 from tests.documents.test_examples import DAY, EXAMPLES
-from wizard.documents.offer.mishaps import WORK_CONTINUES, failure_scenarios
+from wizard.documents.offer.failure_table import WORK_CONTINUES, failure_scenarios
 from wizard.documents.pdf.document import pdf
 from wizard.documents.workbook.document import workbook
 from wizard.flow.offers import make_offer

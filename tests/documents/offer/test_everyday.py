@@ -9,7 +9,7 @@ import pytest
 
 from tests.documents import sample
 from tests.documents.offer.test_known_offer import BACKUP
-from wizard.documents.offer.everyday import describe_consequences
+from wizard.documents.offer.plain_language import describe_consequences
 
 DESIGN = sample.design()
 NO_RULE = replace(BACKUP, copy_rule=None)

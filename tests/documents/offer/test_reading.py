@@ -26,11 +26,11 @@ from wizard.documents.blocks import (
     Table,
 )
 from wizard.documents.drawings.scene import Label
-from wizard.documents.drawings.scenes import topology_scene
+from wizard.documents.drawings.topology import topology_scene
+from wizard.documents.formatting import COUNT_UNITS, Formatter
 from wizard.documents.offer.cabling import cabling_chapter
 from wizard.documents.offer.document import offer_document, offer_source
 from wizard.documents.pdf.rows import LayoutRow, RowsFlowable
-from wizard.documents.words import COUNT_UNITS, Formatter
 from wizard.documents.workbook.document import workbook
 from wizard.flow.offers import make_offer
 from wizard.model.commercial import OwnPosition

@@ -9,8 +9,8 @@ import pytest
 
 from tests.documents import sample
 from tests.documents.helpers import pdf_text
+from wizard.documents.formatting import Formatter
 from wizard.documents.pdf.document import pdf
-from wizard.documents.words import Formatter
 from wizard.flow.quoting import regional
 from wizard.model.offer import Offer
 from wizard.model.project import Customer

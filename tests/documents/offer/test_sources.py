@@ -8,7 +8,7 @@ import openpyxl
 import pikepdf
 
 from tests.documents import sample
-from wizard.documents.offer.addresses import source_url
+from wizard.documents.offer.source_urls import source_url
 from wizard.documents.pdf import pdf
 from wizard.documents.workbook import workbook
 from wizard.model.text import ENGLISH

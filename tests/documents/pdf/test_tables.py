@@ -5,7 +5,7 @@ from decimal import Decimal
 import pytest
 
 from wizard.documents.blocks import Column, Row, Table
-from wizard.documents.look import TEXT_WIDTH, PageTheme
+from wizard.documents.page_theme import TEXT_WIDTH, PageTheme
 from wizard.documents.pdf.rows import RowsFlowable
 from wizard.documents.pdf.tables import LinkResolver, build_table, column_widths
 from wizard.documents.pdf.tags import StructElement

@@ -18,7 +18,7 @@ from tests.documents import sample
 from tests.documents.helpers import cells
 from tests.documents.office import recalculated
 from wizard.documents.offer.document import offer_source
-from wizard.documents.workbook.own_template import fill_template
+from wizard.documents.workbook.partner_template import fill_template
 from wizard.model.faults import FileFault
 from wizard.model.text import ENGLISH
 from wizard.persistence.languages import language

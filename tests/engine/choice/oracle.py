@@ -19,10 +19,10 @@ import numpy as np
 from tests.engine.choice.by_hand import goes_into, held_by_ceph, kept, needed_of_a_node, serves, slots
 from wizard.engine.capacity import zfs
 from wizard.engine.choice.cheapest import qdevice_cents
-from wizard.engine.choice.workshop import SearchCache, cheapest_subscription
+from wizard.engine.choice.search_cache import SearchCache, cheapest_subscription
 from wizard.engine.storage import rebuild
 from wizard.engine.storage.options import required_storage_bytes
-from wizard.engine.topologies.kind import StorageKind
+from wizard.engine.topologies.spec import StorageKind
 from wizard.model.units import GIB
 
 FREE = highspy.kHighsInf

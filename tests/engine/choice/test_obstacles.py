@@ -13,7 +13,7 @@ from tests.engine.conftest import group, make_project
 from tests.engine.designs import judge
 from tests.engine.handful import handful
 from tests.sentences import unsaid, whole_sentences
-from wizard.engine.choice import obstacles, pins
+from wizard.engine.choice import exclusion_reasons, pins
 from wizard.model.project import Topology
 
 ALONE = {"availability": {"ha": False}}
@@ -186,7 +186,7 @@ def test_without_a_kind_of_part_there_are_no_networks(missing):
 
 def test_no_obstacle_is_without_its_case():
     of_time = "VMs have to run again"  # beside the other reasons against a topology
-    templates = [one for one in whole_sentences(obstacles) if not one.startswith(of_time)]
+    templates = [one for one in whole_sentences(exclusion_reasons) if not one.startswith(of_time)]
     assert len(templates) > 8
     assert unsaid(templates, [NO_PORTS, *(sentence for _, sentence, *_ in CASES)]) == []
     of_shapes = ("{asked:node per site", "{asked:copy")  # beside the other reasons, too

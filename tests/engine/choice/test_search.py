@@ -14,15 +14,15 @@ from tests.engine.conftest import group, make_context, make_project
 from tests.examples import examples
 from wizard.engine.capacity import zfs
 from wizard.engine.choice.cheapest import find_cheapest_design, qdevice_cents
-from wizard.engine.choice.workshop import SearchCache
+from wizard.engine.choice.search_cache import SearchCache
 from wizard.engine.compute.memory import platform_memory_sets
 from wizard.engine.compute.placement import GuestSet, place_on_equal_nodes
 from wizard.engine.storage import options as storage
 from wizard.engine.storage import rebuild
 from wizard.engine.storage.pools import max_platform_bays
 from wizard.engine.topologies import TOPOLOGY_SPECS
-from wizard.engine.topologies.kind import StorageKind
 from wizard.engine.topologies.replication import replication_interval_minutes, transfer_minutes
+from wizard.engine.topologies.spec import StorageKind
 from wizard.model.project import Topology
 from wizard.persistence.catalogues import bundled_catalogue
 

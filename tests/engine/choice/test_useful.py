@@ -10,8 +10,8 @@ from tests.engine.conftest import corner, make_context, make_project
 from tests.engine.larger import larger
 from tests.examples import examples
 from wizard.engine.choice.cheapest import find_cheapest_design
-from wizard.engine.choice.useful import drop_dominated_parts
-from wizard.engine.choice.workshop import SearchCache
+from wizard.engine.choice.dominance import drop_dominated_parts
+from wizard.engine.choice.search_cache import SearchCache
 from wizard.engine.topologies import TOPOLOGY_SPECS
 
 NOBODY = frozenset()

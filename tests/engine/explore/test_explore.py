@@ -9,7 +9,7 @@ import pytest
 from tests.engine.conftest import DAY, corner, group, make_project
 from tests.engine.test_assess import SAN, TWO_SITES
 from wizard.engine.assess import assess
-from wizard.engine.explore.around import explore_alternatives
+from wizard.engine.explore.exploration import explore_alternatives
 from wizard.engine.explore.sensitivity import scale_guest_counts, scale_retention, scale_vcpus
 from wizard.engine.explore.trials import growth_headroom
 from wizard.model.exploration import Exploration

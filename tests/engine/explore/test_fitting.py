@@ -7,7 +7,7 @@ import pytest
 from tests.engine.conftest import group, make_project
 from tests.engine.handful import handful
 from wizard.engine.assess import assess
-from wizard.engine.explore.fitting import PartKind, evaluate_parts
+from wizard.engine.explore.part_feasibility import PartKind, evaluate_parts
 from wizard.model.faults import InputFault
 from wizard.model.project import Project
 from wizard.persistence.catalogues import bundled_catalogue

@@ -16,7 +16,7 @@ from tests.engine.conftest import DAY, group, make_project
 from tests.engine.handful import handful
 from wizard.engine.assess import assess
 from wizard.engine.demand.defaults import resolve_answers
-from wizard.engine.explore.around import explore_alternatives
+from wizard.engine.explore.exploration import explore_alternatives
 from wizard.engine.explore.relaxation import find_relaxations
 from wizard.engine.explore.trials import TrialRunner
 from wizard.engine.explore.variants import economy_variant

@@ -9,11 +9,11 @@ from tests.engine.conftest import DAY, group, make_context, make_project
 from tests.engine.designs import made_of
 from tests.engine.handful import handful
 from wizard.engine.assess import assess
-from wizard.engine.choice.workshop import SearchCache
+from wizard.engine.choice.search_cache import SearchCache
 from wizard.engine.storage.arrays import attach_external_storage
 from wizard.engine.tie_breaker import cheapest_tie_breaker
 from wizard.engine.topologies import TOPOLOGY_SPECS
-from wizard.engine.topologies.kind import StorageKind
+from wizard.engine.topologies.spec import StorageKind
 from wizard.model.assessment import Level, Verdict
 from wizard.model.catalogue import Ports
 from wizard.model.project import Topology

@@ -8,7 +8,7 @@ from tests.counting import lines_run
 from tests.engine.conftest import DAY, group, make_context, make_project, votes
 from wizard.engine.assess import assess
 from wizard.engine.topologies import stretch
-from wizard.engine.topologies.pairs import data_site_pairs, inter_site_link, tie_breaker_site, witness_site_pairs
+from wizard.engine.topologies.site_pairs import data_site_pairs, inter_site_link, tie_breaker_site, witness_site_pairs
 from wizard.model.assessment import Level
 from wizard.model.project import Topology
 

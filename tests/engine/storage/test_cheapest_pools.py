@@ -15,10 +15,10 @@ from tests.engine.conftest import group, make_context, make_project
 from tests.examples import examples
 from wizard.engine.capacity import zfs
 from wizard.engine.choice.cheapest import find_cheapest_design, qdevice_cents
-from wizard.engine.choice.workshop import SearchCache
+from wizard.engine.choice.search_cache import SearchCache
 from wizard.engine.compute.memory import platform_memory_sets
 from wizard.engine.storage import rebuild
-from wizard.engine.topologies.kind import StorageKind
+from wizard.engine.topologies.spec import StorageKind
 from wizard.model.project import Topology
 from wizard.model.units import TB, TIB
 from wizard.persistence.catalogues import bundled_catalogue

@@ -8,7 +8,7 @@ from tests.engine.choice.choices import KINDS
 from tests.engine.conftest import group, make_context, make_project
 from tests.engine.designs import design, judge
 from wizard.engine.choice.cheapest import find_cheapest_design
-from wizard.engine.choice.workshop import SearchCache
+from wizard.engine.choice.search_cache import SearchCache
 from wizard.engine.storage.options import restore_write_rate
 from wizard.model.project import Topology
 from wizard.model.units import TIB

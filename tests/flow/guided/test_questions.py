@@ -11,10 +11,10 @@ from pathlib import Path
 import pytest
 
 from tests.documents import sample
-from wizard.documents.offer.everyday import describe_consequences, describe_topology_plainly, price_range
+from wizard.documents.offer.plain_language import describe_consequences, describe_topology_plainly, price_range
 from wizard.engine.demand.answers import Answers
 from wizard.engine.demand.defaults import resolve_answers
-from wizard.flow.guided.programs import application_size, with_application, with_default_applications
+from wizard.flow.guided.applications import application_size, with_application, with_default_applications
 from wizard.flow.guided.questions import (
     SurveyQuestion,
     answer_question,

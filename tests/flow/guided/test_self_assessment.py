@@ -9,8 +9,8 @@ from decimal import Decimal
 import pytest
 
 from tests.documents import sample
-from wizard.documents.offer.everyday import PriceRange, approximate_duration, describe_consequences, price_range
-from wizard.flow.guided.programs import with_default_applications
+from wizard.documents.offer.plain_language import PriceRange, approximate_duration, describe_consequences, price_range
+from wizard.flow.guided.applications import with_default_applications
 from wizard.flow.guided.questions import (
     SurveyQuestion,
     answer_question,

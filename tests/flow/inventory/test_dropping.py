@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 import xlsxwriter
 
-from wizard.flow.inventory.dropping import preview_drop
+from wizard.flow.inventory.file_drop import preview_drop
 
 TEXTS = {
     "project.txt": '\ufeff {"format": "rackwright-project/1"}',

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from wizard.flow.guided.programs import with_application
+from wizard.flow.guided.applications import with_application
 from wizard.flow.guided.questions import load_questionnaire
 from wizard.flow.guided.steps import new_project
 from wizard.flow.inventory.from_totals import WorkloadTotals, infer_totals, keep_totals, with_totals

@@ -8,9 +8,9 @@ from hypothesis import given, settings
 from tests.documents import bills, sample
 from tests.examples import examples
 from wizard.documents.blocks import Table
-from wizard.documents.offer.front import glance_chapter
+from wizard.documents.formatting import Formatter
+from wizard.documents.offer.cover import glance_chapter
 from wizard.documents.offer.source import DocumentSource
-from wizard.documents.words import Formatter
 from wizard.flow.offer import positions
 from wizard.flow.offers import make_offer
 from wizard.model.commercial import OfferTerms

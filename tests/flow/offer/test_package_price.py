@@ -11,7 +11,7 @@ from tests.documents.helpers import cells
 from tests.documents.office import recalculated
 from tests.flow.offer.test_leaks import DAY, numbers, opened
 from tests.purchases import bought
-from wizard.documents.package import apply_package_price
+from wizard.documents.package_price import apply_package_price
 from wizard.flow.export.preparing import build_full_offer
 from wizard.flow.export.revisions import freeze_revision
 from wizard.flow.export.sending import with_sent_revision

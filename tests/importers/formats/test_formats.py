@@ -12,7 +12,7 @@ import pytest
 
 from tests.importers import books
 from wizard import cli
-from wizard.flow.inventory.dropping import preview_drop
+from wizard.flow.inventory.file_drop import preview_drop
 from wizard.flow.inventory.importing import inventory_file_extensions, read_inventory
 from wizard.importers import formats
 from wizard.importers.inventory import preview

@@ -5,7 +5,7 @@ from itertools import permutations
 
 import pytest
 
-from wizard.flow.inventory.dropping import preview_drop
+from wizard.flow.inventory.file_drop import preview_drop
 from wizard.flow.inventory.importing import draft_project, merge_existing_servers
 from wizard.flow.project.pseudonyms import pseudonymise_project
 from wizard.importers.inventory.read import import_files

@@ -30,8 +30,8 @@ from wizard.persistence.catalogues import bundled_catalogue
 from wizard.persistence.languages import language
 from wizard.ui.help.guide import GUIDE_PAGES
 from wizard.ui.theme import BASE_PIXELS, Theme, font
-from wizard.ui.widgets.results.why import ExplanationPopup
-from wizard.ui.widgets.terms import GlossaryButton, GlossaryPopup
+from wizard.ui.widgets.glossary import GlossaryButton, GlossaryPopup
+from wizard.ui.widgets.results.explanation import ExplanationPopup
 
 OpenWindow = Callable[..., Person]
 _WRITTEN = [name for name in GUIDE_PAGES if name not in ("keys", "glossary")]

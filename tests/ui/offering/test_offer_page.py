@@ -22,9 +22,9 @@ from wizard.flow.guided.steps import StepId
 from wizard.flow.ordering import Order
 from wizard.model.offer import Offer
 from wizard.model.text import Language, Text
-from wizard.ui.models.positions import offer_item_columns
+from wizard.ui.models.offer_items import offer_item_columns
 from wizard.ui.offering.bill import BillTab
-from wizard.ui.offering.positions import OfferItemsEditor
+from wizard.ui.offering.items import OfferItemsEditor
 from wizard.ui.offering.remarks import RemarkList
 from wizard.ui.widgets.base import ComboBox
 

@@ -5,8 +5,8 @@ from PySide6.QtWidgets import QPushButton
 from tests.ui.at_offer import tab
 from tests.ui.person import Person
 from wizard.documents.offer.editions import DEFAULT_CHAPTERS
+from wizard.flow.document_defaults import resolve_column_layout, resolve_edition
 from wizard.flow.ordering import DEFAULT_ORDER
-from wizard.flow.readers import resolve_column_layout, resolve_edition
 from wizard.ui.offering.files import FilesTab
 
 

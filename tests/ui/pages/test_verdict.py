@@ -21,7 +21,7 @@ from wizard.flow.project.examples import PROJECT_TEMPLATES
 from wizard.model.project import Existing
 from wizard.model.text import ENGLISH, Text
 from wizard.persistence.projects import read_project
-from wizard.ui.widgets.results.why import CalculationView, ExplanationPopup
+from wizard.ui.widgets.results.explanation import CalculationView, ExplanationPopup
 
 EXAMPLE = next(one.path for one in PROJECT_TEMPLATES if one.id == "server-check")
 

@@ -18,7 +18,7 @@ from tests.documents import sample
 from tests.ui.person import Person
 from wizard.flow.guided.steps import StepId
 from wizard.ui.pages.budget import BudgetPage
-from wizard.ui.runtime.guarding import guard_exceptions
+from wizard.ui.runtime.exception_guard import guard_exceptions
 
 OpenWindow = Callable[..., Person]
 _CALLED_BY_QT = ("showEvent", "hideEvent", "paintEvent", "resizeEvent")

@@ -40,8 +40,8 @@ from wizard.ui.pages.workload import _guest_columns
 from wizard.ui.shell.rail import wrap_note
 from wizard.ui.theme import Theme, ThemeMode, load_colours
 from wizard.ui.widgets.base import Card
-from wizard.ui.widgets.columns import ResponsiveColumns
-from wizard.ui.widgets.tables.edited import EditableRecordsView
+from wizard.ui.widgets.responsive_columns import ResponsiveColumns
+from wizard.ui.widgets.tables.editable_records import EditableRecordsView
 
 OpenWindow = Callable[..., Person]
 _ON = [

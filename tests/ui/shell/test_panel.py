@@ -22,8 +22,8 @@ from wizard.model.assessment import Assessment
 from wizard.model.names import TOPOLOGY_LABELS
 from wizard.persistence.projects import read_project
 from wizard.ui.shell import change_summary
-from wizard.ui.widgets.results.figure import FigureButton
-from wizard.ui.widgets.results.why import ExplanationPopup
+from wizard.ui.widgets.results.explanation import ExplanationPopup
+from wizard.ui.widgets.results.figure_button import FigureButton
 
 OpenWindow = Callable[..., Person]
 EXAMPLE = asset_folder(AssetKind.TEMPLATES) / "examples" / "vmware-replacement.json"

@@ -15,7 +15,7 @@ from tests.documents import sample
 from tests.ui import fakes
 from tests.ui.person import Person
 from tests.ui.waiting import wait_while
-from wizard.documents.words import Formatter
+from wizard.documents.formatting import Formatter
 from wizard.engine.explore.trials import summarise_design
 from wizard.flow.guided.steps import StepId
 from wizard.model.assessment import Assessment

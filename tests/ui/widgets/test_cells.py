@@ -16,14 +16,14 @@ from wizard.flow.project.answers import with_answer
 from wizard.model.project import GuestGroup, Project
 from wizard.model.text import Text
 from wizard.model.units import GIB
-from wizard.ui.models.positions import OfferItemsModel
+from wizard.ui.models.offer_items import OfferItemsModel
 from wizard.ui.models.records import RecordColumn
 from wizard.ui.state.services import Services
 from wizard.ui.state.session import Session
 from wizard.ui.theme import Theme
 from wizard.ui.widgets.base import ComboBox
 from wizard.ui.widgets.scroll import ScrollPage
-from wizard.ui.widgets.tables.edited import EditableRecordsView
+from wizard.ui.widgets.tables.editable_records import EditableRecordsView
 from wizard.ui.widgets.tables.records import RecordsTable
 
 OpenWindow = Callable[..., Person]

@@ -13,7 +13,7 @@ from wizard.flow.guided.steps import StepId
 from wizard.persistence.languages import language
 from wizard.ui.text import i18n
 from wizard.ui.widgets.notice import Notice
-from wizard.ui.widgets.origin import SourceLabel
+from wizard.ui.widgets.source_label import SourceLabel
 
 OpenWindow = Callable[..., Person]
 CLUSTER = 'Proxmox VE Administration Guide, "Cluster Manager", Requirements'

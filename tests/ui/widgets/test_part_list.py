@@ -20,7 +20,7 @@ from wizard.model.project import Project
 from wizard.model.text import Text
 from wizard.persistence.catalogues import bundled_catalogue
 from wizard.ui.widgets.fields.part_field import PartField
-from wizard.ui.widgets.fields.part_list import PartPicker
+from wizard.ui.widgets.fields.part_picker import PartPicker
 
 SMALL, LARGE, OTHER = "epyc-4245p", "epyc-8534p", "xeon-6767p"
 WHY = "It is too small for what runs here."

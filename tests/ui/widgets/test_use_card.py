@@ -10,7 +10,7 @@ from wizard.flow.project.answers import with_answer
 from wizard.model.project import GuestGroup, Measured
 from wizard.model.text import Text
 from wizard.model.units import GIB, TIB
-from wizard.ui.widgets.inventory.use_card import MeasuredUsageCard
+from wizard.ui.widgets.inventory.measured_usage import MeasuredUsageCard
 
 
 def test_the_switch_is_there_where_something_was_measured(person: Person) -> None:

@@ -13,7 +13,7 @@ from wizard.documents.drawings.lines import (
     wrap_to_two_lines,
 )
 from wizard.documents.drawings.scene import Label, Line, Rect, Scene, Shape, TextMeasurer
-from wizard.documents.words import MAX_NAME_LENGTH, Formatter
+from wizard.documents.formatting import MAX_NAME_LENGTH, Formatter
 from wizard.model.cabling import CableRun, PortEnd
 from wizard.model.names import NETWORK_LABELS
 from wizard.model.text import Text

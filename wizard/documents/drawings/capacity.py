@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from wizard.documents.drawings.scene import ColourRole, Label, Line, Rect, Scene, Shape, TextMeasurer, elide_text
-from wizard.documents.words import Formatter
+from wizard.documents.formatting import Formatter
 from wizard.model.assessment import Storage
 from wizard.model.names import POOL_LABELS
 from wizard.model.text import Text

@@ -8,7 +8,7 @@ from decimal import Decimal
 from fractions import Fraction
 
 from wizard.documents.drawings.scene import ColourRole, Label, Line, Rect, Scene, Shape, TextMeasurer, elide_text
-from wizard.documents.words import Formatter
+from wizard.documents.formatting import Formatter
 from wizard.model.text import Text
 
 _FONT_SIZE = 7.0

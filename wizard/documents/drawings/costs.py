@@ -5,7 +5,7 @@ from __future__ import annotations
 from decimal import Decimal
 
 from wizard.documents.drawings.scene import ColourRole, Label, Line, Rect, Scene, Shape, TextMeasurer, elide_text
-from wizard.documents.words import Formatter
+from wizard.documents.formatting import Formatter
 from wizard.model.money import ZERO
 from wizard.model.running import CostKey, CostRow, YearlyCosts
 from wizard.model.text import Text

@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from wizard.documents.drawings.lines import LEADING, SMALL_FONT_SIZE, min_wrapped_width, wrap_to_two_lines
-from wizard.documents.drawings.plan import DiagramDevice
 from wizard.documents.drawings.scene import ColourRole, Label, Rect, Shape, TextMeasurer, elide_text, first_fitting_text
+from wizard.documents.drawings.topology_graph import DiagramDevice
 
 _NAME_ONLY_KINDS = ("switch", "given")
 """Device kinds that show only their name."""

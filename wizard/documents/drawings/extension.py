@@ -7,7 +7,7 @@ from dataclasses import dataclass, replace
 from fractions import Fraction
 
 from wizard.documents.drawings.scene import Label, Rect, Scene, Shape, TextMeasurer, elide_text
-from wizard.documents.words import MAX_NAME_LENGTH, Formatter
+from wizard.documents.formatting import MAX_NAME_LENGTH, Formatter
 from wizard.model.bought import NodeSet
 from wizard.model.existing import Extension
 from wizard.model.names import ROLE_LABELS

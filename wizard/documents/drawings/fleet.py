@@ -5,11 +5,11 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import replace
 
-from wizard.documents.drawings.block import SiteLayout
 from wizard.documents.drawings.lines import LEADING, SMALL_FONT_SIZE, TITLE_FONT_SIZE, LineStyle
-from wizard.documents.drawings.plan import DiagramSite
 from wizard.documents.drawings.scene import Label, Line, Rect, TextMeasurer, elide_text
-from wizard.documents.words import Formatter
+from wizard.documents.drawings.site_layout import SiteLayout
+from wizard.documents.drawings.topology_graph import DiagramSite
+from wizard.documents.formatting import Formatter
 from wizard.model.text import Text
 
 _GAP, _SPINE_WIDTH, _HEADER_HEIGHT, _INSET, _ROW_GAP = 8.0, 12.0, 16.0, 7.0, 15.0

@@ -17,7 +17,7 @@ from wizard.documents.drawings.scene import (
     elide_text,
     first_fitting_text,
 )
-from wizard.documents.words import MAX_NAME_LENGTH, Formatter
+from wizard.documents.formatting import MAX_NAME_LENGTH, Formatter
 from wizard.model.assessment import Design
 from wizard.model.names import ENDPOINT_LABELS, ROLE_LABELS
 from wizard.model.text import Text

@@ -5,15 +5,15 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 
 from wizard.documents.drawings.lines import network_styles
-from wizard.documents.drawings.plan import (
+from wizard.documents.drawings.scene import ColourRole, Label, Line, Rect, Scene, Shape, TextMeasurer
+from wizard.documents.drawings.topology_graph import (
     DiagramDevice,
     DiagramSite,
     Wire,
     build_topology_graph,
     collapse_identical_nodes,
 )
-from wizard.documents.drawings.scene import ColourRole, Label, Line, Rect, Scene, Shape, TextMeasurer
-from wizard.documents.words import Formatter
+from wizard.documents.formatting import Formatter
 from wizard.model.assessment import Design
 
 _GAP, _SITE_GAP = 6.0, 14.0

@@ -8,13 +8,13 @@ from collections.abc import Iterable, Iterator
 
 from wizard.assets import AssetKind, asset_folder
 from wizard.documents.bill_files import escape_formula
+from wizard.documents.formatting import Formatter
 from wizard.documents.handover import configs, listings
 from wizard.documents.handover.ceph import stretch_rule_lines
 from wizard.documents.handover.cluster import guest_script_lines
 from wizard.documents.handover.runbook import build_runbook, listing_rows, markdown_lines
 from wizard.documents.handover.steps import RunbookTable
 from wizard.documents.pdf.document import render_pdf
-from wizard.documents.words import Formatter
 from wizard.model.handover import HandoverPlan
 from wizard.model.text import Language
 

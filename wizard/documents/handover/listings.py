@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from wizard.documents.blocks import truncate_line
-from wizard.documents.drawings.plan import switch_devices
+from wizard.documents.drawings.topology_graph import switch_devices
+from wizard.documents.formatting import Formatter
 from wizard.documents.handover.steps import RunbookTable
-from wizard.documents.words import Formatter
 from wizard.model.assessment import Design
 from wizard.model.cabling import CableRun, PortEnd
 from wizard.model.handover import HandoverPlan, Installation, Machine, Port

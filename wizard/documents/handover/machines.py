@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
+from wizard.documents.formatting import Formatter
 from wizard.documents.handover import listings
 from wizard.documents.handover.steps import (
     HANDOVER_DIR,
@@ -15,7 +16,6 @@ from wizard.documents.handover.steps import (
     prompt_command,
     run_on,
 )
-from wizard.documents.words import Formatter
 from wizard.model.handover import HandoverPlan, Machine, SubnetInterface
 from wizard.model.judgement import Level
 from wizard.model.text import Text

@@ -20,13 +20,13 @@ from wizard.documents.blocks import (
     Table,
     truncate_line,
 )
+from wizard.documents.formatting import Formatter
 from wizard.documents.handover.backup import backup_steps
 from wizard.documents.handover.cluster import guest_steps, quorum_steps
 from wizard.documents.handover.machines import installation_steps, preparation_steps
 from wizard.documents.handover.operation import acceptance_steps, failure_test_step, operation_steps
 from wizard.documents.handover.steps import RunbookStep, RunbookTable, ShellCommands, StepAction, join_machine_names
 from wizard.documents.handover.storage import storage_steps
-from wizard.documents.words import Formatter
 from wizard.model.faults import sanitise_line
 from wizard.model.handover import HandoverPlan
 from wizard.model.names import TOPOLOGY_LABELS

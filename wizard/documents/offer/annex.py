@@ -19,13 +19,13 @@ from wizard.documents.blocks import (
     rule_anchor,
     truncate_line,
 )
-from wizard.documents.offer.addresses import source_url
+from wizard.documents.formatting import MAX_NAME_LENGTH
 from wizard.documents.offer.choices import assign_letters, list_choices, remedy_label
-from wizard.documents.offer.mishaps import failure_scenarios
+from wizard.documents.offer.failure_table import failure_scenarios
 from wizard.documents.offer.price import price_mark_legend
 from wizard.documents.offer.same_sites import split_site_key
 from wizard.documents.offer.source import DocumentSource
-from wizard.documents.words import MAX_NAME_LENGTH
+from wizard.documents.offer.source_urls import source_url
 from wizard.model.assessment import Finding, JudgedTopology, Level, Reason
 from wizard.model.calculation import Calculation
 from wizard.model.names import TOPOLOGY_LABELS, VERDICT_LABELS, abbreviate_names

@@ -21,9 +21,9 @@ from wizard.documents.blocks import (
     price_anchor,
     truncate_line,
 )
+from wizard.documents.formatting import MAX_NAME_LENGTH, NBSP
 from wizard.documents.offer.source import DocumentSource
-from wizard.documents.package import PACKAGE_TITLE
-from wizard.documents.words import MAX_NAME_LENGTH, NBSP
+from wizard.documents.package_price import PACKAGE_TITLE
 from wizard.model.article import ACCESSORIES
 from wizard.model.commercial import KEPT_HEADING
 from wizard.model.money import ZERO

@@ -17,9 +17,9 @@ from reportlab.pdfbase.ttfonts import TTFError, TTFont
 from wizard.documents import fonts
 from wizard.documents.blocks import Block, Heading, Paragraph, truncate_line
 from wizard.documents.drawings.scene import PALETTE, ColourRole
-from wizard.documents.look import DEFAULT_THEME, FontRole, PageTheme
 from wizard.documents.offer.brand_error import BrandError as BrandError
 from wizard.documents.offer.source import DocumentSource
+from wizard.documents.page_theme import DEFAULT_THEME, FontRole, PageTheme
 from wizard.model.brand import BRAND_TEXT_KINDS, Brand, BrandFile, BrandTextKind
 from wizard.model.faults import with_fault_source
 from wizard.model.text import Text

@@ -7,7 +7,7 @@ from dataclasses import replace
 
 from wizard.documents.blocks import Block, Column, Fact, FactList, Figure, Heading, Paragraph, Row, Table, truncate_line
 from wizard.documents.drawings.cables import cable_alt_text, cable_scene
-from wizard.documents.drawings.plan import switch_devices
+from wizard.documents.drawings.topology_graph import switch_devices
 from wizard.documents.offer.source import DocumentSource
 from wizard.model.assessment import Design, Traffic
 from wizard.model.cabling import CableRun, PortEnd

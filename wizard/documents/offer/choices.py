@@ -8,8 +8,8 @@ from decimal import Decimal
 from string import ascii_uppercase
 
 from wizard.documents.blocks import CHECKBOX, UNKNOWN_MARK, Block, Column, Heading, Paragraph, Row, Table, truncate_line
+from wizard.documents.formatting import MAX_NAME_LENGTH, round_to_two_digits
 from wizard.documents.offer.source import DocumentSource
-from wizard.documents.words import MAX_NAME_LENGTH, round_to_two_digits
 from wizard.model.money import ZERO, to_cents
 from wizard.model.offer import OfferLine
 from wizard.model.remedy import Remedy

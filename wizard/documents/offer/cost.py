@@ -7,7 +7,7 @@ from decimal import Decimal
 
 from wizard.documents.blocks import Block, Figure, Heading, KeyFigure, KeyFigures, Paragraph
 from wizard.documents.drawings.charts import cost_breakdown_alt_text, cost_breakdown_scene
-from wizard.documents.offer.everyday import price_range, price_range_percent
+from wizard.documents.offer.plain_language import price_range, price_range_percent
 from wizard.documents.offer.source import DocumentSource
 from wizard.model.text import Text
 

@@ -19,7 +19,7 @@ from wizard.documents.blocks import (
     truncate_line,
 )
 from wizard.documents.drawings.capacity import capacity_alt_text, capacity_scene
-from wizard.documents.drawings.plan import build_topology_graph
+from wizard.documents.drawings.descriptions import topology_alt_text
 from wizard.documents.drawings.rack import (
     MAX_DRAWN_RACKS,
     build_rack_elevations,
@@ -27,8 +27,8 @@ from wizard.documents.drawings.rack import (
     rack_alt_text,
     rack_scene,
 )
-from wizard.documents.drawings.scenes import topology_scene
-from wizard.documents.drawings.words import topology_alt_text
+from wizard.documents.drawings.topology import topology_scene
+from wizard.documents.drawings.topology_graph import build_topology_graph
 from wizard.documents.offer.backup import backup_chapter
 from wizard.documents.offer.network import network_chapter, recovery_chapter
 from wizard.documents.offer.source import DocumentSource

@@ -13,6 +13,7 @@ from functools import partial
 from wizard.documents import fonts
 from wizard.documents.blocks import Block, ContentsBlock, Document, Figure, Heading, NoteBlock, PageBreak, truncate_line
 from wizard.documents.drawings.scene import TextMeasurer
+from wizard.documents.formatting import MAX_NAME_LENGTH, Formatter
 from wizard.documents.offer.annex import (
     assumptions_chapter,
     calculation_chapter,
@@ -24,28 +25,27 @@ from wizard.documents.offer.annex import (
 )
 from wizard.documents.offer.branding import FREE_SOFTWARE, render_brand_text, text_blocks
 from wizard.documents.offer.cabling import cabling_chapter
-from wizard.documents.offer.comparing import comparison_chapter
+from wizard.documents.offer.comparison import comparison_chapter
 from wizard.documents.offer.cost import cost_chapter, price_range_chapter
 from wizard.documents.offer.costing import costing_chapters
-from wizard.documents.offer.deciding import decision_pages
+from wizard.documents.offer.cover import build_cover, glance_chapter
+from wizard.documents.offer.decision_pages import decision_pages
 from wizard.documents.offer.design import design_chapters
 from wizard.documents.offer.drill import drill_chapter
 from wizard.documents.offer.editions import OFFER_EDITIONS, Edition
 from wizard.documents.offer.exploration import exploration_chapter
 from wizard.documents.offer.extension import extension_chapters, extension_options_chapter
-from wizard.documents.offer.front import build_cover, glance_chapter
 from wizard.documents.offer.growth import growth_chapter
-from wizard.documents.offer.in_short import plain_summary_chapter
-from wizard.documents.offer.naming import default_title, format_document_name, page_stamp
 from wizard.documents.offer.parties import build_opening
+from wizard.documents.offer.plain_summary import plain_summary_chapter
 from wizard.documents.offer.price import changes_chapter, price_chapters
 from wizard.documents.offer.request import requirements_chapter
-from wizard.documents.offer.running import running_cost_chapters
+from wizard.documents.offer.running_costs import running_cost_chapters
 from wizard.documents.offer.scope import scope_chapter
 from wizard.documents.offer.source import DocumentSource
 from wizard.documents.offer.technical_data import technical_data_chapter
-from wizard.documents.package import apply_package_price
-from wizard.documents.words import MAX_NAME_LENGTH, Formatter
+from wizard.documents.offer.titles import default_title, format_document_name, page_stamp
+from wizard.documents.package_price import apply_package_price
 from wizard.model.brand import Brand
 from wizard.model.offer import Offer
 from wizard.model.text import Language, Text

@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from itertools import groupby
 
 from wizard.documents.blocks import Block, Column, Heading, PageBreak, Paragraph, Row, Table, truncate_line
-from wizard.documents.drill_words import (
+from wizard.documents.drill_labels import (
     CAUSE_HEADING,
     DOWNTIME_HEADING,
     DRILL_QUESTIONS,

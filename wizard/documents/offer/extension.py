@@ -8,8 +8,8 @@ from wizard.documents.blocks import Block, Column, Figure, Heading, Paragraph, R
 from wizard.documents.drawings.extension import build_machine_cards, extension_alt_text, extension_scene
 from wizard.documents.offer.backup import backup_chapter
 from wizard.documents.offer.design import MAX_DESIGN_ROWS, machine_blocks
+from wizard.documents.offer.existing_servers import existing_runway_table, servers_table
 from wizard.documents.offer.source import DocumentSource
-from wizard.documents.offer.standing import existing_runway_table, servers_table
 from wizard.model.existing import Extension
 from wizard.model.names import TOPOLOGY_LABELS
 from wizard.model.project import Topology

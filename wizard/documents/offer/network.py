@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable
 
 from wizard.documents.blocks import Block, Column, Fact, FactList, Heading, Paragraph, Row, Table, truncate_line
+from wizard.documents.formatting import NBSP
 from wizard.documents.offer.cabling import traffic_section
 from wizard.documents.offer.source import DocumentSource
-from wizard.documents.words import NBSP
 from wizard.model.assessment import Power, Quorum, Recovery
 from wizard.model.cabling import Contention
 from wizard.model.names import NETWORK_LABELS, TRAFFIC_LABELS, abbreviate_names, join_labels

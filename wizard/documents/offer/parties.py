@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 
 from wizard.documents.blocks import Fact, LetterOpening, truncate_line
-from wizard.documents.offer.naming import format_contact, format_offer_number
+from wizard.documents.formatting import MAX_NAME_LENGTH
 from wizard.documents.offer.source import DocumentSource
-from wizard.documents.words import MAX_NAME_LENGTH
+from wizard.documents.offer.titles import format_contact, format_offer_number
 from wizard.model.text import Text
 
 _MAX_ADDRESS_LINES = 5

@@ -18,8 +18,8 @@ from wizard.documents.blocks import (
     Table,
     truncate_line,
 )
+from wizard.documents.formatting import MAX_SENTENCE_LENGTH
 from wizard.documents.offer.source import DocumentSource
-from wizard.documents.words import MAX_SENTENCE_LENGTH
 from wizard.model.measured import total_measured_use
 from wizard.model.names import OFFSITE_LABELS, ROLE_LABELS, STORAGE_LABELS, abbreviate_names
 from wizard.model.project import Backup, GuestGroup, Keep, SiteLink

@@ -6,8 +6,8 @@ from collections import Counter
 from collections.abc import Iterable, Iterator
 
 from wizard.documents.blocks import Block, Fact, FactList, Heading, Paragraph, SideBySideLists, truncate_line
+from wizard.documents.formatting import MAX_NAME_LENGTH
 from wizard.documents.offer.source import DocumentSource
-from wizard.documents.words import MAX_NAME_LENGTH
 from wizard.model.cabling import CableRun
 from wizard.model.commercial import KEPT_HEADING
 from wizard.model.names import STORAGE_LABELS

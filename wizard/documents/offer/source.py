@@ -11,9 +11,9 @@ from functools import cached_property
 
 from wizard.documents.blocks import UNKNOWN_MARK, Fact, calculation_anchor, truncate_line
 from wizard.documents.drawings.scene import TextMeasurer
+from wizard.documents.formatting import MAX_NAME_LENGTH, MAX_SENTENCE_LENGTH, Formatter
 from wizard.documents.offer.editions import DEFAULT_CHAPTERS, OFFER_EDITIONS, Edition
 from wizard.documents.offer.same_sites import find_representative_sites, represented_site_names, split_site_key
-from wizard.documents.words import MAX_NAME_LENGTH, MAX_SENTENCE_LENGTH, Formatter
 from wizard.model.assessment import JudgedTopology
 from wizard.model.calculation import Calculation, TracedNumber, calculation_of, rename_provenance
 from wizard.model.existing import ExistingAssessment, Extension

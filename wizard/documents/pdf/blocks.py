@@ -32,17 +32,17 @@ from wizard.documents.blocks import (
     truncate_line,
 )
 from wizard.documents.drawings.scene import ColourRole
-from wizard.documents.look import CELL_PADDING, TEXT_HEIGHT, TEXT_WIDTH, PageTheme
+from wizard.documents.page_theme import CELL_PADDING, TEXT_HEIGHT, TEXT_WIDTH, PageTheme
 from wizard.documents.pdf.contents import ContentsLine, tighten_to_fit
 from wizard.documents.pdf.facts import build_facts_table
 from wizard.documents.pdf.fitting import fit_front_pages
 from wizard.documents.pdf.front import FrontPageLayout
-from wizard.documents.pdf.keeping import heading_level, is_closing_note, required_height
+from wizard.documents.pdf.keep_together import heading_level, is_closing_note, required_height
+from wizard.documents.pdf.paragraphs import TaggedParagraph, build_paragraph
 from wizard.documents.pdf.rows import LayoutCell, LayoutRow, RowsFlowable, RuleLine
 from wizard.documents.pdf.scene import SceneFigure
 from wizard.documents.pdf.tables import LinkResolver, build_table
 from wizard.documents.pdf.tags import StructElement
-from wizard.documents.pdf.words import TaggedParagraph, build_paragraph
 from wizard.documents.progress import StagedProgress, silent_progress
 from wizard.model.text import Language
 

@@ -9,7 +9,7 @@ from reportlab.platypus import Flowable
 
 from wizard.documents.blocks import Heading
 from wizard.documents.drawings.scene import ColourRole, Weight, elide_text
-from wizard.documents.look import TEXT_WIDTH, PageTheme
+from wizard.documents.page_theme import TEXT_WIDTH, PageTheme
 from wizard.documents.pdf.scene import draw_text
 from wizard.documents.pdf.tags import StructElement, TaggedCanvas
 

@@ -16,7 +16,10 @@ from reportlab.platypus import BaseDocTemplate, Flowable, Frame, PageTemplate
 from wizard.documents import fonts
 from wizard.documents.blocks import CoverBlock, Document, truncate_line
 from wizard.documents.drawings.scene import elide_text
-from wizard.documents.look import (
+from wizard.documents.offer.branding import BrandStyle, load_brand_style
+from wizard.documents.offer.document import offer_document
+from wizard.documents.offer.editions import Edition
+from wizard.documents.page_theme import (
     BOTTOM_MARGIN,
     MARGIN,
     PAGE_HEIGHT,
@@ -25,9 +28,6 @@ from wizard.documents.look import (
     TEXT_HEIGHT,
     TEXT_WIDTH,
 )
-from wizard.documents.offer.branding import BrandStyle, load_brand_style
-from wizard.documents.offer.document import offer_document
-from wizard.documents.offer.editions import Edition
 from wizard.documents.pdf.archive import convert_to_pdfa
 from wizard.documents.pdf.attachment import Attachment
 from wizard.documents.pdf.blocks import HeadingFlowable, StoryBuilder

@@ -8,11 +8,11 @@ from itertools import groupby
 
 from wizard.documents import fonts
 from wizard.documents.blocks import Fact, FactList, truncate_line
-from wizard.documents.look import CELL_PADDING, TEXT_HEIGHT, TEXT_WIDTH, PageTheme
+from wizard.documents.page_theme import CELL_PADDING, TEXT_HEIGHT, TEXT_WIDTH, PageTheme
+from wizard.documents.pdf.paragraphs import build_paragraph
 from wizard.documents.pdf.rows import LayoutCell, LayoutRow, RowsFlowable, RuleLine
 from wizard.documents.pdf.tables import LinkResolver
 from wizard.documents.pdf.tags import StructElement
-from wizard.documents.pdf.words import build_paragraph
 
 _LABEL_WIDTH = 190.0
 """Label width in a single-column layout."""

@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from typing import Any
 
 from wizard.documents.blocks import Block, Heading, LetterOpening, PageBreak
-from wizard.documents.look import TEXT_HEIGHT, TEXT_WIDTH
+from wizard.documents.page_theme import TEXT_HEIGHT, TEXT_WIDTH
 from wizard.documents.pdf.rows import RowsFlowable
 from wizard.documents.pdf.scene import SceneFigure
 

@@ -18,11 +18,11 @@ from wizard.documents.blocks import (
     format_cell,
     truncate_line,
 )
-from wizard.documents.look import TEXT_HEIGHT, TEXT_WIDTH, PageTheme
+from wizard.documents.page_theme import TEXT_HEIGHT, TEXT_WIDTH, PageTheme
+from wizard.documents.pdf.paragraphs import build_paragraph
 from wizard.documents.pdf.rows import LayoutCell, LayoutRow, RowsFlowable, RuleLine
 from wizard.documents.pdf.tables import MAX_CELL_LENGTH, LinkResolver
 from wizard.documents.pdf.tags import StructElement
-from wizard.documents.pdf.words import build_paragraph
 from wizard.model.text import Language
 
 _GAP, _GUTTER, _ITEM_GAP = 8.0, 22.0, 4.0

@@ -9,8 +9,8 @@ from typing import Any
 from reportlab.lib.colors import Color
 from reportlab.platypus import Flowable
 
+from wizard.documents.pdf.paragraphs import TaggedParagraph
 from wizard.documents.pdf.tags import tag_content
-from wizard.documents.pdf.words import TaggedParagraph
 
 _UNLIMITED_HEIGHT = 10_000.0
 _TOLERANCE = 0.01

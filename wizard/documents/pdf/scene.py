@@ -8,9 +8,9 @@ from reportlab.platypus import Flowable
 
 from wizard.documents import fonts
 from wizard.documents.drawings.scene import ColourRole, Label, Line, Rect, Scene
-from wizard.documents.look import PageTheme
+from wizard.documents.page_theme import PageTheme
+from wizard.documents.pdf.paragraphs import TaggedParagraph
 from wizard.documents.pdf.tags import StructElement, tag_content
-from wizard.documents.pdf.words import TaggedParagraph
 
 _MAX_HEIGHT = 620.0
 _MAX_SCALE = 1.2

@@ -10,10 +10,10 @@ from reportlab.lib.colors import Color
 
 from wizard.documents import fonts
 from wizard.documents.blocks import Block, Column, Derivation, Heading, Row, Table, format_cell, truncate_line
-from wizard.documents.look import CELL_PADDING, TEXT_HEIGHT, TEXT_WIDTH, PageTheme
+from wizard.documents.page_theme import CELL_PADDING, TEXT_HEIGHT, TEXT_WIDTH, PageTheme
+from wizard.documents.pdf.paragraphs import LinkTarget, build_paragraph
 from wizard.documents.pdf.rows import CarryRowBuilder, LayoutCell, LayoutRow, RowsFlowable, RuleLine
 from wizard.documents.pdf.tags import StructElement
-from wizard.documents.pdf.words import LinkTarget, build_paragraph
 from wizard.model.text import Language
 
 MAX_CELL_LENGTH = 700

@@ -29,8 +29,8 @@ from wizard.documents.blocks import (
     Table,
 )
 from wizard.documents.drawings.scene import ColourRole
-from wizard.documents.drawings.scenes import MAX_SCENE_HEIGHT
-from wizard.documents.look import TEXT_WIDTH, PageTheme
+from wizard.documents.drawings.topology import MAX_SCENE_HEIGHT
+from wizard.documents.page_theme import TEXT_WIDTH, PageTheme
 from wizard.documents.word.pictures import add_picture, rasterise_scene
 from wizard.documents.word.styles import BORDERLESS_TABLE, add_styled_text, xml_element
 from wizard.documents.word.tables import CellParagraphs, add_empty_table, add_row, add_table_block

@@ -16,8 +16,8 @@ from docx.shared import Pt
 from PIL import Image
 
 from wizard.documents.blocks import Document, truncate_line
-from wizard.documents.look import BOTTOM_MARGIN, MARGIN, PAGE_HEIGHT, PAGE_WIDTH, TEXT_WIDTH, TOP_MARGIN
 from wizard.documents.offer.branding import BrandStyle
+from wizard.documents.page_theme import BOTTOM_MARGIN, MARGIN, PAGE_HEIGHT, PAGE_WIDTH, TEXT_WIDTH, TOP_MARGIN
 from wizard.documents.word.blocks import WordBlockWriter
 from wizard.documents.word.pictures import add_picture
 from wizard.documents.word.styles import add_styled_text, define_styles, sanitise_xml_text, xml_element

@@ -11,7 +11,7 @@ from PIL import Image
 from reportlab.pdfgen.canvas import Canvas
 
 from wizard.documents.drawings.scene import Scene
-from wizard.documents.look import PageTheme
+from wizard.documents.page_theme import PageTheme
 from wizard.documents.pdf.scene import draw_scene
 from wizard.documents.pdfium import exclusive_pdfium
 from wizard.documents.word.styles import sanitise_xml_text

@@ -12,7 +12,7 @@ from docx.oxml import OxmlElement
 from docx.oxml.ns import qn
 from docx.shared import Pt, RGBColor
 
-from wizard.documents.look import CELL_PADDING, PageTheme
+from wizard.documents.page_theme import CELL_PADDING, PageTheme
 
 _FONT = "Arial"
 """A font that is installed everywhere, because the file embeds none."""

@@ -9,7 +9,7 @@ from docx.shared import Pt
 
 from wizard.documents import fonts
 from wizard.documents.blocks import Column, Row, Table, format_cell
-from wizard.documents.look import CELL_PADDING, CELL_SIZE, TEXT_WIDTH
+from wizard.documents.page_theme import CELL_PADDING, CELL_SIZE, TEXT_WIDTH
 from wizard.documents.word.styles import RULED_TABLE, add_styled_text, xml_element
 from wizard.model.text import Language
 

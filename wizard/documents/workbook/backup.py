@@ -15,7 +15,7 @@ from wizard.documents.offer.backup import (
     media_facts,
     offsite_facts,
 )
-from wizard.documents.workbook.styles import INTEGER_FORMAT, WorkbookWriter, Worksheet, cell_ref
+from wizard.documents.workbook.writer import INTEGER_FORMAT, WorkbookWriter, Worksheet, cell_ref
 from wizard.model.backup import BackupDesign
 from wizard.model.calculation import ExactFigure, WholeFigure
 from wizard.model.text import Text

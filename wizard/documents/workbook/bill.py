@@ -15,7 +15,7 @@ from wizard.documents.drawings.scene import PALETTE
 from wizard.documents.offer.bill import describe_line, group_title, line_kind_label, unit_label
 from wizard.documents.offer.price import price_mark_legend, tax_notes, totals_scope_notes
 from wizard.documents.workbook.bill_columns import BillColumn
-from wizard.documents.workbook.styles import (
+from wizard.documents.workbook.writer import (
     INPUT_STYLE,
     NUMBER_FORMAT,
     Format,

@@ -10,9 +10,9 @@ from typing import Any
 
 from wizard.documents.drawings.scene import PALETTE
 from wizard.documents.offer.annex import used_rules
+from wizard.documents.workbook.cell_index import CALCULATION_SHEET_TITLE, HEADER_ROW, RESULT_COLUMN, CalculationRow
 from wizard.documents.workbook.formulas import cell_formula
-from wizard.documents.workbook.plan import CALCULATION_SHEET_TITLE, HEADER_ROW, RESULT_COLUMN, CalculationRow
-from wizard.documents.workbook.styles import (
+from wizard.documents.workbook.writer import (
     INPUT_STYLE,
     INTEGER_FORMAT,
     NUMBER_FORMAT,

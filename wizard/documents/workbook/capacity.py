@@ -7,7 +7,7 @@ from fractions import Fraction
 from wizard.documents.drawings.charts import growth_title
 from wizard.documents.drawings.scene import PALETTE
 from wizard.documents.offer.growth import growth_series
-from wizard.documents.workbook.styles import INPUT_STYLE, INTEGER_FORMAT, WorkbookWriter, Worksheet, cell_ref
+from wizard.documents.workbook.writer import INPUT_STYLE, INTEGER_FORMAT, WorkbookWriter, Worksheet, cell_ref
 from wizard.model.loads import growth_parameters, resource_loads
 from wizard.model.names import POOL_LABELS, STORAGE_LABELS
 from wizard.model.text import Text

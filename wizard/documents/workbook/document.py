@@ -11,11 +11,11 @@ from datetime import UTC, datetime, time
 
 from wizard.documents import fonts
 from wizard.documents.blocks import truncate_line
-from wizard.documents.offer.naming import format_document_name
+from wizard.documents.formatting import MAX_NAME_LENGTH, Formatter
 from wizard.documents.offer.source import DocumentSource
-from wizard.documents.package import apply_package_price
+from wizard.documents.offer.titles import format_document_name
+from wizard.documents.package_price import apply_package_price
 from wizard.documents.progress import ProgressCallback, StagedProgress
-from wizard.documents.words import MAX_NAME_LENGTH, Formatter
 from wizard.documents.workbook.backup import write_backup_sheet
 from wizard.documents.workbook.bill import write_bill_sheet
 from wizard.documents.workbook.bill_columns import BillColumn
@@ -26,14 +26,14 @@ from wizard.documents.workbook.drill import write_drill_sheets
 from wizard.documents.workbook.extension import write_extension_sheets
 from wizard.documents.workbook.network import write_network_sheets
 from wizard.documents.workbook.options import OPTION_WIDTHS, write_options_sheet
-from wizard.documents.workbook.running import write_running_costs_sheet
+from wizard.documents.workbook.running_costs import write_running_costs_sheet
 from wizard.documents.workbook.sheets import (
     write_assumptions_sheet,
     write_prices_sheet,
     write_search_sheet,
     write_summary_sheet,
 )
-from wizard.documents.workbook.styles import Workbook, WorkbookWriter
+from wizard.documents.workbook.writer import Workbook, WorkbookWriter
 from wizard.model.offer import Offer
 from wizard.model.text import Language, Text
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from fractions import Fraction
 
-from wizard.documents.drill_words import (
+from wizard.documents.drill_labels import (
     CAUSE_HEADING,
     DOWNTIME_HEADING,
     DRILL_QUESTIONS,
@@ -13,8 +13,8 @@ from wizard.documents.drill_words import (
     REMEDY_HEADING,
     drill_answers,
 )
-from wizard.documents.workbook.plan import HEADER_ROW
-from wizard.documents.workbook.styles import INTEGER_FORMAT, WorkbookWriter
+from wizard.documents.workbook.cell_index import HEADER_ROW
+from wizard.documents.workbook.writer import INTEGER_FORMAT, WorkbookWriter
 from wizard.model.failures import Downtime, Failure
 from wizard.model.text import Text
 from wizard.model.units import GIB

@@ -5,9 +5,9 @@ from __future__ import annotations
 from decimal import Decimal
 
 from wizard.documents.blocks import Paragraph, Table
+from wizard.documents.offer.existing_servers import RUNWAY_HEADINGS, format_runway_end, runway_resource_label
 from wizard.documents.offer.extension import extension_options_chapter
-from wizard.documents.offer.standing import RUNWAY_HEADINGS, format_runway_end, runway_resource_label
-from wizard.documents.workbook.styles import MONEY_FORMAT, WorkbookWriter, Worksheet
+from wizard.documents.workbook.writer import MONEY_FORMAT, WorkbookWriter, Worksheet
 from wizard.model.existing import Extension, ResourceRunway
 from wizard.model.text import Text
 from wizard.model.units import GIB, TIB

@@ -6,7 +6,7 @@ from collections import Counter
 
 from wizard.documents.offer.cabling import cable_cells, cable_runs_by_site
 from wizard.documents.offer.source import DocumentSource
-from wizard.documents.workbook.styles import INPUT_STYLE, INTEGER_FORMAT, WorkbookWriter, cell_ref
+from wizard.documents.workbook.writer import INPUT_STYLE, INTEGER_FORMAT, WorkbookWriter, cell_ref
 from wizard.model.assessment import Network
 from wizard.model.calculation import with_site_prefix
 from wizard.model.names import NETWORK_LABELS

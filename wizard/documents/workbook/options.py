@@ -9,7 +9,7 @@ from wizard.documents.drawings.scene import PALETTE
 from wizard.documents.offer.bill import describe_line, line_kind_label
 from wizard.documents.workbook.bill import BILL_HEADER_ROW, PROTECTION_OPTIONS, BillReferences, write_line_prices
 from wizard.documents.workbook.bill_columns import BillColumn
-from wizard.documents.workbook.styles import WorkbookWriter, Worksheet, cell_ref
+from wizard.documents.workbook.writer import WorkbookWriter, Worksheet, cell_ref
 from wizard.model.offer import OfferLine
 from wizard.model.text import Text
 

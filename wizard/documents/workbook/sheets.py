@@ -10,13 +10,13 @@ from typing import Any
 from wizard.documents.blocks import Cell
 from wizard.documents.drawings.scene import PALETTE
 from wizard.documents.offer.bill import group_title
-from wizard.documents.offer.naming import format_contact
+from wizard.documents.offer.existing_servers import describe_existing_verdict
 from wizard.documents.offer.price import indicative_price_notes, validity_notes
 from wizard.documents.offer.source import STALE_MARK
-from wizard.documents.offer.standing import describe_existing_verdict
+from wizard.documents.offer.titles import format_contact
 from wizard.documents.workbook.bill import BillReferences, gross_total_label, net_total_label
 from wizard.documents.workbook.bill_columns import BillColumn
-from wizard.documents.workbook.styles import INTEGER_FORMAT, WorkbookWriter, Worksheet
+from wizard.documents.workbook.writer import INTEGER_FORMAT, WorkbookWriter, Worksheet
 from wizard.model.names import TOPOLOGY_LABELS, VERDICT_LABELS
 from wizard.model.offer import Offer
 from wizard.model.text import Text

@@ -5,16 +5,16 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from wizard.engine.backup.copies import evaluate_copy_rule
+from wizard.engine.backup.copy_rule import evaluate_copy_rule
 from wizard.engine.backup.datastore import chunk_rate_rule, datastore_usable_bytes, required_special_bytes
+from wizard.engine.backup.datastore_usage import guest_used_bytes, retention_gaps_days
 from wizard.engine.backup.extras import BackupPlan, required_hosted_units
 from wizard.engine.backup.media import REMOVABLE_CAPACITY_FORMULA, cartridges_per_set, disks_per_set
 from wizard.engine.backup.offsite import build_offsite_copy
 from wizard.engine.backup.server import BackupServer, backup_server_cores, backup_server_memory
-from wizard.engine.backup.stored import guest_used_bytes, retention_gaps_days
 from wizard.engine.demand.context import Context
 from wizard.engine.demand.ledger import Ledger
-from wizard.engine.topologies.pairs import inter_site_link
+from wizard.engine.topologies.site_pairs import inter_site_link
 from wizard.model.backup import BackupDesign, ObjectCopy, OffsiteCopy, RemovableCopy, TapeCopy
 from wizard.model.names import short_part_name
 from wizard.model.text import Text

@@ -6,17 +6,17 @@ from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
 from fractions import Fraction
 
+from wizard.engine.backup.datastore_usage import estimate_stored_bytes
 from wizard.engine.backup.media import BackupMedia, choose_backup_media
 from wizard.engine.backup.server import BackupServer, cheapest_backup_server
-from wizard.engine.backup.stored import estimate_stored_bytes
-from wizard.engine.choice.workshop import SearchCache
+from wizard.engine.choice.search_cache import SearchCache
 from wizard.engine.demand.context import Context
 from wizard.engine.demand.formula import BoundFormula, Formula
 from wizard.engine.demand.ledger import Ledger
 from wizard.engine.recovery import RestoreSource
 from wizard.engine.tie_breaker import AuxiliaryMachine
 from wizard.engine.topologies import networks
-from wizard.engine.topologies.kind import NetworkNeed, Shape
+from wizard.engine.topologies.spec import NetworkNeed, Shape
 from wizard.model.backup import BackupRange
 from wizard.model.calculation import Calculation
 from wizard.model.catalogue import HostedBackup, QuorumHost

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from fractions import Fraction
 
-from wizard.engine.backup.copies import copy_rule_violations
+from wizard.engine.backup.copy_rule import copy_rule_violations
 from wizard.engine.backup.extras import AuxiliaryMachines, BackupPlan
 from wizard.engine.candidate import Candidate
 from wizard.engine.demand.context import Context

@@ -7,8 +7,8 @@ from fractions import Fraction
 from typing import Literal
 
 from wizard.engine.backup.datastore import chunk_rate_rule
+from wizard.engine.backup.datastore_usage import guest_used_bytes
 from wizard.engine.backup.server import BackupServer
-from wizard.engine.backup.stored import guest_used_bytes
 from wizard.engine.demand.context import Context
 from wizard.engine.demand.ledger import Ledger
 from wizard.model.backup import OffsiteCopy

@@ -14,13 +14,13 @@ from wizard.engine.backup.datastore import (
 )
 from wizard.engine.backup.media import BackupMedia
 from wizard.engine.choice.platforms import PlatformVariant
-from wizard.engine.choice.workshop import SearchCache
+from wizard.engine.choice.search_cache import SearchCache
 from wizard.engine.compute.memory import MemorySet
 from wizard.engine.demand.context import Context
 from wizard.engine.demand.formula import BoundFormula, Formula
 from wizard.engine.network.cabling import Cabling, CablingPlanner
 from wizard.engine.storage.bays import cheapest_boot_mirror, cheapest_controller, needs_controller
-from wizard.engine.topologies.kind import Fabric, NetworkNeed, Shape, StorageKind
+from wizard.engine.topologies.spec import Fabric, NetworkNeed, Shape, StorageKind
 from wizard.model.catalogue import BootDevice, Controller, Cpu
 from wizard.model.project import Topology
 from wizard.model.text import Text

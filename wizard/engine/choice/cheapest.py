@@ -13,19 +13,19 @@ from dataclasses import dataclass
 from wizard.checkpoint import with_checkpoints
 from wizard.engine.candidate import Candidate
 from wizard.engine.choice.platforms import PlatformVariant
-from wizard.engine.choice.supplies import has_sufficient_power
-from wizard.engine.choice.workshop import SearchCache
+from wizard.engine.choice.power_supplies import has_sufficient_power
+from wizard.engine.choice.search_cache import SearchCache
 from wizard.engine.compute.cores import NodeRequirement, node_requirement
 from wizard.engine.compute.memory import MemorySet
 from wizard.engine.compute.placement import UnplacedGuest
 from wizard.engine.demand.context import Context
 from wizard.engine.network.cabling import Cabling, CablingPlanner, qdevice_cable
-from wizard.engine.storage import floor as storage_floor
+from wizard.engine.storage import lower_bounds as storage_floor
 from wizard.engine.storage import options as storage
 from wizard.engine.storage import rebuild
 from wizard.engine.storage.options import StorageOption
 from wizard.engine.storage.pools import max_platform_bays
-from wizard.engine.topologies.kind import Shape
+from wizard.engine.topologies.spec import Shape
 from wizard.model.catalogue import Cpu
 
 

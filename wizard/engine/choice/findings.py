@@ -7,12 +7,12 @@ from fractions import Fraction
 from typing import TYPE_CHECKING
 
 from wizard.engine.candidate import Candidate
-from wizard.engine.choice.supplies import peak_power_draw
+from wizard.engine.choice.power_supplies import peak_power_draw
 from wizard.engine.compute.memory import larger_memory_sets
 from wizard.engine.demand.context import Context
 from wizard.engine.storage.options import NVME_LANES_RULE
 from wizard.engine.storage.pools import bay_kind_of
-from wizard.engine.topologies.kind import StorageKind
+from wizard.engine.topologies.spec import StorageKind
 from wizard.model.assessment import Finding, Level
 from wizard.model.names import short_part_name
 from wizard.model.text import Text

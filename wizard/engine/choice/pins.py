@@ -8,13 +8,13 @@ from difflib import get_close_matches
 from operator import itemgetter
 
 from wizard.engine.choice.platforms import PlatformVariant
-from wizard.engine.choice.workshop import SearchCache
+from wizard.engine.choice.search_cache import SearchCache
 from wizard.engine.demand.context import Context
 from wizard.engine.storage import options as storage
 from wizard.engine.storage.options import StorageOption
 from wizard.engine.storage.pools import DrivePool, max_platform_bays
-from wizard.engine.topologies.kind import Shape, StorageKind, TopologySpec
 from wizard.engine.topologies.requirements import collect_reasons
+from wizard.engine.topologies.spec import Shape, StorageKind, TopologySpec
 from wizard.model.assessment import Reason
 from wizard.model.catalogue import Catalogue, Cpu, Drive, Part, Platform
 from wizard.model.faults import InputFault

@@ -7,7 +7,7 @@ from dataclasses import dataclass
 
 from wizard.engine.demand.formula import BoundFormula, Formula
 from wizard.engine.demand.horizon import Demand
-from wizard.engine.topologies.kind import Shape, StorageKind
+from wizard.engine.topologies.spec import Shape, StorageKind
 from wizard.model.catalogue import Drive
 
 

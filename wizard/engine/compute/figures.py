@@ -11,7 +11,7 @@ from wizard.engine.compute.placement import UnplacedGuest
 from wizard.engine.demand.context import Context
 from wizard.engine.demand.horizon import Demand
 from wizard.engine.demand.ledger import Ledger
-from wizard.engine.topologies.kind import Shape
+from wizard.engine.topologies.spec import Shape
 from wizard.model.assessment import Compute
 from wizard.model.text import Text
 

@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
 from wizard.engine.candidate import Candidate
-from wizard.engine.compute.apart import anti_affinity_groups
+from wizard.engine.compute.anti_affinity import anti_affinity_groups
 from wizard.engine.demand.context import Context
 from wizard.model.assessment import Finding, Level
 from wizard.model.measured import total_measured_use

@@ -7,7 +7,7 @@ from fractions import Fraction
 from functools import lru_cache
 
 from wizard.engine.demand.formula import BoundFormula, Formula
-from wizard.engine.topologies.kind import StorageKind
+from wizard.engine.topologies.spec import StorageKind
 from wizard.model.catalogue import Catalogue, Cpu, MemoryModule, Platform
 from wizard.model.rulebook import Rulebook
 from wizard.model.units import TB, TIB, ceil_exact

@@ -6,10 +6,10 @@ from fractions import Fraction
 from typing import Any
 
 from wizard.engine.demand.answers import Answers
-from wizard.engine.demand.as_today import availability_from_existing
+from wizard.engine.demand.existing_availability import availability_from_existing
 from wizard.engine.demand.guests import summarise_guests
 from wizard.engine.demand.media import average_write_share, classify_by_medium
-from wizard.engine.demand.use import size_by_usage
+from wizard.engine.demand.usage_sizing import size_by_usage
 from wizard.model.assessment import Assumption
 from wizard.model.measured import total_measured_use
 from wizard.model.money import to_cents

@@ -9,7 +9,7 @@ from dataclasses import dataclass
 from fractions import Fraction
 from operator import attrgetter
 
-from wizard.engine.demand.remembered import EqualityCache
+from wizard.engine.demand.equality_cache import EqualityCache
 from wizard.model.project import GuestGroup
 
 

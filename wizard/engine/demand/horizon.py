@@ -11,7 +11,7 @@ from wizard.engine.demand.formula import Formula
 from wizard.engine.demand.guests import IdenticalGuests, summarise_guests
 from wizard.engine.demand.ledger import Ledger
 from wizard.engine.demand.media import average_write_share, classify_by_medium
-from wizard.engine.demand.use import VCPUS_PER_CORE_FORMULA
+from wizard.engine.demand.usage_sizing import VCPUS_PER_CORE_FORMULA
 from wizard.model.assessment import DemandSummary, LargestGuest
 from wizard.model.calculation import traced_input
 from wizard.model.measured import total_measured_use

@@ -5,8 +5,8 @@ from __future__ import annotations
 from dataclasses import dataclass
 from fractions import Fraction
 
+from wizard.engine.demand.equality_cache import EqualityCache
 from wizard.engine.demand.guests import GuestSummary
-from wizard.engine.demand.remembered import EqualityCache
 from wizard.model.project import GuestGroup
 from wizard.model.rulebook import Rulebook
 from wizard.model.units import percent_to_share

@@ -9,16 +9,16 @@ from itertools import combinations
 from typing import Any
 
 from wizard.engine.demand.ledger import Ledger
-from wizard.engine.drill.copies import recovery_time
-from wizard.engine.drill.odds import (
+from wizard.engine.drill.explanation import join_sentences
+from wizard.engine.drill.outcome import ClusterSimulator
+from wizard.engine.drill.pool_state import recovery_time
+from wizard.engine.drill.unavailability import (
     COMMON_CAUSE,
     MINUTES_PER_YEAR,
     UNAVAILABILITY,
     any_down_formula,
     excess_failures_formula,
 )
-from wizard.engine.drill.outcome import ClusterSimulator
-from wizard.engine.drill.words import join_sentences
 from wizard.model.calculation import FormulaInputs
 from wizard.model.failures import Cause, Downtime, Minutes
 from wizard.model.names import ENDPOINT_LABELS, POOL_LABELS

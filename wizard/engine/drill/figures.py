@@ -8,9 +8,9 @@ from fractions import Fraction
 
 from wizard.engine.demand.formula import BoundFormula
 from wizard.engine.demand.ledger import Ledger
-from wizard.engine.drill.copies import pool_fill, recovery_time
+from wizard.engine.drill.cluster_model import ClusterModel
 from wizard.engine.drill.outcome import FailureOutcome
-from wizard.engine.drill.plant import ClusterModel
+from wizard.engine.drill.pool_state import pool_fill, recovery_time
 from wizard.engine.topologies.restart import GUEST_STARTS_FORMULA
 from wizard.model.text import Text
 from wizard.model.units import SECONDS_PER_MINUTE, percent_to_share

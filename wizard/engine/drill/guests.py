@@ -14,7 +14,7 @@ from typing import Literal, NamedTuple
 from wizard.checkpoint import with_checkpoints
 from wizard.engine.demand.horizon import is_restarted_by_ha
 from wizard.engine.demand.media import classify_by_medium
-from wizard.engine.drill.plant import ClusterModel, DeviceKeys
+from wizard.engine.drill.cluster_model import ClusterModel, DeviceKeys
 
 DownReason = Literal["planned", "gives-way", "no-room", "no-replica", "stuck"]
 

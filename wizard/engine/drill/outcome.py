@@ -8,10 +8,10 @@ from functools import cached_property, lru_cache
 
 from wizard.checkpoint import checkpoint
 from wizard.engine.compute.placement import GuestSet, PlacementCache
-from wizard.engine.drill.copies import PoolState, pool_states, recovers_automatically
+from wizard.engine.drill.cluster_model import ClusterModel, DeviceKeys, pair_keys
+from wizard.engine.drill.connectivity import ClusterNetworks, Connectivity
 from wizard.engine.drill.guests import FailoverResult, GuestPlacement
-from wizard.engine.drill.plant import ClusterModel, DeviceKeys, pair_keys
-from wizard.engine.drill.reach import ClusterNetworks, Connectivity
+from wizard.engine.drill.pool_state import PoolState, pool_states, recovers_automatically
 from wizard.model.failures import SERVICE_STATE_LABELS, DeviceKind, ServiceState
 
 

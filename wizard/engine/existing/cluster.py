@@ -16,7 +16,7 @@ from wizard.engine.demand.horizon import Demand
 from wizard.engine.existing.drives import PLACEHOLDER_DRIVES, drive_sizes, local_pool_bytes, pool_usable_bytes
 from wizard.engine.storage.iops import ceph_seconds_per_io
 from wizard.engine.storage.options import context_for_medium, demand_by_medium
-from wizard.engine.topologies.kind import Fabric, NetworkNeed, Shape, StorageKind
+from wizard.engine.topologies.spec import Fabric, NetworkNeed, Shape, StorageKind
 from wizard.model.assessment import Reason
 from wizard.model.existing import Shortfall
 from wizard.model.names import NETWORK_LABELS

@@ -6,8 +6,8 @@ from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, replace
 
 from wizard.engine.existing.cluster import ExistingCluster, server_threads
-from wizard.engine.topologies.kind import Fabric, StorageKind
 from wizard.engine.topologies.requirements import best_existing_storage
+from wizard.engine.topologies.spec import Fabric, StorageKind
 from wizard.model.assessment import Finding, Level
 from wizard.model.names import TOPOLOGY_LABELS, join_texts
 from wizard.model.project import Topology

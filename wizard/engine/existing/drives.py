@@ -11,7 +11,7 @@ from wizard.engine.capacity import ceph, lvm, zfs
 from wizard.engine.demand.context import Context
 from wizard.engine.storage.options import replica_factor
 from wizard.engine.storage.pools import StorageMedium
-from wizard.engine.topologies.kind import Shape, StorageKind
+from wizard.engine.topologies.spec import Shape, StorageKind
 from wizard.model.catalogue import Drive
 from wizard.model.layout import CephCapacity, CephHost, CephLayout, ReplicatedPool
 from wizard.model.project import Server

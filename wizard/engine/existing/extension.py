@@ -13,17 +13,17 @@ from wizard.engine.backup.extras import BackupPlan
 from wizard.engine.backup.findings import check_backup
 from wizard.engine.bill import BillItem
 from wizard.engine.checks import sort_by_severity
-from wizard.engine.choice.workshop import cheapest_subscription
+from wizard.engine.choice.search_cache import cheapest_subscription
 from wizard.engine.companion_products import companion_items
 from wizard.engine.demand.context import Context
 from wizard.engine.demand.ledger import Ledger
 from wizard.engine.design import backup_node_sets
 from wizard.engine.existing.compatibility import check_compatibility
+from wizard.engine.existing.dedicated_networks import NetworkedPlan, add_dedicated_networks, check_omitted_networks
 from wizard.engine.existing.findings import check_omitted_items, check_server_assumptions, check_upgrade_prerequisites
-from wizard.engine.existing.lasting import resource_runways, runway_end_date, runway_months
-from wizard.engine.existing.own_networks import NetworkedPlan, add_dedicated_networks, check_omitted_networks
 from wizard.engine.existing.parts import ON_REQUEST_PREFIX
 from wizard.engine.existing.plan import ExtensionPlan
+from wizard.engine.existing.runway import resource_runways, runway_end_date, runway_months
 from wizard.engine.power import estimate_power
 from wizard.engine.pricing import total_bill
 from wizard.model.assessment import BillLine

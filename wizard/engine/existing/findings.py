@@ -13,8 +13,8 @@ from wizard.engine.existing.drives import PLACEHOLDER_DRIVES, drive_sizes, exist
 from wizard.engine.existing.parts import DEFAULT_MEMORY_TYPE
 from wizard.engine.existing.plan import ExtensionPlan, SlotKind
 from wizard.engine.storage.findings import check_shared_lvm
-from wizard.engine.topologies.kind import StorageKind
 from wizard.engine.topologies.requirements import best_existing_storage
+from wizard.engine.topologies.spec import StorageKind
 from wizard.model.assessment import Finding, Level
 from wizard.model.catalogue import Array
 from wizard.model.project import Existing

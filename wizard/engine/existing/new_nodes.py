@@ -14,7 +14,7 @@ from wizard.engine.compute.memory import MemorySet
 from wizard.engine.existing.plan import ExtensionPlan
 from wizard.engine.storage.bays import cheapest_boot_mirror, cheapest_controller
 from wizard.engine.storage.pools import bay_kind_of
-from wizard.engine.topologies.kind import StorageKind
+from wizard.engine.topologies.spec import StorageKind
 from wizard.model.assessment import DriveSet, NodeSet
 from wizard.model.catalogue import Adapter, Cpu, Drive
 from wizard.model.names import short_part_name

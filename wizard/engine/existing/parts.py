@@ -14,7 +14,7 @@ from wizard.engine.existing.cluster import storage_shortfall
 from wizard.engine.existing.drives import PLACEHOLDER_DRIVES, drive_sizes, usable_bytes_upper_bound
 from wizard.engine.existing.plan import ExtensionPlan
 from wizard.engine.storage.pools import StorageMedium, min_guest_drives
-from wizard.engine.topologies.kind import StorageKind
+from wizard.engine.topologies.spec import StorageKind
 from wizard.model.catalogue import Drive, MemoryModule
 from wizard.model.project import ServerDrives
 from wizard.model.text import Text

@@ -12,7 +12,7 @@ from wizard.engine import bill as billing
 from wizard.engine.backup.extras import choose_quorum_host
 from wizard.engine.choice.pins import pinned_shapes
 from wizard.engine.choice.platforms import INFEASIBLE_CENTS
-from wizard.engine.choice.workshop import SearchCache
+from wizard.engine.choice.search_cache import SearchCache
 from wizard.engine.demand.context import Context
 from wizard.engine.design import machine_node_set, qdevice_node_sets
 from wizard.engine.existing.cluster import ExistingCluster
@@ -25,10 +25,10 @@ from wizard.engine.recovery import meets_rto
 from wizard.engine.storage.arrays import attach_external_storage
 from wizard.engine.tie_breaker import cheapest_tie_breaker
 from wizard.engine.topologies import TOPOLOGY_SPECS
-from wizard.engine.topologies.kind import Shape, StorageKind, TopologySpec
-from wizard.engine.topologies.pairs import tie_breaker_site
 from wizard.engine.topologies.racks import distribute_over_racks
 from wizard.engine.topologies.requirements import check_storage_suitable, existing_usable_bytes
+from wizard.engine.topologies.site_pairs import tie_breaker_site
+from wizard.engine.topologies.spec import Shape, StorageKind, TopologySpec
 from wizard.model.existing import TopologyTrial
 from wizard.model.project import Existing, ExtensionKind, Server, Topology
 from wizard.model.text import Text

@@ -12,7 +12,7 @@ from itertools import islice
 from wizard.engine.backup.extras import plan_backup
 from wizard.engine.checks import sort_by_severity
 from wizard.engine.choice.platforms import INFEASIBLE_CENTS
-from wizard.engine.choice.workshop import SearchCache
+from wizard.engine.choice.search_cache import SearchCache
 from wizard.engine.demand.context import Context
 from wizard.engine.demand.ledger import Ledger
 from wizard.engine.existing.cluster import ExistingCluster, describe_shortfall
@@ -20,12 +20,12 @@ from wizard.engine.existing.compatibility import check_compatibility
 from wizard.engine.existing.conditions import qualify_answer
 from wizard.engine.existing.extension import ExtensionContext, build_extension
 from wizard.engine.existing.findings import check_server_assumptions
-from wizard.engine.existing.lasting import cluster_after_months, resource_runways, runway_end_date, runway_months
 from wizard.engine.existing.plan import ExtensionPlan
 from wizard.engine.existing.rebuild import rebuild_reason
+from wizard.engine.existing.runway import cluster_after_months, resource_runways, runway_end_date, runway_months
 from wizard.engine.existing.search import ExtensionSearch
 from wizard.engine.fleet.sites import build_site_context, guests_by_site
-from wizard.engine.topologies.kind import StorageKind
+from wizard.engine.topologies.spec import StorageKind
 from wizard.model.assessment import Finding, Level
 from wizard.model.catalogue import Catalogue
 from wizard.model.existing import ExistingAssessment, Extension, Shortfall, TopologyTrial

@@ -8,7 +8,7 @@ from fractions import Fraction
 
 from wizard.engine.bill import BillItem
 from wizard.engine.existing.plan import ExtensionPlan
-from wizard.engine.topologies.kind import Fabric, NetworkNeed
+from wizard.engine.topologies.spec import Fabric, NetworkNeed
 from wizard.model.catalogue import Adapter, Catalogue
 from wizard.model.names import NETWORK_LABELS, join_labels
 from wizard.model.project import ServerPorts

@@ -14,10 +14,10 @@ from wizard.engine.backup.findings import check_backup
 from wizard.engine.backup.offsite import offsite_link_mbps
 from wizard.engine.checks import sort_by_severity
 from wizard.engine.choice.ranking import judge_topology, rank_by_price
-from wizard.engine.choice.workshop import SearchCache
+from wizard.engine.choice.search_cache import SearchCache
 from wizard.engine.companion_products import check_companion_products, companion_items
 from wizard.engine.compute.figures import ALL_PLACED, HA_PLACED
-from wizard.engine.compute.moving import check_migration_obstacles
+from wizard.engine.compute.migration import check_migration_obstacles
 from wizard.engine.demand.answers import Answers
 from wizard.engine.demand.context import Context
 from wizard.engine.demand.horizon import project_demand
@@ -26,7 +26,7 @@ from wizard.engine.design import backup_node_sets, qdevice_node_sets
 from wizard.engine.fleet.findings import check_fleet, merge_site_findings
 from wizard.engine.network.links import diagram_links
 from wizard.engine.network.patching import backup_cable_runs, qdevice_cable_runs, renumber_runs
-from wizard.engine.network.plugs import check_cable_runs
+from wizard.engine.network.port_findings import check_cable_runs
 from wizard.engine.power import estimate_power
 from wizard.engine.pricing import total_bill
 from wizard.engine.sizing import SizedTopology, size_expansion, size_new_cluster

@@ -17,7 +17,7 @@ from wizard.engine.network.switching import (
     cheapest_cable,
     uses_existing_switches,
 )
-from wizard.engine.topologies.kind import Fabric, NetworkNeed, Shape
+from wizard.engine.topologies.spec import Fabric, NetworkNeed, Shape
 from wizard.model.catalogue import Adapter, Cable, Catalogue, Connector
 from wizard.model.text import Text
 from wizard.model.units import floor_exact

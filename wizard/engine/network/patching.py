@@ -12,7 +12,7 @@ from typing import TYPE_CHECKING
 
 from wizard.engine.candidate import Candidate
 from wizard.engine.demand.context import Context
-from wizard.engine.demand.remembered import EqualityCache
+from wizard.engine.demand.equality_cache import EqualityCache
 from wizard.engine.network.cabling import (
     BMC_NETWORK,
     PEER_NETWORK,
@@ -24,8 +24,8 @@ from wizard.engine.network.cabling import (
     uplink_network_name,
 )
 from wizard.engine.network.switching import PortClass, SwitchStack, cheapest_cable
-from wizard.engine.topologies.kind import Fabric, NetworkNeed, Shape
-from wizard.engine.topologies.pairs import tie_breaker_site
+from wizard.engine.topologies.site_pairs import tie_breaker_site
+from wizard.engine.topologies.spec import Fabric, NetworkNeed, Shape
 from wizard.model.cabling import CableRun, PortEnd
 from wizard.model.catalogue import Catalogue
 from wizard.model.names import short_part_name

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from dataclasses import dataclass
 
-from wizard.engine.topologies.kind import Fabric, NetworkNeed, Shape
+from wizard.engine.topologies.spec import Fabric, NetworkNeed, Shape
 from wizard.model.catalogue import Cable, Catalogue, Connector, Switch
 from wizard.model.rulebook import Rulebook
 

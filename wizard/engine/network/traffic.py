@@ -14,9 +14,9 @@ from wizard.engine.demand.ledger import Ledger
 from wizard.engine.storage import rebuild
 from wizard.engine.storage.options import context_for_medium
 from wizard.engine.storage.pools import DrivePool
-from wizard.engine.topologies.kind import Fabric, NetworkNeed, Shape, StorageKind
-from wizard.engine.topologies.pairs import inter_site_link
 from wizard.engine.topologies.requirements import best_existing_storage
+from wizard.engine.topologies.site_pairs import inter_site_link
+from wizard.engine.topologies.spec import Fabric, NetworkNeed, Shape, StorageKind
 from wizard.model.assessment import Finding, Level, Traffic
 from wizard.model.calculation import ExactFigure, WholeFigure
 from wizard.model.names import short_part_name

@@ -13,8 +13,8 @@ from wizard.engine.demand.context import Context
 from wizard.engine.storage.options import context_for_medium, demand_by_medium
 from wizard.engine.storage.pools import DrivePool, PoolRequest, StorageMedium, raid_pools
 from wizard.engine.topologies import networks
-from wizard.engine.topologies.kind import Shape, StorageKind
 from wizard.engine.topologies.requirements import best_existing_storage, collect_reasons, unused_storage_reason
+from wizard.engine.topologies.spec import Shape, StorageKind
 from wizard.model.assessment import Reason
 from wizard.model.catalogue import Array
 from wizard.model.project import Topology

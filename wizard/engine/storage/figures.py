@@ -18,8 +18,8 @@ from wizard.engine.storage.arrays import ARRAY_SHAPE, PopulatedArray
 from wizard.engine.storage.hard_disks import check_hard_disk_pool
 from wizard.engine.storage.iops import ceph_seconds_per_io, local_seconds_per_io
 from wizard.engine.storage.pools import DrivePool
-from wizard.engine.topologies.kind import Shape, StorageKind
 from wizard.engine.topologies.requirements import best_existing_storage
+from wizard.engine.topologies.spec import Shape, StorageKind
 from wizard.model.assessment import DriveSet, Finding, Storage, StorageSystem
 from wizard.model.calculation import Calculation, WholeFigure, rename_provenance
 from wizard.model.failures import DriveGroups

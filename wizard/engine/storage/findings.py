@@ -8,8 +8,8 @@ from typing import TYPE_CHECKING
 from wizard.engine.candidate import Candidate
 from wizard.engine.capacity.external import BLOCK_KINDS
 from wizard.engine.demand.context import Context
-from wizard.engine.topologies.kind import Fabric, StorageKind
 from wizard.engine.topologies.requirements import best_existing_storage, unused_storage_reason
+from wizard.engine.topologies.spec import Fabric, StorageKind
 from wizard.model.assessment import Finding, Level
 from wizard.model.names import POOL_LABELS, abbreviate_names, short_part_name
 from wizard.model.project import ExternalStorage

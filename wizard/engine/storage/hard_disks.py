@@ -9,7 +9,7 @@ from wizard.engine.demand.context import Context
 from wizard.engine.demand.formula import Formula
 from wizard.engine.demand.ledger import Ledger
 from wizard.engine.storage.pools import DrivePool
-from wizard.engine.topologies.kind import StorageKind
+from wizard.engine.topologies.spec import StorageKind
 from wizard.model.assessment import Finding, Level
 from wizard.model.text import Text
 from wizard.model.units import SECONDS_PER_HOUR

@@ -8,7 +8,7 @@ from wizard.engine.capacity import lvm
 from wizard.engine.compute.cores import osd_kind
 from wizard.engine.demand.context import Context
 from wizard.engine.demand.formula import BoundFormula, Formula
-from wizard.engine.topologies.kind import Shape
+from wizard.engine.topologies.spec import Shape
 from wizard.model.catalogue import Drive
 from wizard.model.rulebook import Rulebook
 from wizard.model.units import ceil_exact

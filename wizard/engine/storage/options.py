@@ -17,7 +17,7 @@ from wizard.engine.demand.horizon import StorageDemand
 from wizard.engine.storage.bays import cheapest_controller, choose_boot_device, needs_controller
 from wizard.engine.storage.iops import raid_effective_writers
 from wizard.engine.storage.pools import BayKind, DrivePool, PoolRequest, StorageMedium, smallest_pools
-from wizard.engine.topologies.kind import Shape, StorageKind
+from wizard.engine.topologies.spec import Shape, StorageKind
 from wizard.model.catalogue import BootDevice, Controller, Cpu, Drive
 from wizard.model.rulebook import Rulebook
 from wizard.model.units import MB, ceil_exact, floor_exact

@@ -19,7 +19,7 @@ from wizard.engine.storage.iops import (
     raid_effective_writers,
 )
 from wizard.engine.storage.rebuild import min_osds_for_rebuild
-from wizard.engine.topologies.kind import Shape, StorageKind
+from wizard.engine.topologies.spec import Shape, StorageKind
 from wizard.model.catalogue import Catalogue, Drive, DriveForm, Interface
 from wizard.model.rulebook import Rulebook
 from wizard.model.units import ceil_exact, find_smallest

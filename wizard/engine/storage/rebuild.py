@@ -8,7 +8,7 @@ from fractions import Fraction
 from wizard.engine.compute.cores import osd_kind
 from wizard.engine.demand.context import Context
 from wizard.engine.demand.formula import BoundFormula, Formula
-from wizard.engine.topologies.kind import Shape, StorageKind
+from wizard.engine.topologies.spec import Shape, StorageKind
 from wizard.model.assessment import Reason
 from wizard.model.catalogue import Drive
 from wizard.model.text import Text

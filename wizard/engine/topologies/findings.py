@@ -7,10 +7,10 @@ from typing import TYPE_CHECKING
 
 from wizard.engine.candidate import Candidate
 from wizard.engine.demand.context import Context
-from wizard.engine.topologies.kind import StorageKind
-from wizard.engine.topologies.pairs import all_site_pairs, data_site_pairs
 from wizard.engine.topologies.quorum import new_membership_seconds
 from wizard.engine.topologies.quorum import required_monitors as monitors_of
+from wizard.engine.topologies.site_pairs import all_site_pairs, data_site_pairs
+from wizard.engine.topologies.spec import StorageKind
 from wizard.model.assessment import Finding, Level
 from wizard.model.project import Topology
 from wizard.model.text import Text

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from wizard.engine.demand.context import Context
-from wizard.engine.topologies.kind import Fabric, NetworkNeed
+from wizard.engine.topologies.spec import Fabric, NetworkNeed
 from wizard.model.catalogue import Array, Connector, Medium
 from wizard.model.names import STORAGE_LABELS
 from wizard.model.project import ExternalStorage

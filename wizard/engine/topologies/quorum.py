@@ -6,7 +6,7 @@ from fractions import Fraction
 
 from wizard.engine.demand.formula import BoundFormula, Formula
 from wizard.engine.demand.ledger import Ledger
-from wizard.engine.topologies.kind import Shape, StorageKind
+from wizard.engine.topologies.spec import Shape, StorageKind
 from wizard.model.assessment import Quorum
 from wizard.model.rulebook import Rulebook
 from wizard.model.text import Text

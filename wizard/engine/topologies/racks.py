@@ -6,8 +6,8 @@ from collections.abc import Iterable, Iterator
 from dataclasses import replace
 
 from wizard.engine.demand.context import Context
-from wizard.engine.topologies.kind import Shape, StorageKind
 from wizard.engine.topologies.requirements import best_existing_storage
+from wizard.engine.topologies.spec import Shape, StorageKind
 from wizard.model.assessment import Reason
 from wizard.model.text import Text
 

@@ -6,7 +6,6 @@ from collections.abc import Iterable
 
 from wizard.engine.demand.context import Context
 from wizard.engine.topologies import networks
-from wizard.engine.topologies.kind import Fabric, Shape, StorageKind, TopologySpec
 from wizard.engine.topologies.quorum import min_cluster_nodes, needs_qdevice
 from wizard.engine.topologies.replication import min_data_loss_minutes, replication_interval_minutes, transfer_minutes
 from wizard.engine.topologies.requirements import (
@@ -16,6 +15,7 @@ from wizard.engine.topologies.requirements import (
     check_single_site,
     collect_reasons,
 )
+from wizard.engine.topologies.spec import Fabric, Shape, StorageKind, TopologySpec
 from wizard.model.assessment import Reason
 from wizard.model.project import Topology
 from wizard.model.text import Text

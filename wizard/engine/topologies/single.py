@@ -6,7 +6,6 @@ from collections.abc import Callable, Iterable
 
 from wizard.engine.demand.context import Context
 from wizard.engine.topologies import networks
-from wizard.engine.topologies.kind import Fabric, Shape, StorageKind, TopologySpec
 from wizard.engine.topologies.requirements import (
     check_backup_meets_rpo,
     check_drive_failures,
@@ -15,6 +14,7 @@ from wizard.engine.topologies.requirements import (
     check_single_site,
     collect_reasons,
 )
+from wizard.engine.topologies.spec import Fabric, Shape, StorageKind, TopologySpec
 from wizard.model.assessment import Reason
 from wizard.model.project import Topology
 

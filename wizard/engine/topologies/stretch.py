@@ -6,9 +6,9 @@ from collections.abc import Iterable
 
 from wizard.engine.demand.context import Context
 from wizard.engine.topologies import networks
-from wizard.engine.topologies.kind import Fabric, Shape, StorageKind, TopologySpec
-from wizard.engine.topologies.pairs import data_site_pairs, inter_site_link, witness_site_pairs
 from wizard.engine.topologies.requirements import check_failover_time, check_node_limit, collect_reasons
+from wizard.engine.topologies.site_pairs import data_site_pairs, inter_site_link, witness_site_pairs
+from wizard.engine.topologies.spec import Fabric, Shape, StorageKind, TopologySpec
 from wizard.model.assessment import Reason
 from wizard.model.project import Topology
 from wizard.model.text import Text

@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from decimal import Decimal
 
 from wizard.checkpoint import with_checkpoints
-from wizard.documents.offer.everyday import PriceRange, price_range
+from wizard.documents.offer.plain_language import PriceRange, price_range
 from wizard.flow.guided.questions import (
     AnswerOption,
     SurveyQuestion,

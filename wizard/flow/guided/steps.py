@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, TypeVar
 
 from pydantic import BaseModel
 
-from wizard.engine.demand.remembered import EqualityCache
+from wizard.engine.demand.equality_cache import EqualityCache
 from wizard.flow.results.outcome import budget_shortfall, offered_solution, offered_solution_name
 from wizard.model.project import GuestGroup, Keep, Project, Workload
 from wizard.model.text import Text

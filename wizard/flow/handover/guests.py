@@ -6,8 +6,8 @@ from collections import Counter
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
+from wizard.engine.drill.cluster_model import ClusterModel
 from wizard.engine.drill.guests import GuestPlacement
-from wizard.engine.drill.plant import ClusterModel
 from wizard.model.backup import BackupDesign
 from wizard.model.handover import Guest, Installation, Machine, Pool, Target
 from wizard.model.project import GuestGroup

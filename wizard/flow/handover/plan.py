@@ -10,7 +10,7 @@ from typing import Final
 from wizard.engine.demand.defaults import resolve_answers
 from wizard.engine.demand.horizon import project_demand
 from wizard.engine.demand.ledger import Ledger
-from wizard.engine.drill.plant import ClusterModel
+from wizard.engine.drill.cluster_model import ClusterModel
 from wizard.flow.handover.addresses import GENERAL_GROUP, AddressAllocator, validate_entry
 from wizard.flow.handover.guests import place_guests, plan_backup_targets, plan_pools
 from wizard.flow.handover.machines import MachinePlanner

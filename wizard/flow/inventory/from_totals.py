@@ -9,7 +9,7 @@ from typing import Final
 
 from pydantic import ValidationError
 
-from wizard.flow.guided.programs import assumed_application_names
+from wizard.flow.guided.applications import assumed_application_names
 from wizard.flow.guided.questions import load_questionnaire
 from wizard.flow.project.answers import validated_copy
 from wizard.model.faults import InputFault

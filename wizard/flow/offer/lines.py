@@ -7,7 +7,7 @@ from dataclasses import dataclass, replace
 from datetime import date
 from decimal import Decimal
 
-from wizard.engine.demand.remembered import EqualityCache
+from wizard.engine.demand.equality_cache import EqualityCache
 from wizard.flow.offer.hardware_edits import describe_purpose
 from wizard.flow.offer.position_numbers import assign_position_numbers
 from wizard.model.article import Article

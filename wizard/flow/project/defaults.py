@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 
 from wizard.engine.demand.defaults import resolve_answers
-from wizard.engine.demand.remembered import EqualityCache
+from wizard.engine.demand.equality_cache import EqualityCache
 from wizard.model.project import Availability, Backup, GuestGroup, Keep, Measured, Project, Workload
 from wizard.model.rulebook import Rulebook
 from wizard.model.units import GIB

@@ -6,8 +6,8 @@ from dataclasses import replace
 
 from wizard.engine.demand.answers import Answers
 from wizard.engine.demand.defaults import resolve_answers
-from wizard.engine.demand.remembered import EqualityCache
-from wizard.engine.drill.play import FailureDrill as FailureDrill
+from wizard.engine.demand.equality_cache import EqualityCache
+from wizard.engine.drill.simulation import FailureDrill as FailureDrill
 from wizard.model.assessment import Assessment, Design
 from wizard.model.failures import NO_DRILL_NOTICE as NO_DRILL_NOTICE
 from wizard.model.offer import Offer

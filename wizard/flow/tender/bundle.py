@@ -23,7 +23,7 @@ from wizard.documents.offer.document import offer_document
 from wizard.documents.offer.drill import DRILL_ANCHOR
 from wizard.documents.offer.technical_data import technical_data_anchor
 from wizard.documents.pdf.document import render_pdf
-from wizard.documents.pdf.places import chapter_pages
+from wizard.documents.pdf.page_numbers import chapter_pages
 from wizard.documents.workbook.document import workbook
 from wizard.flow.export.preparing import build_full_offer
 from wizard.flow.offer.positions import change_terms

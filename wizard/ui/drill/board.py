@@ -14,7 +14,7 @@ from wizard.documents.drawings.lines import LineStyle, network_styles
 from wizard.model.failures import Device, Failure, NodeGuests
 from wizard.ui import theme
 from wizard.ui.drill.layout import CLICK_TOLERANCE, INSET, BoardLayout, PlacedDevice
-from wizard.ui.runtime.guarding import guard_exceptions
+from wizard.ui.runtime.exception_guard import guard_exceptions
 from wizard.ui.text.i18n import escape_tooltip, localise, tr
 from wizard.ui.widgets.base import set_checked_silently
 from wizard.ui.widgets.scroll import ScrollArea

@@ -16,8 +16,8 @@ from typing import Final, Literal
 from PySide6.QtCore import QPoint, QRect
 from PySide6.QtGui import QPolygon
 
-from wizard.documents.drawings.plan import build_topology_graph
-from wizard.documents.words import Formatter
+from wizard.documents.drawings.topology_graph import build_topology_graph
+from wizard.documents.formatting import Formatter
 from wizard.model.assessment import Design
 from wizard.model.cabling import CableRun, PortEnd
 from wizard.model.failures import Device

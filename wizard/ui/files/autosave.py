@@ -28,7 +28,7 @@ from wizard.persistence.recovery import (
 from wizard.ui.runtime.worker import Worker, WorkResult
 from wizard.ui.state.services import error_lines
 from wizard.ui.state.session import Session
-from wizard.ui.state.undoing import InputDraft
+from wizard.ui.state.undo import InputDraft
 from wizard.ui.text import i18n
 from wizard.ui.text.i18n import localise
 

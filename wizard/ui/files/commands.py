@@ -12,7 +12,7 @@ from PySide6.QtCore import QObject, Signal
 from PySide6.QtWidgets import QWidget
 
 from wizard.flow.guided.steps import StepId, new_project
-from wizard.flow.inventory.dropping import preview_drop
+from wizard.flow.inventory.file_drop import preview_drop
 from wizard.flow.project.answers import validated_copy
 from wizard.model.faults import FileFault, InputFault
 from wizard.model.text import Text

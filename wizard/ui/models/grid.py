@@ -10,7 +10,7 @@ from PySide6.QtCore import QAbstractTableModel, QModelIndex, QObject, QPersisten
 
 from wizard.model.text import Text
 from wizard.ui import theme
-from wizard.ui.state.undoing import InputDraft
+from wizard.ui.state.undo import InputDraft
 from wizard.ui.text.i18n import escape_tooltip, localise
 
 AnyModelIndex = QModelIndex | QPersistentModelIndex

@@ -17,7 +17,7 @@ from wizard.ui.models.columns import EditableColumn
 from wizard.ui.models.grid import AnyModelIndex, BaseTableModel, draft_role_data
 from wizard.ui.models.row_texts import RowTextCache
 from wizard.ui.state.session import Session
-from wizard.ui.state.undoing import InputDraft
+from wizard.ui.state.undo import InputDraft
 from wizard.ui.text import i18n
 from wizard.ui.text.i18n import escape_tooltip
 from wizard.ui.text.parsers import INPUT_ERRORS, describe_input_error

@@ -8,11 +8,11 @@ from typing import Final
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QHBoxLayout, QWidget
 
-from wizard.documents.words import Formatter
+from wizard.documents.formatting import Formatter
 from wizard.model.names import BILL_GROUP_LABELS, SHORT_POSITION_KIND_LABELS
 from wizard.model.offer import BillGroup, Offer
 from wizard.model.text import Text
-from wizard.ui.offering.positions import OfferItemsEditor
+from wizard.ui.offering.items import OfferItemsEditor
 from wizard.ui.offering.tab import DisplayedOffer, OfferTab
 from wizard.ui.text.i18n import tr
 from wizard.ui.widgets.base import Card, create_label

@@ -7,13 +7,13 @@ from decimal import Decimal
 
 from PySide6.QtWidgets import QWidget
 
-from wizard.documents.words import Formatter
+from wizard.documents.formatting import Formatter
 from wizard.flow.project.answers import with_answer
 from wizard.model.offer import Costing, LineCost
 from wizard.model.project import Project
 from wizard.model.text import Text
 from wizard.ui.models.records import RecordColumn as RecordColumn
-from wizard.ui.offering.by_heading import SectionTermsPanel
+from wizard.ui.offering.section_terms import SectionTermsPanel
 from wizard.ui.offering.tab import DisplayedOffer, OfferTab
 from wizard.ui.text import i18n
 from wizard.ui.text.i18n import localise as render_text

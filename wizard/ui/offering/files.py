@@ -19,20 +19,20 @@ from wizard.documents.offer.editions import (
     Edition,
 )
 from wizard.documents.signing import can_sign
+from wizard.flow.document_defaults import resolve_column_layout, resolve_edition, save_column_layout, save_edition
 from wizard.flow.ordering import FILE_KINDS, FileKind
-from wizard.flow.readers import resolve_column_layout, resolve_edition, save_column_layout, save_edition
 from wizard.model.faults import Fault
 from wizard.model.text import Text
-from wizard.ui.offering.sending import RevisionsCard
+from wizard.ui.offering.revisions import RevisionsCard
 from wizard.ui.offering.tab import DisplayedOffer, OfferTab
 from wizard.ui.state.session import Session
 from wizard.ui.text.i18n import localise as render_text
 from wizard.ui.text.i18n import tr
 from wizard.ui.widgets.base import Card, ComboBox, clear_layout, create_button, create_label, set_checked_silently
 from wizard.ui.widgets.busy import DeferredProgressBar
+from wizard.ui.widgets.collapsible import CollapsibleSection
 from wizard.ui.widgets.fields.form import FieldGrid
 from wizard.ui.widgets.fields.labelled import LabelledControl
-from wizard.ui.widgets.fold import CollapsibleSection
 from wizard.ui.widgets.saved_files import SavedFilesNotice
 
 _ATTACH_OPTIONS: Final[tuple[tuple[bool, Text], ...]] = (

@@ -7,7 +7,7 @@ from dataclasses import dataclass
 
 from PySide6.QtWidgets import QVBoxLayout, QWidget
 
-from wizard.documents.words import Formatter
+from wizard.documents.formatting import Formatter
 from wizard.model.offer import Offer
 from wizard.model.text import Text
 from wizard.ui.runtime.scheduler import WorkSteps

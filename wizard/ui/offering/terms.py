@@ -10,14 +10,14 @@ from PySide6.QtWidgets import QWidget
 from wizard.flow.offers import offer_defaults
 from wizard.model.names import OFFER_MODE_LABELS
 from wizard.model.text import Text
-from wizard.ui.offering.by_heading import SectionTermsPanel
 from wizard.ui.offering.currency import CurrencyField
+from wizard.ui.offering.section_terms import SectionTermsPanel
 from wizard.ui.offering.tab import DisplayedOffer, OfferTab
 from wizard.ui.runtime.scheduler import WorkSteps
 from wizard.ui.text import i18n
 from wizard.ui.text.i18n import tr
 from wizard.ui.text.parsers import DateCodec, DecimalCodec, NumberCodec, TextCodec
-from wizard.ui.text.particulars import ADDRESS_LABEL, CONDITION_LABELS, CONTACT_LABELS, TAX_NUMBER_LABEL
+from wizard.ui.text.vendor_labels import ADDRESS_LABEL, CONDITION_LABELS, CONTACT_LABELS, TAX_NUMBER_LABEL
 from wizard.ui.widgets.base import Card, create_label
 from wizard.ui.widgets.fields.address import AddressField
 from wizard.ui.widgets.fields.form import CheckField, ChoiceField, FieldGrid, LineField, create_language_field

@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QHBoxLayout, QVBoxLayout, QWidget
 
-from wizard.documents.words import Formatter
+from wizard.documents.formatting import Formatter
 from wizard.flow.offer.accepted_warnings import accept_warning, acceptance_reason, warning_key
 from wizard.flow.offer.remedy_options import RemedyTrial, remedy_option_lines, with_remedy_option, without_remedy_option
 from wizard.flow.scenarios.remedies import find_remedies
@@ -26,8 +26,8 @@ from wizard.ui.text.i18n import localise as render_text
 from wizard.ui.text.i18n import tr
 from wizard.ui.text.parsers import TextCodec
 from wizard.ui.widgets.base import Card, clear_layout, create_button, create_label, create_separator
+from wizard.ui.widgets.collapsible import CollapsibleSection
 from wizard.ui.widgets.fields.form import LineField, ValueAccessor
-from wizard.ui.widgets.fold import CollapsibleSection
 from wizard.ui.widgets.notice import Notice
 
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from PySide6.QtCore import Qt, Signal
 from PySide6.QtWidgets import QGridLayout, QHBoxLayout, QVBoxLayout, QWidget
 
-from wizard.documents.words import Formatter
+from wizard.documents.formatting import Formatter
 from wizard.model.assessment import Assessment, JudgedTopology, Verdict
 from wizard.model.names import TOPOLOGY_LABELS, VERDICT_LABELS
 from wizard.model.project import Topology
@@ -18,7 +18,7 @@ from wizard.ui.widgets.base import (
     create_separator,
     suspend_layout_and_painting,
 )
-from wizard.ui.widgets.terms import GlossaryButton
+from wizard.ui.widgets.glossary import GlossaryButton
 
 _ROWS_PER_STEP = 4
 _VERDICT_LEVELS = {Verdict.FITS: "good", Verdict.OVER_BUDGET: "warning", Verdict.EXCLUDED: "advice"}

@@ -18,7 +18,7 @@ from wizard.ui.runtime.scheduler import WorkSteps
 from wizard.ui.state.session import Session
 from wizard.ui.text.i18n import tr
 from wizard.ui.widgets.base import CARD_GAP, Card, create_button, create_label
-from wizard.ui.widgets.columns import ResponsiveColumns
+from wizard.ui.widgets.responsive_columns import ResponsiveColumns
 from wizard.ui.widgets.saved_files import SavedFilesNotice
 from wizard.ui.widgets.survey.open_questions import OpenQuestionsCard
 

@@ -8,7 +8,7 @@ from typing import Final
 from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QHBoxLayout, QPushButton, QWidget
 
-from wizard.documents.words import Formatter
+from wizard.documents.formatting import Formatter
 from wizard.flow.export.status import OFFER_STATE_LABELS, offer_state
 from wizard.model.names import OFFER_MODE_LABELS
 from wizard.model.offer import Offer, OfferView, default_solution
@@ -17,7 +17,7 @@ from wizard.ui.files.exports import WrittenFiles
 from wizard.ui.offering.bill import BillTab
 from wizard.ui.offering.calculation import CalculationTab
 from wizard.ui.offering.files import FilesTab
-from wizard.ui.offering.running import RunningCostsTab
+from wizard.ui.offering.running_costs import RunningCostsTab
 from wizard.ui.offering.tab import DisplayedOffer, OfferTab
 from wizard.ui.offering.terms import TermsTab
 from wizard.ui.offering.warnings import WarningsTab

@@ -12,7 +12,7 @@ from PySide6.QtWidgets import QHBoxLayout, QVBoxLayout, QWidget
 
 from wizard.flow.guided.hints import STEP_HINTS, is_hint_unseen, mark_hint_seen
 from wizard.model.text import Text
-from wizard.ui.runtime.guarding import guard_exceptions
+from wizard.ui.runtime.exception_guard import guard_exceptions
 from wizard.ui.runtime.scheduler import StepScheduler, WorkSteps
 from wizard.ui.state.session import Session
 from wizard.ui.text.i18n import localise

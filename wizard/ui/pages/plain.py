@@ -9,7 +9,7 @@ from typing import Final
 from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QGridLayout, QHBoxLayout, QWidget
 
-from wizard.flow.guided.programs import with_default_applications
+from wizard.flow.guided.applications import with_default_applications
 from wizard.flow.guided.questions import load_questionnaire
 from wizard.flow.guided.steps import StepId
 from wizard.flow.inventory.from_totals import keep_totals

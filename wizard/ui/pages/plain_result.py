@@ -8,8 +8,8 @@ from typing import Final
 from PySide6.QtWidgets import QHBoxLayout, QVBoxLayout, QWidget
 
 from wizard.documents.drawings.sketch import sketch_scene
-from wizard.documents.offer.everyday import describe_consequences, describe_topology_plainly
-from wizard.documents.words import Formatter
+from wizard.documents.formatting import Formatter
+from wizard.documents.offer.plain_language import describe_consequences, describe_topology_plainly
 from wizard.model.assessment import Design
 from wizard.model.text import Text
 from wizard.ui.pages.verdict import ResultPage

@@ -10,12 +10,12 @@ from PySide6.QtGui import QHideEvent, QShowEvent
 from PySide6.QtWidgets import QWidget
 
 from wizard.documents.drawings.capacity import capacity_scene
-from wizard.documents.drawings.plan import build_topology_graph
+from wizard.documents.drawings.descriptions import topology_alt_text
 from wizard.documents.drawings.rack import build_rack_elevations, rack_alt_text, rack_scene
 from wizard.documents.drawings.scene import Scene, TextMeasurer
-from wizard.documents.drawings.scenes import SCENE_WIDTH, topology_scene
-from wizard.documents.drawings.words import topology_alt_text
-from wizard.documents.words import Formatter
+from wizard.documents.drawings.topology import SCENE_WIDTH, topology_scene
+from wizard.documents.drawings.topology_graph import build_topology_graph
+from wizard.documents.formatting import Formatter
 from wizard.flow.offer.accepted_warnings import unaccepted_findings
 from wizard.flow.results.explaining import describe_capacity_limit
 from wizard.flow.results.exploring import recommended_key_figures
@@ -32,18 +32,18 @@ from wizard.ui.pages.comparison import TopologyComparison
 from wizard.ui.pages.variants import PriceSensitivityCard, VariantsPanel
 from wizard.ui.pages.verdict import ResultPage
 from wizard.ui.pages.whatif import WhatIfCard
-from wizard.ui.runtime.guarding import guard_exceptions
+from wizard.ui.runtime.exception_guard import guard_exceptions
 from wizard.ui.runtime.scheduler import WorkSteps
 from wizard.ui.state.session import Session
 from wizard.ui.text import i18n
 from wizard.ui.text.i18n import localise, tr
 from wizard.ui.widgets.base import Card, create_button, create_label
+from wizard.ui.widgets.graphics.diagram_tabs import DiagramTabs
 from wizard.ui.widgets.graphics.drawing import SceneWidget
-from wizard.ui.widgets.graphics.pictures import DiagramTabs
 from wizard.ui.widgets.graphics.zoom import SceneBuilder
-from wizard.ui.widgets.origin import SourceLabel
 from wizard.ui.widgets.results.findings import FindingList
 from wizard.ui.widgets.results.placeholder import MissingResultCard, explain_missing_result
+from wizard.ui.widgets.source_label import SourceLabel
 from wizard.ui.widgets.tables.records import RecordsTable
 
 _MIN_RACK_WIDTH = 110.0

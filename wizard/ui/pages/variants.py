@@ -9,21 +9,21 @@ from PySide6.QtWidgets import QGridLayout, QHBoxLayout, QVBoxLayout, QWidget
 
 from wizard.documents.drawings.charts import PriceSwing, format_price_change, swing_scene
 from wizard.documents.drawings.scene import Scene, TextMeasurer
-from wizard.documents.words import Formatter
+from wizard.documents.formatting import Formatter
 from wizard.flow.results.changes import signed_nodes, signed_number, signed_size
 from wizard.model.assessment import Assessment, Verdict
 from wizard.model.exploration import DesignSummary, Difference, Exploration, Relaxation, Variant
 from wizard.model.names import TOPOLOGY_LABELS
 from wizard.model.text import Text
-from wizard.ui.state.exploring import TYPICAL_TRIAL_COUNT, WhatIfExplorer
+from wizard.ui.state.explorer import TYPICAL_TRIAL_COUNT, WhatIfExplorer
 from wizard.ui.text import i18n
 from wizard.ui.text.i18n import localise, tr
 from wizard.ui.widgets.base import Card, clear_layout, create_button, create_label, create_separator, set_style_property
 from wizard.ui.widgets.busy import DeferredProgressBar
-from wizard.ui.widgets.columns import ResponsiveColumns
+from wizard.ui.widgets.glossary import GLOSSARY_BUTTON_SIZE, GlossaryButton
 from wizard.ui.widgets.graphics.drawing import SceneWidget
 from wizard.ui.widgets.notice import Notice
-from wizard.ui.widgets.terms import GLOSSARY_BUTTON_SIZE, GlossaryButton
+from wizard.ui.widgets.responsive_columns import ResponsiveColumns
 
 _MAX_SENSITIVITY_BARS = 8
 _MIN_CARDS_HEIGHT = 326

@@ -5,7 +5,7 @@ from __future__ import annotations
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QHBoxLayout, QVBoxLayout, QWidget
 
-from wizard.documents.words import Formatter
+from wizard.documents.formatting import Formatter
 from wizard.flow.offer.accepted_warnings import unaccepted_findings
 from wizard.flow.results.verdict import describe_line_price, verdict_findings, verdict_question
 from wizard.model.assessment import Assessment
@@ -18,8 +18,8 @@ from wizard.ui.text import i18n
 from wizard.ui.text.i18n import localise, tr
 from wizard.ui.theme import apply_style_sheet
 from wizard.ui.widgets.base import CARD_GAP, Card, clear_layout, create_label
-from wizard.ui.widgets.columns import ResponsiveColumns
-from wizard.ui.widgets.fold import CollapsibleSection
+from wizard.ui.widgets.collapsible import CollapsibleSection
+from wizard.ui.widgets.responsive_columns import ResponsiveColumns
 from wizard.ui.widgets.results.extension_cards import ExtensionCards
 from wizard.ui.widgets.results.findings import FindingList
 from wizard.ui.widgets.results.runway import RunwayChart, RunwayTable

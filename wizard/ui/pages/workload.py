@@ -27,8 +27,8 @@ from wizard.ui.widgets.base import Card, create_button, create_label
 from wizard.ui.widgets.fields.default_field import DefaultValueField
 from wizard.ui.widgets.fields.form import FieldGrid
 from wizard.ui.widgets.inventory.import_report import ImportReport
+from wizard.ui.widgets.inventory.measured_usage import MeasuredUsageCard
 from wizard.ui.widgets.inventory.totals import TOTALS_PATH, TotalsEditor
-from wizard.ui.widgets.inventory.use_card import MeasuredUsageCard
 from wizard.ui.widgets.tables.table import RowsTable
 
 

@@ -12,7 +12,7 @@ from PySide6.QtWidgets import QStackedWidget, QToolButton, QVBoxLayout, QWidget
 
 from wizard.persistence.home import missing_catalogue_path
 from wizard.ui.pages.start import StartPage
-from wizard.ui.runtime.guarding import guard_exceptions
+from wizard.ui.runtime.exception_guard import guard_exceptions
 from wizard.ui.runtime.scheduler import WorkSteps, discard_widget
 from wizard.ui.shell.actions import WindowActions
 from wizard.ui.shell.topbar import TopBar

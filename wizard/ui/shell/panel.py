@@ -14,7 +14,7 @@ from PySide6.QtWidgets import QFrame, QHBoxLayout, QVBoxLayout, QWidget
 
 from wizard.documents.drawings.scene import Scene, TextMeasurer
 from wizard.documents.drawings.sketch import sketch_scene
-from wizard.documents.words import Formatter
+from wizard.documents.formatting import Formatter
 from wizard.flow.offer.accepted_warnings import unaccepted_findings
 from wizard.flow.results.changes import count_compute_nodes, figure_changes
 from wizard.flow.results.explaining import explain_extension, explain_figure
@@ -44,14 +44,14 @@ from wizard.ui.widgets.base import (
     set_style_property,
     suspend_layout,
 )
+from wizard.ui.widgets.glossary import GlossaryButton
 from wizard.ui.widgets.graphics.drawing import SceneWidget
 from wizard.ui.widgets.notice import Notice
-from wizard.ui.widgets.origin import format_source_name
-from wizard.ui.widgets.results.figure import FIGURE_PADDING, BudgetBar, FigureButton
+from wizard.ui.widgets.results.explanation import ExplanationPopup
+from wizard.ui.widgets.results.figure_button import FIGURE_PADDING, BudgetBar, FigureButton
 from wizard.ui.widgets.results.placeholder import explain_missing_result, is_first_result_pending
-from wizard.ui.widgets.results.why import ExplanationPopup
 from wizard.ui.widgets.scroll import ScrollArea
-from wizard.ui.widgets.terms import GlossaryButton
+from wizard.ui.widgets.source_label import format_source_name
 
 _WIDTH: Final = 326
 _SMALL_WIDTH: Final = 294

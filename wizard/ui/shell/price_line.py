@@ -5,11 +5,11 @@ from __future__ import annotations
 from PySide6.QtCore import Qt, QTimer
 from PySide6.QtGui import QResizeEvent
 
-from wizard.documents.words import Formatter
+from wizard.documents.formatting import Formatter
 from wizard.flow.guided.self_assessment import running_estimate
 from wizard.flow.results.outcome import offered_solution
 from wizard.model.assessment import Assessment
-from wizard.ui.runtime.guarding import guard_exceptions
+from wizard.ui.runtime.exception_guard import guard_exceptions
 from wizard.ui.shell.change_summary import CHANGE_DISPLAY_MS
 from wizard.ui.shell.panel import describe_budget_gap, price_caption
 from wizard.ui.state.session import Session
@@ -17,7 +17,7 @@ from wizard.ui.text import i18n
 from wizard.ui.text.i18n import escape_tooltip, localise
 from wizard.ui.text.screen_reader import announce
 from wizard.ui.widgets.base import create_label, set_style_property
-from wizard.ui.widgets.results.figure import ElidedLabel
+from wizard.ui.widgets.results.figure_button import ElidedLabel
 
 
 class EstimateLabel(ElidedLabel):

@@ -35,7 +35,7 @@ from wizard.ui.text.i18n import escape_tooltip, localise
 from wizard.ui.text.screen_reader import announce
 from wizard.ui.theme import apply_style_sheet
 from wizard.ui.widgets.base import FirstUseHint, create_label
-from wizard.ui.widgets.results.figure import ElidedLabel
+from wizard.ui.widgets.results.figure_button import ElidedLabel
 from wizard.ui.widgets.stack import PageStack
 from wizard.ui.widgets.tab_order import set_visual_tab_order
 

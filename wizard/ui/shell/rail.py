@@ -12,7 +12,7 @@ from wizard.flow.guided.questions import open_question_problems
 from wizard.flow.guided.steps import WIZARD_STEPS, StepId, WizardStep
 from wizard.model.text import Text
 from wizard.ui import theme
-from wizard.ui.runtime.guarding import guard_exceptions
+from wizard.ui.runtime.exception_guard import guard_exceptions
 from wizard.ui.state import step_status
 from wizard.ui.state.session import Session
 from wizard.ui.text.i18n import escape_tooltip, format_shortcuts, localise, tr

@@ -9,13 +9,13 @@ from PySide6.QtCore import QEvent, QObject, Qt, QTimer, Signal
 from PySide6.QtGui import QAction, QActionGroup, QKeyEvent, QResizeEvent
 from PySide6.QtWidgets import QHBoxLayout, QMenu, QSizePolicy, QToolButton, QWidget
 
-from wizard.ui.runtime.guarding import guard_exceptions
+from wizard.ui.runtime.exception_guard import guard_exceptions
 from wizard.ui.shell.actions import WindowActions
 from wizard.ui.text import i18n
 from wizard.ui.text.i18n import escape_tooltip, tr
 from wizard.ui.theme import ThemeMode
 from wizard.ui.widgets.base import create_label
-from wizard.ui.widgets.results.figure import ElidedLabel
+from wizard.ui.widgets.results.figure_button import ElidedLabel
 
 if TYPE_CHECKING:
     from wizard.ui.state.services import StartupServices

@@ -18,7 +18,7 @@ from wizard.flow.project.examples import ProjectTemplate, project_from_template
 from wizard.persistence.home import recovery_folder
 from wizard.ui import theme
 from wizard.ui.pages.start import StartPage
-from wizard.ui.runtime.guarding import guard_exceptions
+from wizard.ui.runtime.exception_guard import guard_exceptions
 from wizard.ui.runtime.scheduler import StepScheduler, WorkSteps, discard_widget, show_in_background
 from wizard.ui.shell.actions import WindowActions
 from wizard.ui.shell.content import WindowContent

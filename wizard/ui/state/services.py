@@ -13,7 +13,7 @@ from wizard.flow.project.field_paths import describe_field_error
 from wizard.model.faults import Fault, fault_from_os_error
 
 if TYPE_CHECKING:
-    from wizard.engine.explore.fitting import PartKind
+    from wizard.engine.explore.part_feasibility import PartKind
     from wizard.flow.export.branding import BrandingService
     from wizard.flow.inventory.importing import ImportOptions, ProjectDraft
     from wizard.flow.inventory.machine_lists import InventoryReader

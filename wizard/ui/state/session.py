@@ -19,9 +19,9 @@ from wizard.flow.results.outcome import offered_solution
 from wizard.model.project import GuestGroup, Project
 from wizard.model.text import Text
 from wizard.ui.runtime.worker import Worker, WorkResult
-from wizard.ui.state.exploring import WhatIfExplorer
+from wizard.ui.state.explorer import WhatIfExplorer
 from wizard.ui.state.services import Services, error_lines
-from wizard.ui.state.undoing import InputDraft, Undoable
+from wizard.ui.state.undo import InputDraft, Undoable
 from wizard.ui.text import i18n
 
 if TYPE_CHECKING:

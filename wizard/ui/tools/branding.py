@@ -21,9 +21,9 @@ from wizard.ui.state.session import Session
 from wizard.ui.text.i18n import localise, tr
 from wizard.ui.tools.brand_editor import BrandEditor
 from wizard.ui.tools.brand_look import AppearanceCard, ColourField
-from wizard.ui.tools.brand_particulars import VendorDetailsCard
 from wizard.ui.tools.brand_texts import TextsCard
-from wizard.ui.tools.editing import EditingTool
+from wizard.ui.tools.brand_vendor_details import VendorDetailsCard
+from wizard.ui.tools.editing_tool import EditingTool
 from wizard.ui.widgets.base import create_button, create_label
 from wizard.ui.widgets.graphics.preview import PdfPreview
 from wizard.ui.widgets.scroll import ScrollArea

@@ -13,7 +13,7 @@ from wizard.flow.project.history import UndoHistory
 from wizard.model.catalogue import Catalogue, Part
 from wizard.model.text import Text
 from wizard.ui.state.session import Session
-from wizard.ui.state.undoing import InputDraft, Undoable
+from wizard.ui.state.undo import InputDraft, Undoable
 from wizard.ui.text import i18n
 from wizard.ui.text.parsers import INPUT_ERRORS, describe_input_error
 

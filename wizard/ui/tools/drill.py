@@ -9,8 +9,8 @@ from PySide6.QtGui import QKeyEvent, QKeySequence
 from PySide6.QtWidgets import QButtonGroup, QHBoxLayout, QStackedWidget, QVBoxLayout, QWidget
 
 from wizard.documents.blocks import truncate_line
-from wizard.documents.drill_words import DOWNTIME_HEADING, DRILL_TITLE
-from wizard.documents.words import Formatter
+from wizard.documents.drill_labels import DOWNTIME_HEADING, DRILL_TITLE
+from wizard.documents.formatting import Formatter
 from wizard.flow.results.drill import FailureDrill, build_drill, with_drill_results
 from wizard.flow.results.explaining import FigureExplanation, explanation_step
 from wizard.flow.scenarios.drill_remedies import remedies_for_failures
@@ -23,8 +23,8 @@ from wizard.model.names import TOPOLOGY_LABELS, join_texts
 from wizard.model.project import Project, Topology
 from wizard.model.remedy import Remedy
 from wizard.model.text import Text
-from wizard.ui.drill.minutes import DowntimePage
-from wizard.ui.drill.stage import FailureView
+from wizard.ui.drill.downtime_page import DowntimePage
+from wizard.ui.drill.failure_view import FailureView
 from wizard.ui.files.dialogs import Dialogs
 from wizard.ui.runtime.scheduler import WorkSteps
 from wizard.ui.state.session import Session
@@ -32,7 +32,7 @@ from wizard.ui.text import i18n
 from wizard.ui.text.i18n import localise, tr
 from wizard.ui.tools.tool import ToolDialog
 from wizard.ui.widgets.base import create_button, create_label
-from wizard.ui.widgets.results.why import ExplanationPopup
+from wizard.ui.widgets.results.explanation import ExplanationPopup
 
 _MAX_NAME_LIST_LENGTH = 3_000
 """Maximum number of characters shown of a list of VM names."""

@@ -28,7 +28,7 @@ from wizard.ui.tools.handover_entries import REMARK_COLUMN, VALUE_COLUMN, Handov
 from wizard.ui.tools.tool import ToolDialog
 from wizard.ui.widgets.base import create_button, create_label, set_checked_silently
 from wizard.ui.widgets.notice import Notice
-from wizard.ui.widgets.tables.edited import EditableRecordsView, RejectedInputNotice
+from wizard.ui.widgets.tables.editable_records import EditableRecordsView, RejectedInputNotice
 
 _MAX_ERRORS_SHOWN = 3
 

@@ -10,7 +10,7 @@ from wizard.model.names import join_texts
 from wizard.model.project import Project
 from wizard.model.text import Text
 from wizard.ui.models.columns import EditableColumn
-from wizard.ui.models.edited import EditableRecordsModel
+from wizard.ui.models.editable_records import EditableRecordsModel
 from wizard.ui.state.session import Session
 from wizard.ui.text.i18n import localise, tr
 from wizard.ui.text.parsers import TextCodec

@@ -16,7 +16,7 @@ from wizard.ui.runtime.scheduler import WorkSteps
 from wizard.ui.state.session import Session
 from wizard.ui.text.i18n import tr
 from wizard.ui.tools.catalogue_editor import CatalogueEditor
-from wizard.ui.tools.mapping import PriceMappingForm
+from wizard.ui.tools.price_mapping import PriceMappingForm
 from wizard.ui.tools.price_report import PriceReportTable, SearchableRows, index_report_rows
 from wizard.ui.tools.tool import BackgroundJob
 from wizard.ui.widgets.base import create_button, create_label

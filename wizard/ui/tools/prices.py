@@ -18,7 +18,7 @@ from wizard.ui.state.session import Session
 from wizard.ui.text import i18n
 from wizard.ui.text.i18n import localise, tr
 from wizard.ui.tools.catalogue_editor import CatalogueEditor
-from wizard.ui.tools.editing import EditingTool
+from wizard.ui.tools.editing_tool import EditingTool
 from wizard.ui.tools.parts import PartsPage
 from wizard.ui.tools.price_list import PriceListPage
 from wizard.ui.widgets.base import create_button, create_label, set_checked_silently

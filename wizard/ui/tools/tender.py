@@ -19,16 +19,16 @@ from wizard.ui.files.dialogs import Dialogs
 from wizard.ui.runtime.scheduler import WorkSteps
 from wizard.ui.state.session import Session
 from wizard.ui.text.i18n import tr
-from wizard.ui.tools.columns import ColumnMappingForm
+from wizard.ui.tools.column_mapping import ColumnMappingForm
 from wizard.ui.tools.tender_answers import TenderAnswersModel
 from wizard.ui.tools.tender_checklist import BidChecklist
 from wizard.ui.tools.tool import ToolDialog
 from wizard.ui.widgets.base import create_button, create_label, set_checked_silently
 from wizard.ui.widgets.busy import DeferredProgressBar
-from wizard.ui.widgets.fold import CollapsibleSection
+from wizard.ui.widgets.collapsible import CollapsibleSection
+from wizard.ui.widgets.inventory.column_mapping import MappableFields
 from wizard.ui.widgets.inventory.drop_hint import DropHint
-from wizard.ui.widgets.inventory.read_columns import MappableFields
-from wizard.ui.widgets.tables.edited import EditableRecordsView, RejectedInputNotice
+from wizard.ui.widgets.tables.editable_records import EditableRecordsView, RejectedInputNotice
 
 if TYPE_CHECKING:
     from wizard.flow.tender.bundle import BidBundle

@@ -16,7 +16,7 @@ from wizard.model.project import Project
 from wizard.model.tender import Answer
 from wizard.model.text import Text
 from wizard.ui.models.columns import CellOption, EditableColumn
-from wizard.ui.models.edited import EditableRecordsModel
+from wizard.ui.models.editable_records import EditableRecordsModel
 from wizard.ui.state.session import Session
 from wizard.ui.text import i18n
 from wizard.ui.text.i18n import localise, tr

@@ -9,8 +9,8 @@ from PySide6.QtWidgets import QFrame, QHBoxLayout, QVBoxLayout
 
 from wizard.model.text import Text
 from wizard.ui.widgets.base import create_label, set_style_property
-from wizard.ui.widgets.origin import SourceLabel
-from wizard.ui.widgets.terms import GlossaryButton
+from wizard.ui.widgets.glossary import GlossaryButton
+from wizard.ui.widgets.source_label import SourceLabel
 
 
 class Notice(QFrame):

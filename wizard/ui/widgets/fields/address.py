@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from wizard.model.text import Text
 from wizard.ui.state.session import Session
-from wizard.ui.state.undoing import InputDraft
+from wizard.ui.state.undo import InputDraft
 from wizard.ui.text.parsers import INPUT_ERRORS, describe_input_error
 from wizard.ui.widgets.fields.form import FormField, MultilineEdit
 

@@ -24,14 +24,14 @@ from wizard.model.faults import InputFault
 from wizard.model.project import Project
 from wizard.model.text import Text
 from wizard.ui.state.session import Session
-from wizard.ui.state.undoing import InputDraft
+from wizard.ui.state.undo import InputDraft
 from wizard.ui.text import i18n
 from wizard.ui.text.i18n import localise, tr
 from wizard.ui.text.parsers import INPUT_ERRORS, FieldCodec, describe_input_error
 from wizard.ui.text.screen_reader import set_accessible_description
 from wizard.ui.widgets.base import ComboBox, create_label, set_checked_silently, set_style_property
-from wizard.ui.widgets.columns import ResponsiveColumns
-from wizard.ui.widgets.terms import GLOSSARY_BUTTON_SIZE, create_glossary_button
+from wizard.ui.widgets.glossary import GLOSSARY_BUTTON_SIZE, create_glossary_button
+from wizard.ui.widgets.responsive_columns import ResponsiveColumns
 
 FieldOption = tuple[Any, Text]
 _MIN_COLUMN_WIDTH, _MAX_COLUMN_WIDTH, _COLUMNS_STRETCH = 190, 440, 10_000

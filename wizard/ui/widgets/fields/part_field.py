@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, Final
 from PySide6.QtCore import Qt, QTimer, Signal
 from PySide6.QtGui import QKeyEvent
 
-from wizard.documents.words import Formatter
+from wizard.documents.formatting import Formatter
 from wizard.model.project import Project
 from wizard.model.text import Text
 from wizard.ui.runtime.worker import WorkResult
@@ -16,10 +16,10 @@ from wizard.ui.text import i18n
 from wizard.ui.text.i18n import localise, tr
 from wizard.ui.widgets.base import ComboBox, create_button
 from wizard.ui.widgets.fields.form import FormField
-from wizard.ui.widgets.fields.part_list import PartPicker
+from wizard.ui.widgets.fields.part_picker import PartPicker
 
 if TYPE_CHECKING:
-    from wizard.engine.explore.fitting import PartKind
+    from wizard.engine.explore.part_feasibility import PartKind
 
 _POLL_INTERVAL_MS: Final = 200
 _OPEN_KEYS: Final = (Qt.Key.Key_Down, Qt.Key.Key_Up, Qt.Key.Key_Space, Qt.Key.Key_F4)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Final
 
-from wizard.engine.explore.fitting import PartKind
+from wizard.engine.explore.part_feasibility import PartKind
 from wizard.model.names import TOPOLOGY_LABELS
 from wizard.model.text import Text
 from wizard.ui.state.session import Session

@@ -7,19 +7,19 @@ from fractions import Fraction
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QComboBox, QGridLayout, QHBoxLayout, QWidget
 
-from wizard.documents.words import Formatter
+from wizard.documents.formatting import Formatter
 from wizard.flow.project.answers import with_answer
 from wizard.model.faults import InputFault
 from wizard.model.rulebook import Rule, Rulebook, RuleKind, parse_rule_value
 from wizard.model.text import Text
 from wizard.ui.state.session import Session
-from wizard.ui.state.undoing import InputDraft
+from wizard.ui.state.undo import InputDraft
 from wizard.ui.text import i18n
 from wizard.ui.text.i18n import escape_tooltip, tr
 from wizard.ui.text.parsers import FieldCodec, NumberCodec, SizeCodec, describe_input_error
 from wizard.ui.widgets.base import Card, ComboBox, clear_layout, create_button, create_label, set_style_property
 from wizard.ui.widgets.fields.form import LineEdit
-from wizard.ui.widgets.origin import format_source_name
+from wizard.ui.widgets.source_label import format_source_name
 
 
 class RulesCard(Card):

@@ -12,7 +12,7 @@ from PySide6.QtWidgets import QSizePolicy, QWidget
 
 from wizard.documents.drawings.scene import Label, Line, Rect, Scene, TextMeasurer, Weight
 from wizard.ui import theme
-from wizard.ui.runtime.guarding import guard_exceptions
+from wizard.ui.runtime.exception_guard import guard_exceptions
 
 _FONT_WEIGHTS: Final = {"regular": QFont.Weight.Normal, "semibold": QFont.Weight.DemiBold}
 _REFERENCE_FONT_SIZE: Final = 100

@@ -26,7 +26,7 @@ from PySide6.QtWidgets import QSizePolicy, QToolTip, QWidget
 
 from wizard.documents.drawings.scene import HoverArea, Scene, TextMeasurer
 from wizard.ui import theme
-from wizard.ui.runtime.guarding import guard_exceptions
+from wizard.ui.runtime.exception_guard import guard_exceptions
 from wizard.ui.runtime.scheduler import StepScheduler, WorkSteps
 from wizard.ui.text.i18n import tr
 from wizard.ui.widgets.graphics.drawing import PIXELS_PER_POINT, draw_scene, measure_text_width

@@ -16,6 +16,7 @@ from wizard.ui.text.equipment import DrivesCodec, PortsCodec
 from wizard.ui.text.i18n import tr
 from wizard.ui.text.parsers import GUEST_SIZE_CODEC, DateCodec, FieldCodec, NumberCodec, TextCodec
 from wizard.ui.widgets.base import Card, create_label, create_separator
+from wizard.ui.widgets.collapsible import CollapsibleSection
 from wizard.ui.widgets.fields.form import (
     CheckField,
     ChoiceField,
@@ -25,7 +26,6 @@ from wizard.ui.widgets.fields.form import (
     ValueAccessor,
     unknown_placeholder,
 )
-from wizard.ui.widgets.fold import CollapsibleSection
 from wizard.ui.widgets.tables.table import RowsTable
 
 _SERVERS_PATH: Final = "existing.servers"

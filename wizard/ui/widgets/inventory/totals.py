@@ -12,7 +12,7 @@ from wizard.model.faults import InputFault
 from wizard.model.project import GuestGroup
 from wizard.model.text import Text
 from wizard.ui.state.session import Session
-from wizard.ui.state.undoing import InputDraft
+from wizard.ui.state.undo import InputDraft
 from wizard.ui.text import i18n
 from wizard.ui.text.i18n import localise, tr
 from wizard.ui.text.parsers import GUEST_SIZE_CODEC, FieldCodec, NumberCodec, describe_input_error

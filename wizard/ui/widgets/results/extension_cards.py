@@ -7,15 +7,15 @@ from typing import Final
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QHBoxLayout, QVBoxLayout
 
-from wizard.documents.offer.everyday import price_range
-from wizard.documents.words import Formatter
+from wizard.documents.formatting import Formatter
+from wizard.documents.offer.plain_language import price_range
 from wizard.flow.results.verdict import UpgradeOption, unpriced_items_note, upgrade_options, with_upgrade_option
 from wizard.model.assessment import Assessment, DesignPrice
 from wizard.ui.state.session import Session
 from wizard.ui.text import i18n
 from wizard.ui.text.i18n import localise, tr
 from wizard.ui.widgets.base import Card, clear_layout, create_button, create_label, create_separator, set_style_property
-from wizard.ui.widgets.columns import ResponsiveColumns
+from wizard.ui.widgets.responsive_columns import ResponsiveColumns
 
 _MIN_CARD_WIDTH: Final = 240
 

@@ -8,18 +8,18 @@ from PySide6.QtCore import Qt
 from PySide6.QtGui import QHideEvent
 from PySide6.QtWidgets import QGridLayout, QPushButton
 
-from wizard.documents.drawings.running_out import RunwayChartData, runway_scene
-from wizard.documents.words import Formatter
+from wizard.documents.drawings.runway_chart import RunwayChartData, runway_scene
+from wizard.documents.formatting import Formatter
 from wizard.flow.results.explaining import explain_runway
 from wizard.flow.results.verdict import RESOURCE_LABELS, describe_runway_end, failure_case_label, shortest_runway
 from wizard.model.assessment import Assessment
 from wizard.model.existing import ExistingAssessment, ResourceRunway
 from wizard.model.loads import growth_parameters
-from wizard.ui.runtime.guarding import guard_exceptions
+from wizard.ui.runtime.exception_guard import guard_exceptions
 from wizard.ui.text.i18n import localise, tr
 from wizard.ui.widgets.base import Card, clear_layout, create_button, create_label, create_separator
 from wizard.ui.widgets.graphics.drawing import SceneWidget
-from wizard.ui.widgets.results.why import ExplanationPopup
+from wizard.ui.widgets.results.explanation import ExplanationPopup
 
 _ALIGN_RIGHT = Qt.AlignmentFlag.AlignRight
 

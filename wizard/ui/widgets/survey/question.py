@@ -14,7 +14,7 @@ from PySide6.QtWidgets import (
     QWidget,
 )
 
-from wizard.flow.guided.programs import application_size, with_application
+from wizard.flow.guided.applications import application_size, with_application
 from wizard.flow.guided.questions import (
     AnswerOption,
     Application,

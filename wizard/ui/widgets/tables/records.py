@@ -10,7 +10,7 @@ from PySide6.QtGui import QResizeEvent
 from PySide6.QtWidgets import QAbstractItemView
 
 from wizard.ui.models.records import RecordColumn, RecordsModel
-from wizard.ui.runtime.guarding import guard_exceptions
+from wizard.ui.runtime.exception_guard import guard_exceptions
 from wizard.ui.runtime.scheduler import StepScheduler, WorkSteps
 from wizard.ui.widgets.tables.table_view import ROW_HEIGHT, CellPainter, TableView
 

@@ -7,7 +7,7 @@ from typing import Final
 from PySide6.QtCore import QAbstractItemModel, QItemSelectionModel, QKeyCombination, Qt, Signal
 from PySide6.QtGui import QKeyEvent, QKeySequence, QResizeEvent
 
-from wizard.ui.runtime.guarding import guard_exceptions
+from wizard.ui.runtime.exception_guard import guard_exceptions
 from wizard.ui.widgets.tables.table_view import TableView
 
 _FILL_DOWN_KEY: Final = QKeyCombination(Qt.KeyboardModifier.ControlModifier, Qt.Key.Key_D)

@@ -15,7 +15,7 @@ from wizard.flow.inventory.machine_lists import MachineList
 from wizard.flow.inventory.pasting import PastedRows, PastedTable
 from wizard.importers.columns.cells import normalise_heading
 from wizard.model.text import Text
-from wizard.ui.models.clip import format_clipboard_table, parse_clipboard_table
+from wizard.ui.models.clipboard import format_clipboard_table, parse_clipboard_table
 from wizard.ui.models.columns import EditableColumn
 from wizard.ui.models.rows import RowsModel
 from wizard.ui.runtime.worker import MAX_SYNCHRONOUS_ROWS, Worker, WorkResult

@@ -13,7 +13,7 @@ from wizard.flow.project.answers import validated_copy
 from wizard.model.faults import InputFault
 from wizard.model.text import Text
 from wizard.ui.models.columns import EditableColumn
-from wizard.ui.state.undoing import InputDraft
+from wizard.ui.state.undo import InputDraft
 from wizard.ui.text import i18n
 from wizard.ui.text.parsers import describe_input_error, describe_validation_error
 

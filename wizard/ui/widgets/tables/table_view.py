@@ -41,9 +41,9 @@ from shiboken6 import isValid
 
 from wizard.model.text import MINUS
 from wizard.ui import theme
-from wizard.ui.models.clip import format_clipboard_table
+from wizard.ui.models.clipboard import format_clipboard_table
 from wizard.ui.models.grid import ColumnHeader
-from wizard.ui.runtime.guarding import guard_exceptions
+from wizard.ui.runtime.exception_guard import guard_exceptions
 from wizard.ui.runtime.scheduler import WorkSteps
 from wizard.ui.widgets.scroll import ScrollPage
 

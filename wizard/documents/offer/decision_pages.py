@@ -1,0 +1,146 @@
+"""The two opening pages: deliverables, price and failure behaviour, then scope and order form."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from decimal import Decimal
+from textwrap import wrap
+from typing import Literal
+
+from wizard.documents.blocks import (
+    Block,
+    Column,
+    Heading,
+    PageBreak,
+    Paragraph,
+    Row,
+    SignatureBlock,
+    Table,
+    truncate_line,
+)
+from wizard.documents.formatting import MAX_NAME_LENGTH, MAX_SENTENCE_LENGTH
+from wizard.documents.offer.choices import OfferChoice, choice_blocks, list_choices
+from wizard.documents.offer.cover import blocker_notes
+from wizard.documents.offer.deliverables import deliverables_blocks
+from wizard.documents.offer.failure_table import failure_table_blocks
+from wizard.documents.offer.parties import address_lines, contact_notice
+from wizard.documents.offer.price import SUMS_ANCHOR, indicative_price_notes, tax_notes
+from wizard.documents.offer.scope import scope_lists
+from wizard.documents.offer.source import DocumentSource
+from wizard.documents.offer.titles import eyebrow_text, format_offer_number
+from wizard.model.money import ZERO, to_cents
+from wizard.model.offer import Offer
+from wizard.model.text import Text
+
+
+def decision_pages(source: DocumentSource, title: str, *, has_terms: bool) -> Iterator[Block]:
+    """Yield both pages; ``has_terms`` is true if the partner's terms close the document."""
+    offer_choices = list_choices(source)
+    yield Paragraph(eyebrow_text(source), "eyebrow")
+    yield Heading(1, title, "front", front_matter=True)
+    yield from deliverables_blocks(source)
+    yield from blocker_notes(source)
+    yield from _price_section(source)
+    yield from failure_table_blocks(source, offer_choices)
+    yield PageBreak(soft=True)
+    yield scope_lists(source)
+    yield from choice_blocks(source, offer_choices)
+    yield from _conditions_section(source)
+    yield from _order_section(source, offer_choices, has_terms=has_terms)
+    yield PageBreak(soft=not source.has_chapter("contents"))
+
+
+def _price_section(source: DocumentSource) -> Iterator[Block]:
+    offer, money, render = source.offer, source.formatter.money, source.formatter.render
+    net, vat = (offer.once_net, offer.per_year_net), (_vat_amount(offer, "once"), _vat_amount(offer, "year"))
+    rate = Text("VAT") if offer.vat.percent is None else Text("VAT {percent:number} %", percent=offer.vat.percent)
+    links = (None, SUMS_ANCHOR, SUMS_ANCHOR)
+    rows = (
+        Row((render(Text("Excl. VAT")), *map(money, net)), "lead", links=links),
+        Row((render(rate), *map(money, vat)), links=links),
+        Row((render(Text("Incl. VAT")), money(net[0] + vat[0]), money(net[1] + vat[1])), "total", links=links),
+    )
+    columns = (
+        Column("", weight=130),
+        Column(render(Text("one-off")), "money", 190),
+        Column(render(Text("per year")), "money", 170),
+    )
+    yield Heading(2, render(Text("Price")), "costs", front_matter=True)
+    column_end = len(columns) if offer.per_year_net else -1
+    yield Table(columns[:column_end], tuple(replace(row, cells=row.cells[:column_end]) for row in rows), plain=True)
+    total = Text(
+        "Over {years:year|years}, this comes to {net} excluding VAT.", years=offer.years, net=money(offer.total_net)
+    )
+    notes = [*([render(total)] if offer.per_year_net else []), *tax_notes(source), *indicative_price_notes(source)]
+    if notes:
+        yield Paragraph(" ".join(notes), "small")
+    if offer.caveat is not None:
+        yield Paragraph(render(offer.caveat), "strong")
+
+
+def _vat_amount(offer: Offer, per: Literal["once", "year"]) -> Decimal:
+    """Return the VAT on the one-off or yearly amount, rounded per rate as on the invoice."""
+    if offer.vat.percent is not None:
+        return to_cents((offer.once_net if per == "once" else offer.per_year_net) * offer.vat.percent / 100)
+    sums: defaultdict[Decimal, Decimal] = defaultdict(Decimal)
+    for line in offer.lines:
+        if line.counted and line.per == per:
+            sums[line.vat_percent] += line.net
+    for discount in (*offer.discounts, *(discount for group in offer.groups for discount in group.discounts)):
+        sums[discount.vat_percent] -= discount.once_net if per == "once" else discount.per_year_net
+    return sum((to_cents(net * rate / 100) for rate, net in sums.items()), ZERO)
+
+
+def _conditions_section(source: DocumentSource) -> Iterator[Block]:
+    offer, render = source.offer, source.formatter.render
+    weeks = max((line.lead_weeks or 0 for line in offer.lines if line.counted), default=0)
+    lead = render(Text("The longest lead time for any item is {n:week|weeks}.", n=weeks)) if weeks else ""
+    conditions = (
+        (Text("Delivery"), " · ".join(filter(None, (offer.particulars.delivery, lead)))),
+        (Text("Delivery address"), ", ".join(address_lines(offer.project.customer.delivery_address))),
+        (Text("Payment"), offer.particulars.payment),
+        (Text("Warranty"), offer.particulars.warranty),
+    )
+    # Contract terms are never truncated; a long text continues in further rows.
+    rows = tuple(
+        Row(("" if number else render(label), part))
+        for label, text in conditions
+        for number, part in enumerate(wrap(text, MAX_SENTENCE_LENGTH))
+    )
+    if rows:
+        yield Heading(2, render(Text("Commercial terms")), "conditions", front_matter=True)
+        yield Table((Column("", weight=92, strong=True), Column("", weight=398)), rows, plain=True)
+
+
+def _order_section(source: DocumentSource, choices: Sequence[OfferChoice], *, has_terms: bool) -> Iterator[Block]:
+    """Yield the order form. Non-binding and internal documents have no signature lines."""
+    offer, render = source.offer, source.formatter.render
+    if offer.mode == "indication":
+        yield Heading(2, render(Text("Next step")), "order", front_matter=True)
+        step = Text("Tell us what you would like to change or add. We will then send you a binding offer to sign.")
+        yield Paragraph(" ".join((render(step), *contact_notice(source))))
+    elif not source.is_internal:
+        accepted = Text(
+            "We accept offer {number} dated {day} at {once} one-off and {yearly} per year, excluding VAT.",
+            number=format_offer_number(source),
+            day=source.format_date(offer.date),
+            once=source.formatter.money(offer.once_net),
+            yearly=source.formatter.money(offer.per_year_net),
+        )
+        statements = [accepted]
+        if any(choice.orderable for choice in choices):
+            statements.append(Text("We also order the optional extras ticked."))
+        if has_terms:
+            statements.append(Text("The terms at the end of this offer apply."))
+        labels = (Text("Place, date"), Text("Name, position"), Text("Customer’s signature"))
+        recipient = truncate_line(offer.contact.email.strip() or offer.vendor, MAX_NAME_LENGTH)
+        until = source.format_date(offer.valid_until)
+        return_note = Text("Please sign and return to {address} by {day}.", day=until, address=recipient.rstrip("."))
+        yield Heading(2, render(Text("Your order")), "order", front_matter=True)
+        yield SignatureBlock(
+            " ".join(map(render, statements)),
+            tuple(map(render, labels)),
+            render(return_note if recipient else Text("Valid until {day}.", day=until)),
+        )

@@ -1,0 +1,135 @@
+"""Summarises the offered system in plain language and one drawing."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterator
+
+from wizard.documents.blocks import Block, Figure, Paragraph, truncate_line
+from wizard.documents.drawings.overview import MachineGroup, overview_scene
+from wizard.documents.formatting import MAX_NAME_LENGTH
+from wizard.documents.offer.existing_servers import describe_existing_verdict
+from wizard.documents.offer.source import DocumentSource
+from wizard.model.existing import Extension
+from wizard.model.loads import growth_parameters
+from wizard.model.offer import Offer
+from wizard.model.text import Text
+
+_MAX_NAMED_SITES = 2
+_GroupEntry = tuple[int, Text, Text]
+
+
+def deliverables_blocks(source: DocumentSource) -> Iterator[Block]:
+    """Yield a short summary and a drawing of the machines it mentions."""
+    offer, render = source.offer, source.formatter.render
+    sentences = (
+        map(render, _describe_new_design(offer))
+        if offer.extension is None
+        else _describe_extension(source, offer.extension)
+    )
+    yield Paragraph(" ".join(sentences), "opening")
+    groups = [
+        MachineGroup(count, render(name), render(purpose), main)
+        for entries, main in (
+            (_kept_server_groups(offer), not offer.sized.nodes),
+            (_new_server_groups(offer), True),
+            (_auxiliary_groups(offer), not _count_nodes_by_site(offer)),
+        )
+        for count, name, purpose in entries
+        if count
+    ]
+    if groups:
+        alt_text = "; ".join(f"{group.name}: {group.purpose}" for group in groups)
+        yield Figure(overview_scene(groups, source.measure), "", alt_text)
+
+
+def _count_nodes_by_site(offer: Offer) -> Counter[str]:
+    """Count the new compute nodes at each site."""
+    return Counter(
+        nodes.site or "" for nodes in offer.sized.nodes if nodes.role == "compute" for _ in range(nodes.count)
+    )
+
+
+def _describe_new_design(offer: Offer) -> Iterator[Text]:
+    design, sites = offer.design, _count_nodes_by_site(offer)
+    count = sites.total()
+    if design.per_site:
+        yield Text(
+            "Your applications run on {n:server|servers} at {sites:site|sites}. Each site operates independently, and "
+            "all are managed centrally.",
+            n=count,
+            sites=len(sites),
+        )
+    elif design.recovery.site_loss_survived:
+        yield Text("Your applications run on {n:server|servers} at two sites that store the same data.", n=count)
+    elif design.compute.plans_failure:
+        yield Text("Your applications run on a failover cluster of {n:server|servers}.", n=count)
+    elif count == 1:
+        yield Text("Your applications run on one server.")
+    else:
+        yield Text("Your applications run on {n:server|servers}.", n=count)
+    if design.backup is not None:
+        yield Text("Your data is backed up every day.")
+    (rate, years), size = growth_parameters(offer.assessment), design.storage.usable_bytes
+    if rate and years:
+        yield Text(
+            "There is room for about {size:sold} of data: enough for {n:year|years} at {rate:percent} annual growth.",
+            size=size,
+            n=years,
+            rate=rate,
+        )
+    else:
+        yield Text("There is room for about {size:sold} of data.", size=size)
+
+
+def _describe_extension(source: DocumentSource, extension: Extension) -> Iterator[str]:
+    render = source.formatter.render
+    if source.offer.project.existing.servers:
+        answer = source.format_sentence(source.existing_assessment.answer).rstrip(".")
+        yield render(Text("Are the existing servers sufficient as they are? {answer}.", answer=answer))
+    else:
+        yield from describe_existing_verdict(source)
+    if extension.bill:
+        yield render(Text("Our recommendation: {what}.", what=source.format_sentence(extension.title).rstrip(".")))
+    if extension.lasts_until is not None:
+        yield render(Text("This is sufficient until {day:month}.", day=extension.lasts_until))
+    if extension.backup is not None:
+        yield render(Text("Your data is backed up every day."))
+
+
+def _kept_server_groups(offer: Offer) -> Iterator[_GroupEntry]:
+    if offer.extension is not None:
+        count = sum(server.count for server in offer.extension.kept)
+        name = Text("{n:existing server|existing servers}", n=count) if count else Text("Your servers")
+        yield count or 1, name, Text("still in use")
+
+
+def _new_server_groups(offer: Offer) -> Iterator[_GroupEntry]:
+    sites = _count_nodes_by_site(offer)
+    if len(sites) == 1:
+        yield sites.total(), Text("{n:new server|new servers}", n=sites.total()), Text("for your applications")
+        return
+    named_sites = sites.most_common(_MAX_NAMED_SITES if len(sites) <= _MAX_NAMED_SITES else 1)
+    for site, count in named_sites:
+        yield (
+            count,
+            Text("{n:new server|new servers}", n=count),
+            Text("{name}", name=truncate_line(site, MAX_NAME_LENGTH)),
+        )
+    rest = sites.total() - sum(count for _, count in named_sites)
+    yield rest, Text("{n:new server|new servers}", n=rest), Text("at {n:more site|more sites}", n=len(sites) - 1)
+
+
+def _auxiliary_groups(offer: Offer) -> Iterator[_GroupEntry]:
+    roles = Counter(nodes.role for nodes in offer.sized.nodes for _ in range(nodes.count))
+    if offer.extension is None:
+        stores = [site.design.storage for site in offer.design.per_site] or [offer.design.storage]
+        if external := [storage for storage in stores if storage.kind == "external"]:
+            name = (
+                Text("Your storage system") if all(storage.existing for storage in external) else Text("Storage system")
+            )
+            yield len(external), name, Text("for your data")
+        # Count a QDevice even if none is bought.
+        roles["qdevice"] = roles["qdevice"] or int(offer.design.quorum.qdevice)
+    yield roles["qdevice"] + roles["tie-breaker"], Text("Witness"), Text("decides on failover")
+    yield roles["backup"], Text("{n:backup server|backup servers}", n=roles["backup"]), Text("for daily backups")

@@ -1,0 +1,79 @@
+"""Document names and titles, and the status stamp printed on every page."""
+
+from __future__ import annotations
+
+from wizard.documents.blocks import truncate_line
+from wizard.documents.formatting import MAX_NAME_LENGTH
+from wizard.documents.offer.editions import EDITIONS
+from wizard.documents.offer.source import DocumentSource
+from wizard.model.names import OFFER_MODE_LABELS, SOLUTION_LABELS
+from wizard.model.text import Text
+
+_SERVER_CHECK_TITLE = Text("Server check")
+
+
+def format_offer_number(source: DocumentSource) -> str:
+    """Return the offer number with its revision."""
+    return f"{truncate_line(source.offer.number, 60)} Rev. {source.offer.revision}"
+
+
+def format_contact(source: DocumentSource) -> str:
+    """Return the name and contact details of the vendor's contact person."""
+    return " · ".join(truncate_line(part, MAX_NAME_LENGTH) for part in source.offer.contact.said)
+
+
+def format_document_name(source: DocumentSource) -> str:
+    """Return the document's name by type; a budget indication is never called an offer."""
+    render, number = source.formatter.render, format_offer_number(source)
+    if source.edition == "self-assessment":
+        # A self-assessment is not an offer, so it has no offer number.
+        return render(EDITIONS[source.edition])
+    if source.edition == "annex":
+        return f"{render(EDITIONS[source.edition])} {number}"
+    if source.offer.check_only:
+        return f"{render(_SERVER_CHECK_TITLE)} {number}"
+    match source.offer.mode:
+        case "indication":
+            return render(Text("Budgetary quote {number}", number=number))
+        case "tender":
+            return render(Text("Bid {number}", number=number))
+    return render(Text("Offer {number}", number=number))
+
+
+def default_title(source: DocumentSource) -> Text:
+    """Return the title for a project that has none."""
+    if source.offer.extension is not None:
+        return Text("Your existing servers") if source.offer.check_only else SOLUTION_LABELS[source.offer.topology]
+    if source.edition == "self-assessment":
+        return Text("Initial estimate of your server requirements")
+    return Text("Infrastructure offer")
+
+
+def eyebrow_text(source: DocumentSource) -> str:
+    """Return the document type shown above the title."""
+    render = source.formatter.render
+    if source.is_internal:
+        return render(Text("Internal copy: do not distribute"))
+    if source.is_self_assessment:
+        return render(Text("Self-assessment, non-binding"))
+    if source.edition == "annex":
+        return render(EDITIONS["annex"])
+    return (
+        render(_SERVER_CHECK_TITLE)
+        if source.offer.check_only
+        else source.formatter.label_for(OFFER_MODE_LABELS, source.offer.mode)
+    )
+
+
+def page_stamp(source: DocumentSource) -> str:
+    """Return the stamp for every page that marks a document as non-binding, internal or a draft."""
+    offer, render = source.offer, source.formatter.render
+    if source.is_internal:
+        return render(Text("Internal copy: do not distribute"))
+    if source.is_self_assessment:
+        return render(Text("Self-assessment, non-binding"))
+    if source.edition == "annex" or offer.check_only:
+        return ""
+    if offer.mode == "indication":
+        return render(Text("Budgetary quote, non-binding"))
+    return "" if offer.sendable else render(Text("Draft, do not send"))

@@ -1,0 +1,106 @@
+"""Page-break rules that keep headings with their content, figures with tables and closing notes with rows."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from itertools import takewhile
+from typing import Any
+
+from reportlab.platypus import Flowable
+
+from wizard.documents.blocks import Block, Figure, Heading, LetterOpening, PageBreak, Paragraph, Table
+from wizard.documents.page_theme import PAGE_HEIGHT, TEXT_HEIGHT, TEXT_WIDTH
+from wizard.documents.pdf.rows import RowsFlowable
+
+_SHORT_SECTION_HEIGHT = TEXT_HEIGHT * 0.28
+_SHORT_FIGURE_SECTION_HEIGHT = TEXT_HEIGHT * 0.42
+"""The limit for a section with a figure, which cannot be split and leaves a gap if moved off its table."""
+_MAX_KEPT_HEIGHT = TEXT_HEIGHT * 0.61
+"""Maximum height reserved so that a figure and the table below it share a page."""
+_MIN_KEPT_HEIGHT = 90.0
+_STRONG_LEVEL = 9
+_KEPT_ROWS, _MAX_KEPT_ROWS_HEIGHT = 4, 130.0
+"""Number of table rows kept with a heading, and their maximum total height."""
+_MAX_CLOSING_HEIGHT = 42.0
+"""Maximum height of a closing note: three lines."""
+
+
+def heading_level(block: Block) -> int | None:
+    """Return a block's heading level, if it has one; a strong paragraph counts as the lowest level."""
+    if isinstance(block, Heading):
+        return block.level
+    return _STRONG_LEVEL if isinstance(block, Paragraph) and block.style == "strong" else None
+
+
+def required_height(blocks: Sequence[Block], block_flowables: Sequence[Sequence[Flowable]]) -> float:
+    """Return the height that the heading ``blocks[0]`` needs: all of a short section, the start of a long one."""
+    total = start_height = figure_and_table = 0.0
+    has_content, kinds = False, set()
+    for index, (block, flowables) in enumerate(zip(blocks, block_flowables, strict=True)):
+        if isinstance(block, PageBreak):
+            break
+        level = heading_level(block)
+        if level is not None:
+            repeats_strong = level == _STRONG_LEVEL and any(
+                heading_level(earlier) == _STRONG_LEVEL for earlier in blocks[:index]
+            )
+            if index and (has_content or repeats_strong or level <= (heading_level(blocks[0]) or 1)):
+                break
+            total += sum(flowable.getSpaceBefore() for flowable in flowables)
+        height = _total_height(flowables)
+        if not has_content and not isinstance(block, Heading | Paragraph):
+            start_height, has_content = total + _first_block_height(block, flowables, height), True
+        total += height
+        if not has_content:  # Headings and introductory paragraphs stay with the content that follows.
+            start_height = total
+        kinds |= {type(block)} & {Figure, Table}
+        if len(kinds) == 2 and not figure_and_table:
+            figure_and_table = total
+        if total > _MAX_KEPT_HEIGHT:
+            break
+    if total <= (_SHORT_FIGURE_SECTION_HEIGHT if _section_has_figure(blocks) else _SHORT_SECTION_HEIGHT):
+        return total
+    return min(
+        max(start_height, figure_and_table if figure_and_table <= _MAX_KEPT_HEIGHT else 0.0, _MIN_KEPT_HEIGHT),
+        TEXT_HEIGHT - 20,
+    )
+
+
+def is_closing_note(blocks: Sequence[Block], flowables: Sequence[Sequence[Flowable]], index: int) -> bool:
+    """Return whether a block is a short note, such as a table footnote, that belongs with the preceding rows."""
+    block, previous = blocks[index], flowables[index - 1] if index else ()
+    if not isinstance(block, Paragraph) or len(previous) != 1 or not isinstance(previous[0], RowsFlowable):
+        return False
+    if isinstance(blocks[index - 1], LetterOpening):
+        return False
+    ends_section = index + 1 == len(blocks) or isinstance(blocks[index + 1], Heading | PageBreak)
+    return (ends_section or block.style == "small") and _total_height(flowables[index]) <= _MAX_CLOSING_HEIGHT
+
+
+def _section_has_figure(blocks: Sequence[Block]) -> bool:
+    """Return whether the section that starts at ``blocks[0]`` contains a figure."""
+    section = takewhile(lambda block: heading_level(block) is None, blocks[1:])
+    return any(isinstance(block, Figure) for block in section)
+
+
+def _first_block_height(block: Block, flowables: Sequence[Any], height: float) -> float:
+    """Return the height of the first block to keep with its heading; a figure is kept whole."""
+    if isinstance(block, Figure):
+        return height
+    rows = _first_row_heights(flowables) if isinstance(block, Table) else ()
+    return min(sum(rows), _MAX_KEPT_ROWS_HEIGHT) if rows else min(height, TEXT_HEIGHT / 2)
+
+
+def _first_row_heights(flowables: Sequence[Any]) -> Sequence[float]:
+    """Return the heights of the first rows of a table that can be split."""
+    return (
+        [row.height for row in flowables[0].visible_rows[:_KEPT_ROWS]]
+        if flowables and not flowables[0].settings.keep_together
+        else ()
+    )
+
+
+def _total_height(flowables: Sequence[Any]) -> float:
+    return sum(
+        float(flowable.wrap(TEXT_WIDTH, PAGE_HEIGHT)[1]) + float(flowable.getSpaceAfter()) for flowable in flowables
+    )

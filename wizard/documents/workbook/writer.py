@@ -1,0 +1,264 @@
+"""Writes consistently styled sheets, with text cells that cannot become formulas by accident."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Collection, Sequence
+from datetime import date, datetime, time
+from decimal import Decimal
+from fractions import Fraction
+from typing import Any
+
+from xlsxwriter.format import Format  # type: ignore[import-untyped]
+from xlsxwriter.utility import xl_rowcol_to_cell as cell_ref  # type: ignore[import-untyped]
+from xlsxwriter.workbook import Workbook  # type: ignore[import-untyped]
+from xlsxwriter.worksheet import Worksheet  # type: ignore[import-untyped]
+
+from wizard.documents.drawings.scene import PALETTE
+from wizard.documents.offer.source import DocumentSource
+from wizard.documents.progress import silent_progress
+from wizard.documents.workbook.cell_index import CellIndex
+from wizard.model.text import Text
+from wizard.model.units import ceil_exact
+
+__all__ = [
+    "INPUT_STYLE",
+    "INTEGER_FORMAT",
+    "MONEY_FORMAT",
+    "Format",
+    "LinkedCell",
+    "Workbook",
+    "WorkbookWriter",
+    "Worksheet",
+    "cell_ref",
+    "to_cell_number",
+]
+
+MONEY_FORMAT, INTEGER_FORMAT, NUMBER_FORMAT = "#,##0.00", "#,##0", "#,##0.####"
+INPUT_STYLE: dict[str, Any] = {"bg_color": "#FFF8E1", "locked": False}
+"""Style of the cells that the reader may edit."""
+_LOCALISED_FORMATS = (MONEY_FORMAT, INTEGER_FORMAT, NUMBER_FORMAT, "#,##0.##", "0.0 %")
+"""Number formats whose separators follow the document's locale."""
+_PROTECTION_OPTIONS = {"format_columns": True, "format_rows": True, "sort": True, "autofilter": True}
+"""Actions allowed on a protected sheet."""
+_MAX_CELL_LENGTH = 32_000
+"""A cell holds 32,767 characters."""
+_A4, _MAX_FOOTER_NUMBER_LENGTH = 9, 40
+_MAX_ROW_LINES = 12
+_PLACEHOLDER_NUMBER = 987_654_321
+"""Placeholder used to locate a number in a translated sentence."""
+
+
+LinkedCell = tuple[str, int | Decimal]
+"""A cell whose value appears in a sentence, with its current value."""
+
+
+class WorkbookWriter:
+    """Wraps a workbook with cell-writing helpers and a cache of formats."""
+
+    def __init__(self, file: Workbook, source: DocumentSource) -> None:
+        self.file = file
+        self.source = source
+        self._formats: dict[tuple[tuple[str, Any], ...], Format] = {}
+        self._widths: dict[str, Sequence[float]] = {}
+        self._row_line_counts: dict[tuple[str, int], int] = {}
+        self.progress = silent_progress()
+        self.cell_index = CellIndex(source)
+        """The source cell of each figure."""
+
+    def render(self, text: Text) -> str:
+        """Render a text in the document's language."""
+        return self.source.formatter.render(text)
+
+    def cell_format(self, **properties: Any) -> Format:
+        """Return the cached cell format for these properties."""
+        if properties.get("num_format") in _LOCALISED_FORMATS:
+            properties["num_format"] = self.source.formatter.language.usage.sheet_number + str(properties["num_format"])
+        key = tuple(sorted(properties.items()))
+        if key not in self._formats:
+            self._formats[key] = self.file.add_format(
+                {"font_name": "Inter", "font_size": 9, "valign": "vcenter", "font_color": PALETTE["ink"], **properties}
+            )
+        return self._formats[key]
+
+    @property
+    def title_format(self) -> Format:
+        return self.cell_format(bold=True, font_size=15, font_color=PALETTE["accent"])
+
+    def header_format(self, *, right: bool = False) -> Format:
+        """Return the format of a column header."""
+        alignment = {"align": "right"} if right else {"align": "left", "indent": 1}
+        return self.cell_format(
+            bold=True, font_color=PALETTE["quiet"], bottom=1, text_wrap=True, valign="bottom", **alignment
+        )
+
+    @property
+    def wrapped_format(self) -> Format:
+        """Format of wrapped body text."""
+        return self.cell_format(text_wrap=True, indent=1, align="left")
+
+    def add_sheet(self, title: Text, widths: Sequence[float]) -> Worksheet:
+        """Add a sheet: A4 landscape, one page wide, title in the first row."""
+        self.progress.advance()  # The previous sheet is finished.
+        name = self.render(title)
+        sheet = self.file.add_worksheet(name[:31])
+        for column, width in enumerate(widths):
+            sheet.set_column(column, column, width, self.wrapped_format)
+        sheet.set_landscape()
+        sheet.set_paper(_A4)
+        sheet.fit_to_pages(1, 0)
+        sheet.set_margins(left=0.6, right=0.6, top=0.7, bottom=0.7)
+        sheet.hide_gridlines(2)
+        number = self.source.offer.number[:_MAX_FOOTER_NUMBER_LENGTH].replace("&", "&&")
+        fingerprint = self.source.offer.assessment.fingerprint[:16]
+        sheet.set_footer(f"&L&8{self.escape_footer_text(number)} · {fingerprint}&R&8&P / &N")
+        self.write_text(sheet, 0, 0, name, self.title_format)
+        sheet.set_row(0, 24)
+        self._widths[sheet.get_name()] = widths
+        return sheet
+
+    @staticmethod
+    def escape_footer_text(text: str) -> str:
+        """Prefix a space to a leading digit, which would otherwise extend the preceding font size code."""
+        return f" {text}" if text[:1].isdigit() else text
+
+    def write_text(self, sheet: Worksheet, row: int, column: int, write_text: str, style: Format | None = None) -> None:
+        """Write a string cell, never interpreting it as a formula."""
+        clean = "".join(c for c in write_text if c in "\n\t" or (c >= " " and not "\ud800" <= c <= "\udfff"))
+        sheet.write_string(row, column, clean[:_MAX_CELL_LENGTH], style or self.wrapped_format)
+        if style is None or style.text_wrap:
+            self._fit_row_height(sheet, row, column, len(clean))
+
+    def _fit_row_height(self, sheet: Worksheet, row: int, column: int, length: int) -> None:
+        """Size a row for its longest text, because not every spreadsheet program does so itself."""
+        widths = self._widths.get(sheet.get_name())
+        if widths is None or column >= len(widths):
+            return
+        key = (sheet.get_name(), row)
+        lines = min(ceil_exact(Fraction(length) / Fraction(widths[column] * Fraction(23, 20))), _MAX_ROW_LINES)
+        self._row_line_counts[key] = max(lines, self._row_line_counts.get(key, 1))
+        sheet.set_row(row, 12.5 * self._row_line_counts[key] + 4)
+
+    def write_header_row(
+        self, sheet: Worksheet, row: int, titles: Sequence[str], numeric_columns: Collection[int] = ()
+    ) -> None:
+        """Write the header row, freeze it and repeat it on printed pages.
+
+        The headers of ``numeric_columns`` are right-aligned like their numbers.
+        """
+        for column, title in enumerate(titles):
+            self.write_text(sheet, row, column, title, self.header_format(right=column in numeric_columns))
+        sheet.freeze_panes(row + 1, 0)
+        sheet.repeat_rows(row)
+
+    def protect_sheet(self, sheet: Worksheet) -> None:
+        """Protect a sheet against accidental edits. There is no password, as nothing on it is secret."""
+        sheet.protect("", _PROTECTION_OPTIONS)
+
+    def quoted_sheet_name(self, sheet: Worksheet) -> str:
+        """Return a sheet's name quoted for use in formulas."""
+        name = str(sheet.get_name()).replace("'", "''")
+        return f"'{name}'"
+
+    def define_name(self, sheet: Worksheet, define_name: str, row: int, column: int) -> None:
+        """Give a cell a name that formulas and other programs can use."""
+        self.file.define_name(define_name, f"={self.quoted_sheet_name(sheet)}!{cell_ref(row, column, True, True)}")
+
+    def write_date(self, sheet: Worksheet, row: int, column: int, day: date | None, **style: Any) -> None:
+        """Write a real date value, so that it can be sorted and compared."""
+        if day is None:
+            self.write_text(sheet, row, column, "–")
+            return
+        date_format = self.cell_format(
+            **{"num_format": self.source.formatter.language.usage.sheet_date, "align": "left", "indent": 1, **style}
+        )
+        sheet.write_datetime(row, column, datetime.combine(day, time()), date_format)
+
+    def write_number(
+        self,
+        sheet: Worksheet,
+        row: int,
+        column: int,
+        value: int | Fraction | Decimal | None,
+        number_format: str = NUMBER_FORMAT,
+        **style: Any,
+    ) -> None:
+        """Write a number; ``None`` leaves the cell blank."""
+        style = {"num_format": number_format, "align": "right", **style}
+        if value is None:
+            sheet.write_blank(row, column, None, self.cell_format(**style))
+        else:
+            sheet.write_number(row, column, to_cell_number(value), self.cell_format(**style))
+
+    def write_formula(
+        self, sheet: Worksheet, row: int, column: int, formula: str, value: Decimal | Fraction | int, **style: Any
+    ) -> None:
+        """Write a trusted formula with its current value."""
+        style = {"num_format": MONEY_FORMAT, "align": "right", **style}
+        sheet.write_formula(row, column, formula, self.cell_format(**style), to_cell_number(value))
+
+    def write_live_text(
+        self,
+        sheet: Worksheet,
+        row: int,
+        column: int,
+        build_text: Callable[..., Text],
+        linked_cells: Sequence[LinkedCell],
+        style: Format | None = None,
+    ) -> None:
+        """Write a sentence as a formula whose numbers come from other cells.
+
+        ``build_text`` builds the sentence from its numbers; ``linked_cells`` has each number's cell and current value.
+        """
+        language = self.source.formatter.language
+        placeholders = [_PLACEHOLDER_NUMBER + number for number in range(len(linked_cells))]
+        rest, parts = self.render(build_text(*placeholders)), []
+        decimal_mark = language.number(Decimal("0.5"))[1]
+        for (cell, _), placeholder in zip(linked_cells, placeholders, strict=True):
+            before, rest = rest.split(language.number(placeholder), 1)
+            parts += [
+                _string_literal(before),
+                f'SUBSTITUTE({cell},"{"." if decimal_mark == "," else ","}","{decimal_mark}")',
+            ]
+        formula = f"=CONCATENATE({','.join([*parts, _string_literal(rest)])})"
+        current_text = self.render(build_text(*(value for _, value in linked_cells)))
+        sheet.write_formula(row, column, formula, style or self.wrapped_format, current_text)
+
+    def write_calculated(
+        self,
+        sheet: Worksheet,
+        row: int,
+        column: int,
+        value: int | Fraction | Decimal,
+        number_format: str = NUMBER_FORMAT,
+        unit: int = 1,
+        **style: Any,
+    ) -> None:
+        """Write a calculated figure as a reference and hyperlink to its cell on the calculations sheet.
+
+        The result is divided by ``unit``.
+        """
+        cell = self.cell_index.qualified_reference(value)
+        if cell is None:
+            self.write_number(sheet, row, column, Fraction(value) / unit, number_format, **style)
+            return
+        sheet.write_url(row, column, f"internal:{cell}", self.cell_format())
+        self.write_formula(
+            sheet,
+            row,
+            column,
+            f"={cell}" if unit == 1 else f"={cell}/{unit}",
+            Fraction(value) / unit,
+            num_format=number_format,
+            font_color=PALETTE["accent"],
+            **style,
+        )
+
+
+def _string_literal(text: str) -> str:
+    doubled = text.replace('"', '""')
+    return f'"{doubled}"'
+
+
+def to_cell_number(value: int | Fraction | Decimal) -> int | float:
+    """Convert a number to the ``int`` or ``float`` that a workbook stores."""
+    return value if isinstance(value, int) else float(value)

@@ -1,0 +1,97 @@
+"""Cache of results that depend only on an immutable catalogue and rulebook, shared between assessments."""
+
+from __future__ import annotations
+
+import json
+from decimal import Decimal
+from functools import cached_property, lru_cache, partial
+from typing import Any
+
+from wizard.engine.choice.dominance import drop_dominated_parts
+from wizard.engine.choice.platforms import PlatformFilter, PlatformVariant, platform_variants
+from wizard.engine.network.cabling import CablingPlanner, CardSetCache
+from wizard.engine.network.switching import SwitchPlanner
+from wizard.engine.topologies.spec import Shape
+from wizard.model.catalogue import Catalogue, Drive
+from wizard.model.rulebook import Rulebook
+
+
+class CatalogueCache:
+    """Cached platform variants, cards, switches and networks for one catalogue and rulebook."""
+
+    def __init__(self, catalogue: Catalogue, rules: Rulebook) -> None:
+        self.catalogue, self.rules = catalogue, rules
+        self._card_sets = CardSetCache(catalogue)
+        self._switch_planner = SwitchPlanner(catalogue, rules)
+        self._cached_wiring = lru_cache(maxsize=4096)(self._build_wiring)
+        self._cached_variants = lru_cache(maxsize=256)(self._build_variants)
+        self.with_net_prices = lru_cache(maxsize=4)(self._reprice_catalogue)
+        """Returns the catalogue with other net prices, given in the order of its lists."""
+        self.without_dominated = lru_cache(maxsize=16)(partial(drop_dominated_parts, catalogue))
+        """Returns the catalogue without dominated parts, except those with the given ids."""
+
+    @cached_property
+    def fingerprint_texts(self) -> tuple[str, str]:
+        """The catalogue and the rules, serialised for the fingerprint."""
+        rules = {id: str(rule.value) for id, rule in self.rules.items()}
+        return canonical_json(_redact_catalogue(self.catalogue)), canonical_json(rules)
+
+    @cached_property
+    def backup_drives(self) -> tuple[Drive, ...]:
+        """The cheapest drive of each kind and size, cheapest first; other properties do not matter for backups."""
+        cheapest_by_type: dict[tuple[object, ...], Drive] = {}
+        for drive in sorted(self.catalogue.drives, key=lambda drive: (drive.cents, drive.id)):
+            cheapest_by_type.setdefault((drive.kind, drive.form, drive.bytes, drive.power_loss_protection), drive)
+        return tuple(cheapest_by_type.values())
+
+    def _reprice_catalogue(self, nets: tuple[Decimal, ...]) -> Catalogue:
+        if all(net == part.price.net for net, part in zip(nets, self.catalogue.parts.values(), strict=True)):
+            return self.catalogue
+        prices = iter(nets)
+        lists = self.catalogue.groups.items()
+        return self.catalogue.replaced({name: tuple(part.at(next(prices)) for part in parts) for name, parts in lists})
+
+    def variants_for(self, criteria: PlatformFilter) -> tuple[PlatformVariant, ...]:
+        """Return the platform variants that match ``criteria``, cheapest first."""
+        return self._cached_variants(criteria)
+
+    def _build_variants(self, criteria: PlatformFilter) -> tuple[PlatformVariant, ...]:
+        return platform_variants(self.catalogue, self.rules, criteria)
+
+    def wiring_for(self, shape: Shape, existing_gbps: int) -> CablingPlanner:
+        """Return the cabling planner for a shape, given the speed of the customer's switches."""
+        return self._cached_wiring(shape, existing_gbps)
+
+    def _build_wiring(self, shape: Shape, existing_gbps: int) -> CablingPlanner:
+        return CablingPlanner(shape, existing_gbps, self.catalogue, self._card_sets, self._switch_planner)
+
+
+def _redact_catalogue(catalogue: Catalogue) -> dict[str, Any]:
+    """Return the catalogue data that customers may know, since a fingerprint lets them test guesses."""
+    redacted = catalogue.model_dump(mode="json")
+    if not catalogue.indicative:
+        redacted["label"] = ""  # a price list is often named after its supplier
+        for name, parts in catalogue.groups.items():
+            for part, entry in zip(parts, redacted[name], strict=True):
+                entry["price"] |= dict.fromkeys(("source", "list_net", "discount_percent", "purchase_net"))
+                if part.price.at_cost:
+                    entry["price"]["net"] = None
+    return redacted
+
+
+def canonical_json(value: object) -> str:
+    """Serialise a value as canonical JSON, so that equal values give the same text."""
+    return json.dumps(value, sort_keys=True, ensure_ascii=True, separators=(",", ":"))
+
+
+_recent_caches: list[CatalogueCache] = []
+
+
+def catalogue_cache_for(catalogue: Catalogue, rules: Rulebook) -> CatalogueCache:
+    """Return the cache for this catalogue and rulebook, matched by identity because comparison is too slow."""
+    for cache in tuple(_recent_caches):
+        if cache.catalogue is catalogue and cache.rules is rules:
+            return cache
+    new_cache = CatalogueCache(catalogue, rules)
+    _recent_caches[:] = [new_cache, *_recent_caches[:7]]
+    return new_cache

@@ -1,0 +1,187 @@
+"""Reasons, with figures, why the search found no design for a topology."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from fractions import Fraction
+
+from wizard.engine.choice.cheapest import SearchResult
+from wizard.engine.choice.search_cache import SearchCache
+from wizard.engine.compute.cores import node_requirement
+from wizard.engine.demand.context import Context
+from wizard.engine.storage import options as storage
+from wizard.engine.storage.pools import max_platform_bays
+from wizard.engine.storage.rebuild import rebuild_time_reason
+from wizard.engine.topologies.restart import ha_restart_minutes
+from wizard.engine.topologies.spec import Shape
+from wizard.model.assessment import Reason
+from wizard.model.text import Text
+from wizard.model.units import ceil_exact, floor_exact
+
+
+def slow_restart_reason(shapes: Sequence[Shape], context: Context) -> Reason:
+    """Return the reason, with the shortest restart time, when no node count restarts the guests in time."""
+    quickest = min(ha_restart_minutes(shape, context).value(context.rules) for shape in shapes)
+    return context.reason(
+        "recovery.release_s",
+        Text(
+            "VMs must recover within {asked:minutes}; the restart takes at least {least:minutes}.",
+            asked=context.answers.rto_minutes,
+            least=quickest,
+        ),
+    )
+
+
+def no_design_reason(result: SearchResult, largest: Shape, search_cache: SearchCache) -> Reason:
+    """Return the reason why the catalogue yields no design, based on the largest shape tried.
+
+    Parameters
+    ----------
+    result
+        Result of the search.
+    largest
+        Largest shape.
+    search_cache
+        Parts and rules.
+    """
+    context = search_cache.context
+    if not search_cache.compute_variants:
+        return context.reason("host.memory", Text("No platform in the catalogue matches the preferences."))
+    for reason in (
+        _node_too_large_reason(largest, search_cache),
+        _slow_rebuild_reason(largest, search_cache),
+        _no_drives_reason(largest, context),
+        _no_ports_reason(largest, search_cache),
+    ):
+        if reason is not None:
+            return reason
+    if result.unplaced is not None:
+        return context.reason(
+            "default.node_failures",
+            Text(
+                "After the planned failure, there is no capacity for {guest} ({memory:size}, {vcpus:vCPU|vCPUs}), "
+                "even with {nodes:node|nodes}.",
+                guest=result.unplaced.name,
+                memory=result.unplaced.memory_bytes,
+                vcpus=next(guest.vcpus for guest in context.demand.classes if guest.name == result.unplaced.name),
+                nodes=result.nodes_tried,
+            ),
+        )
+    return context.reason("cluster.nodes_reported", _describe_node_needs(largest, context))
+
+
+def _describe_node_needs(largest: Shape, context: Context) -> Text:
+    """Describe the node requirements that no machine meets together; high IOPS can add drives."""
+    need = node_requirement(largest, context.demand)
+    text = Text(
+        "Each node needs cores ({cores}), memory ({memory:size}) and drives ({data:size}) for VMs, plus network ports "
+        "({links}): no machine in the catalogue has enough bays, lanes and slots. Nodes tried: up to {nodes}."
+    )
+    if context.demand.iops:
+        text = Text(
+            "Each node needs cores ({cores}), memory ({memory:size}) and drives ({data:size}, {iops} IOPS) for VMs, "
+            "plus network ports ({links}): no machine in the catalogue has enough bays, lanes and slots. Nodes tried: "
+            "up to {nodes}."
+        )
+    return text.filled(
+        nodes=largest.nodes,
+        cores=need.cores,
+        memory=need.memory,
+        links=sum(network.links for network in largest.networks),
+        data=ceil_exact(Fraction(storage.required_storage_bytes(largest, context), largest.nodes)),
+        iops=ceil_exact(Fraction(context.demand.iops or 0, largest.nodes)),
+    )
+
+
+def _node_too_large_reason(shape: Shape, search_cache: SearchCache) -> Reason | None:
+    context = search_cache.context
+    need = node_requirement(shape, context.demand)
+    max_memory = max(memory.bytes for variant in search_cache.compute_variants for memory in variant.memories)
+    guest_memory = max_memory - context.rules.whole("host.memory")
+    max_threads = max(
+        cpu.threads * variant.sockets for variant in search_cache.compute_variants for cpu in variant.cpus
+    )
+    max_cores = max(
+        floor_exact(cpu.full_cores * variant.sockets)
+        for variant in search_cache.compute_variants
+        for cpu in variant.cpus
+    )
+    if need.memory > guest_memory:
+        return context.reason(
+            "host.memory",
+            Text(
+                "With {nodes:node|nodes}, each would need {needed:size} of memory for VMs; the largest available node "
+                "provides {most:size}.",
+                nodes=shape.nodes,
+                needed=need.memory,
+                most=guest_memory,
+            ),
+        )
+    if need.threads > max_threads:
+        return context.reason(
+            "host.threads",
+            Text(
+                "The largest VM has {needed:vCPU|vCPUs}; the largest available node has {most:thread|threads}.",
+                needed=need.threads,
+                most=max_threads,
+            ),
+        )
+    if need.cores > max_cores:
+        return context.reason(
+            "host.threads",
+            Text(
+                "With {nodes:node|nodes}, each would need {needed:core|cores} for VMs; the largest available node has "
+                "{most}.",
+                nodes=shape.nodes,
+                needed=need.cores,
+                most=max_cores,
+            ),
+        )
+    return None
+
+
+def _slow_rebuild_reason(shape: Shape, search_cache: SearchCache) -> Reason | None:
+    max_nvme_bays = max(
+        (
+            variant.bays_for(drive)
+            for variant in search_cache.compute_variants
+            for drive in search_cache.context.catalogue.drives
+            if drive.kind == "nvme"
+        ),
+        default=0,
+    )
+    return rebuild_time_reason(shape, max_nvme_bays, search_cache.context)
+
+
+def _no_drives_reason(shape: Shape, context: Context) -> Reason | None:
+    if storage.find_storage_options(shape, context, max_platform_bays(context.catalogue)):
+        return None
+    needed_bytes = storage.required_storage_bytes(shape, context)
+    iops = context.demand.iops
+    if iops:
+        text = Text(
+            "The drives cannot provide {needed:size} and {iops} IOPS (nodes: {nodes}).",
+            needed=needed_bytes,
+            iops=iops,
+            nodes=shape.nodes,
+        )
+    else:
+        text = Text(
+            "The drives cannot safely store {needed:size} (nodes: {nodes}).", needed=needed_bytes, nodes=shape.nodes
+        )
+    return context.reason("default.disk_failures", text)
+
+
+def _no_ports_reason(shape: Shape, search_cache: SearchCache) -> Reason | None:
+    if search_cache.best_case_cabling(shape) is not None:
+        return None
+    links = sum(need.links for need in shape.networks)
+    return search_cache.context.reason(
+        "network.production_links",
+        Text(
+            "With {nodes:node|nodes}, no cards, switches and cables in the catalogue can provide {links:port|ports} "
+            "per node.",
+            links=links,
+            nodes=shape.nodes,
+        ),
+    )

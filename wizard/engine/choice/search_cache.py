@@ -1,0 +1,107 @@
+"""Per-assessment cache of parts, guest placements and cablings."""
+
+from __future__ import annotations
+
+from functools import cached_property
+from typing import Any
+
+from wizard.engine.choice.catalogue_cache import catalogue_cache_for
+from wizard.engine.choice.platforms import PlatformFilter, PlatformVariant, cheapest_covering_subscription
+from wizard.engine.compute.placement import GuestSet, PlacementCache
+from wizard.engine.demand.context import Context
+from wizard.engine.network.cabling import Cabling, CablingPlanner
+from wizard.engine.storage.arrays import PopulatedArray, cheapest_arrays
+from wizard.engine.topologies.spec import Shape
+from wizard.model.catalogue import Drive, Subscription
+from wizard.model.units import floor_exact
+
+
+class SearchCache:
+    """Platforms, placements and cablings cached for one assessment."""
+
+    def __init__(self, context: Context) -> None:
+        self.context = context
+        self._catalogue_cache = catalogue_cache_for(context.catalogue, context.rules)
+        classes = context.demand.classes
+        steps = context.rules.whole("placement.steps")
+        self.all_placements = PlacementCache(GuestSet.from_classes(classes), steps)
+        all_have_ha = all(guest.ha for guest in classes)
+        self.ha_placements = (
+            self.all_placements
+            if all_have_ha
+            else PlacementCache(GuestSet.from_classes(guest for guest in classes if guest.ha), steps)
+        )
+        self._wirings: dict[tuple[object, ...], CablingPlanner] = {}
+
+    @cached_property
+    def compute_variants(self) -> tuple[PlatformVariant, ...]:
+        """Platform variants for compute nodes, including backup platforms if some data suits hard disks."""
+        answers = self.context.answers
+        roles = ("compute",) if self.context.demand.disk is None else ("compute", "backup")
+        leave_room = bool(answers.growth and answers.years)
+        return self._matching_variants(
+            roles, "pve", room=leave_room, platform=answers.platform, cpu_vendor=answers.cpu_vendor, cpu=answers.cpu
+        )
+
+    @cached_property
+    def arrays(self) -> tuple[PopulatedArray, ...]:
+        """New storage systems that meet the guests' demand."""
+        return cheapest_arrays(self.context)
+
+    def array_for(self, shape: Shape) -> PopulatedArray | None:
+        """Return the new storage system of a shape, if it has one."""
+        return None if shape.array is None else next(array for array in self.arrays if array.part.id == shape.array)
+
+    @cached_property
+    def backup_variants(self) -> tuple[PlatformVariant, ...]:
+        """Platform variants for a backup server."""
+        return self._matching_variants(("backup",), "pbs")
+
+    @property
+    def backup_drives(self) -> tuple[Drive, ...]:
+        """Drives for backups; see :attr:`CatalogueCache.backup_drives`."""
+        return self._catalogue_cache.backup_drives
+
+    @cached_property
+    def tie_breaker_variants(self) -> tuple[PlatformVariant, ...]:
+        """Platform variants for a tie-breaker; a processor pinned for the guests does not apply."""
+        answers = self.context.answers
+        platform = answers.platform if answers.cpu is None else None
+        return self._matching_variants(("compute",), "pve", platform=platform, cpu_vendor=answers.cpu_vendor)
+
+    @cached_property
+    def _max_slots(self) -> tuple[int, int]:
+        pcie = max((variant.pcie_slots for variant in self.compute_variants), default=0)
+        return pcie, max((variant.ocp_slots for variant in self.compute_variants), default=0)
+
+    def _matching_variants(self, roles: tuple[str, ...], product: str, **criteria: Any) -> tuple[PlatformVariant, ...]:
+        answers = self.context.answers
+        return self._catalogue_cache.variants_for(
+            PlatformFilter(roles, product, answers.subscription, answers.subscription_years, **criteria)
+        )
+
+    def best_case_cabling(self, shape: Shape) -> Cabling | None:
+        """Return the cheapest cabling of a shape, assuming the most slots that any platform has."""
+        return self.wiring_for(shape).cheapest_cabling(*self._max_slots)
+
+    def wiring_for(self, shape: Shape) -> CablingPlanner:
+        """Return the cabling planner for a shape, which is independent of the nodes' slots."""
+        key = _networks_key(shape)
+        if key not in self._wirings:
+            self._wirings[key] = self._catalogue_cache.wiring_for(shape, floor_exact(self.context.answers.switch_gbps))
+        return self._wirings[key]
+
+
+def _networks_key(shape: Shape) -> tuple[object, ...]:
+    """Return the properties of a shape that determine its cabling."""
+    return (
+        shape.topology,
+        shape.nodes,
+        shape.array,
+        tuple((need.name, need.gbps, need.backup_servers) for need in shape.networks),
+    )
+
+
+def cheapest_subscription(context: Context, product: str, sockets: int = 1) -> Subscription | None:
+    """Return the cheapest subscription of the chosen level that covers the sockets of a machine."""
+    return cheapest_covering_subscription(context.catalogue, product, context.answers.subscription, sockets)

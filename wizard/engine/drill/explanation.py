@@ -1,0 +1,312 @@
+"""Texts about a failure: answers to the customer's four questions, the remedy and technical details."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import dataclass
+from fractions import Fraction
+from functools import cached_property
+
+from wizard.engine.drill.cluster_model import ClusterModel, DeviceKeys, pair_keys
+from wizard.engine.drill.figures import FailureFigures
+from wizard.engine.drill.guests import DownReason
+from wizard.engine.drill.outcome import FailureOutcome
+from wizard.engine.drill.pool_state import placeable_copies, pool_states
+from wizard.model.failures import Answer, DeviceKind, GuestCounts
+from wizard.model.names import abbreviate_names, join_texts
+from wizard.model.text import Text
+from wizard.model.units import SECONDS_PER_MINUTE, ceil_exact, percent_to_share
+
+_DOWN_TEXTS: dict[DownReason, Text] = {
+    "planned": Text("{n:VM without HA stays|VMs without HA stay} down: {names}."),
+    "gives-way": Text("To make room, {n:VM|VMs} without HA must be shut down manually: {names}."),
+    "no-room": Text("No node has capacity for {n:VM|VMs}: {names}."),
+    "no-replica": Text("No surviving node has a replica of {n:VM|VMs}: {names}."),
+    "stuck": Text("{n:VM is|VMs are} out of service: {names}."),
+}
+_CRITICAL_KIND_TEXTS: dict[DeviceKind, Text] = {
+    "node": Text("no node failure"),
+    "drive": Text("no drive failure"),
+    "switch": Text("no switch"),
+    "link": Text("no cable failure"),
+    "witness": Text("no witness failure"),
+    "power-feed": Text("no power feed failure"),
+    "site-link": Text("no inter-site link failure"),
+}
+_REPAIR_TEXTS: dict[DeviceKind, Text] = {
+    "site": Text("Bring the site back online"),
+    "power-feed": Text("Restore power"),
+    "site-link": Text("Have the link repaired"),
+    "node": Text("Repair the node"),
+    "switch": Text("Replace the switch"),
+    "link": Text("Restore the connection"),
+    "drive": Text("Replace the drive"),
+    "witness": Text("Bring the witness back online before any maintenance"),
+    "backup-server": Text("Repair it before the next backup"),
+}
+"""Repair instructions, most urgent first."""
+
+
+def join_sentences(texts: Iterable[Text]) -> Text:
+    return join_texts(texts, " ")
+
+
+@dataclass(frozen=True)
+class FailureExplainer:
+    """Builder of the texts about a failure, based on the worst-affected cluster."""
+
+    model: ClusterModel
+    outcome: FailureOutcome
+    figures: FailureFigures
+    kinds: Sequence[DeviceKind]
+    backups_survive: bool
+    backups_unreachable: bool
+
+    def service_answer(self, guests: GuestCounts, outcomes: Sequence[FailureOutcome]) -> Answer:
+        """Answer “Do we still work?” for the guests of all clusters."""
+        summary = Text("Only partly") if guests.run or guests.restart else Text("No")
+        if self.outcome.awaits_recovery:
+            summary = Text("Only after a long outage")
+        elif self.outcome.state == "manual":
+            summary = Text("Yes, after manual intervention")
+        elif self.outcome.state != "stops":
+            summary = Text("Yes, after a brief outage") if guests.restart else Text("Yes")
+        details = [Text("{n:VM keeps|VMs keep} running.", n=guests.run)] if guests.run else []
+        if guests.restart:
+            details.append(Text("{n:VM restarts|VMs restart} automatically.", n=guests.restart))
+        for reason, text in _DOWN_TEXTS.items():
+            if names := [
+                name
+                for outcome in outcomes
+                for cause, batch in outcome.failover.down
+                if cause == reason
+                for name in batch.names
+            ]:
+                details.append(text.filled(n=len(names), names=abbreviate_names(names)))
+        if names := [
+            name for outcome in outcomes for batch in outcome.failover.needs_migration for name in batch.names
+        ]:
+            text = Text("Reserve capacity on one node for {names}: with all VMs spread evenly, no node has enough.")
+            details.append(text.filled(names=abbreviate_names(names)))
+        return Answer(summary, join_sentences([*details, *self._describe_causes(), *self._describe_assumptions()]))
+
+    def _describe_causes(self) -> Iterator[Text]:
+        model, outcome = self.model, self.outcome
+        running = model.nodes.keys() - outcome.lost
+        if fenced := len(outcome.lost - outcome.off):
+            yield Text("Without quorum, {n:node resets itself|nodes reset themselves}.", n=fenced)
+        elif running - outcome.connectivity.quorate_nodes:
+            yield Text("Without quorum, no VM can be started or changed.")
+        if isolated := len(running - outcome.connectivity.client_reachable):
+            yield Text("{n:node is|nodes are} cut off from users; HA does not respond to this.", n=isolated)
+        if outcome.lacks_capacity and outcome.failover.moved:
+            yield Text("The surviving nodes have too few cores or too little memory for the planned load.")
+        if not running:
+            return
+        if not outcome.monitor_quorum:
+            yield Text("The Ceph monitors have no quorum, so all disk I/O stops.")
+        elif any(pool.site_missing for pool in outcome.pools):
+            yield Text(
+                "Some data has no replica at one of the sites: in stretch mode, Ceph neither reads nor writes it."
+            )
+        elif model.uses_ceph and not outcome.writable:
+            yield Text("Some data has too few replicas: Ceph neither reads nor writes it.")
+        elif running - outcome.connectivity.storage_connected or not outcome.writable:
+            yield Text("VMs have lost their disks; HA does not respond to this.")
+
+    def _describe_assumptions(self) -> Iterator[Text]:
+        outcome = self.outcome
+        if outcome.may_split:
+            yield Text(
+                "Corosync and Ceph each choose the surviving site. If they disagree, all VMs stop until one site is "
+                "powered off: test this before going live."
+            )
+        if any(key.startswith("feed") for key in outcome.failed) and not outcome.causes_outage:
+            yield Text(
+                "This requires two feeds: each server connected to both, and the switches of a pair to different ones."
+            )
+
+    def duration_answer(self) -> Answer:
+        """Answer the question of how long the outage lasts."""
+        first, last, rules = self.figures.seconds, self.figures.seconds_at_most, self.model.rules
+        if first is None or last is None:
+            return self._repair_duration_answer()
+        if self.outcome.awaits_recovery:
+            evidence = Text(
+                "Ceph waits {wait} s and then rebuilds the missing replicas.", wait=rules("ceph.recovery_out_s")
+            )
+            return Answer(Text("Up to {time:minutes}", time=self.figures.recovery_minutes), evidence)
+        if self.outcome.may_split:
+            typical = self._restart_duration_answer(first, last)
+            return Answer(Text("{usual}; at worst all VMs stop", usual=typical.short), typical.evidence)
+        return self._restart_duration_answer(first, last)
+
+    def _restart_duration_answer(self, first: int, last: int) -> Answer:
+        stall, rules = [], self.model.rules
+        if self.model.uses_ceph and self.figures.copies < self.model.design.storage.copies:
+            stall = [Text("Disk I/O on any VM can stall for about {n} s.", n=rules("ceph.recovery_grace_s"))]
+        if not first:
+            return Answer(Text("No interruption"), join_sentences([Text("No VM has to restart."), *stall]))
+        low, high = first // SECONDS_PER_MINUTE, ceil_exact(Fraction(last, SECONDS_PER_MINUTE))
+        evidence = Text("From the first VM restart to the last, plus application start-up time.")
+        return Answer(Text("{low} to {high} min", low=low, high=high), join_sentences([evidence, *stall]))
+
+    def _repair_duration_answer(self) -> Answer:
+        model, recovery = self.model, self.model.design.recovery
+        if self.data_lost:
+            if not self.backups_survive:
+                return Answer(Text("Until everything is reinstalled"), Text("There is no backup to restore from."))
+            return Answer(Text("Until restored"), Text("The hardware is replaced, then the VMs are restored."))
+        if list(self.kinds) == ["node"] and not model.has_ha and recovery.rto_minutes is not None:
+            return Answer(Text("About {time:minutes}", time=recovery.rto_minutes), recovery.text)
+        evidence = Text("The planned repair time is {time:minutes}.", time=model.rules("recovery.repair_minutes"))
+        return Answer(Text("Until repaired"), evidence)
+
+    def _surviving_copies(self, failed: DeviceKeys) -> int:
+        model = self.model
+        available = frozenset(
+            [model.external_storage] if model.external_storage else model.nodes
+        ) - model.destroyed_devices(failed)
+        return min(pool.copies for pool in pool_states(model, failed, available))
+
+    @cached_property
+    def data_lost(self) -> bool:
+        """Whether data is lost even if every failed machine returns with its drives intact."""
+        return not self._surviving_copies(
+            self.outcome.failed.difference(self.model.nodes, [self.model.external_storage])
+        )
+
+    def data_safety_answer(self) -> Answer:
+        """Answer “Is our data safe?”."""
+        design, outcome, copies_left = self.model.design, self.outcome, self._surviving_copies(self.outcome.failed)
+        if not copies_left:
+            return self._data_loss_answer()
+        details = [Text("No written data is lost.")]
+        summary = Text("Yes, one replica left") if copies_left == 1 < design.storage.copies else Text("Yes")
+        if design.storage.kind == "zfs" and not outcome.connectivity.replicating:
+            summary = Text("Yes, but replicas fall behind")
+            details = [Text("Replication has stopped: a VM that restarts elsewhere loses all changes since then.")]
+        elif design.storage.kind == "zfs" and (outcome.failover.moved or copies_left < design.storage.copies):
+            summary = Text("All but the last {time:minutes}", time=design.recovery.rpo_minutes)
+            details = [Text("A VM that starts from its replica loses the changes since the last replication.")]
+        elif self.backups_unreachable:
+            summary = Text("Yes, but backups are affected")
+        if copies_left < design.storage.copies:
+            details.append(Text("Remaining replicas: {left} of {n}.", left=copies_left, n=design.storage.copies))
+        if self.backups_unreachable:
+            details.append(Text("A backup server is unreachable: it cannot run backups or restores."))
+        return Answer(summary, join_sentences(details))
+
+    def _data_loss_answer(self) -> Answer:
+        evidence = Text("There is no backup to restore from.")
+        if self.backups_survive:
+            age = self.model.rules("recovery.backup_interval_minutes")
+            evidence = Text(
+                "A restore loses the changes since the last backup; backups run every {age:minutes}.", age=age
+            )
+        if not self.data_lost:
+            return Answer(Text("Only if the drives are intact"), evidence)
+        if self.backups_survive:
+            return Answer(Text("Only up to the last backup"), evidence)
+        return Answer(Text("No, backups are lost too") if self.model.answers.backup_wanted else Text("No"), evidence)
+
+    def further_failure_answer(self, critical_kinds: Sequence[DeviceKind]) -> Answer:
+        """Answer “May something else fail?”."""
+        if self.outcome.causes_outage:
+            return Answer(Text("No"), Text("Some VMs are already out of service."))
+        if not critical_kinds:
+            return Answer(Text("Yes"), Text("One more node, drive, switch or cable failure is tolerated."))
+        details = [
+            Text("Any of these could stop VMs, cause data loss or leave less capacity than planned."),
+            *self._describe_recovery(),
+        ]
+        kind_texts = (
+            {**_CRITICAL_KIND_TEXTS, "link": Text("no cable or controller failure")}
+            if self.model.external_storage
+            else _CRITICAL_KIND_TEXTS
+        )
+        return Answer(
+            Text("For now, {kinds}", kinds=join_texts(kind_texts[kind] for kind in critical_kinds)),
+            join_sentences(details),
+        )
+
+    def _describe_recovery(self) -> Iterator[Text]:
+        model, minutes, copies = self.model, self.figures.recovery_minutes, self.model.design.storage.copies
+        if minutes is not None:
+            restored_copies = min(placeable_copies(model, pool) for pool in self.outcome.pools)
+            yield Text(
+                "After about {time:minutes}, Ceph is back to {n:replica|replicas}.", time=minutes, n=restored_copies
+            )
+        elif model.uses_ceph and 0 < self.figures.copies < copies:
+            yield Text("Ceph does not rebuild all replicas automatically before the repair.")
+
+    def remedy(self) -> Text:
+        """Return the manual steps needed for the guests, and the first repair to make."""
+        steps = [*self._manual_steps(), self._first_repair()]
+        if self.outcome.state != "stops" and self.outcome.failover.count_down("planned"):
+            steps.append(Text("VMs without HA stay down until then"))
+        return join_texts(steps, ". ")
+
+    def _manual_steps(self) -> Iterator[Text]:
+        outcome = self.outcome
+        if outcome.may_split:
+            yield Text("If Corosync and Ceph choose different sites, power off one site")
+        if affected := outcome.failover.count_down("gives-way"):
+            yield Text("Manually shut down {n:VM|VMs} without HA to free memory", n=affected)
+        if affected := sum(len(batch.names) for batch in outcome.failover.needs_migration):
+            yield Text("Migrate VMs manually to make room for {n:VM|VMs}", n=affected)
+
+    def _first_repair(self) -> Text:
+        model, outcome = self.model, self.outcome
+        if self.data_lost and self.backups_survive:
+            return Text("Replace the hardware, restore from backup")
+        if self.data_lost:
+            return Text("Precaution: keep an off-site backup")
+        if outcome.awaits_recovery:
+            return Text("Let Ceph rebuild, then replace the failed parts")
+        if not outcome.failed.isdisjoint((model.external_storage, *pair_keys(f"{model.external_storage}/"))):
+            return Text("Have the storage system repaired")
+        if "witness" in self.kinds and outcome.connectivity.votes + 1 == model.design.quorum.needed:
+            return Text("Bring the witness back online first")
+        healthy = (outcome.connectivity.client_reachable & outcome.connectivity.storage_connected).difference(
+            *(pool.failed_hosts for pool in outcome.pools)
+        )
+        degraded = outcome.connectivity.quorate_nodes - healthy
+        if (
+            outcome.causes_outage
+            and degraded
+            and not outcome.lost
+            and len(degraded) <= model.design.compute.failures_tolerated
+        ):
+            return Text("Power off the affected node and start its VMs elsewhere")
+        if outcome.causes_outage and self.kinds.count("node") > 1:
+            return Text("Bring the nodes back online one at a time")
+        if outcome.failed in map(frozenset, model.cables_by_card.values()):
+            return Text("Replace the network card or its cables")
+        return next((text for kind, text in _REPAIR_TEXTS.items() if kind in self.kinds), Text("No action required"))
+
+    def technical_details(self, cores: int, memory: int) -> Iterator[Text]:
+        """Yield sentences on votes, copies, fill, cores and memory."""
+        model, quorum, figures = self.model, self.model.design.quorum, self.figures
+        if quorum.votes > 1:
+            yield Text(
+                "Votes: {n} of {all}, {needed} required.", n=figures.votes, all=quorum.votes, needed=quorum.needed
+            )
+        if model.uses_ceph:
+            yield Text(
+                "Ceph: {monitors} of {all} monitors, at worst {copies:replica|replicas} reachable, min_size {least}.",
+                monitors=self.outcome.connectivity.monitors,
+                all=quorum.monitors,
+                copies=figures.copies,
+                least=self.outcome.pools[0].min_size,
+            )
+            yield from self._describe_recovery()
+        if model.uses_ceph and figures.fill_percent is not None:
+            yield Text(
+                "With the planned data, the fullest OSD would reach {fill:percent}; Ceph warns at {near:percent} and "
+                "stops rebuilding at {most:percent}.",
+                fill=percent_to_share(Fraction(figures.fill_percent)),
+                near=model.rules("ceph.full.nearfull"),
+                most=model.rules("ceph.full.backfillfull"),
+            )
+        yield Text("Remaining for VMs: {cores:core|cores} and {memory:size}.", cores=cores, memory=memory)

@@ -1,0 +1,340 @@
+"""Failure simulation of a whole design: one cluster or the sites of a fleet, plus the backup servers."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterable, Iterator
+from dataclasses import replace
+from functools import cached_property
+
+from wizard.engine.demand.answers import Answers
+from wizard.engine.demand.horizon import project_demand
+from wizard.engine.demand.ledger import Ledger
+from wizard.engine.drill.cluster_model import ClusterModel, DeviceKeys, cable_device, pair_keys
+from wizard.engine.drill.downtime import estimate_downtime, fleet_downtime
+from wizard.engine.drill.explanation import FailureExplainer, join_sentences
+from wizard.engine.drill.figures import compute_failure_figures, remaining_compute
+from wizard.engine.drill.outcome import ClusterSimulator, FailureOutcome
+from wizard.engine.drill.scenarios import FailureScenario, worst_case_scenarios
+from wizard.engine.fleet.sites import guests_by_site
+from wizard.model.assessment import Design
+from wizard.model.failures import SERVICE_STATE_LABELS, Device, Downtime, Failure, GuestCounts, NodeGuests
+from wizard.model.names import ROLE_LABELS, join_texts
+from wizard.model.rulebook import Rulebook
+from wizard.model.text import Text
+
+_WAN_LINK = Device("site-link", "site-link", Text("Link to the other sites"))
+
+
+def _build_cluster_models(design: Design, answers: Answers, rules: Rulebook) -> Iterator[tuple[str, ClusterModel]]:
+    """Yield the device key prefix and the model of each cluster."""
+    if not design.per_site:
+        yield "", ClusterModel(design, answers, project_demand(answers, Ledger(rules)), answers.groups, rules)
+        return
+    site_answers = {site.name: answers.for_site(site, groups) for site, groups in guests_by_site(answers)}
+    site_groups = {site.name: groups for site, groups in guests_by_site(replace(answers, survive_site_loss=False))}
+    for number, site_design in enumerate(design.per_site, start=1):
+        cluster_answers = site_answers[site_design.site]
+        yield (
+            f"{number}:",
+            ClusterModel(
+                site_design.design,
+                cluster_answers,
+                project_demand(cluster_answers, Ledger(rules)),
+                site_groups[site_design.site],
+                rules,
+            ),
+        )
+
+
+class FailureDrill:
+    """Failure simulation of a design sized for the given answers. All results are computed on demand."""
+
+    def __init__(self, design: Design, answers: Answers, rules: Rulebook) -> None:
+        self._design, self._answers, self._rules = design, answers, rules
+
+    @cached_property
+    def _simulators(self) -> dict[str, ClusterSimulator]:
+        return {
+            prefix: ClusterSimulator(model)
+            for prefix, model in _build_cluster_models(self._design, self._answers, self._rules)
+        }
+
+    @cached_property
+    def _site_locations(self) -> dict[str | None, tuple[str, int]]:
+        """The cluster prefix and the site index within that cluster, by site name."""
+        return {
+            name: (prefix, site)
+            for prefix, simulator in self._simulators.items()
+            for site, name in enumerate(simulator.model.sites)
+        }
+
+    @cached_property
+    def _backup_locations(self) -> dict[str, tuple[str, int] | None]:
+        """The location of each backup server; None for a site without nodes."""
+        servers = [node_set for node_set in self._design.nodes if node_set.role == "backup"]
+        primary_count = self._design.backup.side_by_side if self._design.backup else 0
+        return {
+            "backup" if len(servers) == 1 else f"backup-{n}": self._site_locations.get(
+                server.site if n <= primary_count else server.site or ""
+            )
+            for n, server in enumerate(servers, start=1)
+        }
+
+    @cached_property
+    def devices(self) -> dict[str, Device]:
+        """All devices that can fail, by key."""
+        devices = list(map(cable_device, self._design.cabling))
+        for prefix, simulator in self._simulators.items():
+            for device in (*simulator.model.devices.values(), *([_WAN_LINK] if prefix else [])):
+                needs_prefix = prefix and device.what != "witness"
+                devices.append(
+                    Device(prefix + device.key, device.what, self._with_site_name(prefix, device.title))
+                    if needs_prefix
+                    else device
+                )
+        for number, key in enumerate(self._backup_locations, start=1):
+            title = ROLE_LABELS[key] if key in ROLE_LABELS else Text("Backup server {n}", n=number)
+            devices.append(Device(key, "backup-server", title))
+        return {device.key: device for device in devices}
+
+    def _with_site_name(self, prefix: str, text: Text) -> Text:
+        return Text("{site}: {reason}", site=self._simulators[prefix].model.sites[0], reason=text) if prefix else text
+
+    def _local_keys(self, prefix: str, failed: DeviceKeys) -> DeviceKeys:
+        return frozenset(key.removeprefix(prefix) for key in failed if key.startswith(prefix))
+
+    def _is_reachable(self, key: str, location: tuple[str, int] | None, origin: str, failed: DeviceKeys) -> bool:
+        """Return whether cluster ``origin`` reaches a machine on the customer's switches at ``location``."""
+        prefix, site = location or (None, 0)
+        if key in failed or ((prefix != origin or site) and {f"{prefix}site-link", f"{origin}site-link"} & failed):
+            return False
+        off = (
+            frozenset()
+            if prefix is None
+            else self._simulators[prefix].model.propagate_failure(self._local_keys(prefix, failed))
+        )
+        lan = pair_keys("lan/", site)
+        cabling = {"": self._design.cabling} | (
+            {prefix: self._simulators[prefix].model.design.cabling} if prefix else {}
+        )
+        connections = [
+            (
+                f"{cable_prefix}cable-{run.number}",
+                lan[((run.end.path or 1) - 1) % len(lan)] if run.end.path else run.end.device,
+            )
+            for cable_prefix, runs in cabling.items()
+            for run in runs
+            if run.start.device == key
+        ]
+        return any(cable not in failed and end not in off for cable, end in connections or [("", end) for end in lan])
+
+    def _simulate_cluster(self, prefix: str, failed: DeviceKeys) -> FailureOutcome:
+        """Simulate a failure in one cluster. A fleet has a single QDevice, at headquarters."""
+        simulator, local_keys = self._simulators[prefix], self._local_keys(prefix, failed)
+        if simulator.model.witness == "qdevice":
+            host = "qdevice", self._site_locations.get(self._answers.headquarters.name) if prefix else (prefix, 0)
+            if self._answers.backup.qdevice and self._backup_locations:
+                host = next(iter(self._backup_locations.items()))
+            if "qdevice" in failed or not self._is_reachable(*host, prefix, failed):
+                local_keys |= {"qdevice"}
+        return simulator.simulate(local_keys)
+
+    def _lost_backup_servers(self, failed: DeviceKeys) -> list[str]:
+        sites = {
+            key: location and f"{location[0]}site-{location[1] + 1}" for key, location in self._backup_locations.items()
+        }
+        return [key for key, site in sites.items() if key in failed or site in failed]
+
+    def _backups_survive(self, failed: DeviceKeys) -> bool:
+        """Return whether a complete backup copy survives; tapes and removable disks are stored off site."""
+        backup, servers, lost = (
+            self._design.backup,
+            list(self._backup_locations),
+            set(self._lost_backup_servers(failed)),
+        )
+        if backup is None:
+            return False
+        if backup.tape or backup.removable or backup.object_store or backup.offsite == "hosted":
+            return True
+        servers_per_copy = backup.side_by_side
+        return any(
+            lost.isdisjoint(servers[first : first + servers_per_copy])
+            for first in range(0, len(servers), servers_per_copy)
+        )
+
+    def simulate(self, keys: Iterable[str]) -> Failure:
+        """Simulate the simultaneous failure of the given devices, before any recovery.
+
+        Parameters
+        ----------
+        keys
+            Keys of :attr:`devices`; if empty, the result describes normal operation.
+
+        Raises
+        ------
+        KeyError
+            If the design has no such device.
+        """
+        devices = [self.devices[key] for key in dict.fromkeys(keys)]
+        failed, ledger = frozenset(device.key for device in devices), Ledger(self._rules)
+        outcomes = {prefix: self._simulate_cluster(prefix, failed) for prefix in self._simulators}
+        affected = [prefix for prefix, outcome in outcomes.items() if outcome.failed] or list(outcomes)
+        backups_unreachable = not all(
+            self._is_reachable(*server, prefix, failed)
+            for server in self._backup_locations.items()
+            for prefix in outcomes
+        )
+        kinds, backups_survive = [device.what for device in devices], self._backups_survive(failed)
+
+        def explain(prefix: str, ledger: Ledger) -> FailureExplainer:
+            model = self._simulators[prefix].model
+            return FailureExplainer(
+                model,
+                outcomes[prefix],
+                compute_failure_figures(model, outcomes[prefix], ledger),
+                kinds,
+                backups_survive,
+                backups_unreachable,
+            )
+
+        if len(affected) > 1:
+            affected.sort(
+                key=lambda prefix: (explain(prefix, Ledger(self._rules)).data_lost, outcomes[prefix].severity),
+                reverse=True,
+            )
+        return self._build_failure(devices, affected, explain(affected[0], ledger), outcomes, ledger)
+
+    def _build_failure(
+        self,
+        devices: list[Device],
+        affected: list[str],
+        explainer: FailureExplainer,
+        outcomes: dict[str, FailureOutcome],
+        ledger: Ledger,
+    ) -> Failure:
+        worst, figures, keys = explainer.outcome, explainer.figures, tuple(device.key for device in devices)
+        nodes = tuple(
+            node
+            for prefix, outcome in outcomes.items()
+            for node in _guests_per_node(prefix, self._simulators[prefix], outcome)
+        )
+        guests = GuestCounts(*(sum(getattr(node.own, name) for node in nodes) for name in ("run", "restart", "down")))
+        cores, memory = remaining_compute(
+            [(self._simulators[prefix].model, outcome) for prefix, outcome in outcomes.items()], ledger
+        )
+        critical_kinds = (
+            []
+            if worst.causes_outage
+            else [
+                kind for prefix in affected for kind in self._simulators[prefix].critical_device_kinds(outcomes[prefix])
+            ]
+        )
+        works, further = (
+            explainer.service_answer(guests, list(outcomes.values())),
+            explainer.further_failure_answer(list(dict.fromkeys(critical_kinds))),
+        )
+        offline = {
+            *keys,
+            *self._lost_backup_servers(frozenset(keys)),
+            *(prefix + key for prefix in outcomes for key in outcomes[prefix].off),
+        }
+        return Failure(
+            what="+".join(explainer.kinds),
+            count=len(devices),
+            devices=keys,
+            title=join_texts((device.title for device in devices), " + ") if devices else Text("Nothing has failed"),
+            state=worst.state,
+            quorum=bool(worst.connectivity.quorate_nodes),
+            storage="writes" if worst.writable else "stopped",
+            guests=guests,
+            down_names=tuple(
+                name for outcome in outcomes.values() for _, batch in outcome.failover.down for name in batch.names
+            ),
+            seconds=figures.seconds,
+            seconds_at_most=figures.seconds_at_most,
+            cores_left=cores,
+            memory_left_bytes=memory,
+            copies_left=figures.copies,
+            fill_percent=figures.fill_percent,
+            next_may_fail=not worst.causes_outage and "node" not in critical_kinds,
+            works=works,
+            pause=explainer.duration_answer(),
+            data=explainer.data_safety_answer(),
+            further=further
+            if affected[1:]
+            else replace(further, evidence=self._with_site_name(affected[0], further.evidence)),
+            remedy=explainer.remedy(),
+            text=join_sentences([works.evidence, *explainer.technical_details(cores, memory)]),
+            data_lost=explainer.data_lost,
+            dark=tuple(sorted(offline & self.devices.keys())),
+            nodes=nodes,
+            calculations=tuple(ledger.calculations),
+        )
+
+    @cached_property
+    def scenarios(self) -> tuple[Failure, ...]:
+        """Results of every single failure and the relevant double failures, least severe first."""
+        failures = [replace(self.simulate(keys), title=title) for title, keys in self._select_scenarios()]
+        return tuple(
+            sorted(
+                failures,
+                key=lambda failure: (
+                    list(SERVICE_STATE_LABELS).index(failure.state),
+                    failure.data_lost,
+                    failure.guests.down,
+                ),
+            )
+        )
+
+    def _select_scenarios(self) -> Iterator[FailureScenario]:
+        """Yield the scenarios; a further site of a fleet adds one only if its result is new."""
+        seen = set()
+        for prefix, simulator in self._distinct_simulators.items():
+            for title, local_keys in (
+                *worst_case_scenarios(simulator),
+                *([(_WAN_LINK.title, (_WAN_LINK.key,))] if prefix else []),
+            ):
+                keys = tuple(key if key == "qdevice" else prefix + key for key in local_keys)
+                signature = (
+                    title,
+                    simulator.simulate(frozenset(local_keys)).state,
+                    self._backups_survive(frozenset(keys)),
+                )
+                if signature not in seen:
+                    seen.add(signature)
+                    yield title if local_keys == ("qdevice",) else self._with_site_name(prefix, title), keys
+        if self._backup_locations:
+            yield ROLE_LABELS["backup"], tuple(self._backup_locations)[:1]
+
+    @cached_property
+    def _distinct_simulators(self) -> dict[str, ClusterSimulator]:
+        """One simulator for each group of identically built clusters."""
+        prefixes: dict[object, str] = {}
+        for prefix, simulator in self._simulators.items():
+            design, has_backup_server = simulator.model.design, (prefix, 0) in self._backup_locations.values()
+            if simulator.model.groups:
+                prefixes.setdefault((design.links, design.drive_groups, design.recovery, has_backup_server), prefix)
+        return {prefix: self._simulators[prefix] for prefix in prefixes.values()}
+
+    @cached_property
+    def downtime(self) -> Downtime:
+        """The expected yearly downtime of a guest; in a fleet, at the worst site."""
+        if not self._design.per_site:
+            return estimate_downtime(self._simulators[""])
+        return fleet_downtime(
+            {simulator.model.sites[0]: estimate_downtime(simulator) for simulator in self._distinct_simulators.values()}
+        )
+
+
+def _guests_per_node(prefix: str, simulator: ClusterSimulator, outcome: FailureOutcome) -> Iterator[NodeGuests]:
+    moved, down = Counter[str](), Counter[str]()
+    received: dict[str, list[str]] = {node: [] for node in simulator.model.nodes}
+    for node, batch in outcome.failover.moved:
+        moved[batch.home] += len(batch.names)
+        received[node] += batch.names
+    for _, batch in outcome.failover.down:
+        down[batch.home] += len(batch.names)
+    for node, total in simulator.placement.guest_counts.items():
+        counts = GuestCounts(total - moved[node] - down[node], moved[node], down[node])
+        yield NodeGuests(prefix + node, counts, len(received[node]), tuple(received[node]))

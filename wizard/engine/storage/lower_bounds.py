@@ -1,0 +1,49 @@
+"""Lower bounds on storage price and host memory, with which the search prunes expensive shapes."""
+
+from __future__ import annotations
+
+from fractions import Fraction
+
+from wizard.engine.compute.memory import host_memory_reserve
+from wizard.engine.demand.context import Context
+from wizard.engine.demand.equality_cache import EqualityCache
+from wizard.engine.storage.bays import choose_boot_device
+from wizard.engine.storage.options import min_raw_bytes
+from wizard.engine.storage.pools import min_guest_drives
+from wizard.engine.topologies.spec import Shape, StorageKind
+from wizard.model.catalogue import Drive
+from wizard.model.units import floor_exact
+
+
+def min_storage_cents(shape: Shape, context: Context) -> int:
+    """Return a lower bound on the price of all nodes' drives [cents].
+
+    It is the greater of the raw space for all copies at the best price per byte and the minimum number of the cheapest
+    drive, plus the boot drives.
+    """
+    boot = choose_boot_device(shape, context.catalogue)
+    boot_cents = 0 if boot is None else shape.nodes * boot[1] * boot[0].cents
+    if shape.storage is StorageKind.EXTERNAL:
+        return boot_cents
+    per_byte, per_drive = _min_drive_prices(context.catalogue.drives, allow_hdd=context.demand.disk is not None)
+    by_size = min_raw_bytes(shape, context) * per_byte
+    by_count = shape.nodes * min_guest_drives(shape, context) * per_drive
+    return boot_cents + max(floor_exact(by_size), by_count)
+
+
+_MIN_PRICE_CACHE = EqualityCache[tuple[tuple[Drive, ...], bool], tuple[Fraction, int]](maxsize=4)
+
+
+def _min_drive_prices(all_drives: tuple[Drive, ...], *, allow_hdd: bool) -> tuple[Fraction, int]:
+    """Return the lowest price per byte and per drive among the drives allowed for guests [cents]."""
+
+    def compute_prices() -> tuple[Fraction, int]:
+        drives = [drive for drive in all_drives if allow_hdd or drive.kind != "hdd"]
+        return min(Fraction(drive.cents, drive.bytes) for drive in drives), min(drive.cents for drive in drives)
+
+    return _MIN_PRICE_CACHE.get_or_compute((all_drives, allow_hdd), compute_prices)
+
+
+def min_host_memory(shape: Shape, context: Context) -> int:
+    """Return a lower bound on the host's memory reserve, assuming the fewest and smallest drives [bytes]."""
+    return host_memory_reserve(shape.storage, min_guest_drives(shape, context), 0, 0, context.rules).min_bytes

@@ -1,0 +1,74 @@
+"""Map the applications a non-expert selects to guest groups; each application comes in three sizes."""
+
+from __future__ import annotations
+
+from wizard.engine.demand.equality_cache import EqualityCache
+from wizard.flow.guided.questions import APPLICATION_SIZES, Application, load_questionnaire
+from wizard.flow.project.answers import validated_copy
+from wizard.model.project import GuestGroup, Project
+from wizard.model.text import Language
+from wizard.model.units import parse_size_input
+from wizard.persistence.languages import LANGUAGES, language
+
+
+def application_names(app: Application) -> tuple[str, ...]:
+    """Return an application's name in every language; its guest group may use any of them."""
+    return tuple(app.text.render(language(code)) for code in LANGUAGES)
+
+
+_GROUPS_BY_NAME = EqualityCache[tuple[GuestGroup, ...], dict[str, GuestGroup]](maxsize=1)
+
+
+def application_size(project: Project, app: Application) -> str | None:
+    """Return an application's size, ``own`` if it was customised on the expert pages, or None if it is absent."""
+    groups = project.workload.groups
+    by_name = _GROUPS_BY_NAME.get_or_compute(groups, lambda: {group.name: group for group in reversed(groups)})
+    group = next((by_name[name] for name in application_names(app) if name in by_name), None)
+    if group is None:
+        return None
+    # Files from before guest GB meant GiB hold decimal sizes; still older files lack the storage requirement.
+    for size in APPLICATION_SIZES:
+        decimal = GuestGroup.model_validate({"name": group.name, **app.sizes[size][1]})
+        presets = (application_group(app, size, group.name), decimal)
+        if group in presets or group in [preset.model_copy(update={"storage": None}) for preset in presets]:
+            return size
+    return "own"
+
+
+def application_group(app: Application, size: str, name: str) -> GuestGroup:
+    """Return the guest group for an application, reading GB and TB as binary units."""
+    values = app.sizes[size][1]
+    (memory,), (disk,) = (parse_size_input(values[field], binary=True) for field in ("memory", "disk"))
+    return GuestGroup.model_validate({"name": name, **values, "memory": memory, "disk": disk})
+
+
+def with_application(project: Project, app: Application, size: str | None, locale: Language) -> Project:
+    """Return the project with an application resized, or removed if ``size`` is None; other groups are kept."""
+    groups, names, name = project.workload.groups, application_names(app), app.text.render(locale)
+    row = next((index for index, group in enumerate(groups) if group.name in names), len(groups))
+    replacement = (application_group(app, size, name),) if size is not None else ()
+    workload = validated_copy(project.workload, groups=(*groups[:row], *replacement, *groups[row + 1 :]))
+    unknown = tuple(path for path in project.unknown if path != "workload.groups")
+    return validated_copy(project, workload=workload, unknown=unknown)
+
+
+def with_default_applications(project: Project, locale: Language) -> Project:
+    """Add the applications typical of the organisation, and mark the workload as unknown."""
+    defaults = _default_applications(project)
+    existing = {group.name for group in project.workload.groups}
+    groups = [application_group(app, "medium", app.text.render(locale)) for app in defaults]
+    added = [group for app, group in zip(defaults, groups, strict=True) if existing.isdisjoint(application_names(app))]
+    workload = validated_copy(project.workload, groups=(*project.workload.groups, *added))
+    others = tuple(path for path in project.unknown if path != "workload.groups")
+    return validated_copy(project, workload=workload, unknown=(*others, "workload.groups"))
+
+
+def assumed_application_names(project: Project) -> set[str]:
+    """Return the names of the default applications whose guest groups are still unmodified."""
+    unchanged = (app for app in _default_applications(project) if application_size(project, app) == "medium")
+    return {name for app in unchanged for name in application_names(app)}
+
+
+def _default_applications(project: Project) -> list[Application]:
+    kind = project.survey.get("organisation")
+    return [app for app in load_questionnaire().applications if app.universal or kind in app.typical_for]

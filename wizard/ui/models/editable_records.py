@@ -1,0 +1,152 @@
+"""Table model of computed records whose cells edit the project; each edit is one undo step.
+
+Rejected input stays in its cell as a session draft, with the reason, until it is corrected or discarded.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from decimal import Decimal
+from fractions import Fraction
+from typing import Any, TypeVar
+
+from PySide6.QtCore import QObject, Qt
+
+from wizard.model.project import Project
+from wizard.model.text import Text
+from wizard.ui import theme
+from wizard.ui.models.columns import EditableColumn
+from wizard.ui.models.grid import RECORD_ROLE, AnyModelIndex, BaseTableModel, draft_role_data
+from wizard.ui.state.session import Session
+from wizard.ui.state.undo import InputDraft
+from wizard.ui.text import i18n
+from wizard.ui.text.i18n import escape_tooltip
+from wizard.ui.text.parsers import INPUT_ERRORS, describe_input_error
+
+_Record = TypeVar("_Record")
+
+
+class EditableRecordsModel(BaseTableModel[_Record, EditableColumn]):
+    """One record per row. Subclasses define a record's key, its formatting and the effect of an edit."""
+
+    def __init__(
+        self, session: Session, path: str, columns: Sequence[EditableColumn], parent: QObject | None = None
+    ) -> None:
+        super().__init__(columns, parent)
+        self.session, self.path = session, path
+        self._drafts: dict[str, InputDraft] = {}
+
+    # --- subclass hooks -----------------------------------------------------------------------------------------------
+
+    def record_key(self, record: _Record) -> str:
+        """Return a key that identifies the record regardless of its row."""
+        raise NotImplementedError
+
+    def undo_label(self, record: _Record, column: EditableColumn) -> Text:
+        """Return the name of an edit in the undo history."""
+        raise NotImplementedError
+
+    def apply_edit(self, record: _Record, column: EditableColumn, value: Any) -> Project:
+        """Return the project with the edit applied; None reverts it. Raise an input error if it is rejected."""
+        raise NotImplementedError
+
+    def is_editable(self, record: _Record, column: EditableColumn) -> bool:
+        """Return whether a cell can be edited."""
+        raise NotImplementedError
+
+    def display_text(self, record: _Record, column: EditableColumn) -> str:
+        """Return the text displayed in a cell."""
+        raise NotImplementedError
+
+    def edit_text(self, record: _Record, column: EditableColumn) -> str:
+        """Return the initial text of the cell's editor."""
+        return column.entry.to_text(column.cell_value(record), i18n.current_language())
+
+    def option_value(self, record: _Record, column: EditableColumn) -> Any:
+        """Return the record's value in a column that has options."""
+        return column.cell_value(record)
+
+    def tooltip_text(self, record: _Record, column: EditableColumn) -> str:
+        """Return the cell's tooltip."""
+        return self.display_text(record, column)
+
+    def text_colour_role(self, record: _Record, column: EditableColumn) -> str | None:
+        """Return the theme colour role of the cell's text, or None for the default."""
+        return None
+
+    # --- records ----------------------------------------------------------------------------------------------------
+
+    def set_records(self, records: Sequence[_Record]) -> None:
+        """Replace the records; rows that remain keep their height and any open editor."""
+        before, after = self._records, tuple(records)
+        drafts = {key: draft for key, draft in self.session.drafts.items() if key.startswith(f"{self.path}.")}
+        self._replace_records(after, map(self.record_key, before), map(self.record_key, after))
+        if after and (before != after or drafts != self._drafts):
+            self.dataChanged.emit(self.index(0, 0), self.index(len(after) - 1, len(self.columns) - 1))
+        self._drafts = drafts
+
+    def draft_key(self, record: _Record, column: EditableColumn) -> str:
+        """Return the key under which the session stores a cell's rejected input."""
+        return f"{self.path}.{self.record_key(record)}.{column.key}"
+
+    # --- Qt model interface -------------------------------------------------------------------------------------------
+
+    def flags(self, index: AnyModelIndex) -> Qt.ItemFlag:
+        """Return the item flags, marking editable cells."""
+        base = super().flags(index)
+        record = self.record(index.row()) if index.isValid() else None
+        if record is None or not self.is_editable(record, self.columns[index.column()]):
+            return base
+        return base | Qt.ItemFlag.ItemIsEditable
+
+    def data(self, index: AnyModelIndex, role: int = Qt.ItemDataRole.DisplayRole) -> Any:
+        """Return a cell's display text, edit text, tooltip or validation error."""
+        record = self.record(index.row()) if index.isValid() else None
+        if record is None:
+            return None
+        drafts = self.session.drafts
+        column = self.columns[index.column()]
+        draft = drafts.get(self.draft_key(record, column)) if drafts else None
+        if draft is not None and (draft_data := draft_role_data(draft, role)) is not None:
+            return draft_data
+        match role:
+            case Qt.ItemDataRole.DisplayRole:
+                return self.display_text(record, column)
+            case Qt.ItemDataRole.EditRole:
+                return self.edit_text(record, column)
+            case Qt.ItemDataRole.UserRole:
+                return None if column.options is None else self.option_value(record, column)
+            case Qt.ItemDataRole.ToolTipRole:
+                return escape_tooltip(self.tooltip_text(record, column))
+            case Qt.ItemDataRole.ForegroundRole:
+                colour_role = self.text_colour_role(record, column)
+                return None if colour_role is None else theme.colour(colour_role)
+        return record if role == RECORD_ROLE else None
+
+    def setData(self, index: AnyModelIndex, value: Any, role: int = Qt.ItemDataRole.EditRole) -> bool:
+        """Apply an edit. Empty input reverts the change, and re-entering the old value discards the draft."""
+        record = self.record(index.row()) if index.isValid() else None
+        if record is None or role != Qt.ItemDataRole.EditRole:
+            return False
+        column = self.columns[index.column()]
+        key, name = self.draft_key(record, column), self.undo_label(record, column)
+        old = self.option_value(record, column) if column.options is not None else self.edit_text(record, column)
+        try:
+            if value != old:
+                parsed = column.entry.parse(value, i18n.current_language()) if column.options is None else value
+                project = self.apply_edit(record, column, fraction_to_decimal(parsed))
+        except INPUT_ERRORS as error:
+            self.session.store_draft(key, InputDraft(str(value), describe_input_error(error), name))
+        else:
+            self.session.drop_draft(key)
+            if value != old:
+                self.session.apply_change(project, name)
+        self.dataChanged.emit(index, index)
+        return True
+
+
+def fraction_to_decimal(value: Any) -> Any:
+    """Convert a Fraction to the Decimal that the offer model expects; the model rejects inexact values."""
+    if not isinstance(value, Fraction):
+        return value
+    return Decimal(value.numerator) / Decimal(value.denominator)

@@ -1,0 +1,130 @@
+"""Editable table model of an offer's items. Edits do not affect the sizing."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from typing import Any, Final
+
+from PySide6.QtCore import QObject
+
+from wizard.documents.formatting import Formatter
+from wizard.flow.offer.positions import change_position
+from wizard.model.offer import OfferLine
+from wizard.model.project import Project
+from wizard.model.text import Text
+from wizard.ui.models.columns import CellOption, EditableColumn
+from wizard.ui.models.editable_records import EditableRecordsModel
+from wizard.ui.state.session import Session
+from wizard.ui.text import i18n
+from wizard.ui.text.i18n import localise, tr
+from wizard.ui.text.parsers import MoneyCodec, NumberCodec, TextCodec
+
+ITEM_KIND_LABELS: Final = {
+    "normal": Text("yes"),
+    "optional": Text("optional"),
+    "alternative": Text("alternative"),
+    "on-demand": Text("on demand"),
+    "lump-sum": Text("lump sum"),
+    "text": Text("text only"),
+    "subtotal": Text("subtotal"),
+}
+EDITABLE_KEYS: Final = ("text", "quantity", "unit_net", "discount_percent", "kind")
+
+
+def _kind_options(project: Project) -> list[CellOption]:
+    return [(kind, localise(text)) for kind, text in ITEM_KIND_LABELS.items()]
+
+
+def offer_item_columns() -> tuple[EditableColumn, ...]:
+    """Return the table's columns, some of which are read-only."""
+    return (
+        EditableColumn("position", Text("Item"), TextCodec(), 72),
+        EditableColumn("text", Text("Description"), TextCodec(optional=True), 116),
+        EditableColumn("quantity", Text("Quantity"), NumberCodec(), 68, numeric=True),
+        EditableColumn("unit_net", Text("Net unit price"), MoneyCodec(), 98, numeric=True),
+        EditableColumn("net", Text("Net sum"), MoneyCodec(), 98, numeric=True),
+        EditableColumn("discount_percent", Text("Discount %"), NumberCodec("%"), 86, numeric=True),
+        EditableColumn("kind", Text("Item type"), TextCodec(), 80, options=_kind_options),
+    )
+
+
+class OfferItemsModel(EditableRecordsModel[OfferLine]):
+    """One row per offer line."""
+
+    def __init__(self, session: Session, parent: QObject | None = None) -> None:
+        super().__init__(session, "offer.position", offer_item_columns(), parent)
+        self._formatter = Formatter(i18n.current_language(), "EUR")
+
+    def show_lines(self, lines: Sequence[OfferLine], formatter: Formatter) -> None:
+        """Replace the displayed lines and the formatter."""
+        self._formatter = formatter
+        self.set_records(lines)
+
+    def record_key(self, record: OfferLine) -> str:
+        """Return the item's key, which unlike its number is stable."""
+        return record.key
+
+    def undo_label(self, record: OfferLine, column: EditableColumn) -> Text:
+        """Return the column title and the item number."""
+        return Text("{column}, item {n}", column=column.title, n=record.position)
+
+    def apply_edit(self, record: OfferLine, column: EditableColumn, value: Any) -> Project:
+        """Apply an edit to an offer item."""
+        return change_position(self.session.project, record, **{column.key: value})
+
+    def is_editable(self, record: OfferLine, column: EditableColumn) -> bool:
+        """Return whether the vendor may edit the cell; items no longer offered are read-only."""
+        return not record.dropped and column.key in EDITABLE_KEYS
+
+    def edit_text(self, record: OfferLine, column: EditableColumn) -> str:
+        """Return the initial text of the cell's editor."""
+        return localise(record.text) if column.key == "text" else super().edit_text(record, column)
+
+    def tooltip_text(self, record: OfferLine, column: EditableColumn) -> str:
+        """Return the tooltip; for the description, this is the reason why the sizing included the item."""
+        return localise(record.because) if column.key == "text" else self.display_text(record, column)
+
+    def text_colour_role(self, record: OfferLine, column: EditableColumn) -> str | None:
+        """Mute items that are excluded from the total; the last column also states this in text."""
+        return None if record.counted else "quiet"
+
+    def display_text(self, record: OfferLine, column: EditableColumn) -> str:
+        """Return the text displayed in a cell."""
+        key, formatter = column.key, self._formatter
+        match key:
+            case "position":
+                return record.position
+            case "text":
+                yearly = tr("per year") if record.per == "year" and record.priced else ""
+                drop_reason = localise(record.because) if record.dropped else ""
+                details = (
+                    record.article.number or record.article.ean,
+                    record.note,
+                    _format_alternative_note(record, formatter),
+                    yearly,
+                    drop_reason,
+                )
+                return "\n".join(part for part in (localise(record.text), *details) if part)
+            case "quantity":
+                return formatter.number(record.quantity) if record.priced else ""
+            case "unit_net" | "net":
+                if record.on_request:
+                    return tr("on request")
+                # The currency is shown below, with the totals.
+                has_amount = record.priced or (record.kind == "subtotal" and key == "net")
+                return formatter.language.money(getattr(record, key)) if has_amount else ""
+            case "discount_percent":
+                return "" if record.discount_percent is None else formatter.number(record.discount_percent)
+            case "kind":
+                return tr("no") if record.dropped else localise(ITEM_KIND_LABELS[record.kind])
+        return ""
+
+
+def _format_alternative_note(line: OfferLine, formatter: Formatter) -> str:
+    """Describe which item an alternative replaces, and the price difference."""
+    if line.kind != "alternative" or line.base is None:
+        return ""
+    if line.difference_net is None:
+        return tr("instead of {position}", position=line.base)
+    difference = formatter.language.money(line.difference_net, signed=True)
+    return tr("instead of {position}: {more}", position=line.base, more=difference)

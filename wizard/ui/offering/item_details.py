@@ -1,0 +1,150 @@
+"""A collapsible form for the properties of an offer item that do not fit in its table row."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import Any
+
+from PySide6.QtWidgets import QVBoxLayout, QWidget
+
+from wizard.flow.offer.positions import change_position, position_terms
+from wizard.model.names import SALES_UNIT_LABELS
+from wizard.model.offer import Offer, OfferLine
+from wizard.model.project import Project
+from wizard.model.text import Text
+from wizard.ui.state.session import Session
+from wizard.ui.text import i18n
+from wizard.ui.text.i18n import tr
+from wizard.ui.text.parsers import DateCodec, DecimalCodec, FieldCodec, MoneyCodec, NumberCodec, TextCodec
+from wizard.ui.widgets.base import clear_layout
+from wizard.ui.widgets.collapsible import CollapsibleSection
+from wizard.ui.widgets.fields.form import ChoiceField, FieldGrid, FieldOption, FormField, LineField, ValueAccessor
+
+_BILLING_OPTIONS: tuple[FieldOption, ...] = (("once", Text("one-off")), ("year", Text("per year")))
+
+
+class OfferItemDetails(QWidget):
+    """The detail fields of the table's current item."""
+
+    def __init__(self, session: Session) -> None:
+        super().__init__()
+        self._session = session
+        self._line: OfferLine | None = None
+        self._offer: Offer | None = None
+        self._form_key: object = None
+        self._fields: list[FormField] = []
+        self.section = CollapsibleSection("", name="position-details")
+        self.section.body.setContentsMargins(0, 0, 0, 10)
+        self.section.toggled.connect(self._refresh_fields)
+        column = QVBoxLayout(self)
+        column.setContentsMargins(0, 0, 0, 0)
+        column.addWidget(self.section)
+
+    def show_line(self, line: OfferLine | None, offer: Offer | None = None) -> None:
+        """Show or refresh the details of ``line``."""
+        self._line, self._offer = line, offer or self._offer
+        self.setVisible(line is not None and not line.dropped)
+        if line is not None:
+            self.section.set_title(tr("Details of item {n}", n=line.position))
+        self._refresh_fields()
+
+    def _refresh_fields(self) -> None:
+        line, offer = self._line, self._offer
+        if line is None or line.dropped or offer is None or not self.section.is_open:
+            return
+        # Only an alternative refers to other items; otherwise their changes must not rebuild the form and lose input.
+        others = tuple((other.key, other.position) for other in offer.lines) if line.kind == "alternative" else ()
+        form_key = (line.key, line.kind, offer.view, others)
+        if form_key != self._form_key:
+            self._form_key = form_key
+            clear_layout(self.section.body)
+            grid = FieldGrid()
+            self._fields = list(self._create_fields(line, offer))
+            for field in self._fields:
+                grid.add(field)
+            self.section.body.addWidget(grid)
+        for field in self._fields:
+            field.refresh()
+
+    # --- fields -------------------------------------------------------------------------------------------------------
+
+    def _create_fields(self, line: OfferLine, offer: Offer) -> Iterator[FormField]:
+        language, net_unit = i18n.current_language(), tr("net of VAT")
+        if line.kind == "alternative":
+            bases: list[FieldOption] = [(None, Text("no other item"))]
+            bases += [
+                (other.key, Text("{n}", n=other.position)) for other in offer.lines if other.priced and other != line
+            ]
+            yield self._create_choice_field(line, "base", Text("Alternative to"), bases)
+        yield self._create_line_field(line, "note", Text("Note below the description"), TextCodec(optional=True))
+        if line.own:
+            yield self._create_choice_field(line, "unit", Text("Unit"), tuple(SALES_UNIT_LABELS.items()))
+            yield self._create_choice_field(line, "per", Text("Billing"), _BILLING_OPTIONS)
+        if not line.priced:
+            return
+        yield self._create_line_field(
+            line, "number", Text("Manufacturer’s number"), TextCodec(optional=True), "", line.article.number
+        )
+        yield self._create_line_field(line, "list_net", Text("List price"), MoneyCodec(), net_unit)
+        if offer.view == "internal":
+            yield from self._create_cost_fields(line, net_unit)
+        vat = language.number(line.vat_percent)
+        yield self._create_line_field(line, "vat_percent", Text("VAT"), DecimalCodec(), "%", vat)
+        yield self._create_line_field(line, "support", Text("Support"), TextCodec(optional=True), "", line.support)
+        years = "" if line.support_years is None else str(line.support_years)
+        yield self._create_line_field(
+            line, "support_years", Text("Support term"), NumberCodec(whole=True), tr("years"), years
+        )
+        yield self._create_line_field(line, "lead_weeks", Text("Lead time"), NumberCodec(whole=True), tr("weeks"))
+        until = DateCodec().to_text(line.price_valid_until, language)
+        yield self._create_line_field(line, "valid_until", Text("Price valid until"), DateCodec(), "", until)
+
+    def _create_cost_fields(self, line: OfferLine, net_unit: str) -> Iterator[FormField]:
+        """Yield the fields that only the vendor may see."""
+        yield self._create_line_field(line, "purchase_net", Text("Purchase price"), MoneyCodec(), net_unit)
+        for name, title, other in (
+            ("markup_percent", Text("Markup on the purchase price"), "margin_percent"),
+            ("margin_percent", Text("Margin on the selling price"), "markup_percent"),
+        ):
+            yield self._create_line_field(line, name, title, DecimalCodec(), "%", excludes=other)
+        yield self._create_line_field(line, "price_source", Text("Price source"), TextCodec(optional=True))
+        yield self._create_line_field(line, "price_date", Text("Price date"), DateCodec())
+
+    def _create_accessor(self, line: OfferLine, name: str, excludes: str = "") -> ValueAccessor:
+        def get_value(project: Project) -> Any:
+            # Undo may have removed the item before the table has refreshed.
+            is_removed = line.own and line.key not in {position.id for position in project.offer.positions}
+            value = None if is_removed else getattr(position_terms(project, line), name)
+            return None if value == "" else value
+
+        def set_value(project: Project, value: Any) -> Project:
+            # Markup and margin are mutually exclusive.
+            cleared = {excludes: None} if excludes and value is not None else {}
+            return change_position(project, line, **{name: value, **cleared})
+
+        return ValueAccessor(get_value, set_value)
+
+    def _create_line_field(
+        self,
+        line: OfferLine,
+        name: str,
+        title: Text,
+        entry: FieldCodec,
+        unit: str = "",
+        placeholder: str = "",
+        excludes: str = "",
+    ) -> FormField:
+        path = f"offer.position.{line.key}.{name}"
+        return LineField(
+            self._session,
+            path,
+            title,
+            entry,
+            unit=unit,
+            placeholder=placeholder,
+            accessor=self._create_accessor(line, name, excludes),
+        )
+
+    def _create_choice_field(self, line: OfferLine, name: str, title: Text, options: Any) -> FormField:
+        path = f"offer.position.{line.key}.{name}"
+        return ChoiceField(self._session, path, title, options, accessor=self._create_accessor(line, name))

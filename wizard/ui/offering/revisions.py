@@ -1,0 +1,285 @@
+"""Freezing and revision history. Each revision keeps its files; the next lists its changes by cause."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from datetime import date
+from typing import Final
+
+from PySide6.QtCore import Qt, Signal
+from PySide6.QtWidgets import QGridLayout, QHBoxLayout, QWidget
+
+from wizard.documents.formatting import Formatter
+from wizard.flow.export.status import OFFER_STATE_LABELS, revision_state, with_revision_outcome
+from wizard.flow.offer.revision_labels import is_last_sent_offer
+from wizard.model.commercial import OfferOutcome, SentPosition
+from wizard.model.money import ZERO
+from wizard.model.names import OFFER_MODE_LABELS, POSITION_KIND_LABELS
+from wizard.model.offer import Offer, OfferChange
+from wizard.model.project import Project, Revision
+from wizard.model.text import Text
+from wizard.ui.models.records import RecordColumn as RecordColumn
+from wizard.ui.offering.remarks import RemarkList
+from wizard.ui.offering.tab import DisplayedOffer
+from wizard.ui.runtime.worker import WorkResult
+from wizard.ui.state import step_status
+from wizard.ui.state.services import error_lines
+from wizard.ui.state.session import Session
+from wizard.ui.text import i18n
+from wizard.ui.text.i18n import localise as render_text
+from wizard.ui.text.i18n import tr
+from wizard.ui.widgets.base import Card, clear_layout, create_button, create_label, not_none
+from wizard.ui.widgets.collapsible import CollapsibleSection
+from wizard.ui.widgets.fields.form import ChoiceField, ValueAccessor
+from wizard.ui.widgets.tables.records import RecordsTable
+
+
+class RevisionsCard(Card):
+    """Shows the blockers for sending, the changes since the last revision, and all sent revisions."""
+
+    send_requested = Signal()
+    reexport_requested = Signal(object)
+    """Emitted with the revision whose files the user wants written again."""
+
+    def __init__(self, session: Session) -> None:
+        super().__init__(
+            tr("Revisions"),
+            tr("Freeze a revision when you send it: its number, date and files can no longer be changed after that."),
+        )
+        self._session = session
+        self._compared_project: object = None
+        self._can_send = False
+        self._offer: Offer | None = None
+        self.remark_list = RemarkList()
+        self.add(self.remark_list)
+        self.changes_heading = create_label("", "label", wrap=True)
+        self.changes_heading.hide()
+        self.add(self.changes_heading)
+        self._changes = QGridLayout()
+        self._changes.setHorizontalSpacing(16)
+        self._changes.setColumnStretch(0, 1)
+        self.body.addLayout(self._changes)
+        row = QHBoxLayout()
+        self.state_label = create_label("", "caption", wrap=True)
+        self.state_label.setObjectName("revision-state")
+        self.send_button = create_button(tr("Freeze …"), "primary", name="send")
+        self.send_button.clicked.connect(self.send_requested)
+        row.addWidget(self.state_label, 1)
+        row.addWidget(self.send_button)
+        self.body.addLayout(row)
+        self._add_revision_history()
+        session.changes_worker.result_ready.connect(self._on_changes_computed)
+        session.state_changed.connect(self._update_blockers)
+
+    def _add_revision_history(self) -> None:
+        columns = _revision_columns(self._session.services.today)
+        self.revisions: RecordsTable[Revision] = RecordsTable(tr("Sent revisions"), columns, stretch=3, max_rows=6)
+        self.revisions.setObjectName("revisions")
+        self.revisions.selectionModel().currentChanged.connect(self._show_selected_revision)
+        self.add(self.revisions)
+        name, accessor = (
+            Text("Customer’s response to the selected revision"),
+            ValueAccessor(self._get_outcome, self._with_outcome),
+        )
+        self.outcome = ChoiceField(self._session, "revisions.outcome", name, _OUTCOME_OPTIONS, accessor=accessor)
+        self.add(self.outcome)
+        self.add(self._build_files_row())
+        self.sent_section = CollapsibleSection("", name="sent-figures")
+        self.sent_section.toggled.connect(self._show_selected_revision)
+        self.positions: RecordsTable[SentPosition] = RecordsTable(
+            tr("Items as sent"), _sent_item_columns(), stretch=1, max_rows=200, wrap=True
+        )
+        self.positions.setObjectName("sent-positions")
+        self.totals_label = create_label("", "amount", wrap=True)
+        self.totals_label.setObjectName("sent-sums")
+        self.sent_section.body.addWidget(self.positions)
+        self.sent_section.body.addWidget(self.totals_label)
+        self.add(self.sent_section)
+
+    def _build_files_row(self) -> QWidget:
+        """Build the row with a revision's file names and the button to write them again."""
+        self.files_row = QWidget()
+        row = QHBoxLayout(self.files_row)
+        row.setContentsMargins(0, 0, 0, 0)
+        self.files_label = create_label("", "caption", wrap=True)
+        self.files_label.setObjectName("kept-files")
+        self.reexport_button = create_button("", name="files-again")
+        self.reexport_button.clicked.connect(lambda: self.reexport_requested.emit(self._selected_revision()))
+        row.addWidget(self.files_label, 1)
+        row.addWidget(self.reexport_button)
+        return self.files_row
+
+    def _selected_revision(self) -> Revision | None:
+        return self.revisions.records.record(self.revisions.currentIndex().row())
+
+    def _get_outcome(self, project: Project) -> OfferOutcome | None:
+        return not_none(self._selected_revision()).outcome
+
+    def _with_outcome(self, project: Project, outcome: OfferOutcome | None) -> Project:
+        return with_revision_outcome(project, not_none(self._selected_revision()).label, outcome)
+
+    def show_busy(self, *, busy: bool) -> None:
+        """Disable sending while a file operation is running."""
+        self.send_button.setEnabled(not busy and self._can_send)
+        self.reexport_button.setEnabled(not busy)
+        self.outcome.setEnabled(not busy)
+
+    def show_offer(self, displayed: DisplayedOffer) -> None:
+        """Show the offer's status and its earlier revisions."""
+        project, offer = self._session.project, displayed.offer
+        self._offer = offer
+        self._update_blockers()
+        is_sent = is_last_sent_offer(project, offer)
+        self.send_button.setText(tr("Freeze revision {label} …", label=offer.revision))
+        if is_sent:
+            self.state_label.setText(
+                tr("Revision {label} has been sent; nothing has changed since.", label=offer.revision)
+            )
+        else:
+            self.state_label.setText(tr("Revision {label} is in progress.", label=offer.revision))
+        revisions = tuple(reversed(project.revisions))
+        self.revisions.setVisible(bool(revisions))
+        self.sent_section.setVisible(bool(revisions))
+        self.outcome.setVisible(bool(revisions))
+        self.files_row.setVisible(bool(revisions))
+        if revisions != tuple(self.revisions.records.all_records()):
+            self.revisions.show_records(revisions)
+        self._show_selected_revision()
+        self._request_changes(project, is_sent=is_sent)
+
+    def _update_blockers(self) -> None:
+        """Show the blockers for sending, which include invalid input on any page."""
+        if self._offer is None:
+            return
+        blocking = step_status.blocking_problems(self._session)
+        self.remark_list.show_offer(self._offer, blocking)
+        self._can_send = (
+            self._offer.sendable and not blocking and not is_last_sent_offer(self._session.project, self._offer)
+        )
+        self.send_button.setEnabled(self._can_send)
+
+    # --- changes since the last revision ------------------------------------------------------------------------------
+
+    def _request_changes(self, project: Project, *, is_sent: bool) -> None:
+        """Compute the changes on a worker thread, because each cause needs its own sizing run."""
+        session = self._session
+        to_compare = None if is_sent or not project.revisions else project
+        if to_compare == self._compared_project:
+            return
+        self._compared_project = to_compare
+        clear_layout(self._changes)
+        self.changes_heading.setVisible(to_compare is not None)
+        if to_compare is None:
+            session.changes_worker.cancel()
+            return
+        self.changes_heading.setText(
+            tr("Calculating changes since revision {label} …", label=project.revisions[-1].label)
+        )
+        services, today = session.services, session.services.today()
+        session.changes_worker.submit(lambda: services.changes_since_revision(project, today))
+
+    def _on_changes_computed(self, answer: WorkResult) -> None:
+        if self._compared_project is None:
+            return
+        clear_layout(self._changes)
+        last = self._session.project.revisions[-1]
+        if answer.bug_trace is not None:
+            self._session.bug_found.emit(answer.bug_trace)
+        elif answer.fault is not None:
+            self.changes_heading.setText(" ".join(error_lines(answer.fault, i18n.current_language())))
+        else:
+            self._show_changes(answer.value, last)
+
+    def _show_changes(self, changes: tuple[OfferChange, ...], last: Revision) -> None:
+        formatter = Formatter(i18n.current_language(), last.currency)
+        self.changes_heading.setText(
+            tr("Changes since revision {label}, by cause:", label=last.label)
+            if changes
+            else tr("The price has not changed since revision {label}.", label=last.label)
+        )
+        total = sum((change.net for change in changes), start=ZERO)
+        rows = [(f"{render_text(change.cause)}: {render_text(change.effect)}", change.net) for change in changes]
+        if len(rows) > 1:
+            rows.append((tr("In total"), total))
+        for row, (text, net) in enumerate(rows):
+            amount = create_label(formatter.money(net, signed=True), "amount")
+            amount.setObjectName(f"change-{row}")
+            self._changes.addWidget(create_label(text, "small", wrap=True), row, 0)
+            self._changes.addWidget(amount, row, 1, Qt.AlignmentFlag.AlignRight | Qt.AlignmentFlag.AlignTop)
+
+    # --- sent revisions -----------------------------------------------------------------------------------------------
+
+    def _show_selected_revision(self) -> None:
+        revision = self._selected_revision()
+        if revision is None:
+            return
+        self.outcome.refresh()
+        names = ", ".join(file.name for file in revision.files)
+        self.files_label.setText(
+            names or tr("No files were kept when revision {label} was sent.", label=revision.label)
+        )
+        self.reexport_button.setText(tr("Export revision {label} again …", label=revision.label))
+        self.reexport_button.setVisible(bool(names))
+        self.sent_section.set_title(tr("Revision {label} as sent", label=revision.label))
+        if not self.sent_section.is_open:
+            return
+        self.positions.show_records(revision.positions)
+        formatter = Formatter(i18n.current_language(), revision.currency)
+        self.totals_label.setText(
+            tr(
+                "One-off {once} + {yearly} per year; over {years:year|years} {total}, net",
+                once=formatter.money(revision.once_net),
+                yearly=formatter.money(revision.per_year_net),
+                years=revision.years,
+                total=formatter.money(revision.total_net),
+            )
+        )
+
+
+_OUTCOME_OPTIONS: Final = (
+    (None, Text("no response yet")),
+    ("accepted", OFFER_STATE_LABELS["accepted"]),
+    ("declined", OFFER_STATE_LABELS["declined"]),
+)
+
+
+def _revision_columns(today: Callable[[], date]) -> tuple[RecordColumn[Revision], ...]:
+    def format_state(revision: Revision) -> str:
+        return (
+            f"{render_text(OFFER_STATE_LABELS[revision_state(revision, today())])}: "
+            f"{render_text(OFFER_MODE_LABELS[revision.mode])}"
+        )
+
+    return (
+        RecordColumn(Text("Revision"), lambda revision: revision.label, 72),
+        RecordColumn(Text("Date"), lambda revision: i18n.current_language().day_in_figures(revision.date), 92),
+        RecordColumn(Text("Number"), lambda revision: revision.number, 150),
+        RecordColumn(Text("Status"), format_state, 150),
+        RecordColumn(
+            Text("Total, net"),
+            lambda revision: f"{i18n.current_language().money(revision.total_net)} {revision.currency}",
+            150,
+            numeric=True,
+        ),
+    )
+
+
+def _sent_item_columns() -> tuple[RecordColumn[SentPosition], ...]:
+    def format_money(item: SentPosition, key: str) -> str:
+        priced = item.kind not in ("text", "subtotal") or (item.kind == "subtotal" and key == "net")
+        return i18n.current_language().money(getattr(item, key)) if priced else ""
+
+    def format_quantity(item: SentPosition) -> str:
+        return "" if item.kind in ("text", "subtotal") else i18n.current_language().number(item.quantity)
+
+    def format_description(item: SentPosition) -> str:
+        kind = "" if item.counted else tr("not in the total: {kind}", kind=POSITION_KIND_LABELS[item.kind])
+        return "\n".join(part for part in (item.text, tr("per year") if item.per == "year" else "", kind) if part)
+
+    return (
+        RecordColumn(Text("Item"), lambda item: item.number, 80),
+        RecordColumn(Text("Description"), format_description, 200),
+        RecordColumn(Text("Quantity"), format_quantity, 70, numeric=True),
+        RecordColumn(Text("Net unit price"), lambda item: format_money(item, "unit_net"), 104, numeric=True),
+        RecordColumn(Text("Net sum"), lambda item: format_money(item, "net"), 104, numeric=True),
+    )
