@@ -32,7 +32,7 @@ def test_each_handler_that_qt_calls_while_it_paints_or_lays_out_is_guarded() -> 
             if isinstance(node, ast.FunctionDef) and node.name in _CALLED_BY_QT:
                 found += 1
                 names = [each.id for each in node.decorator_list if isinstance(each, ast.Name)]
-                if "guarded" not in names:
+                if "guard_exceptions" not in names:
                     bare.append(f"{path.name}: {node.name}")
     assert found > 10
     assert bare == []
