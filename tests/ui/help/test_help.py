@@ -21,7 +21,7 @@ from tests.ui import fakes
 from tests.ui.guide_pictures import GUIDE, README, guide_pictures, readme_page, words_of
 from tests.ui.person import Person
 from tests.ui.screenshots import end
-from wizard import app
+from wizard import __version__, app
 from wizard.assets import AssetKind, asset_folder
 from wizard.flow.guided.glossary import load_glossary, terms_in_templates
 from wizard.flow.guided.guide_search import split_sections
@@ -214,12 +214,12 @@ def test_a_term_is_explained_beside_its_field(open_window: OpenWindow) -> None:
     person = open_window()
     person.go(StepId.AVAILABILITY)
     buttons = person.field("availability.rpo_minutes").findChildren(GlossaryButton)
-    assert buttons[0].accessibleName().startswith("What it means: RPO")
+    assert buttons[0].accessibleName().startswith("Definitions: RPO")
     buttons[0].setFocus()
     person.press("Space")
     card = QApplication.activePopupWidget()
     assert isinstance(card, GlossaryPopup)
-    assert "how much of the latest work may be lost" in card.accessibleName()
+    assert "how much recent work may be lost" in card.accessibleName()
     for words in card.findChildren(QLabel):  # no line is cut
         assert words.height() >= words.heightForWidth(words.width())
     person.qtbot.keyClick(card, Qt.Key.Key_Escape)
@@ -300,7 +300,7 @@ def test_what_a_step_is_for_is_said_once(open_window: OpenWindow, qtbot: QtBot) 
     person = open_window(behind)
     person.go(StepId.SITES)
     hint = person.found(QFrame, "first-use")
-    assert "A single site needs no row" in hint.accessibleName()
+    assert "No row is needed for a single site" in hint.accessibleName()
     person.click(person.found(QPushButton, "understood"))
     assert not hint.isVisible()
     assert behind.preferences.get("seen") == "sites"
@@ -317,8 +317,6 @@ def test_about_says_what_runs_and_how_old_the_prices_are(open_window: OpenWindow
     person = open_window(replace(app.build_services(), today=lambda: newest + timedelta(days=31)), answers)
     person.window.actions_["about"].trigger()
     said = "\n".join(answers.told)
-    assert (
-        f"Version {version('rackwright')}\nPython {sys.version.split()[0]} · Qt {version('PySide6-Essentials')}" in said
-    )
+    assert f"Version {__version__}\nPython {sys.version.split()[0]} · Qt {version('PySide6-Essentials')}" in said
     assert "Indicative" in said
     assert "31 days old" in said
