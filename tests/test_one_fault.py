@@ -58,7 +58,7 @@ def test_what_was_promised_is_caught_as_before() -> None:
 def test_every_wrong_rule_of_a_project_is_named(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     path = written(tmp_path / "p.json", rules={"default.years": "4", "no.such": 1})
     size, unknown = refused(capsys, "size", path)
-    assert size.startswith(f'{path}: rules.default.years: "4" is not a size')
+    assert size.startswith(f'{path}: rules.default.years: "4" is not a valid size')
     assert unknown == f"{path}: rules.no.such: there is no such rule"
 
 

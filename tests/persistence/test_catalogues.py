@@ -46,7 +46,7 @@ def test_each_fault_has_a_line(tmp_path: Path, raw: dict[str, Any]) -> None:
     del raw["memory"][0]["size"]
     assert lines(tmp_path, raw) == [
         'platforms.0.bays.0.interfaces.0: "nvmee" is not one of "nvme", "sata", "sas"; did you mean "nvme"?',
-        'cpus.0.price.net: money is a text with two decimals such as "1234.50", not a floating-point number',
+        'cpus.0.price.net: an amount must be a string such as "1234.50", not a floating-point number',
         'cpus.1.price.date: "soon" is not a date: write it as "2026-11-22"',
         'cpus.2.coers: unknown; did you mean "cores"?',
         "memory.0.size: is missing",

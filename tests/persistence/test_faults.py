@@ -34,7 +34,7 @@ def faults(tmp_path: Path, content: object, read: Any = read_project) -> list[st
     return [str(fault) for fault in caught.value.faults]
 
 
-SIZE = 'is not a size: write a number and a unit, such as "16 GiB" or "3.84 TB"'
+SIZE = 'is not a valid size: use a number and a unit, such as "16 GiB" or "3.84 TB"'
 
 
 @pytest.mark.parametrize(

@@ -44,7 +44,7 @@ def test_that_a_number_with_two_readings_is_asked_about(field: str, written: Any
     (line,) = refused.value.lines
     place = "budget.net" if field == "net" else f"workload.groups.0.{field}"
     assert line.startswith(f"by-hand.json: {place}: ")
-    assert f"can be {readings[0]} or {readings[1]}: write" in line
+    assert f"could mean {readings[0]} or {readings[1]}: " in line
 
 
 @pytest.mark.parametrize(

@@ -28,7 +28,7 @@ def test_each_wrong_rule_is_named(tmp_path: Path) -> None:
     with pytest.raises(InputFault) as caught:
         read_rulebook(path)
     size, kind, short = caught.value.lines
-    assert size.startswith(f'{path}: a.size: "4" is not a size')
+    assert size.startswith(f'{path}: a.size: "4" is not a valid size')
     assert kind == f"{path}: a.kind: 'hearsay' is not a valid RuleKind"
     assert short == f"{path}: a.short.unit: is missing"
 

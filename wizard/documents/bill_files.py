@@ -29,6 +29,7 @@ from wizard.model.bill_file import (
     BillRow,
     BillTax,
 )
+from wizard.model.json_schema import DescribedSchema
 from wizard.model.offer import BillGroup, Discount, Offer, OfferLine
 from wizard.model.text import ENGLISH, Language, Text
 
@@ -74,7 +75,7 @@ def bill_csv(offer: Offer, language: Language) -> bytes:
 
 def csv_schema(german: Language) -> dict[str, Any]:
     """Return the CSV columns as a Table Schema, with the CSV dialect of each language."""
-    properties = BillRow.model_json_schema()["properties"]
+    properties = BillRow.model_json_schema(schema_generator=DescribedSchema)["properties"]
     fields = [
         {
             "name": name,
@@ -104,7 +105,7 @@ def _enum_constraint(schema: dict[str, Any]) -> dict[str, list[str]]:
 
 def bill_schema() -> dict[str, Any]:
     """Return the JSON Schema of :func:`bill_json`."""
-    schema = BillFile.model_json_schema(mode="serialization")
+    schema = BillFile.model_json_schema(mode="serialization", schema_generator=DescribedSchema)
     return {"$id": BILL_SCHEMA, **schema, "required": ["$schema", "format", *schema["required"]]}
 
 

@@ -43,7 +43,7 @@ RowKind = (
 
 
 class _BillRecord(BaseModel):
-    model_config = ConfigDict(frozen=True, use_attribute_docstrings=True)
+    model_config = ConfigDict(frozen=True)
 
 
 class BillDiscount(_BillRecord):

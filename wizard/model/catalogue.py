@@ -37,21 +37,24 @@ class _FrozenModel(BaseModel):
 
 
 class Price(_FrozenModel):
-    """A net unit price and its source. Confidence: A seen at a seller, B secondary source, C estimate.
-
-    ``net`` is the default selling price and the basis for choosing a design. List price and purchase price are stored
-    separately; the purchase price is the list price less ``discount_percent`` if both are known.
-    """
+    """A net unit price and its source, in the catalogue's currency."""
 
     net: Annotated[Money, Field(ge=Decimal(0))]
+    """Default selling price, and the basis for choosing a design."""
     source: str
+    """Source of the price, such as a price list or a shop."""
     date: datetime.date
+    """Date of the price."""
     valid_until: datetime.date
+    """Last day on which the price is valid; not earlier than ``date``."""
     confidence: Confidence
+    """``A``: seen at a seller; ``B``: from a secondary source; ``C``: an estimate."""
     list_net: Annotated[Money, Field(ge=Decimal(0))] | None = None
+    """The manufacturer's or supplier's list price."""
     discount_percent: Annotated[TwoPlaceDecimal, Field(ge=0, le=100)] | None = None
-    """The supplier's discount on the list price."""
+    """The supplier's discount on the list price, in percent."""
     purchase_net: Annotated[Money, Field(ge=Decimal(0))] | None = None
+    """Purchase price, never shown to the customer."""
     indicative: bool = False
     """Whether the price was taken from an indicative catalogue into one that also holds the vendor's prices."""
 
@@ -71,19 +74,28 @@ class Price(_FrozenModel):
 
 
 class Part(_FrozenModel):
-    """Fields common to all parts. Power is in watts, measured at the wall only if a platform states so."""
+    """Fields common to all parts."""
 
     id: str
+    """Identifier, unique in the catalogue. Projects and price lists refer to it."""
     vendor: str
+    """Manufacturer, or ``generic`` for a product class."""
     name: str
+    """Product name. The word ``class`` in it marks a product class rather than a specific product."""
     price: Price
+    """Unit price and its source."""
     typical_watts: Exact = Fraction(0)
+    """Typical power draw in watts. Platforms use ``board_watts`` and processors ``tdp_watts`` instead."""
     maximum_watts: Exact = Fraction(0)
+    """Maximum power draw in watts. Platforms use ``board_watts`` and processors ``tdp_watts`` instead."""
     rack_units: int = 0
+    """Height in rack units; 0 if the part takes no rack space."""
     note: str = ""
+    """Free-text remark on the part."""
     number: str = ""
     """Manufacturer part number."""
     ean: Annotated[str, Field(pattern=f"^({EAN_PATTERN})?$")] = ""
+    """EAN (GTIN) of 8 or 12 to 14 digits."""
     sold_as: str = ""
     """Manufacturer and name of the actual product, if ``name`` denotes a product class."""
     includes: tuple[Accessory, ...] = ()
@@ -145,16 +157,22 @@ class Bay(_FrozenModel):
     """Drive bays of one form factor, and the interfaces they accept."""
 
     form: DriveForm
+    """Form factor of the bays."""
     count: int
+    """Number of bays."""
     interfaces: tuple[Interface, ...]
+    """Drive interfaces that the bays accept."""
 
 
 class Ports(_FrozenModel):
     """Identical ports of a card or a switch."""
 
     count: int
+    """Number of ports."""
     gbps: int
+    """Speed of one port in Gbit/s."""
     connector: Connector
+    """Connector type."""
 
     @property
     def medium(self) -> Medium:
@@ -171,46 +189,64 @@ class Platform(Part):
     """A server without processors, memory and drives."""
 
     sockets: int
+    """Number of processor sockets."""
     cpu_families: tuple[str, ...]
+    """Processor families that fit; matched against each processor's ``family``."""
     memory_type: str
+    """Type of memory that fits; matched against each module's ``type``."""
     dimm_slots: int
     """Memory slots of the whole server with all sockets populated."""
     channels_per_socket: int
+    """Memory channels per socket."""
     maximum_memory: Size
+    """Maximum memory of the whole server."""
     bays: tuple[Bay, ...]
+    """Drive bays."""
     nvme_lanes: int
     """PCIe lanes available for NVMe drives and adapters with all sockets populated."""
     pcie_slots: int
-    """PCIe slots with all sockets populated; the same applies to ``ocp_slots``."""
+    """PCIe slots with all sockets populated."""
     ocp_slots: int
+    """OCP slots with all sockets populated."""
     board_watts: Exact
+    """Power draw in watts without processors, memory, drives and cards."""
     pcie_slots_one_cpu: int | None = None
     """PCIe slots usable with one of two processors, if known; the others are wired to the second socket."""
     ocp_slots_one_cpu: int | None = None
+    """OCP slots usable with one of two processors, if known."""
     maximum_cpu_watts: int | None = None
-    """Highest processor TDP that the chassis is known to cool."""
+    """Highest processor TDP in watts that the chassis is known to cool."""
     sata_ports: Annotated[int, Field(ge=0)] = 0
     """Number of SATA drives that the board is known to connect without a controller card."""
     supply_watts: tuple[Annotated[int, Field(gt=0)], ...] = ()
     """Wattages of the available power supplies, if known."""
     form: Literal["rack", "tower"] = "rack"
+    """Form factor of the chassis."""
     boot: Literal["m.2", "none"] = "m.2"
+    """``m.2`` if the board accepts M.2 boot drives, else ``none``."""
     roles: tuple[Literal["compute", "backup"], ...] = ("compute", "backup")
+    """Whether the platform may be used for nodes (``compute``), for backup servers (``backup``), or both."""
 
 
 class Cpu(Part):
     """A processor."""
 
     family: str
+    """Processor family, as listed in a platform's ``cpu_families``."""
     cores: int
+    """Number of physical cores."""
     threads: int
+    """Number of hardware threads."""
     base_ghz: Exact
+    """Base clock in GHz."""
     maximum_sockets: int
     """Largest number of these processors in one machine."""
     memory_channels: int
+    """Number of memory channels."""
     maximum_memory: Size
     """Maximum memory per socket."""
     tdp_watts: int
+    """Thermal design power in watts."""
     core_share: Annotated[Exact, Field(gt=0, le=1)] = Fraction(1)
     """Throughput of one core relative to a core with two threads, based on published figures."""
 
@@ -224,23 +260,36 @@ class MemoryModule(Part):
     """A memory module. As usual for memory, a size sold as GB is counted as GiB."""
 
     type: str
+    """Memory type, such as ``DDR5 RDIMM``; must match a platform's ``memory_type``."""
     size: Size
+    """Capacity of the module, such as ``"32 GiB"``."""
     mts: int
+    """Transfer rate in MT/s."""
 
 
 class Drive(Part):
-    """A drive. ``bytes`` is derived from the labelled capacity with the IDEMA formula."""
+    """A drive for VM or backup storage."""
 
     kind: Literal["nvme", "sata-ssd", "hdd"]
+    """Type of drive."""
     form: DriveForm
+    """Form factor."""
     bytes: Size
+    """Exact capacity. The bundled catalogue derives it from the label with the IDEMA formula."""
     label: str
+    """Capacity as advertised, such as ``3.84 TB``."""
     dwpd: Exact | None = None
+    """Endurance in drive writes per day."""
     power_loss_protection: bool = False
+    """Whether the drive has power-loss protection."""
     read_iops: int | None = None
+    """Random read IOPS from the data sheet."""
     write_iops: int | None = None
+    """Random write IOPS from the data sheet."""
     read_mb_s: int | None = None
+    """Sequential read rate in MB/s."""
     write_mb_s: int | None = None
+    """Sequential write rate in MB/s."""
 
     @property
     def interface(self) -> Interface:
@@ -249,14 +298,18 @@ class Drive(Part):
 
 
 class Array(Part):
-    """A storage system with two controllers, without drives. ``ports`` are those of each controller."""
+    """A storage system with two controllers, without drives."""
 
     protocol: ArrayProtocol
+    """Protocol by which the nodes access the storage."""
     ports: Ports
+    """Host ports of each controller."""
     family: str
     """Family of the drives that the storage system accepts."""
     form: DriveForm
+    """Form factor of the drive bays."""
     bays: Annotated[int, Field(gt=0)]
+    """Number of drive bays."""
     iops: Annotated[int, Field(gt=0)]
     """Planned I/O operations per second with only one controller running."""
 
@@ -265,18 +318,21 @@ class ArrayDrive(Drive):
     """A dual-port drive sold for a family of storage systems. SAS flash has the kind ``sata-ssd``."""
 
     family: str
+    """Family of the storage systems that accept the drive."""
 
 
 class HostedBackup(Part):
     """Storage space on a provider's Proxmox Backup Server, priced per month."""
 
     bytes: Annotated[Size, Field(gt=0)]
+    """Storage space included in the monthly price."""
 
 
 class BootDevice(Part):
-    """A device for the operating system, separate from the guest drives."""
+    """A device for the operating system, separate from the VM drives."""
 
     bytes: Size
+    """Capacity of the device."""
     mirrored: bool
     """Whether one unit already contains two drives."""
 
@@ -285,34 +341,48 @@ class Adapter(Part):
     """A network card, or a Fibre Channel or SAS adapter with external ports."""
 
     ports: Ports
+    """Ports of the card."""
     slots: tuple[Slot, ...]
+    """Slot types that the card is available for."""
     lanes: int
+    """Number of PCIe lanes that the card uses."""
 
 
 class Controller(Part):
-    """A storage controller: ``hba`` passes drives through, ``raid`` has a protected write cache."""
+    """A storage controller."""
 
     mode: Literal["hba", "raid"]
+    """``hba`` passes drives through; ``raid`` has a protected write cache."""
     drives: int
+    """Maximum number of drives."""
     interfaces: tuple[Interface, ...]
+    """Drive interfaces that the controller supports."""
     slots: tuple[Slot, ...] = ("pcie",)
+    """Slot types that the controller is available for."""
     lanes: int = 8
+    """Number of PCIe lanes that the controller uses."""
 
 
 class Switch(Part):
-    """A switch. ``mlag`` indicates whether two switches can act as one partner of a bond."""
+    """An Ethernet or Fibre Channel switch."""
 
     ports: tuple[Ports, ...]
+    """Ports, grouped by speed and connector."""
     mlag: bool
+    """Whether two switches can act as one partner of a bond (MLAG)."""
     role: Literal["ethernet", "fc"] = "ethernet"
+    """Whether this is an Ethernet or a Fibre Channel switch."""
 
 
 class Cable(Part):
-    """A cable including both connectors. Fibre Channel cables have the connector ``FC``."""
+    """A cable including both connectors."""
 
     connector: Connector
+    """Connector type; ``FC`` for Fibre Channel cables."""
     gbps: int
+    """Speed in Gbit/s."""
     metres: int
+    """Length in metres."""
 
 
 class QuorumHost(Part):
@@ -320,59 +390,91 @@ class QuorumHost(Part):
 
 
 class TapeDrive(Part):
-    """A tape drive, or a library with its drives. ``slots`` is the number of cartridges loaded automatically."""
+    """A tape drive, or a library with its drives."""
 
     generation: str
+    """Tape generation, such as ``LTO-9``; must match that of the cartridges."""
     drives: int
+    """Number of tape drives in the device."""
     slots: int
+    """Number of cartridges that the device loads automatically."""
     mb_s: int
     """Native data rate of each drive in MB/s."""
     mount: Literal["internal", "desktop", "rack"]
+    """Form factor. ``internal`` drives are not used in designs."""
 
 
 class TapeMedia(Part):
-    """A cartridge with its native capacity. A cleaning cartridge has no capacity and fits every generation."""
+    """A tape cartridge."""
 
     generation: str
+    """Tape generation, such as ``LTO-9``. A cleaning cartridge fits every generation."""
     native_bytes: Size
+    """Capacity without compression; 0 for a cleaning cartridge."""
     use: Literal["data", "cleaning"] = "data"
+    """Whether this is a data or a cleaning cartridge."""
 
 
 class Subscription(Part):
     """A vendor subscription for one year."""
 
     product: Literal["pve", "pbs", "pmg"]
+    """Proxmox VE (``pve``), Backup Server (``pbs``) or Mail Gateway (``pmg``)."""
     level: Literal["community", "basic", "standard", "premium"]
+    """Subscription level."""
     per: Literal["socket", "server", "host"]
+    """What the subscription is licensed by."""
     sockets: int = 1
+    """Number of sockets that one subscription covers, if ``per`` is ``socket``."""
     response: str = ""
+    """Support response time, such as ``1 business day``."""
 
 
 class Catalogue(_FrozenModel):
     """A labelled list of parts. The bundled catalogue is indicative, which every output states."""
 
     format: Literal["rackwright-catalogue/1"]
+    """Name and version of the file format."""
     title: str
+    """Name of the catalogue."""
     label: str
     """Notice on the nature and limits of the prices, printed with every price."""
     indicative: bool
+    """Whether all prices are examples rather than the vendor's own."""
     currency: str
+    """ISO 4217 code of the currency of all prices."""
     platforms: tuple[Platform, ...]
+    """Servers without processors, memory and drives."""
     cpus: tuple[Cpu, ...]
+    """Processors."""
     memory: tuple[MemoryModule, ...]
+    """Memory modules."""
     drives: tuple[Drive, ...]
+    """Drives for VM and backup storage."""
     boot_devices: tuple[BootDevice, ...]
+    """Devices for the operating system."""
     adapters: tuple[Adapter, ...]
+    """Network cards, and Fibre Channel and SAS adapters."""
     controllers: tuple[Controller, ...]
+    """HBAs and RAID controllers."""
     switches: tuple[Switch, ...]
+    """Ethernet and Fibre Channel switches."""
     cables: tuple[Cable, ...]
+    """Network and storage cables."""
     quorum_hosts: tuple[QuorumHost, ...]
+    """Small machines for a QDevice."""
     subscriptions: tuple[Subscription, ...]
+    """Proxmox subscriptions."""
     tape_drives: tuple[TapeDrive, ...] = ()
+    """Tape drives and libraries."""
     tape_media: tuple[TapeMedia, ...] = ()
+    """Tape cartridges."""
     arrays: tuple[Array, ...] = ()
+    """Storage systems without drives."""
     array_drives: tuple[ArrayDrive, ...] = ()
+    """Drives for storage systems."""
     hosted_backups: tuple[HostedBackup, ...] = ()
+    """Storage space on providers' backup servers."""
 
     @cached_property
     def groups(self) -> Mapping[str, tuple[Part, ...]]:

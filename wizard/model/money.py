@@ -28,13 +28,13 @@ def _reject_ambiguous_number(value: Any) -> Any:
     """Reject a text that could mean thousands or a fraction, so that 150,000 is never read as 150."""
     if isinstance(value, str) and len(numbers := parse_numbers(value)) > 1:
         first, second = (f"{float(number):.2f}" for number in numbers)
-        raise ValueError(f'"{value[:40]}" can be {first} or {second}: write one of them')
+        raise ValueError(f'"{value[:40]}" could mean {first} or {second}: enter one of them')
     return value
 
 
 def _parse_money(value: Any) -> Any:
     if isinstance(value, float):
-        raise ValueError('money is a text with two decimals such as "1234.50", not a floating-point number')
+        raise ValueError('an amount must be a string such as "1234.50", not a floating-point number')
     _reject_ambiguous_number(value)
     return Decimal(value) if isinstance(value, int) and not isinstance(value, bool) else value
 
@@ -56,7 +56,7 @@ def _to_exact_decimal(value: Any) -> Any:
 
 def _require_two_places(value: Decimal) -> Decimal:
     if value != to_cents(value):
-        raise ValueError("no more than two decimals")
+        raise ValueError("at most two decimals are allowed")
     return value
 
 

@@ -43,9 +43,13 @@ class Customer(InputModel):
     """The customer that the project is for."""
 
     name: Name = ""
+    """Name of the customer, as printed in the offer."""
     language: Annotated[str, Field(pattern=r"^[a-z]{2}$")] = "en"
+    """Language of the documents, as a two-letter code: ``en`` or ``de``."""
     contact: Name = ""
+    """Contact person at the customer."""
     address: Name = ""
+    """Postal address; may contain line breaks."""
     delivery_address: Name = ""
     """Delivery address, if it differs from ``address``."""
     number: Name = ""
@@ -53,16 +57,26 @@ class Customer(InputModel):
     reference: Name = ""
     """The customer's reference for the enquiry."""
     tax_number: Name = ""
+    """The customer's VAT number."""
     country: Annotated[str, Field(pattern=r"^[A-Z]{2}$")] | None = None
+    """ISO 3166 country code, such as ``AT``, which determines the VAT rate.
+
+    Default: ``default_country`` in ``templates/offer/terms.toml``.
+    """
 
 
 class Measured(InputModel):
-    """Measured usage per guest, averaged over the group: vCPU utilisation in percent, and memory."""
+    """Measured usage per VM, averaged over the group."""
 
     cpu_percent: Annotated[Exact, Field(ge=0, le=100)] | None = None
+    """Utilisation of the VM's vCPUs, in percent."""
     memory: Annotated[CapacitySize, Field(gt=0)] | None = None
+    """Memory in use per VM."""
     days: Annotated[int, Field(ge=0, le=10_000)] | None = None
-    """Length of the measurement in days; 0 means a single sample."""
+    """Length of the measurement in days; 0 means a single sample.
+
+    Rule ``measured.days`` sets the recommended minimum.
+    """
 
 
 ObstacleKind = Literal[
@@ -71,102 +85,151 @@ ObstacleKind = Literal[
 
 
 class Obstacle(InputModel):
-    """An obstacle to migrating guests unchanged, with the names of the affected guests."""
+    """An obstacle to migrating VMs unchanged."""
 
     kind: ObstacleKind
+    """The type of obstacle."""
     guests: Annotated[tuple[Name, ...], Field(min_length=1, max_length=100_000)]
+    """Names of the affected VMs."""
 
 
 class GuestGroup(InputModel):
-    """Guests of one size. ``memory`` and ``disk`` are per guest; ``ha`` defaults to ``availability.ha``.
-
-    Guests with the same ``apart`` label never share a node (anti-affinity). A guest that is not ``migratable`` (because
-    of passthrough or another local resource) is not restarted elsewhere unless ``ha`` is true. Set ``storage`` to
-    ``disk`` if hard disks are fast enough; if unset, it is chosen from the size and IOPS.
-    """
+    """VMs or containers of the same size."""
 
     name: Name = ""
+    """Name of the VM or group."""
     count: Annotated[int, Field(ge=1, le=1_000_000)] = 1
+    """Number of VMs in the group."""
     vcpus: Annotated[int, Field(ge=1, le=100_000)]
+    """vCPUs per VM."""
     vcpus_per_core: Annotated[Exact, Field(gt=0, le=100)] | None = None
-    """vCPU-to-core ratio of this group, overriding the workload's. Databases often need one core per vCPU."""
+    """vCPUs per physical core for this group; databases often need 1. Default: ``workload.vcpus_per_core``."""
     memory: Annotated[CapacitySize, Field(gt=0)]
+    """Memory per VM."""
     disk: CapacitySize
+    """Total size of the virtual disks per VM."""
     iops: Count | None = None
+    """I/O operations per second per VM. If unset, the group adds no I/O load."""
     write_percent: Annotated[Exact, Field(ge=0, le=100)] | None = None
+    """Share of ``iops`` that are writes, in percent. Default: rule ``default.write_percent``."""
     storage: Literal["flash", "disk"] | None = None
+    """``flash``, or ``disk`` if hard disks are fast enough.
+
+    Default: ``flash``, but ``disk`` for a VM that reaches rule ``storage.disk_from`` and stays within rule
+    ``storage.disk_iops``.
+    """
     kind: Literal["vm", "container"] = "vm"
+    """Whether these are virtual machines or containers."""
     ha: bool | None = None
+    """Whether the VMs restart on another node after a node failure. Default: ``availability.ha``."""
     site: Name | None = None
+    """Name of the entry in ``sites`` where the VMs run. Default: the first data site."""
     apart: Annotated[Name, Field(min_length=1)] | None = None
+    """Anti-affinity label: VMs with the same label never share a node."""
     migratable: bool = True
+    """False if passthrough or another local resource ties the VMs to their node.
+
+    They are then not restarted elsewhere unless ``ha`` is true.
+    """
     measured: Measured | None = None
+    """Measured usage, which applies if ``workload.size_by`` is ``measured``."""
     software: Annotated[tuple[Literal["windows-server"], ...], Field(max_length=10)] = ()
     """Software that is licensed per core."""
 
 
 class Workload(InputModel):
-    """The guests that must run today, and their expected growth."""
+    """The VMs that must run today, and their expected growth."""
 
     groups: tuple[GuestGroup, ...] = Field(max_length=100_000)
+    """The VMs, grouped by size."""
     obstacles: Annotated[tuple[Obstacle, ...], Field(max_length=100)] = ()
+    """Obstacles to migration, usually found by an import."""
     vcpus_per_core: Annotated[Exact, Field(gt=0, le=100)] | None = None
+    """vCPUs per physical core. Default: rule ``default.vcpus_per_core``."""
     growth_percent_per_year: Percent | None = None
+    """Yearly growth of the workload, in percent. Default: rule ``default.growth_percent``."""
     years: Annotated[int, Field(ge=0, le=30)] | None = None
+    """Planning period in years. Default: rule ``default.years``."""
     size_by: Literal["allocated", "measured"] = "allocated"
-    """Whether guests are sized by their allocated resources, or by measured usage plus a reserve."""
+    """Whether VMs are sized by their allocated resources, or by measured usage plus ``reserve_percent``."""
     reserve_percent: Percent | None = None
+    """Headroom on top of measured usage, in percent. Default: rule ``default.reserve_percent``."""
 
 
 class Site(InputModel):
-    """A site that runs guests (``data``, ``branch``) or only provides a quorum vote (``witness``)."""
+    """A location with servers."""
 
     name: Name
+    """Unique name, by which VM groups, servers and links refer to the site."""
     role: Literal["data", "witness", "branch"] = "data"
+    """``data`` and ``branch`` sites run VMs; a ``witness`` site only provides a quorum vote."""
 
 
 class SiteLink(InputModel):
     """A link between two sites. An unknown round-trip time or bandwidth is null, never zero."""
 
     between: tuple[str, str]
+    """Names of the two sites."""
     rtt_ms: Annotated[Exact, Field(ge=0)] | None = None
+    """Round-trip time in milliseconds."""
     gbps: Annotated[Exact, Field(gt=0)] | None = None
+    """Bandwidth in Gbit/s."""
 
 
 class Availability(InputModel):
-    """Failures to tolerate and recovery targets. ``ha`` defaults to true, ``survive_site_loss`` to false."""
+    """Failures to tolerate and recovery targets."""
 
     ha: bool | None = None
+    """Whether VMs restart automatically after a node failure.
+
+    Default: true, unless ``existing.topology`` is a single node and no node or site failure must be tolerated.
+    """
     node_failures: Annotated[int, Field(ge=0, le=16)] | None = None
+    """Simultaneous node failures to tolerate with HA. Default: rule ``default.node_failures``."""
     disk_failures: Annotated[int, Field(ge=0, le=3)] | None = None
+    """Simultaneous drive failures to tolerate per node. Default: rule ``default.disk_failures``."""
     survive_site_loss: bool | None = None
+    """Whether the VMs must survive the loss of a site. Default: false."""
     survive_rack_loss: bool = False
+    """Whether the VMs must survive the loss of a rack."""
     rpo_minutes: Annotated[Exact, Field(ge=0)] | None = None
+    """Acceptable data loss (RPO) in minutes. Default: 0 with HA; without HA, a restore from backup is sufficient.
+
+    If ``existing.topology`` uses replication, the default is rule ``replication.interval_default``.
+    """
     rto_minutes: Annotated[Exact, Field(gt=0)] | None = None
+    """Acceptable recovery time (RTO) after a node failure, in minutes. Default: no limit."""
 
 
 class ExternalStorage(InputModel):
-    """An existing storage system that the customer wants to keep.
-
-    A ``plugin`` is attached through its manufacturer's software, and its capabilities are specified here. A
-    ``sas-enclosure`` has drives but no controllers.
-    """
+    """An existing storage system that the customer wants to keep."""
 
     kind: Literal["nfs", "cifs", "iscsi", "fc", "sas", "ceph", "plugin", "sas-enclosure"]
+    """How the storage is attached.
+
+    A ``plugin`` uses the manufacturer's software; a ``sas-enclosure`` has drives but no controllers.
+    """
     usable: Annotated[CapacitySize, Field(gt=0)]
+    """Usable capacity, after the system's own redundancy."""
     redundant: bool | None = None
+    """Whether controllers and paths are redundant. Unset means unknown."""
     snapshots: bool | None = None
+    """Whether the storage supports VM snapshots; mainly for a ``plugin``. Unset means unknown."""
     live_migration: bool | None = None
+    """Whether the storage supports live migration; mainly for a ``plugin``. Unset means unknown."""
     other_data: CapacitySize | None = None
-    """Space used by data other than guest disks."""
+    """Space used by data other than VM disks. Default: none."""
 
 
 class ServerDrives(InputModel):
     """Identical drives of a server."""
 
     count: Annotated[int, Field(ge=1, le=1000)]
+    """Number of these drives per server."""
     size: Annotated[CapacitySize, Field(gt=0)]
+    """Capacity of one drive."""
     kind: Literal["flash", "disk"] | None = None
+    """``flash`` for SSDs, ``disk`` for hard disks. Default: ``flash``."""
     assumed: bool = False
     """Whether an import derived these drives from the size of a storage."""
 
@@ -175,40 +238,59 @@ class ServerPorts(InputModel):
     """Identical network ports of a server."""
 
     count: Annotated[int, Field(ge=1, le=1000)]
+    """Number of these ports per server."""
     gbps: Annotated[Exact, Field(gt=0)]
+    """Speed of one port in Gbit/s."""
 
 
 class Server(InputModel):
     """Identical existing servers. Cores, threads and memory are totals for one server."""
 
     name: Name = ""
+    """Host name or server model. A known model supplies defaults for other fields."""
     count: Annotated[int, Field(ge=1, le=100_000)]
+    """Number of identical servers."""
     site: Name | None = None
+    """Name of the entry in ``sites`` where the servers are located."""
     cpu: Name | None = None
+    """Processor model, such as ``Xeon Gold 6230``."""
     sockets: Annotated[int, Field(ge=1, le=64)] | None = None
+    """Number of installed processors per server. Default: inferred from ``name`` and ``cpu`` if possible, else 2."""
     cores: Annotated[int, Field(ge=1, le=100_000)]
+    """Physical cores per server, over all processors."""
     threads: Annotated[int, Field(ge=1, le=100_000)] | None = None
+    """Hardware threads per server. Default: inferred from ``cpu`` if possible, else one per core."""
     core_share: Annotated[Exact, Field(gt=0, le=1)] | None = None
     """Throughput of one core relative to a core with two threads. If unset, it is looked up from ``cpu``."""
     memory: Annotated[CapacitySize, Field(gt=0)]
+    """Installed memory per server."""
     memory_type: Name | None = None
+    """Type of the memory modules. Default: inferred from ``name`` and ``cpu`` if possible, else ``DDR4 RDIMM``."""
     free_memory_slots: Annotated[int, Field(ge=0, le=1000)] | None = None
+    """Free memory slots per server. Default: inferred from the model, else rule ``existing.free_memory_slots``."""
     drives: Annotated[tuple[ServerDrives, ...], Field(max_length=100)] = ()
+    """The drives of each server."""
     free_bays: Annotated[int, Field(ge=0, le=1000)] | None = None
+    """Free drive bays per server. Default: rule ``existing.free_bays``."""
     free_pcie_slots: Annotated[int, Field(ge=0, le=1000)] | None = None
+    """Free PCIe slots per server. Default: inferred from the model, else rule ``existing.free_pcie_slots``."""
     ports: Annotated[tuple[ServerPorts, ...], Field(max_length=100)] = ()
+    """The network ports of each server; empty if unknown."""
     typical_watts: Annotated[int, Field(ge=0, le=1_000_000)] | None = None
+    """Typical power draw per server in watts, for the energy costs."""
     year: Annotated[int, Field(ge=1990, le=2100)] | None = None
+    """Year of manufacture. Default: inferred from ``name`` and ``cpu`` if possible."""
     support_until: date | None = None
+    """Last day of the manufacturer's support."""
 
 
 class CephPool(InputModel):
     """The settings of a replicated Ceph pool."""
 
     size: Annotated[int, Field(ge=0)]
-    """Number of copies."""
+    """Number of replicas."""
     min_size: Annotated[int, Field(ge=0)]
-    """Fewest copies with which the pool serves I/O."""
+    """Minimum number of replicas with which the pool serves I/O."""
 
 
 ExtensionKind = Literal["parts", "nodes", "both"]
@@ -219,13 +301,17 @@ class Existing(InputModel):
     """The customer's existing servers, storage and network."""
 
     servers: Annotated[tuple[Server, ...], Field(max_length=10_000)] = ()
+    """Existing servers, which are assessed against the workload."""
     storage: tuple[ExternalStorage, ...] = ()
+    """Existing storage systems that can store VM disks."""
     quorum_host: bool | None = None
+    """Whether a machine outside the cluster can host the QDevice. Default: false; one is offered if needed."""
     switch_gbps: Annotated[Exact, Field(gt=0)] | None = None
+    """Port speed of the existing switches in Gbit/s. Default: rule ``default.switch_gbps``."""
     keep_nodes: bool = False
     """Whether to offer an extension of the servers, and new servers only if an extension is not enough."""
     way: ExtensionKind | None = None
-    """The kind of extension to offer; if unset, the cheapest."""
+    """Whether to extend with ``parts``, with more ``nodes``, or with ``both``. Default: the cheapest."""
     retire: Annotated[int, Field(ge=0, le=100_000)] = 0
     """Number of servers to retire, oldest first."""
     topology: Topology | None = None
@@ -235,49 +321,67 @@ class Existing(InputModel):
     subscription: Literal["community", "basic", "standard", "premium"] | None = None
     """The servers' current subscription level."""
     replication: Literal["none", "assumed"] | None = None
-    """Whether guests on local storage have no replicas or assumed ones. If unset, ``topology`` decides."""
+    """Whether VMs on local storage have no replicas or assumed ones. If unset, ``topology`` decides."""
     ceph_pools: Annotated[tuple[CephPool, ...], Field(max_length=100)] = ()
     """The distinct settings of the replicated Ceph pools."""
     storage_used: CapacitySize | None = None
-    """Space currently used by guest disks, excluding Ceph's copies."""
+    """Space currently used by VM disks, excluding Ceph's replicas."""
     storage_fill_percent: Percent | None = None
-    """Fill level of the fullest storage that holds guest disks."""
+    """Fill level of the fullest storage with VM disks, in percent."""
 
 
 class Keep(InputModel):
     """Backup retention: the number of backups kept for each period."""
 
     last: Annotated[int, Field(ge=0, le=1000)] = 0
+    """Number of most recent backups to keep."""
     hourly: Annotated[int, Field(ge=0, le=1000)] = 0
+    """Number of hourly backups to keep."""
     daily: Annotated[int, Field(ge=0, le=1000)] = 0
+    """Number of daily backups to keep."""
     weekly: Annotated[int, Field(ge=0, le=520)] = 0
+    """Number of weekly backups to keep."""
     monthly: Annotated[int, Field(ge=0, le=240)] = 0
+    """Number of monthly backups to keep."""
     yearly: Annotated[int, Field(ge=0, le=100)] = 0
+    """Number of yearly backups to keep."""
 
 
 class Backup(InputModel):
-    """Backup requirements. Guests are backed up unless ``wanted`` is false."""
+    """Backup requirements."""
 
     wanted: bool | None = None
+    """Whether to include a backup server. Default: true for a new design, false for an extension."""
     keep: Keep | None = None
+    """Retention. Default: rules ``default.keep_daily`` and ``default.keep_weekly``."""
     daily_change_percent: Annotated[Exact, Field(ge=0, le=100)] | None = None
+    """Share of VM data that changes per day, in percent. Default: rule ``default.change_percent``."""
     offsite: Literal["none", "one-way", "two-way", "many-to-one", "hosted"] = "none"
+    """Destination of the off-site copy.
+
+    A second backup server (``one-way``), each of two sites to the other (``two-way``), branches to headquarters
+    (``many-to-one``), or a provider's backup server (``hosted``). For a fleet, ``none`` means ``many-to-one``.
+    """
     offsite_mbps: Annotated[Exact, Field(gt=0, le=10_000_000)] | None = None
-    """Bandwidth of the link for the off-site copy, in Mbit/s."""
+    """Bandwidth for the off-site copy in Mbit/s. Default: the slowest applicable entry in ``site_links``, if any."""
     offsite_window_hours: Annotated[Exact, Field(gt=0, le=24)] | None = None
-    """Hours per day during which the off-site copy may use the link."""
+    """Hours per day during which the off-site copy may use the link. Default: rule ``default.offsite_window_hours``."""
     sync: Literal["pull", "push"] = "pull"
     """Whether the receiving server (``pull``) or the sending server (``push``) starts the copy."""
     streams: Annotated[int, Field(ge=1, le=64)] | None = None
-    """Number of guests that are backed up in parallel."""
+    """Number of VMs that are backed up concurrently. Default: rule ``default.backup_streams``."""
     tape: bool = False
+    """Whether to keep copies on tape."""
     tape_sets: Annotated[int, Field(ge=1, le=520)] | None = None
+    """Number of tape sets in rotation. Default: rule ``default.tape_sets``."""
     removable: bool = False
     """Whether to keep copies on removable disks that are stored off site."""
     removable_sets: Annotated[int, Field(ge=1, le=52)] | None = None
+    """Number of removable disk sets in rotation. Default: rule ``default.removable_sets``."""
     s3: bool = False
     """Whether to keep a copy in a provider's object store."""
     encrypted: bool = False
+    """Whether backups are encrypted on the client."""
     domains: Annotated[int, Field(ge=1, le=1000)] = 1
     """Number of separate encryption keys or datastores; there is no deduplication across them."""
     qdevice: bool = False
@@ -287,54 +391,79 @@ class Backup(InputModel):
 
 
 class Budget(InputModel):
-    """The spending limit, net of VAT, over the subscription period. Without an amount there is no limit."""
+    """The spending limit and the subscription term."""
 
     net: Annotated[Money, Field(ge=Decimal(0), le=Decimal(10) ** 15)] | None = None
+    """Spending limit over the subscription term, net of VAT. Default: no limit."""
     currency: Annotated[str, Field(pattern=r"^[A-Z]{3}$")] = "EUR"
+    """ISO 4217 code of the budget's currency."""
     subscription_years: Annotated[int, Field(ge=1, le=5)] | None = None
+    """Subscription term in years. Default: rule ``default.subscription_years``."""
 
 
 class Preferences(InputModel):
-    """Choices that narrow the search.
-
-    ``platform``, ``cpu`` and ``drive`` are IDs of catalogue parts. ``rebuild_hours`` is the time allowed for Ceph to
-    rebuild the copies of a failed node.
-    """
+    """Choices that narrow the search. An unset field leaves the choice to the sizing."""
 
     topology: Topology | None = None
+    """The topology to use instead of the cheapest suitable one."""
     cpu_vendor: Literal["AMD", "Intel"] | None = None
+    """Processor manufacturer."""
     subscription: Literal["community", "basic", "standard", "premium"] | None = None
+    """Subscription level.
+
+    Default: ``existing.subscription``, else ``basic``, or ``standard`` if ``air_gapped`` is true.
+    """
     max_nodes_per_site: Annotated[int, Field(ge=1, le=1000)] | None = None
+    """Maximum number of nodes per site. Default and upper limit: rule ``cluster.nodes_reported``."""
     platform: Name | None = None
+    """Catalogue ID of the server platform."""
     rebuild_hours: Annotated[Exact, Field(gt=0)] | None = None
+    """Hours allowed for Ceph to rebuild the replicas of a failed node. Default: no limit."""
     nodes_per_site: Annotated[int, Field(ge=1, le=1000)] | None = None
+    """Exact number of nodes per site."""
     cpu: Name | None = None
+    """Catalogue ID of the processor."""
     drive: Name | None = None
+    """Catalogue ID of the drive for VM storage."""
     copies: Annotated[int, Field(ge=1, le=100)] | None = None
+    """Number of replicas of the VM data."""
     array: Literal["iscsi", "fc", "sas", "nfs", "none"] | None = None
     """The protocol of a new storage system, or ``none`` to rule out buying one."""
     management_network: bool = False
-    """Whether each node has dedicated ports for its web interface and SSH, not shared with guests."""
+    """Whether each node has dedicated ports for its web interface and SSH, not shared with VMs."""
 
 
 class Project(InputModel):
     """All input of a project. ``format`` and ``workload`` are required."""
 
     format: Literal["rackwright-project/1"]
+    """Name and version of the file format."""
     title: Name = ""
+    """Title of the project, as printed in the offer."""
     customer: Customer = Customer()
+    """The customer's details."""
     workload: Workload
+    """The VMs and their growth."""
     sites: tuple[Site, ...] = Field(default=(), max_length=1000)
+    """The sites. If empty, everything is planned at a single site."""
     site_links: tuple[SiteLink, ...] = ()
+    """Network links between the sites."""
     availability: Availability | None = None
+    """Failures to tolerate and recovery targets. If unset, the default of each field applies."""
     existing: Existing = Existing()
+    """Existing hardware."""
     backup: Backup | None = None
+    """Backup requirements. If unset, the default of each field applies."""
     budget: Budget = Budget()
+    """Spending limit and subscription term."""
     preferences: Preferences = Preferences()
+    """Choices that narrow the search."""
     air_gapped: bool = False
     """Whether the machines have no Internet access."""
     mail_gateways: Annotated[int, Field(ge=0, le=100)] = 0
+    """Number of Proxmox Mail Gateway hosts to include subscriptions for."""
     rules: dict[str, int | float | str] = Field(default_factory=dict)
+    """Overrides for rules of kind ``practice``: a value in the rule's unit, by rule ID."""
     survey: dict[Name, Name] = Field(default_factory=dict)
     """Answers to additional self-assessment questions, by question ID. They do not affect the sizing.
 
@@ -343,10 +472,14 @@ class Project(InputModel):
     unknown: tuple[Name, ...] = Field(default=(), max_length=1000)
     """Fields that the customer could not answer. Their values are assumptions and remain open questions."""
     offer: OfferTerms = OfferTerms()
+    """Commercial terms of the offer."""
     tender: tuple[TenderAnswer, ...] = Field(default=(), max_length=10_000)
     """The bidder's manual answers to a buyer's requirements."""
     handover: dict[str, Name] = Field(default_factory=dict)
-    """Names and addresses that override the proposed ones, by key. They are not part of an offer."""
+    """Names and addresses that override the proposed ones, by the keys that ``rackwright handover`` lists.
+
+    They are not part of an offer.
+    """
     revisions: tuple[Revision, ...] = Field(default=(), max_length=1000)
     """The sent revisions, oldest first. Only their outcome changes after sending."""
 
@@ -369,11 +502,12 @@ class Revision(SentOffer):
     """A sent offer with the project it was created from. That project contains no revisions."""
 
     asked: Project
+    """The project as it was when the offer was sent."""
 
     @model_validator(mode="after")
     def _reject_nested_revisions(self) -> Revision:
         if self.asked.revisions:
-            raise ValueError("asked: the project of a revision holds no revisions")
+            raise ValueError("asked: the project of a revision cannot contain revisions")
         return self
 
 

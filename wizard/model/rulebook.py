@@ -165,5 +165,5 @@ def parse_rule_value(value: object) -> Fraction:
     if isinstance(value, str):
         return Fraction(parse_size(value))
     if isinstance(value, bool) or not isinstance(value, int | float | Decimal | Fraction):
-        raise ValueError("a rule's value is a number or a size with a unit")
+        raise ValueError("a rule's value must be a number or a size with a unit")
     return Fraction(str(value)) if isinstance(value, float) else Fraction(value)

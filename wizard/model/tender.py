@@ -84,9 +84,13 @@ class TenderAnswer(BaseModel):
     requirement: Annotated[str, Field(max_length=10_000)]
     """Text of the requirement when it was answered. The answer is ignored if the text has changed."""
     status: AnswerStatus | None = None
+    """Whether the requirement is met. Default: the proposed status."""
     comment: Annotated[str, Field(max_length=10_000)] | None = None
+    """Comment for the buyer. Default: the proposed comment."""
     value: Annotated[str, Field(max_length=1000)] | None = None
+    """The value offered. Default: the proposed value."""
     evidence: Annotated[str, Field(max_length=1000)] | None = None
+    """Reference to the evidence. Default: the proposed reference."""
 
 
 AmountUnit = Literal["count", "bytes", "seconds", "months", "watts", "btu", "units", "generation"]

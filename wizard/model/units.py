@@ -58,23 +58,23 @@ def parse_size(value: object) -> int:
     (17179869184, 3840000000000, 512)
     """
     if isinstance(value, bool) or not isinstance(value, int | str):
-        raise ValueError('a size is a whole number of bytes or a text such as "16 GiB" or "3.84 TB"')
+        raise ValueError('a size must be a whole number of bytes or a string such as "16 GiB" or "3.84 TB"')
     if isinstance(value, int):
         if value < 0:
-            raise ValueError("a size is not negative")
+            raise ValueError("a size cannot be negative")
         return value
     match = _SIZE_PATTERN.fullmatch(value)
     numbers = parse_numbers(match[1]) if match is not None else ()
     if match is None or not match[2] or not numbers:
-        raise ValueError(f'"{value[:40]}" is not a size: write a number and a unit, such as "16 GiB" or "3.84 TB"')
+        raise ValueError(f'"{value[:40]}" is not a valid size: use a number and a unit, such as "16 GiB" or "3.84 TB"')
     factor = _UNITS_BY_FOLDED_NAME.get(match[2].casefold())
     if factor is None:
-        raise ValueError(f'"{match[2][:20]}" is not a unit of size: use MB, GB, TB or MiB, GiB, TiB')
+        raise ValueError(f'"{match[2][:20]}" is not a valid size unit: use MB, GB, TB or MiB, GiB, TiB')
     # Files use a decimal point, and terabyte values may well have three decimal places.
     if len(numbers) > 1 and ("," in match[1] or factor < TB):
         raise ValueError(
-            f'"{value[:40]}" can be '
-            f"{' or '.join(f'{float(number):g} {match[2]}' for number in numbers)}: write one of them"
+            f'"{value[:40]}" could mean '
+            f"{' or '.join(f'{float(number):g} {match[2]}' for number in numbers)}: enter one of them"
         )
     return ceil_exact(numbers[-1] * factor)
 
@@ -116,7 +116,7 @@ def ceil_exact(amount: int | Fraction | Decimal) -> int:
     (110, 111)
     """
     if isinstance(amount, float):
-        raise TypeError("count() is exact: give it an int, a Fraction or a Decimal, not a float")
+        raise TypeError("ceil_exact() needs an int, a Fraction or a Decimal, not a float")
     exact = Fraction(amount) if isinstance(amount, Decimal) else amount
     return -(-exact.numerator // exact.denominator)
 
@@ -124,7 +124,7 @@ def ceil_exact(amount: int | Fraction | Decimal) -> int:
 def floor_exact(amount: int | Fraction | Decimal) -> int:
     """Round ``amount`` down to a whole number using exact arithmetic, as needed for capacities."""
     if isinstance(amount, float):
-        raise TypeError("whole() is exact: give it an int, a Fraction or a Decimal, not a float")
+        raise TypeError("floor_exact() needs an int, a Fraction or a Decimal, not a float")
     exact = Fraction(amount) if isinstance(amount, Decimal) else amount
     return exact.numerator // exact.denominator
 
@@ -190,7 +190,7 @@ USER_FILE_CONTEXT = {"by hand": True}
 def _reject_missing_unit(value: Any, info: ValidationInfo) -> Any:
     if info.context == USER_FILE_CONTEXT and type(value) is int and 0 < value < MIB:
         unit = "GiB" if value < 1024 else "MiB"
-        raise ValueError(f'can be {value} bytes or {value} {unit}: write it with its unit, such as "{value} {unit}"')
+        raise ValueError(f'could mean {value} bytes or {value} {unit}: add the unit, such as "{value} {unit}"')
     return value
 
 

@@ -14,6 +14,7 @@ from typing import TYPE_CHECKING, Any, get_args
 
 from pydantic import BaseModel, TypeAdapter
 
+from wizard.model.json_schema import DescribedSchema
 from wizard.model.project import PROJECT_FORMAT, Project
 from wizard.model.text import Text
 from wizard.model.units import MIB, SIZE_UNITS, Size
@@ -192,24 +193,24 @@ def _serialise_fraction(value: Fraction) -> int | float | str:
 def _assessment_schema() -> dict[str, Any]:
     from wizard.model.assessment import ASSESSMENT_ADAPTER
 
-    return ASSESSMENT_ADAPTER.json_schema(mode="serialization")
+    return ASSESSMENT_ADAPTER.json_schema(mode="serialization", schema_generator=DescribedSchema)
 
 
 def _layout_schema() -> dict[str, Any]:
     from wizard.model.layout import LAYOUT_ADAPTER
 
-    return LAYOUT_ADAPTER.json_schema(mode="validation")
+    return LAYOUT_ADAPTER.json_schema(mode="validation", schema_generator=DescribedSchema)
 
 
 def _import_schema() -> dict[str, Any]:
     from wizard.model.inventory import Inventory
 
-    return Inventory.model_json_schema(mode="serialization")
+    return Inventory.model_json_schema(mode="serialization", schema_generator=DescribedSchema)
 
 
 # Built lazily: reading a project needs none of the other schemas.
 _SCHEMAS: dict[str, Callable[[], dict[str, Any]]] = {
-    "project": lambda: Project.model_json_schema(mode="validation"),
+    "project": lambda: Project.model_json_schema(mode="validation", schema_generator=DescribedSchema),
     "assessment": _assessment_schema,
     "layout": _layout_schema,
     "import": _import_schema,

@@ -216,7 +216,7 @@ def test_discounts_can_stay_out_of_sight():
 
 
 def test_a_self_assessment_is_an_indication():
-    with pytest.raises(InputFault, match="only be an indication"):
+    with pytest.raises(InputFault, match="only be a budgetary quote"):
         positions.change_terms(PROJECT, self_assessment=True, mode="binding")
 
 
@@ -226,7 +226,7 @@ def test_a_self_assessment_is_an_indication():
         ({"quantity": D("-1")}, "quantity"),
         ({"quantity": D("1.234")}, "two decimals"),
         ({"discount_percent": D(101)}, "discount_percent"),
-        ({"markup_percent": D(1), "margin_percent": D(1)}, "give one of them"),
+        ({"markup_percent": D(1), "margin_percent": D(1)}, "cannot both be set"),
         ({"colour": "red"}, "colour"),
     ],
 )
