@@ -58,7 +58,7 @@ def main(arguments: Sequence[str] | None = None) -> int:
 
 
 def _dispatch(argv: list[str]) -> int:
-    parser = _build_parser(argv[0])
+    parser = build_parser(argv[0])
     options = parser.parse_args(argv)
     if options.command is None:
         parser.print_help()
@@ -88,9 +88,9 @@ def _run_command(command: Callable[[argparse.Namespace], int], options: argparse
     except OSError as error:
         return _report_errors(*fault_from_os_error(error, options.command).lines_in(locale))
     except KeyboardInterrupt:
-        return _report_errors("stopped")
+        return _report_errors("interrupted")
     except Exception as bug:  # noqa: BLE001 - a bug must not end in a traceback on the user's screen.
-        print_warnings([f"rackwright failed: {type(bug).__name__}: {bug}"])
+        print_warnings([f"rackwright: internal error: {type(bug).__name__}: {bug}"])
         return 1
 
 
@@ -118,9 +118,9 @@ def _report_errors(*lines: str) -> int:
 
 def _open_window(argv: list[str]) -> int:
     if len(argv) > 1:
-        return _report_errors(f"rackwright opens one project, not {len(argv)}; rackwright --help lists the commands")
+        return _report_errors(f"expected one project file, got {len(argv)} arguments; see rackwright --help")
     if argv and not Path(argv[0]).exists():
-        return _report_errors(f"{argv[0]}: there is no such project or command; rackwright --help lists the commands")
+        return _report_errors(f"{argv[0]}: no such project or command; see rackwright --help")
     with infrequent_gc():
         from wizard.app import main as open_window
 
@@ -206,11 +206,11 @@ def _run_examples(options: argparse.Namespace) -> int:
     return 0
 
 
-def _build_parser(first_argument: str) -> argparse.ArgumentParser:
+def build_parser(first_argument: str = "") -> argparse.ArgumentParser:
     """Build the argument parser; if the first argument is a command, only that command is added."""
     parser = argparse.ArgumentParser(
         prog="rackwright",
-        description="Size, explain and price a Proxmox infrastructure. Without a command it opens the wizard.",
+        description="Size and price Proxmox infrastructure. Without a command, the wizard opens.",
         epilog="Example: rackwright import RVTools.xlsx --out new.json, then rackwright quote new.json --out offer",
     )
     parser.add_argument("--version", action="version", version=f"rackwright {__version__}")
@@ -220,50 +220,58 @@ def _build_parser(first_argument: str) -> argparse.ArgumentParser:
     for name, command in _COMMANDS.items():
         if first_argument == name or first_argument not in _COMMANDS:
             command.add_parser(commands, _add_common_arguments)
-    parser.add_argument_group("window", "rackwright [PROJECT] opens the wizard, with a project file if one is named")
+    parser.add_argument_group("window", "rackwright [PROJECT] opens the wizard, optionally with a project or offer PDF")
     return parser
 
 
 def _add_schema_parser(commands: Any, _add_common: AddCommonArguments) -> None:
-    schema = commands.add_parser("schema", help="print the JSON Schema of a file format")
+    schema = commands.add_parser(
+        "schema",
+        help="print the schema of a file format",
+        description="Print the JSON Schema of a file format, or the Table Schema for bill-csv.",
+    )
     formats = ("project", "assessment", "layout", "import", "bill", "bill-csv")
     schema.add_argument(
-        "name", nargs="+", choices=formats, metavar="FORMAT", help=f"which format: {', '.join(formats)}"
+        "name", nargs="+", choices=formats, metavar="FORMAT", help=f"one or more of: {', '.join(formats)}"
     )
-    schema.add_argument("--out", type=Path, metavar="DIR", help="write it into this folder instead of printing it")
+    schema.add_argument(
+        "--out", type=Path, metavar="DIR", help="write the schemas to this folder instead of printing them"
+    )
 
 
 def _add_examples_parser(commands: Any, _add_common: AddCommonArguments) -> None:
-    examples = commands.add_parser("examples", help="list the example projects, or copy them into a folder")
-    examples.add_argument("--out", type=Path, metavar="DIR", help="copy them into this folder")
-    examples.add_argument("--language", choices=LANGUAGES, default="en", help="language of the texts (default: en)")
+    examples = commands.add_parser(
+        "examples",
+        help="list the example projects, or copy them to a folder",
+        description="List the example projects, or copy them and an example storage layout to a folder.",
+    )
+    examples.add_argument("--out", type=Path, metavar="DIR", help="copy the examples to this folder")
+    examples.add_argument("--language", choices=LANGUAGES, default="en", help="output language (default: en)")
 
 
 def _add_size_parser(commands: Any, add_common: AddCommonArguments) -> None:
     size = commands.add_parser(
         "size",
-        help="judge every topology for a project and print the assessment",
-        description="Judge all twelve topologies: the cheapest complete design of each, or the reasons against it.",
+        help="size a project and compare all topologies",
+        description="Evaluate all twelve topologies and print the cheapest design for each, or why it is ruled out.",
     )
     size.set_defaults(subject=attrgetter("project"))
-    size.add_argument("project", type=Path, help="project file (rackwright schema project describes it)")
-    size.add_argument("--json", action="store_true", help="print everything as JSON, for other programs")
-    size.add_argument(
-        "--explore", action="store_true", help="add variants, relaxed requirements and what moves the price"
-    )
+    size.add_argument("project", type=Path, help="project file (see rackwright schema project)")
+    size.add_argument("--json", action="store_true", help="print the full result as JSON")
+    size.add_argument("--explore", action="store_true", help="add variants, relaxed requirements and price drivers")
     add_common(size, default_language="en")
 
 
 def _add_capacity_parser(commands: Any, _add_common: AddCommonArguments) -> None:
     capacity = commands.add_parser(
         "capacity",
-        help="say what one concrete Ceph or ZFS layout holds",
-        description="Say what one concrete storage layout holds: raw, and what is safe to promise.",
+        help="calculate the capacity of a Ceph or ZFS layout",
+        description="Calculate the raw and usable capacity of a specific Ceph or ZFS layout.",
     )
     capacity.set_defaults(subject=attrgetter("layout"))
-    capacity.add_argument("layout", type=Path, help="layout file (rackwright schema layout describes it)")
-    capacity.add_argument("--json", action="store_true", help="print everything as JSON, for other programs")
-    capacity.add_argument("--language", choices=LANGUAGES, default="en", help="language of the texts (default: en)")
+    capacity.add_argument("layout", type=Path, help="layout file (see rackwright schema layout)")
+    capacity.add_argument("--json", action="store_true", help="print the full result as JSON")
+    capacity.add_argument("--language", choices=LANGUAGES, default="en", help="output language (default: en)")
 
 
 def _today() -> date:
@@ -273,21 +281,24 @@ def _today() -> date:
 def _add_common_arguments(command: Any, default_language: str | None, *, branded: bool = False) -> None:
     if branded:
         command.add_argument(
-            "--brand", type=Path, metavar="FOLDER", help="your logo, colours, fonts and texts (brand.toml)"
+            "--brand",
+            type=Path,
+            metavar="FOLDER",
+            help="branding folder with brand.toml, logo, fonts and texts (default: the branding saved in the wizard)",
         )
-        command.add_argument("--plain", action="store_true", help="without the branding that the window remembers")
+        command.add_argument("--plain", action="store_true", help="ignore the branding saved in the wizard")
     command.add_argument(
         "--language",
         choices=LANGUAGES,
         default=default_language,
-        help="language of the texts (default: " + (default_language or "the customer's") + ")",
+        help="output language (default: " + (default_language or "the customer's language") + ")",
     )
     catalogue = command.add_mutually_exclusive_group()
     catalogue.add_argument(
         "--catalogue",
         type=Path,
         metavar="FILE",
-        help="parts and prices (default: the catalogue selected with prices --use, else the bundled one)",
+        help="catalogue of parts and prices (default: the catalogue selected with prices --use, else the bundled one)",
     )
     catalogue.add_argument("--bundled-catalogue", action="store_true", help="use the bundled example prices")
     command.add_argument(
@@ -295,7 +306,7 @@ def _add_common_arguments(command: Any, default_language: str | None, *, branded
         type=date.fromisoformat,
         default=_today(),
         metavar="YYYY-MM-DD",
-        help="day for which prices are judged (default: today)",
+        help="date on which prices must be valid, and the date of new documents (default: today)",
     )
 
 

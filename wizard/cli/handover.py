@@ -20,20 +20,21 @@ if TYPE_CHECKING:
 def _parse_override(argument: str) -> tuple[str, str]:
     key, separator, value = argument.rpartition("=")
     if not separator:
-        raise argparse.ArgumentTypeError(f"{argument} is not of the form KEY=VALUE")
+        raise argparse.ArgumentTypeError(f"{argument} is not in the format KEY=VALUE")
     return key, value
 
 
 def _add_handover_parser(commands: Any, add_common: AddCommonArguments) -> None:
     handover = commands.add_parser(
         "handover",
-        help="write the runbook and the files for those who build it",
-        description="Write runbook, installer answers, network files and an Ansible inventory for the accepted "
-        "revision, else the last one sent, else the present design. Without --out, list its names and addresses.",
+        help="write the installation runbook and configuration files",
+        description="Write a runbook, installer answer files, network configuration and an Ansible inventory. They "
+        "are based on the accepted revision, else the last one sent, else the current design. Without --out, list "
+        "the planned names and addresses.",
     )
     handover.set_defaults(subject=attrgetter("project"))
     handover.add_argument("project", type=Path, help="project file")
-    handover.add_argument("--out", type=Path, metavar="DIR", help="folder for the files")
+    handover.add_argument("--out", type=Path, metavar="DIR", help="output folder")
     exclusive = handover.add_mutually_exclusive_group()
     exclusive.add_argument(
         "--set",
@@ -41,16 +42,16 @@ def _add_handover_parser(commands: Any, add_common: AddCommonArguments) -> None:
         action="append",
         default=[],
         metavar="KEY=VALUE",
-        help="change an entry and save it in the project, such as prefix=10.20.0.0/16; KEY= takes a change back",
+        help="override an entry, such as prefix=10.20.0.0/16, and save it in the project; KEY= resets it",
     )
     exclusive.add_argument(
         "--built",
         type=Path,
         nargs="+",
         metavar="FILE",
-        help="instead, compare the finished cluster's files with the offer; --out gets the protocol",
+        help="compare files from the installed cluster with the offer; with --out, write an acceptance report",
     )
-    handover.add_argument("--site", metavar="NAME", help="the site of a fleet that the files of --built are of")
+    handover.add_argument("--site", metavar="NAME", help="for a fleet: the site that the --built files come from")
     add_common(handover, default_language=None)
 
 

@@ -86,47 +86,50 @@ def _show_inventory(inventory: Inventory, options: argparse.Namespace, locale: L
 def _add_import_parser(commands: Any, _add_common: AddCommonArguments) -> None:
     parser = commands.add_parser(
         "import",
-        help="read inventories such as RVTools exports and make a project of them",
-        description="Read one or several inventories (workbooks, CSV files, folders of CSV files) and add them up.",
+        help="create a project from VM inventories such as RVTools exports",
+        description="Read one or more VM inventories and print their totals and an audit. Supports exports from "
+        "RVTools, Live Optics, Azure Migrate, Nutanix, Proxmox and other tools, and plain Excel or CSV lists.",
     )
-    parser.add_argument("files", nargs="+", type=Path, metavar="FILE", help="inventory file or folder")
-    parser.add_argument("--out", type=Path, metavar="PROJECT", help="write a project file with these guests")
+    parser.add_argument("files", nargs="+", type=Path, metavar="FILE", help="inventory file, or folder of CSV files")
+    parser.add_argument("--out", type=Path, metavar="PROJECT", help="write a project file with these VMs")
     parser.add_argument(
         "--storage",
         choices=("disk", "provisioned", "used"),
         default="disk",
-        help="which figure is the size of a guest's storage (default: disk)",
+        help="size storage by virtual disk size, provisioned space or used space (default: disk)",
     )
     parser.add_argument(
-        "--without-powered-off", action="store_true", help="do not size guests that are off or suspended"
+        "--without-powered-off", action="store_true", help="exclude VMs that are powered off or suspended"
     )
-    for name, label in (("disk", "storage"), ("memory", "memory")):
+    for name, label in (("disk", "disk size"), ("memory", "memory")):
         parser.add_argument(
             f"--assume-{name}",
             type=_parse_size_argument,
             metavar="SIZE",
-            help=f"{label} of a guest of which none is known",
+            help=f"{label} to assume where the inventory has no value",
         )
-    parser.add_argument("--assume-vcpus", type=int, metavar="N", help="vCPUs of a guest of which none is known")
+    parser.add_argument(
+        "--assume-vcpus", type=int, metavar="N", help="vCPUs to assume where the inventory has no value"
+    )
     parser.add_argument(
         "--map",
         type=trade.parse_name_value,
         action="append",
         default=[],
         metavar="FIELD=HEADING",
-        help='which column of a list holds what, with its unit where that is open: --map "memory=RAM GB"',
+        help='map a field to a column, adding the unit if it is ambiguous, such as "memory=RAM GB"',
     )
     parser.add_argument(
         "--size-by",
         choices=("allocated", "measured"),
-        help="size VMs by what they were given (default), or by the CPU and memory that they use and a reserve",
+        help="size VMs by allocated resources, or by measured CPU and memory usage (default: allocated)",
     )
     parser.add_argument(
-        "--reserve", type=_parse_percent_argument, metavar="PERCENT", help="reserve on top of measured use"
+        "--reserve", type=_parse_percent_argument, metavar="PERCENT", help="headroom on top of measured usage"
     )
-    parser.add_argument("--memory-in-gib", action="store_true", help="the memory column holds GiB, not MiB")
-    parser.add_argument("--json", action="store_true", help="print totals and audit as JSON")
-    parser.add_argument("--language", choices=LANGUAGES, default="en", help="language of the texts (default: en)")
+    parser.add_argument("--memory-in-gib", action="store_true", help="read the memory column as GiB instead of MiB")
+    parser.add_argument("--json", action="store_true", help="print the totals and the audit as JSON")
+    parser.add_argument("--language", choices=LANGUAGES, default="en", help="output language (default: en)")
 
 
 def _parse_size_argument(argument: str) -> int:
@@ -135,7 +138,7 @@ def _parse_size_argument(argument: str) -> int:
     candidates = parse_size_input(argument, binary=True, default_unit="GB")
     if len(candidates) != 1:
         expected = " or ".join(f"{size / GIB:g} GiB" for size in candidates) or 'a size, such as "16 GiB"'
-        raise argparse.ArgumentTypeError(f'"{argument[:40]}" {"can be" if candidates else "is not"} {expected}')
+        raise argparse.ArgumentTypeError(f'"{argument[:40]}" {"could mean" if candidates else "is not"} {expected}')
     return candidates[0]
 
 

@@ -14,16 +14,18 @@ from wizard.persistence.languages import LANGUAGES, language
 def _add_names_parser(commands: Any, _add_common: AddCommonArguments) -> None:
     parser = commands.add_parser(
         "names",
-        help="replace the names in a project by pseudonyms before it leaves you, or put them back",
-        description="Write a project whose VMs, sites and customer have pseudonyms; it is sized like the other. The "
-        "key says which name is whose: keep it.",
+        help="replace the names in a project with pseudonyms, or restore them",
+        description="Write a copy of a project with pseudonyms for its VMs, sites and customer, for sharing. The "
+        "sizing is unchanged. Keep the key file: it is needed to restore the names.",
     )
     parser.set_defaults(subject=attrgetter("project"))
     parser.add_argument("project", type=Path, help="project file")
-    parser.add_argument("--out", type=Path, required=True, metavar="PROJECT", help="write the other project here")
-    parser.add_argument("--key", type=Path, required=True, metavar="FILE", help="the key: written, or with --back read")
-    parser.add_argument("--back", action="store_true", help="put the names back that the key has")
-    parser.add_argument("--language", choices=LANGUAGES, default="en", help="language of the texts (default: en)")
+    parser.add_argument("--out", type=Path, required=True, metavar="PROJECT", help="project file to write")
+    parser.add_argument(
+        "--key", type=Path, required=True, metavar="FILE", help="key file to write, or to read with --back"
+    )
+    parser.add_argument("--back", action="store_true", help="restore the original names from the key file")
+    parser.add_argument("--language", choices=LANGUAGES, default="en", help="output language (default: en)")
 
 
 def _run_names(options: argparse.Namespace) -> int:

@@ -23,21 +23,23 @@ if TYPE_CHECKING:
 def _add_quote_parser(commands: Any, add_common: AddCommonArguments) -> None:
     quote = commands.add_parser(
         "quote",
-        help="write the offer of a project as PDF and workbook",
-        description="Size a project and write its offer: a PDF to send and a workbook with live formulas.",
+        help="write a project's offer as a PDF and a workbook",
+        description="Size a project and write its offer: a PDF for the customer and a workbook with live formulas.",
     )
     quote.set_defaults(subject=attrgetter("project"))
     quote.add_argument("project", type=Path, help="project file")
-    quote.add_argument("--out", type=Path, required=True, metavar="DIR", help="folder for the two files")
+    quote.add_argument("--out", type=Path, required=True, metavar="DIR", help="output folder")
     _add_content_arguments(quote)
     _add_chapter_arguments(quote)
     _add_output_arguments(quote)
     revision_group = quote.add_mutually_exclusive_group()
     revision_group.add_argument(
-        "--send", action="store_true", help="freeze what is written as a sent revision, in the project file"
+        "--send", action="store_true", help="freeze the offer as a sent revision in the project file"
     )
     revision_group.add_argument(
-        "--revision", metavar="LETTER", help="write the files of a sent revision again, unchanged, instead of new ones"
+        "--revision",
+        metavar="LETTER",
+        help="restore the original files of a sent revision instead of creating an offer",
     )
     add_common(quote, default_language=None, branded=True)
 
@@ -47,18 +49,20 @@ def _add_content_arguments(quote: argparse.ArgumentParser) -> None:
     from wizard.model.project import Topology
 
     quote.add_argument(
-        "--view", choices=("customer", "internal"), default="customer", help="who will read it (default: customer)"
+        "--view",
+        choices=("customer", "internal"),
+        default="customer",
+        help="internal adds purchase prices and margins (default: customer)",
     )
     quote.add_argument(
         "--topology",
         type=Topology,
         choices=list(Topology),
         metavar="ID",
-        help="offer this one, all new, instead of the recommended one or an extension",
+        help="offer this topology with all-new hardware instead of the recommended design or extension; "
+        "rackwright size lists the IDs",
     )
-    quote.add_argument(
-        "--explore", action="store_true", help="add variants, relaxed requirements and what moves the price"
-    )
+    quote.add_argument("--explore", action="store_true", help="add variants, relaxed requirements and price drivers")
 
 
 def _add_chapter_arguments(quote: argparse.ArgumentParser) -> None:
@@ -68,12 +72,17 @@ def _add_chapter_arguments(quote: argparse.ArgumentParser) -> None:
     quote.add_argument(
         "--document",
         choices=list(EDITIONS),
-        help="the offer for management (short), for purchasing, for IT (offer) or with all calculations (complete); "
-        "the annex alone, or a report that binds nobody (default: as remembered, else short; a bid is complete)",
+        help="offer for management (short), for purchasing, for IT (offer) or with all calculations (complete); "
+        "technical annex only; or non-binding self-assessment (default: the saved choice, else short; complete for "
+        "a bid)",
     )
     for flag, name, help_text in (
-        ("--chapters", "more", f"add chapters: {', '.join(OPTIONAL_CHAPTERS)}"),
-        ("--no-chapters", "fewer", "leave chapters out"),
+        (
+            "--chapters",
+            "more",
+            f"add chapters to a short, purchasing or offer document: {', '.join(OPTIONAL_CHAPTERS)}",
+        ),
+        ("--no-chapters", "fewer", "omit chapters; takes the same names as --chapters"),
     ):
         quote.add_argument(
             flag,
@@ -83,9 +92,7 @@ def _add_chapter_arguments(quote: argparse.ArgumentParser) -> None:
             metavar="NAME,…",
             help=help_text,
         )
-    quote.add_argument(
-        "--as-default", action="store_true", help="remember document, chapters and columns for the next offers"
-    )
+    quote.add_argument("--as-default", action="store_true", help="save the document, chapters and columns as defaults")
 
 
 def _add_output_arguments(quote: argparse.ArgumentParser) -> None:
@@ -95,25 +102,28 @@ def _add_output_arguments(quote: argparse.ArgumentParser) -> None:
         type=_parse_file_kinds,
         default=("pdf", "xlsx"),
         metavar="KIND,…",
-        help="which files: pdf, xlsx, csv, json, docx (default: pdf,xlsx)",
+        help="file formats: pdf, xlsx, csv, json, docx (default: pdf,xlsx)",
     )
     quote.add_argument(
         "--columns",
         type=_parse_layout_argument,
         metavar="LAYOUT",
-        help="write the lines for your ERP too: odoo, dolibarr, your own FILE.csv, or none",
+        help="also export the line items for an ERP system: odoo, dolibarr, your own FILE.csv, or none",
     )
     quote.add_argument(
-        "--tender", action="store_true", help="leave the project file out of the PDF (PDF/A-2a instead of PDF/A-3a)"
+        "--tender", action="store_true", help="do not embed the project in the PDF (PDF/A-2a instead of PDF/A-3a)"
     )
     quote.add_argument(
         "--sign",
         type=Path,
         metavar="FILE.p12",
-        help="sign the PDF; the passphrase is asked for, or RACKWRIGHT_PASSPHRASE",
+        help="sign the PDF with this certificate; prompts for the passphrase unless RACKWRIGHT_PASSPHRASE is set",
     )
     quote.add_argument(
-        "--workbook", type=Path, metavar="TEMPLATE.xlsx", help="fill your own workbook too: named cells, a table Bill"
+        "--workbook",
+        type=Path,
+        metavar="TEMPLATE.xlsx",
+        help="also fill in your own workbook template (named cells and a table called Bill)",
     )
 
 
@@ -230,7 +240,7 @@ def _read_passphrase(path: Path) -> str:
 
     phrase = os.environ.get("RACKWRIGHT_PASSPHRASE")
     if phrase is None:
-        phrase = getpass(f"Passphrase of {path.name}: ") if sys.stdin.isatty() else ""
+        phrase = getpass(f"Passphrase for {path.name}: ") if sys.stdin.isatty() else ""
     return phrase
 
 
@@ -272,7 +282,7 @@ def _parse_name_list(allowed: Collection[str], argument: str) -> tuple[str, ...]
     names = tuple(dict.fromkeys(word.strip() for word in argument.split(",")))
     for name in names:
         if name not in allowed:
-            raise argparse.ArgumentTypeError(f"{name} is none of {', '.join(allowed)}")
+            raise argparse.ArgumentTypeError(f"{name} is not one of {', '.join(allowed)}")
     return names
 
 

@@ -20,7 +20,7 @@ _ARTICLE_FIELDS = ("sold_as", "number", "ean", "warranty", "includes")
 def parse_name_value(argument: str) -> tuple[str, str]:
     name, separator, value = argument.partition("=")
     if not separator or not name or not value:
-        raise argparse.ArgumentTypeError(f"{argument} is not of the form NAME=VALUE")
+        raise argparse.ArgumentTypeError(f"{argument} is not in the format NAME=VALUE")
     return name, value
 
 
@@ -35,12 +35,12 @@ def _add_prices_parser(commands: Any, add_common: AddCommonArguments) -> None:
 
     prices = commands.add_parser(
         "prices",
-        help="put a supplier's price list into a catalogue",
+        help="import a supplier's price list into a catalogue",
         description="Read a price list (CSV or xlsx), check it row by row, and write a catalogue with its prices. "
-        "How its columns are read is remembered for the next list with the same headings.",
+        "The column mapping is saved and reused for lists with the same headings.",
     )
     fields = ", ".join(get_args(PriceField))
-    prices.add_argument("list", type=Path, metavar="LIST", help="the price list")
+    prices.add_argument("list", type=Path, metavar="LIST", help="price list file")
     prices.add_argument("--out", type=Path, required=True, metavar="CATALOGUE", help="catalogue file to write")
     prices.add_argument(
         "--map",
@@ -48,7 +48,7 @@ def _add_prices_parser(commands: Any, add_common: AddCommonArguments) -> None:
         action="append",
         default=[],
         metavar="FIELD=HEADING",
-        help=f"which column holds what; fields are {fields}",
+        help=f"map a field to a column; fields: {fields}",
     )
     prices.add_argument(
         "--alias",
@@ -56,7 +56,7 @@ def _add_prices_parser(commands: Any, add_common: AddCommonArguments) -> None:
         action="append",
         default=[],
         metavar="THEIRS=OURS",
-        help="their number of our part",
+        help="match a supplier's part number to a catalogue ID",
     )
     prices.add_argument(
         "--set",
@@ -64,13 +64,19 @@ def _add_prices_parser(commands: Any, add_common: AddCommonArguments) -> None:
         action="append",
         default=[],
         metavar="OURS.FIELD=VALUE",
-        help=f"what the list does not say of our part: {', '.join(_ARTICLE_FIELDS)}; includes takes all, or some of "
-        "supplies,cords,rails,heat-sinks,management,sas-cable",
+        help=f"set a field of the part with this catalogue ID: {', '.join(_ARTICLE_FIELDS)}; "
+        "includes accepts all, or any of supplies,cords,rails,heat-sinks,management,sas-cable",
     )
-    prices.add_argument("--currency", metavar="EUR", help="currency where the list does not say")
-    prices.add_argument("--valid-days", type=int, metavar="N", help="days that a price holds where the list is silent")
-    prices.add_argument("--markup", metavar="PERCENT", help="makes selling prices of purchase prices")
-    prices.add_argument("--use", action="store_true", help="make it the default for the window and all commands")
+    prices.add_argument("--currency", metavar="EUR", help="currency to assume if the list specifies none")
+    prices.add_argument(
+        "--valid-days", type=int, metavar="N", help="days for which prices are valid if the list does not specify it"
+    )
+    prices.add_argument(
+        "--markup", metavar="PERCENT", help="markup on purchase prices, for rows without a selling price"
+    )
+    prices.add_argument(
+        "--use", action="store_true", help="make the new catalogue the default for the wizard and all commands"
+    )
     add_common(prices, default_language="en")
 
 
@@ -101,7 +107,7 @@ def _run_prices(options: argparse.Namespace) -> int:
     updated = _apply_set_options(updated, options, locale)
     print_lines(price_report_lines(report, locale))
     if not report.taken:
-        print(f"{options.list}: no price was taken", file=sys.stderr)
+        print(f"{options.list}: no prices were imported", file=sys.stderr)
         return 2
     report_backup(options.out, write_with_backup(options.out, lambda: write_catalogue(updated, options.out)), locale)
 
@@ -140,25 +146,25 @@ def _add_tender_parser(commands: Any, add_common: AddCommonArguments) -> None:
 
     tender = commands.add_parser(
         "tender",
-        help="write a tender bid with the buyer's requirement list answered",
+        help="answer a buyer's requirement list and write the bid",
         description="Size a project, answer a buyer's requirement list from the design, and write the bid: offer, "
-        "price sheet, the buyer's own file with its answers, and a checklist. Nothing is written for upload while an "
-        "exclusion criterion is open.",
+        "price sheet, the buyer's file with the answers filled in, and a checklist. No files for submission are "
+        "written while an exclusion criterion is unresolved.",
     )
     fields = ", ".join(get_args(RequirementField))
     tender.set_defaults(subject=attrgetter("project"))
     tender.add_argument("project", type=Path, help="project file")
-    tender.add_argument("--requirements", type=Path, required=True, metavar="FILE", help="the buyer's list")
-    tender.add_argument("--out", type=Path, required=True, metavar="DIR", help="folder for the bid")
-    tender.add_argument("--draft", action="store_true", help="write the files even where the bid may not go out yet")
+    tender.add_argument("--requirements", type=Path, required=True, metavar="FILE", help="the buyer's requirement list")
+    tender.add_argument("--out", type=Path, required=True, metavar="DIR", help="output folder")
+    tender.add_argument("--draft", action="store_true", help="write the files even if the bid is not ready to submit")
     tender.add_argument(
         "--map",
         type=_parse_column_mapping,
         action="append",
         default=[],
         metavar="FIELD=HEADING",
-        help=f"which column of the list holds what, none where HEADING is empty; fields are {fields} "
-        "(default: as last said for these headings)",
+        help=f"map a field to a column, or to none if HEADING is empty; fields: {fields} "
+        "(default: the mapping last used for these headings)",
     )
     add_common(tender, default_language=None, branded=True)
 
