@@ -101,7 +101,7 @@ def assess(
     ranked = explain_ranking(map(prices.reprice_topology, ranked_without_edits), answers)
     judged = tuple(apply_budget(topology, answers.budget_net, total) for topology in ranked)
     recommended, recommendation = recommend_topology(judged, answers)
-    choice = recommend_topology(ranked, replace(answers, budget_net=None))[1]
+    _, choice = recommend_topology(ranked, replace(answers, budget_net=None))
     recommendation, choice = (
         append_witness_hint(text, sized.with_witness, prices) for text in (recommendation, choice)
     )

@@ -22,8 +22,8 @@ def check_ceph_layout(figures: CephFigures, rules: Rulebook) -> tuple[Finding, .
         *_check_osd_sizes(figures, rules),
     ]
     order = list(Level)
-    raw_findings.sort(key=lambda finding: order.index(finding[0]))
-    return tuple(Finding(level, rule, text, rules[rule].source) for level, rule, text in raw_findings)
+    findings = (Finding(level, rule, text, rules[rule].source) for level, rule, text in raw_findings)
+    return tuple(sorted(findings, key=lambda finding: order.index(finding.level)))
 
 
 def _check_pool_redundancy(figures: CephFigures, rules: Rulebook) -> Iterator[RawFinding]:
@@ -180,20 +180,16 @@ def _check_unusable_space(figures: CephFigures) -> Iterator[RawFinding]:
 
 def _check_osd_sizes(figures: CephFigures, rules: Rulebook) -> Iterator[RawFinding]:
     max_share = rules("ceph.capacity.osd_share_of_host")
-    worst = max(
-        ((max(host), sum(host)) for site in figures.sites for host in site),
-        key=lambda sizes: sizes[0] / sizes[1],
-        default=None,
-    )
-    if worst is not None and worst[0] > max_share * worst[1]:
+    worst = max((host for site in figures.sites for host in site), key=lambda host: max(host) / sum(host), default=None)
+    if worst is not None and max(worst) > max_share * sum(worst):
         yield (
             Level.WARNING,
             "ceph.capacity.osd_share_of_host",
             Text(
                 "One {osd:size} OSD is {share:percent} of its host; above {most:percent}, losing it overfills the "
                 "others",
-                osd=worst[0],
-                share=Fraction(*worst),
+                osd=max(worst),
+                share=Fraction(max(worst), sum(worst)),
                 most=max_share,
             ),
         )

@@ -3,6 +3,7 @@
 from dataclasses import dataclass
 from fractions import Fraction
 from functools import lru_cache
+from typing import NamedTuple
 
 from wizard.engine.capacity import zfs_report
 from wizard.engine.capacity.zfs_layouts import Vdev, parse_vdev
@@ -164,9 +165,18 @@ def _cached_pool_space(vdev: Vdev, vdevs: int, disk_bytes: int, rules: Rulebook)
     return ZfsPoolSpace(vdev_bytes, size, slabs, deflate, normal, log, slop, normal - slop)
 
 
+class ZfsPoolSizes(NamedTuple):
+    """The sizes of a pool, from its drives down to what guests may fill."""
+
+    raw_bytes: int
+    pool_bytes: int
+    zvol_bytes: int
+    usable_bytes: int
+
+
 def zfs_pool_sizes(
     layout: str, disks: int, vdevs: int, disk_bytes: int, volblocksize_kib: int, rules: Rulebook
-) -> tuple[int, int, int, int]:
+) -> ZfsPoolSizes:
     """Return raw, pool, zvol and usable bytes of a pool: the fast path of the search.
 
     Parameters
@@ -186,16 +196,14 @@ def zfs_pool_sizes(
     Four drives of 3.84 TB in two mirrors show 6.844 TiB; 80 % of the data that fits in 16 KiB blocks is usable:
 
     >>> from wizard.persistence.rulebook import bundled_rulebook
-    >>> zfs_pool_sizes("mirror", 2, 2, 3840755982336, 16, bundled_rulebook())
+    >>> tuple(zfs_pool_sizes("mirror", 2, 2, 3840755982336, 16, bundled_rulebook()))
     (15363023929344, 7524782702592, 7482878582529, 5986302866023)
     """
     return _cached_pool_sizes(parse_vdev(layout, disks), vdevs, disk_bytes, volblocksize_kib, rules)
 
 
 @lru_cache(maxsize=4096)
-def _cached_pool_sizes(
-    vdev: Vdev, vdevs: int, disk_bytes: int, volblocksize_kib: int, rules: Rulebook
-) -> tuple[int, int, int, int]:
+def _cached_pool_sizes(vdev: Vdev, vdevs: int, disk_bytes: int, volblocksize_kib: int, rules: Rulebook) -> ZfsPoolSizes:
     volblock = volblocksize_kib * KIB
     space = _cached_pool_space(vdev, vdevs, disk_bytes, rules)
     zvol = zfs_report.ZVOL_FORMULA(
@@ -207,7 +215,7 @@ def _cached_pool_sizes(
         metadata=zvol_metadata_share(volblocksize_kib, rules),
     )
     usable_bytes = zfs_report.USABLE_FORMULA(zvol=zvol, fill=rules("zfs.fill_limit"))
-    return vdev.disks * vdevs * disk_bytes, space.pool_bytes, zvol, usable_bytes
+    return ZfsPoolSizes(vdev.disks * vdevs * disk_bytes, space.pool_bytes, zvol, usable_bytes)
 
 
 def zvol_metadata_share(volblocksize_kib: int, rules: Rulebook) -> Fraction:

@@ -9,6 +9,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
+from typing import NamedTuple
 
 from wizard.checkpoint import with_checkpoints
 from wizard.engine.candidate import Candidate
@@ -190,6 +191,14 @@ def _try_cpus_and_memory(
         state.unplaced = unplaced_guest
 
 
+class _CpuMemoryPair(NamedTuple):
+    """A processor and memory set, with the price of all nodes."""
+
+    cents: int
+    cpu: Cpu
+    memory: MemorySet
+
+
 def _cpu_memory_pairs(
     shape: Shape,
     need: NodeRequirement,
@@ -197,7 +206,7 @@ def _cpu_memory_pairs(
     option: StorageOption,
     base_cents: int,
     state: _SearchState,
-) -> Iterator[tuple[int, Cpu, MemorySet]]:
+) -> Iterator[_CpuMemoryPair]:
     """Yield the processor and memory combinations that meet the node's totals, cheapest first."""
     sufficient = [memory for memory in variant.memories if option.guest_memory(memory.bytes) >= need.memory]
     cpus = [cpu for cpu in variant.cpus if has_enough_cores(cpu, variant.sockets, need, option)]
@@ -205,20 +214,16 @@ def _cpu_memory_pairs(
     if not sufficient or not cpus:
         return
     nodes, sockets = shape.nodes, variant.sockets
-    first = min(
-        ((nodes * (memory.cents + sockets * cpu.cents), cpu, memory) for memory in sufficient[:1] for cpu in cpus[:1]),
-        key=lambda pair: pair[0],
-    )
-    if first[2].bytes <= first[1].maximum_memory * sockets:
-        yield base_cents + first[0], first[1], first[2]
+
+    def priced(cpu: Cpu, memory: MemorySet) -> _CpuMemoryPair:
+        return _CpuMemoryPair(base_cents + nodes * (memory.cents + sockets * cpu.cents), cpu, memory)
+
+    if sufficient[0].bytes <= cpus[0].maximum_memory * sockets:
+        yield priced(cpus[0], sufficient[0])
     pairs = [
-        (nodes * (memory.cents + sockets * cpu.cents), cpu, memory)
-        for memory in sufficient
-        for cpu in cpus
-        if memory.bytes <= cpu.maximum_memory * sockets
+        priced(cpu, memory) for memory in sufficient for cpu in cpus if memory.bytes <= cpu.maximum_memory * sockets
     ]
-    for cents, cpu, memory in sorted(pairs, key=lambda pair: (pair[0], pair[1].id, pair[2].bytes)):
-        yield base_cents + cents, cpu, memory
+    yield from sorted(pairs, key=lambda pair: (pair.cents, pair.cpu.id, pair.memory.bytes))
 
 
 def has_enough_cores(cpu: Cpu, sockets: int, need: NodeRequirement, option: StorageOption) -> bool:

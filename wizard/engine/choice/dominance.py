@@ -59,11 +59,16 @@ def _platform_key(part: Platform) -> tuple[tuple[object, ...], tuple[float, ...]
     return (*layout, *unknown, part.form, part.boot, part.roles, part.supply_watts), tuple(map(float, scores))
 
 
+def _array_drive_key(drive: ArrayDrive) -> tuple[tuple[object, ...], tuple[float, ...]]:
+    kind, scores = _drive_key(drive)
+    return (drive.family, *kind), scores
+
+
 _DOMINANCE_KEYS: Mapping[type[Part], DominanceKey] = {
     Platform: _platform_key,
     Cpu: _cpu_key,
     Drive: _drive_key,
-    ArrayDrive: lambda drive: ((drive.family, *_drive_key(drive)[0]), _drive_key(drive)[1]),
+    ArrayDrive: _array_drive_key,
     Array: lambda array: ((array.protocol, array.ports, array.family, array.form), (array.bays, array.iops)),
     MemoryModule: lambda module: ((module.type, module.size), (module.mts,)),
     BootDevice: lambda device: ((device.mirrored,), (device.bytes,)),

@@ -57,9 +57,7 @@ def rank_by_price(judged: Iterable[JudgedTopology]) -> tuple[JudgedTopology, ...
 def explain_ranking(judged: Iterable[JudgedTopology], answers: Answers) -> tuple[JudgedTopology, ...]:
     """Add to each ranked topology how much more it costs than the cheapest."""
     judged = tuple(judged)
-    lowest_price = min(
-        (_price_key(topology)[0] for topology in judged if topology.design is not None), default=Decimal(0)
-    )
+    lowest_price = min((_total_net(topology) for topology in judged if topology.design is not None), default=Decimal(0))
     return tuple(
         topology
         if topology.design is None
@@ -68,10 +66,14 @@ def explain_ranking(judged: Iterable[JudgedTopology], answers: Answers) -> tuple
     )
 
 
-def _price_key(topology: JudgedTopology) -> tuple[Decimal, int]:
+def _total_net(topology: JudgedTopology) -> Decimal:
     if topology.design is None:
         raise ValueError(f"{topology.id} has no design to rank")
-    return topology.design.price.total_net, list(Topology).index(topology.id)
+    return topology.design.price.total_net
+
+
+def _price_key(topology: JudgedTopology) -> tuple[Decimal, int]:
+    return _total_net(topology), list(Topology).index(topology.id)
 
 
 def _needs_manual_site_recovery(topology: JudgedTopology, answers: Answers) -> bool:
@@ -80,7 +82,7 @@ def _needs_manual_site_recovery(topology: JudgedTopology, answers: Answers) -> b
 
 
 def _describe_rank(topology: JudgedTopology, lowest_price: Decimal, answers: Answers) -> Text:
-    difference = _price_key(topology)[0] - lowest_price
+    difference = _total_net(topology) - lowest_price
     if topology.rank == 1 and _needs_manual_site_recovery(topology, answers):
         return Text("Closest match: if a site is lost, its VMs are restored manually at another site.")
     if not difference:
@@ -144,9 +146,7 @@ def _describe_cheapest(first: JudgedTopology, fitting: list[JudgedTopology], ans
         if answers.budget_net is None:
             return Text("The only topology that meets every requirement.")
         return Text("The only topology that meets every requirement within budget.")
-    if _price_key(first)[0] > min(
-        _price_key(topology)[0] for topology in fitting
-    ):  # position prices were overridden manually
+    if _total_net(first) > min(map(_total_net, fitting)):  # position prices were overridden manually
         return Text("One of {n} topologies that meet every requirement.", n=len(fitting))
     if answers.budget_net is None:
         return Text("The cheapest of {n} topologies that meet every requirement.", n=len(fitting))

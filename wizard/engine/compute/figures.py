@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from fractions import Fraction
+from typing import NamedTuple
 
 from wizard.engine.candidate import Candidate
 from wizard.engine.compute.cores import GUEST_CORES_FORMULA, reserved_threads
@@ -49,30 +50,43 @@ def build_compute_figures(
         failures_tolerated=shape.failures,
         cores_needed=record_cores("cores_needed", Text("Cores required by all VMs"), demand.weighted_vcpus),
         cores_available=record_total("cores_available", Text("Cores for VMs"), on_all, "cores", cores),
-        cores_after_failure=record_total("cores_after_failure", titles[0], on_survivors, "cores", cores),
+        cores_after_failure=record_total("cores_after_failure", titles.cores, on_survivors, "cores", cores),
         memory_needed_bytes=record_memory(
             "memory_needed_bytes", Text("Memory required by all VMs"), demand.memory_bytes
         ),
         memory_available_bytes=record_total("memory_available_bytes", Text("Memory for VMs"), on_all, "bytes", memory),
-        memory_after_failure_bytes=record_total("memory_after_failure_bytes", titles[1], on_survivors, "bytes", memory),
-        cores_needed_after_failure=record_cores("cores_needed_after_failure", titles[2], demand.surviving_vcpus),
+        memory_after_failure_bytes=record_total(
+            "memory_after_failure_bytes", titles.memory, on_survivors, "bytes", memory
+        ),
+        cores_needed_after_failure=record_cores(
+            "cores_needed_after_failure", titles.cores_needed, demand.surviving_vcpus
+        ),
         memory_needed_after_failure_bytes=record_memory(
-            "memory_needed_after_failure_bytes", titles[3], demand.surviving_memory_bytes
+            "memory_needed_after_failure_bytes", titles.memory_needed, demand.surviving_memory_bytes
         ),
         placement_after_failure=_describe_placement(unplaced_guest, shape, demand),
     )
 
 
-def _after_failure_titles(*, planned: bool) -> tuple[Text, Text, Text, Text]:
+class _AfterFailureTitles(NamedTuple):
+    """Titles of the figures after a failure."""
+
+    cores: Text
+    memory: Text
+    cores_needed: Text
+    memory_needed: Text
+
+
+def _after_failure_titles(*, planned: bool) -> _AfterFailureTitles:
     """Return the titles for available and required cores and memory after a planned or unplanned failure."""
     if planned:
-        return (
+        return _AfterFailureTitles(
             Text("Cores for VMs after the planned failure"),
             Text("Memory for VMs after the planned failure"),
             Text("Cores required by the surviving VMs"),
             Text("Memory required by the surviving VMs"),
         )
-    return (
+    return _AfterFailureTitles(
         Text("Cores for VMs; no failover reserve"),
         Text("Memory for VMs; no failover reserve"),
         Text("Cores required by VMs after a failure; no failover reserve"),

@@ -8,11 +8,25 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
+from typing import NamedTuple
 
 from wizard.checkpoint import checkpoint
 
 GuestCountsBySize = tuple[int, ...]
 """Number of guests of each size."""
+
+
+class PlacementItem(NamedTuple):
+    """Identical guests to place."""
+
+    number: int
+    memory_bytes: int
+    vcpus: int
+    """vCPUs of one guest, scaled to a whole number."""
+    name: str = ""
+    """The name of one of the guests."""
+    label: int | None = None
+    """Guests with the same anti-affinity label must not share a node."""
 
 
 @dataclass(slots=True)
@@ -26,7 +40,7 @@ class _StepBudget:
         return self.remaining >= 0
 
 
-def can_pack(guests: Sequence[tuple[int, int, int]], nodes: int, memory: int, vcpus: int, steps: int) -> bool:
+def can_pack(guests: Sequence[PlacementItem], nodes: int, memory: int, vcpus: int, steps: int) -> bool:
     """Return whether a packing of all guests was found.
 
     Half of the steps go to filling each node like the average node, and half to filling it with the dominant size
@@ -35,7 +49,7 @@ def can_pack(guests: Sequence[tuple[int, int, int]], nodes: int, memory: int, vc
     Parameters
     ----------
     guests
-        Count, memory [bytes] and vCPUs of identical guests, shape (sizes, 3); each size appears once.
+        Guests by size; each size appears once. Anti-affinity labels are ignored.
     nodes, memory, vcpus
         Number of identical nodes, and the memory and vCPUs that each provides to guests.
     steps
@@ -50,9 +64,9 @@ def can_pack(guests: Sequence[tuple[int, int, int]], nodes: int, memory: int, vc
     --------
     Six nodes of 686: ten of 52 and four of 38 in each leave no room for two of 21, but other packings do.
 
-    >>> can_pack([(60, 52, 0), (24, 38, 0), (2, 21, 0)], 6, 686, 1, 10_000)
+    >>> can_pack([PlacementItem(60, 52, 0), PlacementItem(24, 38, 0), PlacementItem(2, 21, 0)], 6, 686, 1, 10_000)
     True
-    >>> can_pack([(3, 60, 0)], 2, 100, 1, 10_000)
+    >>> can_pack([PlacementItem(3, 60, 0)], 2, 100, 1, 10_000)
     False
     """
     return any(
@@ -61,16 +75,16 @@ def can_pack(guests: Sequence[tuple[int, int, int]], nodes: int, memory: int, vc
 
 
 def _search_packing(
-    guests: Sequence[tuple[int, int, int]], nodes: int, memory: int, vcpus: int, budget: _StepBudget, evenly: bool
+    guests: Sequence[PlacementItem], nodes: int, memory: int, vcpus: int, budget: _StepBudget, evenly: bool
 ) -> bool:
-    def node_share(guest: tuple[int, int, int]) -> tuple[int, int]:
+    def node_share(guest: PlacementItem) -> tuple[int, int]:
         """Return the share of a node used by one guest, or by all guests of its size."""
-        number, size, width = guest
-        return (1 if evenly else number) * (size * vcpus + width * memory), size
+        share = guest.memory_bytes * vcpus + guest.vcpus * memory
+        return (1 if evenly else guest.number) * share, guest.memory_bytes
 
     ordered = sorted(guests, key=node_share, reverse=True)
-    sizes = [(size, width) for _, size, width in ordered]
-    all_counts = tuple(number for number, _, _ in ordered)
+    sizes = [(guest.memory_bytes, guest.vcpus) for guest in ordered]
+    all_counts = tuple(guest.number for guest in ordered)
     stack = [(all_counts, _node_fillings(all_counts, sizes, nodes, memory, vcpus, budget, evenly))]
     dead_ends: set[tuple[int, GuestCountsBySize]] = set()
     while stack and budget.remaining > 0:
@@ -99,12 +113,14 @@ def _node_fillings(
     evenly: bool,
 ) -> Iterator[GuestCountsBySize]:
     """Yield the ways to fill one of ``nodes`` nodes: nearest the average first, or most of the first size."""
-    suffix_sums = [(0, 0)]
+    memory_from, vcpus_from = [0], [0]  # totals of the guests from each size on
     for number, (size, width) in zip(reversed(remaining), reversed(sizes), strict=True):
-        suffix_sums.append((suffix_sums[-1][0] + number * size, suffix_sums[-1][1] + number * width))
-    suffix_sums.reverse()
-    slack = nodes * memory - suffix_sums[0][0], nodes * vcpus - suffix_sums[0][1]
-    if min(slack) < 0:
+        memory_from.append(memory_from[-1] + number * size)
+        vcpus_from.append(vcpus_from[-1] + number * width)
+    memory_from.reverse()
+    vcpus_from.reverse()
+    memory_slack, vcpu_slack = nodes * memory - memory_from[0], nodes * vcpus - vcpus_from[0]
+    if memory_slack < 0 or vcpu_slack < 0:
         return
     # The space left on this node, even with all smaller guests added, must not exceed the total slack.
     pending: list[tuple[GuestCountsBySize, int, int]] = [((), memory, vcpus)]
@@ -113,7 +129,7 @@ def _node_fillings(
         if not budget.consume():
             return
         index = len(taken)
-        if free_memory - suffix_sums[index][0] > slack[0] or free_vcpus - suffix_sums[index][1] > slack[1]:
+        if free_memory - memory_from[index] > memory_slack or free_vcpus - vcpus_from[index] > vcpu_slack:
             continue
         if index == len(sizes):
             yield taken

@@ -7,13 +7,18 @@ from dataclasses import dataclass
 from fractions import Fraction
 from functools import lru_cache
 from math import lcm
+from typing import NamedTuple
 
 from wizard.checkpoint import with_checkpoints
-from wizard.engine.compute.packing import can_pack
+from wizard.engine.compute.packing import PlacementItem, can_pack
 from wizard.engine.demand.horizon import GuestClass
 
-PlacementItem = tuple[int, int, int, str, int | None]
-"""Identical guests: count, memory [bytes], vCPUs · scale, one guest's name, and anti-affinity label."""
+
+class NodeSize(NamedTuple):
+    """The memory and vCPUs that one node provides to guests."""
+
+    memory_bytes: int
+    vcpus: Fraction
 
 
 @dataclass(frozen=True, slots=True)
@@ -27,36 +32,44 @@ class UnplacedGuest:
 
 @dataclass(frozen=True, slots=True)
 class GuestSet:
-    """Guests to place, grouped by size: ``(count, memory [bytes], vCPUs · scale, one guest's name)``.
+    """Guests to place, grouped by size, with their vCPUs multiplied by ``scale``.
 
-    ``anti_affinity`` lists the guests that must not share a node, in the same form plus the label's number.
+    ``anti_affinity`` lists the guests that must not share a node.
     """
 
-    guests: tuple[tuple[int, int, int, str], ...]
+    guests: tuple[PlacementItem, ...]
     scale: int
-    anti_affinity: tuple[tuple[int, int, int, str, int], ...] = ()
+    anti_affinity: tuple[PlacementItem, ...] = ()
 
     @classmethod
     def from_classes(cls, classes: Iterable[GuestClass]) -> GuestSet:
         """Group guests by size, including the fractional guests that growth leaves over."""
         classes = tuple(classes)
-        pieces = [(guest.name, *piece) for guest in classes for piece in guest.placement_items()]
+        pieces = [(guest.name, piece) for guest in classes for piece in guest.placement_items()]
         scale = lcm(
-            *(width.denominator for _, _, _, width in pieces), *(guest.weighted_vcpus.denominator for guest in classes)
+            *(piece.vcpus.denominator for _, piece in pieces), *(guest.weighted_vcpus.denominator for guest in classes)
         )
         counts: dict[tuple[int, int], int] = {}
         names: dict[tuple[int, int], str] = {}
-        for name, number, size, width in pieces:
-            key = (size, int(width * scale))
-            counts[key] = counts.get(key, 0) + number
+        for name, piece in pieces:
+            key = (piece.memory_bytes, int(piece.vcpus * scale))
+            counts[key] = counts.get(key, 0) + piece.number
             names.setdefault(key, name)
         labels = {label: index for index, label in enumerate(dict.fromkeys(guest.apart for guest in classes))}
         anti_affinity = tuple(
-            (guest.apart_count, guest.memory_bytes, int(guest.weighted_vcpus * scale), guest.name, labels[guest.apart])
+            PlacementItem(
+                guest.apart_count,
+                guest.memory_bytes,
+                int(guest.weighted_vcpus * scale),
+                guest.name,
+                labels[guest.apart],
+            )
             for guest in classes
             if guest.apart_count
         )
-        return cls(tuple((number, *key, names[key]) for key, number in counts.items()), scale, anti_affinity)
+        return cls(
+            tuple(PlacementItem(number, *key, names[key]) for key, number in counts.items()), scale, anti_affinity
+        )
 
 
 @lru_cache(maxsize=512)
@@ -98,28 +111,23 @@ def place_on_equal_nodes(
     """
     scaled_vcpus = int(vcpus * guest_set.scale)
     orders = _sort_orders(guest_set, memory, scaled_vcpus)
-    rejected = [_first_fit(orders[0], [memory] * nodes, [scaled_vcpus] * nodes)]
-    if rejected[0] is None:
+    rejected = _first_fit(orders[0], [memory] * nodes, [scaled_vcpus] * nodes)
+    if rejected is None:
         return None
     # Largest-first can put all CPU-heavy guests on one node and all memory-heavy ones on another, so try other orders.
     if any(_first_fit(order, [memory] * nodes, [scaled_vcpus] * nodes) is None for order in orders[1:]):
         return None
     if not guest_set.anti_affinity and any(_fits_evenly(order, nodes, memory, scaled_vcpus) for order in orders):
         return None
-    if not guest_set.anti_affinity and can_pack(
-        [guest[:3] for guest in guest_set.guests], nodes, memory, scaled_vcpus, steps
-    ):
+    if not guest_set.anti_affinity and can_pack(guest_set.guests, nodes, memory, scaled_vcpus, steps):
         return None
-    name, size, width = rejected[0]
-    return UnplacedGuest(name, size, Fraction(width, guest_set.scale))
+    return UnplacedGuest(rejected.name, rejected.memory_bytes, Fraction(rejected.vcpus, guest_set.scale))
 
 
-def place_on_unequal_nodes(
-    guest_set: GuestSet, nodes: tuple[tuple[int, Fraction], ...], steps: int
-) -> UnplacedGuest | None:
-    """Like :func:`place_on_equal_nodes`, but for unequal nodes, each given as memory [bytes] and vCPUs."""
-    memory, scaled_vcpus = [size for size, _ in nodes], [int(vcpus * guest_set.scale) for _, vcpus in nodes]
-    unplaced_guest = place_on_equal_nodes(guest_set, len(nodes), min(memory), min(vcpus for _, vcpus in nodes), steps)
+def place_on_unequal_nodes(guest_set: GuestSet, nodes: tuple[NodeSize, ...], steps: int) -> UnplacedGuest | None:
+    """Like :func:`place_on_equal_nodes`, but for unequal nodes."""
+    memory, scaled_vcpus = [node.memory_bytes for node in nodes], [int(node.vcpus * guest_set.scale) for node in nodes]
+    unplaced_guest = place_on_equal_nodes(guest_set, len(nodes), min(memory), min(node.vcpus for node in nodes), steps)
     if unplaced_guest is None or len(set(nodes)) == 1:
         return unplaced_guest
     for order in _sort_orders(guest_set, sum(memory), sum(scaled_vcpus)):
@@ -132,7 +140,8 @@ def place_on_unequal_nodes(
 
 def _fits_proportionally(order: list[PlacementItem], memory: list[int], free_vcpus: list[int]) -> bool:
     """Return whether all guests fit if identical ones are distributed in proportion to each node's room."""
-    for number, size, width, _, _ in with_checkpoints(order):
+    for item in with_checkpoints(order):
+        number, size, width = item.number, item.memory_bytes, item.vcpus
         capacities = [
             min(free // size, vcpus // width if width else number)
             for free, vcpus in zip(memory, free_vcpus, strict=True)
@@ -179,41 +188,43 @@ class PlacementCache:
 
 def _sort_orders(guest_set: GuestSet, memory: int, vcpus: int) -> list[list[PlacementItem]]:
     """Return the guests in several orders, each by descending size."""
-    items: list[PlacementItem] = [*((*guest, None) for guest in guest_set.guests), *guest_set.anti_affinity]
+    items = guest_set.guests + guest_set.anti_affinity
     sort_keys: tuple[Callable[[PlacementItem], tuple[int, int]], ...] = (
         # A guest's size is the larger of its two shares of a node, or their sum; compared without dividing.
-        lambda item: (max(item[1] * vcpus, item[2] * memory), item[1]),
-        lambda item: (item[1] * vcpus + item[2] * memory, item[1]),
-        lambda item: (item[1], item[2]),
-        lambda item: (item[2], item[1]),
+        lambda item: (max(item.memory_bytes * vcpus, item.vcpus * memory), item.memory_bytes),
+        lambda item: (item.memory_bytes * vcpus + item.vcpus * memory, item.memory_bytes),
+        lambda item: (item.memory_bytes, item.vcpus),
+        lambda item: (item.vcpus, item.memory_bytes),
     )
     orders = [sorted(items, key=sort_key, reverse=True) for sort_key in sort_keys]
     if guest_set.anti_affinity:
         # Anti-affinity guests are the most constrained, so also try placing them first.
-        orders += [sorted(order, key=lambda item: item[4] is None) for order in orders]
+        orders += [sorted(order, key=lambda item: item.label is None) for order in orders]
     return orders
 
 
-def _first_fit(order: list[PlacementItem], memory: list[int], vcpus: list[int]) -> tuple[str, int, int] | None:
+def _first_fit(order: list[PlacementItem], memory: list[int], vcpus: list[int]) -> PlacementItem | None:
     """Place guests in order, each on the first node with room; return the first that does not fit."""
-    smallest_guest = min((item[1] for item in order), default=0), min((item[2] for item in order), default=0)
-    free = _FreeCapacity(memory, vcpus, list(range(len(memory))), smallest_guest)
+    min_memory = min((item.memory_bytes for item in order), default=0)
+    min_vcpus = min((item.vcpus for item in order), default=0)
+    free = _FreeCapacity(memory, vcpus, list(range(len(memory))), min_memory, min_vcpus)
     nodes_by_label: dict[int, set[int]] = {}
-    for number, size, width, name, label in with_checkpoints(order):
-        if label is None:
-            remaining = _fill_nodes(number, size, width, free)
+    for item in with_checkpoints(order):
+        if item.label is None:
+            remaining = _fill_nodes(item.number, item.memory_bytes, item.vcpus, free)
         else:
-            remaining = _place_one_per_node(number, size, width, free, nodes_by_label.setdefault(label, set()))
+            remaining = _place_one_per_node(item, free, nodes_by_label.setdefault(item.label, set()))
         if remaining:
-            return name, size, width
+            return item
     return None
 
 
 def _fits_evenly(order: list[PlacementItem], nodes: int, memory: int, vcpus: int) -> bool:
     """Return whether all guests fit if identical ones are spread evenly, the rest on the emptiest nodes."""
-    free = _FreeCapacity([memory] * nodes, [vcpus] * nodes, list(range(nodes)), (0, 0))
+    free = _FreeCapacity([memory] * nodes, [vcpus] * nodes, list(range(nodes)))
     free_memory, free_vcpus = free.memory, free.vcpus
-    for number, size, width, _, _ in with_checkpoints(order):
+    for item in with_checkpoints(order):
+        number, size, width = item.number, item.memory_bytes, item.vcpus
         per_node, rest = divmod(number, nodes)
         added_memory, added_vcpus = per_node * size, per_node * width
         if min(free_memory) >= added_memory and min(free_vcpus) >= added_vcpus:
@@ -249,10 +260,11 @@ class _FreeCapacity:
     memory: list[int]
     vcpus: list[int]
     open_nodes: list[int]
-    smallest_guest: tuple[int, int]
+    min_guest_memory: int = 0
+    min_guest_vcpus: int = 0
 
     def close_full_nodes(self) -> None:
-        size, width = self.smallest_guest
+        size, width = self.min_guest_memory, self.min_guest_vcpus
         self.open_nodes = [node for node in self.open_nodes if self.memory[node] >= size and self.vcpus[node] >= width]
 
 
@@ -271,14 +283,15 @@ def _fill_nodes(number: int, size: int, width: int, free: _FreeCapacity) -> int:
         memory[node] -= taken * size
         vcpus[node] -= taken * width
         number -= taken
-        any_full = any_full or memory[node] < free.smallest_guest[0] or vcpus[node] < free.smallest_guest[1]
+        any_full = any_full or memory[node] < free.min_guest_memory or vcpus[node] < free.min_guest_vcpus
     if any_full:
         free.close_full_nodes()
     return number
 
 
-def _place_one_per_node(number: int, size: int, width: int, free: _FreeCapacity, used_nodes: set[int]) -> int:
+def _place_one_per_node(item: PlacementItem, free: _FreeCapacity, used_nodes: set[int]) -> int:
     """Put one guest on each node that has none with the same label; return how many are left over."""
+    number, size, width = item.number, item.memory_bytes, item.vcpus
     for node in free.open_nodes:
         if not number:
             break

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 from dataclasses import dataclass
 from fractions import Fraction
+from typing import NamedTuple
 
 from wizard.engine.demand.answers import Answers
 from wizard.engine.demand.formula import Formula
@@ -18,6 +19,14 @@ from wizard.model.measured import total_measured_use
 from wizard.model.project import GuestGroup
 from wizard.model.text import Text
 from wizard.model.units import ceil_exact, floor_exact, percent_to_share
+
+
+class GuestPortion(NamedTuple):
+    """Whole guests of a class, or the fractional guest that growth leaves over; sizes are per guest."""
+
+    number: int
+    memory_bytes: int
+    vcpus: Fraction
 
 
 @dataclass(frozen=True, slots=True)
@@ -48,16 +57,16 @@ class GuestClass:
         """vCPUs of one guest at the project-wide ratio."""
         return self.vcpus * self.vcpu_weight
 
-    def placement_items(self) -> tuple[tuple[int, int, Fraction], ...]:
-        """Return ``(count, memory [bytes], vCPUs)`` for the whole guests and for the fractional one.
+    def placement_items(self) -> tuple[GuestPortion, ...]:
+        """Return the whole guests and the fractional one.
 
         Anti-affinity members are excluded.
         """
         whole_guests = floor_exact(self.grown_count - self.apart_count)
         fraction = self.grown_count - self.apart_count - whole_guests
-        items = [(whole_guests, self.memory_bytes, self.weighted_vcpus)] if whole_guests else []
+        items = [GuestPortion(whole_guests, self.memory_bytes, self.weighted_vcpus)] if whole_guests else []
         if fraction:
-            items.append((1, ceil_exact(fraction * self.memory_bytes), fraction * self.weighted_vcpus))
+            items.append(GuestPortion(1, ceil_exact(fraction * self.memory_bytes), fraction * self.weighted_vcpus))
         return tuple(items)
 
 
@@ -317,7 +326,8 @@ def _merge_by_effective_ha(
             group.migratable,
             group.apart,
         )
-        by_key.setdefault(key, (ha, []))[1].append(identical)
+        _, members = by_key.setdefault(key, (ha, []))
+        members.append(identical)
     return list(by_key.values())
 
 

@@ -50,6 +50,14 @@ def cable_device(run: CableRun) -> Device:
     return Device(f"cable-{run.number}", "link", title)
 
 
+class DriveLocation(NamedTuple):
+    """The host of a drive, the index of its pool, and its slot within the pool."""
+
+    host: str
+    pool: int
+    slot: int
+
+
 @dataclass(frozen=True, eq=False)
 class ClusterModel:
     """The design of one cluster with its sizing inputs; ``groups`` are the guests it runs today."""
@@ -159,8 +167,8 @@ class ClusterModel:
         return join_labels(NETWORK_LABELS, *dict.fromkeys(networks))
 
     @cached_property
-    def drives(self) -> dict[str, tuple[str, int, int]]:
-        """The host, pool and slot of each guest data drive."""
+    def drives(self) -> dict[str, DriveLocation]:
+        """The location of each guest data drive."""
         system, slots = self.design.storage_system, list[tuple[int, int]]()
         for pool, drive_group in enumerate(self.design.drive_groups):
             count = (
@@ -170,7 +178,7 @@ class ClusterModel:
             )
             slots += [(pool, slot) for slot in range(count)]
         return {
-            f"{host}/drive-{number}": (host, *slot)
+            f"{host}/drive-{number}": DriveLocation(host, *slot)
             for host in ([self.external_storage] if self.external_storage else self.nodes)
             for number, slot in enumerate(slots, start=1)
         }

@@ -162,7 +162,7 @@ class _DowntimeModel:
             groups, share = drives.groups, excess_failures_formula(drives.tolerated, drives.width)
             minutes = model.design.recovery.rto_minutes if len(model.nodes) == 1 else None
             if model.uses_ceph:
-                first_drive = next(key for key, location in model.drives.items() if location[1] == pool)
+                first_drive = next(key for key, location in model.drives.items() if location.pool == pool)
                 time = recovery_time(model, self.simulator.simulate(frozenset([first_drive])).pools[pool])
                 minutes = None if time is None else time.value(model.rules)
                 groups = len(model.sites)  # in stretch mode each site has to keep a copy

@@ -159,7 +159,7 @@ class ClusterSimulator:
         yield "node", list(model.nodes) if outcome.lost or not self._all_nodes_have_ha_guests else nodes
         groups, degraded_hosts = (
             model.design.drive_groups,
-            {model.drives[key][0] for key in outcome.failed if key in model.drives},
+            {model.drives[key].host for key in outcome.failed if key in model.drives},
         )
         drives = {
             (host, pool, slot if host in degraded_hosts and not model.uses_ceph else slot < groups[pool].width): key
@@ -184,7 +184,7 @@ class ClusterSimulator:
     def representative_nodes(self, outcome: FailureOutcome) -> list[str]:
         """Return one surviving node of each equivalence class, plus all that have lost a drive or cable."""
         model = self.model
-        degraded = {model.drives[key][0] for key in outcome.failed if key in model.drives}
+        degraded = {model.drives[key].host for key in outcome.failed if key in model.drives}
         peers: dict[str, list[str]] = {}
         for cable in model.cables:
             peers.setdefault(cable.start, []).append(cable.end)

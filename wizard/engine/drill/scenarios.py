@@ -27,7 +27,8 @@ def worst_case_scenarios(simulator: ClusterSimulator) -> Iterator[FailureScenari
 def _drive_scenarios(model: ClusterModel) -> Iterator[FailureScenario]:
     for pool in range(len(model.design.drive_groups)):
         first, second = (
-            [key for key, location in model.drives.items() if location[1:] == (pool, slot)] for slot in (0, 1)
+            [key for key, location in model.drives.items() if (location.pool, location.slot) == (pool, slot)]
+            for slot in (0, 1)
         )
         yield Text("One drive"), (first[0],)
         if len(first) > 1:

@@ -6,6 +6,7 @@ from collections import Counter
 from collections.abc import Iterable, Iterator
 from dataclasses import replace
 from functools import cached_property
+from typing import NamedTuple
 
 from wizard.engine.demand.answers import Answers
 from wizard.engine.demand.horizon import project_demand
@@ -47,6 +48,13 @@ def _build_cluster_models(design: Design, answers: Answers, rules: Rulebook) -> 
         )
 
 
+class _SiteLocation(NamedTuple):
+    """The key prefix of a cluster and the index of a site within it."""
+
+    prefix: str
+    site: int
+
+
 class FailureDrill:
     """Failure simulation of a design sized for the given answers. All results are computed on demand."""
 
@@ -61,16 +69,16 @@ class FailureDrill:
         }
 
     @cached_property
-    def _site_locations(self) -> dict[str | None, tuple[str, int]]:
-        """The cluster prefix and the site index within that cluster, by site name."""
+    def _site_locations(self) -> dict[str | None, _SiteLocation]:
+        """The location of each site, by name."""
         return {
-            name: (prefix, site)
+            name: _SiteLocation(prefix, site)
             for prefix, simulator in self._simulators.items()
             for site, name in enumerate(simulator.model.sites)
         }
 
     @cached_property
-    def _backup_locations(self) -> dict[str, tuple[str, int] | None]:
+    def _backup_locations(self) -> dict[str, _SiteLocation | None]:
         """The location of each backup server; None for a site without nodes."""
         servers = [node_set for node_set in self._design.nodes if node_set.role == "backup"]
         primary_count = self._design.backup.side_by_side if self._design.backup else 0
@@ -104,7 +112,7 @@ class FailureDrill:
     def _local_keys(self, prefix: str, failed: DeviceKeys) -> DeviceKeys:
         return frozenset(key.removeprefix(prefix) for key in failed if key.startswith(prefix))
 
-    def _is_reachable(self, key: str, location: tuple[str, int] | None, origin: str, failed: DeviceKeys) -> bool:
+    def _is_reachable(self, key: str, location: _SiteLocation | None, origin: str, failed: DeviceKeys) -> bool:
         """Return whether cluster ``origin`` reaches a machine on the customer's switches at ``location``."""
         prefix, site = location or (None, 0)
         if key in failed or ((prefix != origin or site) and {f"{prefix}site-link", f"{origin}site-link"} & failed):
@@ -133,7 +141,8 @@ class FailureDrill:
         """Simulate a failure in one cluster. A fleet has a single QDevice, at headquarters."""
         simulator, local_keys = self._simulators[prefix], self._local_keys(prefix, failed)
         if simulator.model.witness == "qdevice":
-            host = "qdevice", self._site_locations.get(self._answers.headquarters.name) if prefix else (prefix, 0)
+            location = self._site_locations.get(self._answers.headquarters.name) if prefix else _SiteLocation(prefix, 0)
+            host = "qdevice", location
             if self._answers.backup.qdevice and self._backup_locations:
                 host = next(iter(self._backup_locations.items()))
             if "qdevice" in failed or not self._is_reachable(*host, prefix, failed):
@@ -142,7 +151,8 @@ class FailureDrill:
 
     def _lost_backup_servers(self, failed: DeviceKeys) -> list[str]:
         sites = {
-            key: location and f"{location[0]}site-{location[1] + 1}" for key, location in self._backup_locations.items()
+            key: location and f"{location.prefix}site-{location.site + 1}"
+            for key, location in self._backup_locations.items()
         }
         return [key for key, site in sites.items() if key in failed or site in failed]
 

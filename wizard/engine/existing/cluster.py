@@ -6,10 +6,11 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from fractions import Fraction
 from functools import cached_property
+from typing import Literal, NamedTuple
 
 from wizard.engine.compute.cores import GUEST_CORES_FORMULA, reserved_threads
 from wizard.engine.compute.memory import reserved_memory
-from wizard.engine.compute.placement import GuestSet, place_on_unequal_nodes
+from wizard.engine.compute.placement import GuestSet, NodeSize, place_on_unequal_nodes
 from wizard.engine.demand.context import Context
 from wizard.engine.demand.formula import BoundFormula, Formula
 from wizard.engine.demand.horizon import Demand
@@ -25,6 +26,25 @@ from wizard.model.text import Text
 from wizard.model.units import floor_exact
 
 CORES_NEEDED = Formula("ceil(vcpus / ratio)")
+ComputeResource = Literal["cores", "memory"]
+
+
+class ComputeCapacity(NamedTuple):
+    """Cores and memory for guests; sorts by cores first."""
+
+    cores: int
+    memory_bytes: int
+
+    def amount(self, resource: ComputeResource) -> int:
+        """Return the cores, or the memory [bytes]."""
+        return self.cores if resource == "cores" else self.memory_bytes
+
+
+class PoolCapacities(NamedTuple):
+    """The capacity of the flash pool and of the hard disk pool."""
+
+    flash_bytes: int
+    disk_bytes: int
 
 
 @dataclass(frozen=True)
@@ -50,7 +70,9 @@ class ExistingCluster:
             medium: medium_sizes for medium in PLACEHOLDER_DRIVES if (medium_sizes := drive_sizes(server, medium))
         }
         all_sizes = [size for medium_sizes in sizes_by_medium.values() for size in medium_sizes]
-        pool_bytes = sum(local_pool_bytes(storage, server, medium, self.context)[0] for medium in sizes_by_medium)
+        pool_bytes = sum(
+            local_pool_bytes(storage, server, medium, self.context).pool_bytes for medium in sizes_by_medium
+        )
         return (
             reserved_threads(
                 storage,
@@ -59,16 +81,16 @@ class ExistingCluster:
             reserved_memory(storage, len(all_sizes), sum(all_sizes), pool_bytes, server.memory),
         )
 
-    def node_capacity(self, server: Server) -> tuple[int, int]:
+    def node_capacity(self, server: Server) -> ComputeCapacity:
         """Return the cores and memory [bytes] of one server that are available to guests."""
         host_threads, host_memory = (amount.value(self.context.rules) for amount in self.host_reservation(server))
         cores = GUEST_CORES_FORMULA(
             threads=server_threads(server), cores=server.cores * (server.core_share or 1), reserved=host_threads
         )
-        return max(0, cores), max(0, server.memory - host_memory)
+        return ComputeCapacity(max(0, cores), max(0, server.memory - host_memory))
 
     @cached_property
-    def node_capacities(self) -> tuple[tuple[int, int], ...]:
+    def node_capacities(self) -> tuple[ComputeCapacity, ...]:
         """Cores and memory available to guests, per node."""
         return tuple(capacity for server in self.servers for capacity in [self.node_capacity(server)] * server.count)
 
@@ -89,51 +111,52 @@ class ExistingCluster:
         ]
 
     @cached_property
-    def required_capacity(self) -> dict[int, tuple[int, int]]:
+    def required_capacity(self) -> dict[int, ComputeCapacity]:
         """The required cores and memory, by number of failed nodes."""
         demand = self.context.demand
         required = {0: (demand.weighted_vcpus, demand.memory_bytes)}
         if self.shape.failures and demand.surviving_guests:
             required[self.shape.failures] = (demand.surviving_vcpus, demand.surviving_memory_bytes)
         return {
-            n: (CORES_NEEDED(vcpus=vcpus, ratio=demand.vcpus_per_core), size) for n, (vcpus, size) in required.items()
+            n: ComputeCapacity(CORES_NEEDED(vcpus=vcpus, ratio=demand.vcpus_per_core), size)
+            for n, (vcpus, size) in required.items()
         }
 
-    def shortfall(self, amounts: Sequence[int], resource_index: int) -> int:
-        """Return the worst-case shortfall in cores (index 0) or memory bytes (1), given per-node amounts."""
+    def shortfall(self, amounts: Sequence[int], resource: ComputeResource) -> int:
+        """Return the worst-case shortfall in cores or memory [bytes], given per-node amounts."""
         return max(
             0,
             *(
-                needed[resource_index] - sum(self.surviving_amounts(amounts, n))
+                needed.amount(resource) - sum(self.surviving_amounts(amounts, n))
                 for n, needed in self.required_capacity.items()
             ),
         )
 
     @cached_property
-    def pool_capacities(self) -> tuple[int, int] | None:
-        """The capacity of the flash pool and of the hard disk pool [bytes], if known."""
+    def pool_capacities(self) -> PoolCapacities | None:
+        """The capacity of each pool, if known."""
         if self.external_bytes is None:
             return None
         if self.shape.storage is StorageKind.EXTERNAL:
-            return self.external_bytes, 0
+            return PoolCapacities(self.external_bytes, 0)
         flash, disk = (
             pool_usable_bytes(self.shape, self.servers, medium, self.context) for medium in PLACEHOLDER_DRIVES
         )
-        return flash, disk
+        return PoolCapacities(flash, disk)
 
     @property
     def total_shortfall(self) -> Shortfall:
         """The shortfall in total cores, memory and storage."""
         cores, memory = zip(*self.node_capacities, strict=True)
         space = 0 if self.pool_capacities is None else storage_shortfall(*self.pool_capacities, self.context.demand)
-        return Shortfall(self.shortfall(cores, 0), self.shortfall(memory, 1), space)
+        return Shortfall(self.shortfall(cores, "cores"), self.shortfall(memory, "memory"), space)
 
     def violations(self) -> Iterator[Reason]:
         """Yield the reasons why the servers cannot run the guests; expensive checks come last."""
         missing, reason = self.total_shortfall, self.context.reason
         for rule, amount in describe_shortfall(missing):
             yield reason(rule, Text("Short of {what}.", what=amount))
-        exhausted = sum(not cores or not memory for cores, memory in self.node_capacities)
+        exhausted = sum(not node.cores or not node.memory_bytes for node in self.node_capacities)
         if exhausted and self.shape.storage is StorageKind.CEPH:
             text = Text(
                 "On {n:server|servers}, the host and its drives alone use all cores or all memory.", n=exhausted
@@ -202,7 +225,7 @@ class ExistingCluster:
             for server in self.servers:
                 if (
                     sum(
-                        local_pool_bytes(StorageKind.ZFS, server, medium, self.context)[1]
+                        local_pool_bytes(StorageKind.ZFS, server, medium, self.context).usable_bytes
                         for medium in PLACEHOLDER_DRIVES
                     )
                     >= largest
@@ -248,7 +271,7 @@ class ExistingCluster:
                 return
             guests = GuestSet.from_classes(classes)
             for capacities in self._survivor_sets(failures):
-                nodes = tuple((memory, cores * demand.vcpus_per_core) for cores, memory in capacities)
+                nodes = tuple(NodeSize(node.memory_bytes, node.cores * demand.vcpus_per_core) for node in capacities)
                 if (guest := place_on_unequal_nodes(guests, nodes, steps)) is not None:
                     text = Text(
                         "Total capacity is sufficient, but a VM cannot be split: with {n:server|servers}, a "
@@ -259,7 +282,7 @@ class ExistingCluster:
                     )
                     return
 
-    def _survivor_sets(self, failures: int) -> list[tuple[tuple[int, int], ...]]:
+    def _survivor_sets(self, failures: int) -> list[tuple[ComputeCapacity, ...]]:
         """Return the possible sets of surviving nodes, skipping losses milder than that of a larger node."""
         if failures and self.shape.sites > 1:
             return [tuple(self.node_capacities[n] for n in site) for site in self._node_indices_by_site()]
@@ -268,14 +291,16 @@ class ExistingCluster:
             survivor_sets = {
                 capacities[:n] + capacities[n + 1 :]
                 for capacities in survivor_sets
-                for n, (_, memory) in enumerate(capacities)
-                if all(memory > other for _, other in capacities[n + 1 :])
+                for n, lost in enumerate(capacities)
+                if all(lost.memory_bytes > other.memory_bytes for other in capacities[n + 1 :])
             }
             if len(survivor_sets) > len(self.node_capacities):  # too many to try: use their element-wise minimum
-                survivor_sets = {
-                    tuple((min(c for c, _ in nth), min(m for _, m in nth)) for nth in zip(*survivor_sets, strict=True))
-                }
+                survivor_sets = {tuple(map(_min_capacity, zip(*survivor_sets, strict=True)))}
         return sorted(survivor_sets)
+
+
+def _min_capacity(nodes: Sequence[ComputeCapacity]) -> ComputeCapacity:
+    return ComputeCapacity(min(node.cores for node in nodes), min(node.memory_bytes for node in nodes))
 
 
 def server_threads(server: Server) -> int:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Sequence
 from functools import lru_cache
-from typing import Any
+from typing import Any, NamedTuple
 
 from wizard.engine.capacity import ceph, lvm, zfs
 from wizard.engine.demand.context import Context
@@ -35,7 +35,9 @@ def pool_usable_bytes(shape: Shape, servers: Sequence[Server], medium: StorageMe
         capacity = existing_ceph_capacity(shape, servers, medium, context.rules)
         return 0 if capacity is None else capacity.usable_bytes
     node_bytes = [
-        local_pool_bytes(shape.storage, server, medium, context)[1] for server in servers for _ in range(server.count)
+        local_pool_bytes(shape.storage, server, medium, context).usable_bytes
+        for server in servers
+        for _ in range(server.count)
     ]
     return floor_exact(ceph.replicated_bound(node_bytes, shape.copies) * shape.copies / replica_factor(shape, context))
 
@@ -80,22 +82,29 @@ def _cached_ceph_capacity(
     return ceph.ceph_capacity(layout, rules)
 
 
-def local_pool_bytes(storage: StorageKind, server: Server, medium: StorageMedium, context: Context) -> tuple[int, int]:
+class LocalPoolSize(NamedTuple):
+    """The size of a server's ZFS pool (0 without ZFS) and the capacity available to guests."""
+
+    pool_bytes: int
+    usable_bytes: int
+
+
+def local_pool_bytes(storage: StorageKind, server: Server, medium: StorageMedium, context: Context) -> LocalPoolSize:
     """Return the size of a server's ZFS pool and the capacity available to guests [bytes]."""
     if storage in (StorageKind.CEPH, StorageKind.EXTERNAL):
-        return 0, 0
+        return LocalPoolSize(0, 0)
     eligible = tuple(size for size in drive_sizes(server, medium) if size > 2 * context.rules("zfs.boot.reserve"))
     return (
         _cached_local_pool_bytes(storage, eligible, medium, max(1, context.answers.disk_failures), context.rules)
         if eligible
-        else (0, 0)
+        else LocalPoolSize(0, 0)
     )
 
 
 @lru_cache(maxsize=4096)
 def _cached_local_pool_bytes(
     storage: StorageKind, drives: tuple[int, ...], medium: StorageMedium, failures: int, rules: Rulebook
-) -> tuple[int, int]:
+) -> LocalPoolSize:
     """Return pool size and usable bytes of the best layout; mixed drives count as their group's smallest."""
     if storage is StorageKind.SINGLE:
         return _vdev_bytes("mirror", 1, (drives[0] - rules.whole("zfs.boot.reserve"),), rules)
@@ -107,18 +116,18 @@ def _cached_local_pool_bytes(
             if number >= lvm.min_raid_drives(level, rules) and lvm.tolerated_raid_failures(level, number) >= failures
         )
         largest = max(set_sizes, default=0)
-        return 0, largest and lvm.dedicated_thin_pool(largest, rules).usable_bytes
+        return LocalPoolSize(0, largest and lvm.dedicated_thin_pool(largest, rules).usable_bytes)
     layouts = [_vdev_bytes("mirror", failures + 1, drives, rules)]
     if medium == "disk":
         widths = range(rules.whole("backup.raidz_width_minimum"), rules.whole("backup.raidz_width_maximum") + 1)
         layouts += [_vdev_bytes(f"raidz{max(2, failures)}", width, drives, rules) for width in widths]
-    return max(layouts, key=lambda layout: layout[1])
+    return max(layouts, key=lambda layout: layout.usable_bytes)
 
 
-def _vdev_bytes(layout: str, width: int, drives: tuple[int, ...], rules: Rulebook) -> tuple[int, int]:
+def _vdev_bytes(layout: str, width: int, drives: tuple[int, ...], rules: Rulebook) -> LocalPoolSize:
     block = rules.whole("zfs.volblocksize_kib")
     capacities = [
         zfs.zfs_pool_sizes(layout, width, n, size, block, rules)
         for size, n in Counter(drives[width - 1 :: width]).items()
     ]
-    return sum(capacity[1] for capacity in capacities), sum(capacity[-1] for capacity in capacities)
+    return LocalPoolSize(sum(sizes.pool_bytes for sizes in capacities), sum(sizes.usable_bytes for sizes in capacities))

@@ -6,6 +6,7 @@ from collections import Counter
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from datetime import date
+from typing import NamedTuple
 
 from wizard.engine import bill as billing
 from wizard.engine.backup.design import backup_link_gbps, build_backup_design
@@ -18,6 +19,7 @@ from wizard.engine.companion_products import companion_items
 from wizard.engine.demand.context import Context
 from wizard.engine.demand.ledger import Ledger
 from wizard.engine.design import backup_node_sets
+from wizard.engine.existing.cluster import ExistingCluster
 from wizard.engine.existing.compatibility import check_compatibility
 from wizard.engine.existing.dedicated_networks import NetworkedPlan, add_dedicated_networks, check_omitted_networks
 from wizard.engine.existing.findings import check_omitted_items, check_server_assumptions, check_upgrade_prerequisites
@@ -115,12 +117,19 @@ def _backup_link_gbps(networked_plans: Sequence[NetworkedPlan], context: Context
     return min(speeds, default=backup_link_gbps({}, context))
 
 
+class _ClusterRunway(NamedTuple):
+    """A cluster and the months it lasts; None if no end is in sight."""
+
+    months: int | None
+    cluster: ExistingCluster
+
+
 def _shortest_runway(plans: Sequence[ExtensionPlan], ledger: Ledger) -> tuple[date | None, tuple[ResourceRunway, ...]]:
     """Return the date on which the first cluster runs out, and the runway of each of its resources."""
     if not plans:
         return None, ()
-    runways = ((runway_months(plan.cluster), plan.cluster) for plan in plans)
-    months, cluster = min(runways, key=lambda runway: (runway[0] is None, runway[0] or 0))
+    runways = (_ClusterRunway(runway_months(plan.cluster), plan.cluster) for plan in plans)
+    months, cluster = min(runways, key=lambda runway: (runway.months is None, runway.months or 0))
     return runway_end_date(cluster.context.on, months), tuple(resource_runways(cluster, "extension", ledger))
 
 
@@ -214,7 +223,7 @@ def _extension_title(plans: Sequence[ExtensionPlan], inputs: ExtensionContext) -
 def _describe_work(plans: Sequence[ExtensionPlan], existing: Existing) -> Text:
     if any(plan.cluster.needs_rebuild for plan in plans):
         return Text("Storage or network is reconfigured; VMs may have to be stopped and migrated")
-    needing_shutdown = [plan for plan in plans if any(kind != "free_bays" for _, kind, _ in plan.used_slots)]
+    needing_shutdown = [plan for plan in plans if any(use.kind != "free_bays" for use in plan.used_slots)]
     if any(not plan.cluster.shape.failures or plan.cluster.shape.nodes == 1 for plan in needing_shutdown):
         return Text("Each server is shut down once, along with its VMs")
     if needing_shutdown:

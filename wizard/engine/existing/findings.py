@@ -81,16 +81,16 @@ def check_upgrade_prerequisites(plan: ExtensionPlan) -> Iterator[Finding]:
     context = plan.cluster.context
     for kind, message in _UNKNOWN_SLOT_TEXTS.items():
         unknown = Counter(
-            index
-            for index, slot_kind, n in plan.used_slots
-            if slot_kind == kind and getattr(plan.kept_servers[index], kind) is None
-            for _ in range(n)
+            use.server_index
+            for use in plan.used_slots
+            if use.kind == kind and getattr(plan.kept_servers[use.server_index], kind) is None
+            for _ in range(use.quantity)
         )
         if unknown:
             yield context.finding(Level.WARNING, f"existing.{kind}", message.filled(n=max(unknown.values())))
     if any(
-        kind == "free_memory_slots" and plan.kept_servers[index].memory_type is None
-        for index, kind, _ in plan.used_slots
+        use.kind == "free_memory_slots" and plan.kept_servers[use.server_index].memory_type is None
+        for use in plan.used_slots
     ):
         text = Text("The memory type is unknown: {type} is offered.", type=DEFAULT_MEMORY_TYPE)
         yield context.finding(Level.WARNING, "existing.free_memory_slots", text)

@@ -11,6 +11,7 @@ from wizard.engine.bill import BillItem
 from wizard.engine.choice.platforms import INFEASIBLE_CENTS, PlatformVariant
 from wizard.engine.compute.cores import GUEST_CORES_FORMULA
 from wizard.engine.compute.memory import MemorySet
+from wizard.engine.existing.cluster import ComputeResource
 from wizard.engine.existing.plan import ExtensionPlan
 from wizard.engine.storage.bays import cheapest_boot_mirror, cheapest_controller
 from wizard.engine.storage.pools import bay_kind_of
@@ -25,8 +26,8 @@ from wizard.model.units import GIB, ceil_exact
 def configure_new_nodes(plan: ExtensionPlan, variants: Sequence[PlatformVariant], limit: int) -> ExtensionPlan | None:
     """Choose chassis, processors and memory for the new nodes; None if nothing suffices below ``limit`` cents."""
     demand = plan.cluster.context.demand
-    cores = _minimum_per_new_node(plan, 0, range(1, plan.cluster.required_capacity[0][0] + 1))
-    memory = _minimum_per_new_node(plan, 1, range(GIB, demand.memory_bytes + GIB + 1, GIB))
+    cores = _minimum_per_new_node(plan, "cores", range(1, plan.cluster.required_capacity[0].cores + 1))
+    memory = _minimum_per_new_node(plan, "memory", range(GIB, demand.memory_bytes + GIB + 1, GIB))
     if cores is None or memory is None:
         return None
     # Guests are indivisible. If the totals suffice but placement fails, try the next larger node and one with spare
@@ -52,11 +53,11 @@ def configure_new_nodes(plan: ExtensionPlan, variants: Sequence[PlatformVariant]
     return next((by_price[cents] for cents in sorted(by_price) if by_price[cents].cluster.is_sufficient), None)
 
 
-def _minimum_per_new_node(plan: ExtensionPlan, resource_index: int, amounts: range) -> int | None:
+def _minimum_per_new_node(plan: ExtensionPlan, resource: ComputeResource, amounts: range) -> int | None:
     cluster, added = plan.cluster, plan.new_node_count
-    existing_amounts = [capacity[resource_index] for capacity in cluster.node_capacities[:-added]]
+    existing_amounts = [capacity.amount(resource) for capacity in cluster.node_capacities[:-added]]
     index = bisect_left(
-        amounts, True, key=lambda amount: not cluster.shortfall(existing_amounts + [amount] * added, resource_index)
+        amounts, True, key=lambda amount: not cluster.shortfall(existing_amounts + [amount] * added, resource)
     )
     return amounts[index] if index < len(amounts) else None
 

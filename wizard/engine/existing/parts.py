@@ -123,7 +123,7 @@ def memory_upgrades(plan: ExtensionPlan) -> Iterator[ExtensionPlan]:
     """Yield the plan, then ever more expensive ones that upgrade the servers with the least memory first."""
     yield plan
     kits = [_memory_kits(plan, index) for index in range(plan.kept_count)]
-    guest_memory = [plan.cluster.node_capacity(server)[1] for server in plan.kept_servers]
+    guest_memory = [plan.cluster.node_capacity(server).memory_bytes for server in plan.kept_servers]
     for level in sorted(
         {current + kit.bytes for current, options in zip(guest_memory, kits, strict=True) for kit in options}
     ):

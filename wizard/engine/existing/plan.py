@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import dataclass, replace
-from typing import Literal
+from typing import Literal, NamedTuple
 
 from wizard.engine.bill import BillItem
 from wizard.engine.existing.cluster import ExistingCluster
@@ -15,6 +15,14 @@ from wizard.model.project import ExtensionKind, Server
 SlotKind = Literal["free_memory_slots", "free_bays", "free_pcie_slots"]
 
 
+class SlotUse(NamedTuple):
+    """Slots or bays filled in each server of an existing entry."""
+
+    server_index: int
+    kind: SlotKind
+    quantity: int
+
+
 @dataclass(frozen=True, slots=True)
 class ExtensionPlan:
     """A cluster with additions. Its first ``kept_count`` servers exist; the rest are new, one entry per site."""
@@ -22,8 +30,7 @@ class ExtensionPlan:
     cluster: ExistingCluster
     kept_count: int
     items: tuple[BillItem, ...] = ()
-    used_slots: tuple[tuple[int, SlotKind, int], ...] = ()
-    """Slots and bays filled in existing servers, as (server index, slot kind, count)."""
+    used_slots: tuple[SlotUse, ...] = ()
     new_node_parts: tuple[tuple[Part, int], ...] = ()
     """Drives and cards of each new node."""
     nodes: tuple[NodeSet, ...] = ()
@@ -58,7 +65,7 @@ class ExtensionPlan:
         stated: int | None = getattr(self.kept_servers[index], kind)
         if stated is not None:
             return stated
-        used = sum(n for server, slot_kind, n in self.used_slots if (server, slot_kind) == (index, kind))
+        used = sum(use.quantity for use in self.used_slots if (use.server_index, use.kind) == (index, kind))
         return self.cluster.context.rules.whole(f"existing.{kind}") - used
 
     def with_items(self, *items: BillItem) -> ExtensionPlan:
@@ -74,7 +81,7 @@ class ExtensionPlan:
         updated = replace(
             self,
             cluster=replace(self.cluster, servers=tuple(servers)),
-            used_slots=(*self.used_slots, (index, kind, item.quantity)),
+            used_slots=(*self.used_slots, SlotUse(index, kind, item.quantity)),
         )
         limit = surplus_limit(updated.free_slots(index, kind) * server.count, server.count)
         return updated.with_items(replace(item, quantity=item.quantity * server.count, surplus_limit=limit))

@@ -14,7 +14,13 @@ from wizard.engine.compute.figures import record_full_cores
 from wizard.engine.demand.context import Context
 from wizard.engine.demand.horizon import MONTHS_LEFT_FORMULA, project_demand
 from wizard.engine.demand.ledger import Ledger
-from wizard.engine.existing.cluster import CORES_NEEDED, ExistingCluster, server_threads
+from wizard.engine.existing.cluster import (
+    CORES_NEEDED,
+    ComputeCapacity,
+    ComputeResource,
+    ExistingCluster,
+    server_threads,
+)
 from wizard.engine.existing.drives import PLACEHOLDER_DRIVES, existing_ceph_capacity
 from wizard.engine.topologies.spec import StorageKind
 from wizard.model.existing import Resource, ResourceRunway
@@ -74,23 +80,24 @@ def resource_runways(cluster: ExistingCluster, key: str, ledger: Ledger) -> Iter
         for capacity in [_record_node_capacity(cluster, server, n, key, ledger)] * server.count
     ]
     usable_bytes = _record_usable_bytes(cluster, key, ledger)
-    resources: tuple[tuple[Resource, str], ...] = (("cores", "cores"), ("memory", "bytes"))
-    for failures, (_, memory) in cluster.required_capacity.items():
+    resources: tuple[tuple[ComputeResource, str], ...] = (("cores", "cores"), ("memory", "bytes"))
+    for failures, required in cluster.required_capacity.items():
         vcpus = future_demand.surviving_vcpus if failures else future_demand.weighted_vcpus
         inputs = {"vcpus": (vcpus, "vcpus"), "ratio": (future_demand.vcpus_per_core, "vcpus/core")}
         title = Text("{figure}: required", figure=_resource_title("cores", failures))
-        needed = ledger.record_figure(f"{key}.cores_{failures}_needed", title, CORES_NEEDED, "cores", inputs), memory
+        cores = ledger.record_figure(f"{key}.cores_{failures}_needed", title, CORES_NEEDED, "cores", inputs)
+        needed, needed_today = required._replace(cores=cores), today.required_capacity[failures]
         runways = []
-        for index, (resource, unit) in enumerate(resources):
+        for resource, unit in resources:
             surviving = {
-                "nodes": (cluster.surviving_amounts([capacity[index] for capacity in capacities], failures), unit)
+                "nodes": (cluster.surviving_amounts([node.amount(resource) for node in capacities], failures), unit)
             }
             available = ledger.record_figure(
                 f"{key}.{resource}_{failures}", _resource_title(resource, failures), "sum(nodes)", unit, surviving
             )
             runways.append(
                 ResourceRunway(
-                    resource, failures, today.required_capacity[failures][index], needed[index], available, None, None
+                    resource, failures, needed_today.amount(resource), needed.amount(resource), available, None, None
                 )
             )
         if usable_bytes is not None:
@@ -137,7 +144,7 @@ def _with_end_date(runway: ResourceRunway, key: str, context: Context, ledger: L
 
 def _record_node_capacity(
     cluster: ExistingCluster, server: Server, number: int, key: str, ledger: Ledger
-) -> tuple[int, int]:
+) -> ComputeCapacity:
     def title(figure: Text) -> Text:
         return Text("Server {name}: {figure}", name=server.name or str(number), figure=figure)
 
@@ -154,7 +161,7 @@ def _record_node_capacity(
         "memory": (server.memory, "bytes"),
         "reserved": ledger.record_amount(f"{key}.host_bytes", title(Text("Memory for the host")), host_memory, "bytes"),
     }
-    return (
+    return ComputeCapacity(
         ledger.record_figure(
             f"{key}.cores",
             title(_RESOURCE_LABELS["cores"]),
@@ -186,7 +193,7 @@ def _record_usable_bytes(cluster: ExistingCluster, key: str, ledger: Ledger) -> 
             )
             inputs[medium] = (recorded[f"{key}.{medium}.storage.usable"], "bytes")
     future_demand, formula = cluster.context.demand, "flash + disk"
-    if future_demand.flash is not None and future_demand.flash.disk_bytes and cluster.pool_capacities[1]:
+    if future_demand.flash is not None and future_demand.flash.disk_bytes and cluster.pool_capacities.disk_bytes:
         formula = "min(flash + disk, floor(flash * all_data / on_flash))"
         inputs |= {
             "all_data": (future_demand.disk_bytes, "bytes"),

@@ -202,7 +202,7 @@ class ExtensionSearch:
         self, start: ExtensionPlan, limit: int, chassis_cents: int, *, upgrade_existing: bool
     ) -> ExtensionPlan | None:
         if start.cluster.shape.storage is StorageKind.CEPH and not all(
-            start.cluster.node_capacity(server)[0] for server in start.kept_servers
+            start.cluster.node_capacity(server).cores for server in start.kept_servers
         ):
             return None  # no upgrade adds cores to a server
         best = None

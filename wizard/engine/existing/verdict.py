@@ -179,9 +179,14 @@ def _best_unextended_cluster(search: ExtensionSearch, extended: Topology | None)
         (-1 if cluster.needs_rebuild else runway_months(cluster), cluster)
         for cluster in [cluster for cluster in clusters if cluster.is_sufficient][:1] or clusters
     ]
+
+    def rank(runway: tuple[int, ExistingCluster]) -> tuple[int, bool, int]:
+        months, cluster = runway
+        return months, cluster.shape.topology is extended, -cluster.total_shortfall.usable_bytes
+
     return max(
         ((INFEASIBLE_CENTS if months is None else months, cluster) for months, cluster in runways),
-        key=lambda pair: (pair[0], pair[1].shape.topology is extended, -pair[1].total_shortfall.usable_bytes),
+        key=rank,
         default=(-1, None),
     )
 

@@ -5,11 +5,12 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from fractions import Fraction
+from typing import NamedTuple
 
 from wizard.engine.bill import BillItem
 from wizard.engine.existing.plan import ExtensionPlan
 from wizard.engine.topologies.spec import Fabric, NetworkNeed
-from wizard.model.catalogue import Adapter, Catalogue
+from wizard.model.catalogue import Adapter, Cable, Catalogue
 from wizard.model.names import NETWORK_LABELS, join_labels
 from wizard.model.project import ServerPorts
 from wizard.model.text import Text
@@ -45,23 +46,39 @@ def _match_existing_speed(need: NetworkNeed, plan: ExtensionPlan) -> NetworkNeed
     return replace(need, gbps=max(min_gbps, min(need.gbps, *top_speeds)))
 
 
-def _cheapest_cards(
-    need: NetworkNeed, links: int, network_names: Text, catalogue: Catalogue
-) -> tuple[BillItem, BillItem, ServerPorts] | None:
+class _CardOption(NamedTuple):
+    """A card model, how many one node needs, and a matching cable."""
+
+    card: Adapter
+    quantity: int
+    cable: Cable
+
+
+class _CardSelection(NamedTuple):
+    """The cards and cables for one node, and the ports they add."""
+
+    cards: BillItem
+    cables: BillItem
+    ports: ServerPorts
+
+
+def _cheapest_cards(need: NetworkNeed, links: int, network_names: Text, catalogue: Catalogue) -> _CardSelection | None:
     """Return the cheapest cards for ``links`` ports of one node, their cables, and the ports they add."""
     options = (
-        (card, -(-links // card.ports.count), cable)
+        _CardOption(card, -(-links // card.ports.count), cable)
         for card in catalogue.adapters
         if "pcie" in card.slots and card.ports.medium == need.medium and card.ports.gbps >= need.gbps
         if need.connector in (None, card.ports.connector)
         for cable in catalogue.cables
         if cable.connector == card.ports.connector and cable.gbps >= card.ports.gbps
     )
-    best = min(options, key=lambda option: option[0].cents * option[1] + option[2].cents * links, default=None)
+    best = min(
+        options, key=lambda option: option.card.cents * option.quantity + option.cable.cents * links, default=None
+    )
     if best is None:
         return None
     card, card_count, cable = best
-    return (
+    return _CardSelection(
         BillItem("nodes", card, card_count, Text("Ports for: {networks}", networks=network_names)),
         BillItem("network", cable, links, Text("Cables for: {networks}", networks=network_names)),
         ServerPorts(count=card_count * card.ports.count, gbps=Fraction(card.ports.gbps)),
@@ -73,7 +90,7 @@ def _add_ports_to_kept(plan: ExtensionPlan, need: NetworkNeed) -> ExtensionPlan 
     for index, server in enumerate(plan.kept_servers):
         if links := need.links if cluster.shape.array is not None else cluster.missing_ports(server):
             selection = _cheapest_cards(need, links, NETWORK_LABELS[need.name], cluster.context.catalogue)
-            if selection is None or selection[0].quantity > plan.free_slots(index, "free_pcie_slots"):
+            if selection is None or selection.cards.quantity > plan.free_slots(index, "free_pcie_slots"):
                 return None
             cards, cables, ports = selection
             all_ports = (*server.ports, ports) if server.ports and need.medium == "ethernet" else server.ports

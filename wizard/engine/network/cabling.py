@@ -206,11 +206,13 @@ def _suitable_port_classes(need: NetworkNeed, existing_gbps: int, catalogue: Cat
         if ports.medium != need.medium or ports.gbps < need.gbps or need.connector not in (None, ports.connector):
             continue
         if _is_port_compatible(need, ports.connector, existing_gbps, catalogue, ports.gbps):
-            port_types.add((ports.gbps, ports.connector))
-    by_speed = sorted(port_types, key=lambda port_type: (port_type[0], get_args(Connector).index(port_type[1])))
+            port_types.add(PortClass(ports.gbps, ports.connector))
+    by_speed = sorted(
+        port_types, key=lambda port_type: (port_type.gbps, get_args(Connector).index(port_type.connector))
+    )
     # At most twice the required speed can pay off, by sharing a card or a switch with another network.
-    speeds = sorted({gbps for gbps, _ in by_speed})[:2]
-    return [PortClass(gbps, connector) for gbps, connector in by_speed if gbps in speeds]
+    speeds = sorted({port_type.gbps for port_type in by_speed})[:2]
+    return [port_type for port_type in by_speed if port_type.gbps in speeds]
 
 
 def _is_port_compatible(need: NetworkNeed, connector: str, existing_gbps: int, catalogue: Catalogue, gbps: int) -> bool:

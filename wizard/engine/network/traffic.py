@@ -69,14 +69,13 @@ _TRANSFER_TIME_UNITS = {"gb": (GB, ""), "bits": (BITS_PER_BYTE, ""), "minute": (
 
 
 def _evacuation_figures(candidate: Candidate, context: Context, ledger: Ledger) -> dict[str, Any]:
-    need, gbps = max(
-        (
-            (need, kind.gbps)
-            for need, kind in candidate.network.ports
-            if need.medium == "ethernet" and _allows_migration(need)
-        ),
-        key=lambda port: (port[1], port[0].name == _REPLICATION_NETWORK),
-    )
+    speeds = {
+        need: kind.gbps
+        for need, kind in candidate.network.ports
+        if need.medium == "ethernet" and _allows_migration(need)
+    }
+    need = max(speeds, key=lambda network: (speeds[network], network.name == _REPLICATION_NETWORK))
+    gbps = speeds[need]
     migrated_memory = total_guest_memory(
         guest for guest in context.demand.classes if guest.migratable and not guest.container
     )

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
+from typing import NamedTuple
 
 from wizard.engine.topologies.spec import Shape, StorageKind
 from wizard.model.catalogue import BootDevice, Catalogue, Controller, Drive
@@ -30,14 +31,26 @@ def cheapest_controller(
     return min((card for card in fitting if card.drives >= ports), key=lambda card: (card.cents, card.id), default=None)
 
 
-def choose_boot_device(shape: Shape, catalogue: Catalogue) -> tuple[BootDevice, int] | None:
+class BootMirror(NamedTuple):
+    """A boot device and how many of it make a mirror."""
+
+    device: BootDevice
+    quantity: int
+
+    @property
+    def cents(self) -> int:
+        """The price of the mirror [cents]."""
+        return self.device.cents * self.quantity
+
+
+def choose_boot_device(shape: Shape, catalogue: Catalogue) -> BootMirror | None:
     """Return the boot device and its quantity: a dedicated mirror, or None for a single-disk node."""
     if shape.storage is StorageKind.SINGLE:
         return None
     return cheapest_boot_mirror(catalogue)
 
 
-def cheapest_boot_mirror(catalogue: Catalogue) -> tuple[BootDevice, int]:
+def cheapest_boot_mirror(catalogue: Catalogue) -> BootMirror:
     """Return the cheapest mirrored boot device: two single drives, or one unit that is a mirror itself."""
-    options = [(device, 1 if device.mirrored else 2) for device in catalogue.boot_devices]
-    return min(options, key=lambda option: (option[0].cents * option[1], option[0].id))
+    options = [BootMirror(device, 1 if device.mirrored else 2) for device in catalogue.boot_devices]
+    return min(options, key=lambda option: (option.cents, option.device.id))

@@ -22,7 +22,7 @@ def min_storage_cents(shape: Shape, context: Context) -> int:
     drive, plus the boot drives.
     """
     boot = choose_boot_device(shape, context.catalogue)
-    boot_cents = 0 if boot is None else shape.nodes * boot[1] * boot[0].cents
+    boot_cents = 0 if boot is None else shape.nodes * boot.cents
     if shape.storage is StorageKind.EXTERNAL:
         return boot_cents
     per_byte, per_drive = _min_drive_prices(context.catalogue.drives, allow_hdd=context.demand.disk is not None)

@@ -7,6 +7,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from fractions import Fraction
 from itertools import product
+from typing import NamedTuple
 
 from wizard.checkpoint import with_checkpoints
 from wizard.engine.capacity import ceph, lvm
@@ -14,7 +15,7 @@ from wizard.engine.compute.cores import GUEST_CORES_FORMULA, reserved_threads
 from wizard.engine.compute.memory import GUEST_MEMORY_FORMULA, HostMemoryReserve, host_memory_reserve
 from wizard.engine.demand.context import Context
 from wizard.engine.demand.horizon import StorageDemand
-from wizard.engine.storage.bays import cheapest_controller, choose_boot_device, needs_controller
+from wizard.engine.storage.bays import BootMirror, cheapest_controller, choose_boot_device, needs_controller
 from wizard.engine.storage.iops import raid_effective_writers
 from wizard.engine.storage.pools import BayKind, DrivePool, PoolRequest, StorageMedium, smallest_pools
 from wizard.engine.topologies.spec import Shape, StorageKind
@@ -23,6 +24,14 @@ from wizard.model.rulebook import Rulebook
 from wizard.model.units import MB, ceil_exact, floor_exact
 
 NVME_LANES_RULE = "network.lanes_per_nvme"
+
+
+class DriveTotals(NamedTuple):
+    """A node's guest drive count, their raw size and the size of its ZFS pools."""
+
+    drives: int
+    raw_bytes: int
+    zfs_bytes: int
 
 
 @dataclass(frozen=True, slots=True)
@@ -66,8 +75,8 @@ class StorageOption:
         return sum(pool.usable_bytes for pool in self.pools)
 
     @property
-    def drive_totals(self) -> tuple[int, int, int]:
-        """The totals that determine the host's memory reserve; see :func:`sum_pool_drives`."""
+    def drive_totals(self) -> DriveTotals:
+        """The totals that determine the host's memory reserve."""
         return sum_pool_drives(self.pools)
 
     def guest_cores(self, cpu: Cpu, sockets: int) -> int:
@@ -83,10 +92,10 @@ class StorageOption:
         return int(GUEST_MEMORY_FORMULA(memory=memory, reserved=self.reserve.bytes_for(memory)))
 
 
-def sum_pool_drives(node_pools: Sequence[DrivePool]) -> tuple[int, int, int]:
-    """Return a node's guest drive count, their raw size and the size of its ZFS pools [bytes]."""
+def sum_pool_drives(node_pools: Sequence[DrivePool]) -> DriveTotals:
+    """Return the totals of a node's pools."""
     raw = sum(pool.drives * pool.drive.bytes for pool in node_pools)
-    return sum(pool.drives for pool in node_pools), raw, sum(pool.zfs_bytes for pool in node_pools)
+    return DriveTotals(sum(pool.drives for pool in node_pools), raw, sum(pool.zfs_bytes for pool in node_pools))
 
 
 def required_storage_bytes(shape: Shape, context: Context) -> int:
@@ -158,7 +167,7 @@ def find_storage_options(
     boot = choose_boot_device(shape, context.catalogue)
     if shape.storage is StorageKind.EXTERNAL:
         return [build_storage_option(shape, context, (), None, boot)]
-    budget = sys.maxsize if max_cents is None or boot is None else max_cents - boot[0].cents * boot[1]
+    budget = sys.maxsize if max_cents is None or boot is None else max_cents - boot.cents
     max_ports = (
         0 if shape.storage is StorageKind.RAID else max(platform.sata_ports for platform in context.catalogue.platforms)
     )
@@ -232,7 +241,7 @@ def build_storage_option(
     context: Context,
     node_pools: tuple[DrivePool, ...],
     controller: Controller | None,
-    boot: tuple[BootDevice, int] | None,
+    boot: BootMirror | None,
 ) -> StorageOption:
     """Build a node's storage option from its pools, controller and boot device."""
     bays: dict[BayKind, int] = {}
@@ -242,7 +251,7 @@ def build_storage_option(
     nvme = sum(number for (_, interface), number in bays.items() if interface == "nvme")
     lanes = (0 if controller is None else controller.lanes) + nvme * context.rules.whole(NVME_LANES_RULE)
     price = sum(pool.cents for pool in node_pools)
-    price += (0 if controller is None else controller.cents) + (0 if boot is None else boot[0].cents * boot[1])
+    price += (0 if controller is None else controller.cents) + (0 if boot is None else boot.cents)
     return StorageOption(
         pools=node_pools,
         bays=bays,
@@ -251,8 +260,8 @@ def build_storage_option(
             context.rules
         ),
         controller=controller,
-        boot=None if boot is None else boot[0],
-        boot_count=0 if boot is None else boot[1],
+        boot=None if boot is None else boot.device,
+        boot_count=0 if boot is None else boot.quantity,
         lanes=lanes,
         cents=price,
         nvme_drives=sum(pool.drives for pool in node_pools if pool.drive.kind == "nvme"),

@@ -239,7 +239,9 @@ def _zfs_pools(request: PoolRequest, drive: Drive) -> Iterator[DrivePool]:
 
 
 def _zfs_capacity(layout: str, width: int, drive: Drive, rules: Rulebook, groups: int) -> int:
-    return zfs.zfs_pool_sizes(layout, width, groups, drive.bytes, rules.whole("zfs.volblocksize_kib"), rules)[-1]
+    return zfs.zfs_pool_sizes(
+        layout, width, groups, drive.bytes, rules.whole("zfs.volblocksize_kib"), rules
+    ).usable_bytes
 
 
 def _vdev_layouts(request: PoolRequest, drive: Drive) -> Iterator[tuple[str, int]]:
