@@ -37,6 +37,7 @@ from wizard.flow.offer.remarks import (
 from wizard.flow.offer.remedy_options import check_remedy_options
 from wizard.flow.offer.revision_labels import is_last_sent_offer, offer_revision_letter
 from wizard.flow.offer.sums import (
+    NetSums,
     build_bill_groups,
     build_vat_lines,
     calculate_costing,
@@ -173,11 +174,12 @@ def made_by(offer: Offer, usual: Particulars) -> Offer:
 
 def offered_total(project: Project, on: date, design: Design | Extension) -> Decimal:
     """Return the net total of a design's offer over its term, with custom positions and after all discounts."""
-    pricing = PricingContext(project.offer, _country_and_vat(project, require_rate=False)[1], on)
+    _, vat_percent = _country_and_vat(project, require_rate=False)
+    pricing = PricingContext(project.offer, vat_percent, on)
     lines = [priced.line for priced in price_lines(project, design.bill, pricing)]
     sums = sums_by_rate(build_bill_groups(lines, project.offer))
     sums = subtract_discounts(sums, calculate_discounts(sums, project.offer.discount_percent))
-    return sum((once + design.price.years * year for once, year in sums.values()), ZERO)
+    return sum(sums.values(), NetSums()).total(design.price.years)
 
 
 def vat_countries() -> tuple[str, ...]:
@@ -258,8 +260,8 @@ def _with_totals(offer: Offer, lines: Sequence[PricedLine], country: str, pricin
     sums = sums_by_rate(groups)
     discounts = calculate_discounts(sums, pricing.terms.discount_percent)
     sums = subtract_discounts(sums, discounts)
-    once = sum((pair[0] for pair in sums.values()), ZERO)
-    year = sum((pair[1] for pair in sums.values()), ZERO)
+    net = sum(sums.values(), NetSums())
+    once, yearly = to_cents(net.once), to_cents(net.yearly)
     vat_by_rate = build_vat_lines(sums, offer.years, country)
     default_vat = ZERO if pricing.terms.reverse_charge else _default_vat_rate(pricing)
     options = calculator.all_options_difference()
@@ -267,15 +269,15 @@ def _with_totals(offer: Offer, lines: Sequence[PricedLine], country: str, pricin
     return replace(
         offer,
         groups=groups,
-        once_net=to_cents(once),
-        per_year_net=to_cents(year),
-        total_net=to_cents(once + offer.years * year),
+        once_net=once,
+        per_year_net=yearly,
+        total_net=to_cents(net.total(offer.years)),
         vat=total_vat(vat_by_rate, country, default_vat),
         vat_lines=vat_by_rate,
-        as_sized=(to_cents(once), to_cents(year)) == (offer.sized.price.once_net, offer.sized.price.per_year_net),
+        as_sized=(once, yearly) == (offer.sized.price.once_net, offer.sized.price.per_year_net),
         discounts=discounts,
-        optional_once_net=options[0],
-        optional_per_year_net=options[1],
+        optional_once_net=options.once,
+        optional_per_year_net=options.yearly,
         stale=any(line.price_stale for line in priced),
         estimated=any(line.price_estimated for line in priced),
     )

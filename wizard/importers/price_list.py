@@ -287,7 +287,12 @@ def _drop_header_and_total_rows(table: RawTable) -> RawTable:
     """Drop repeated header rows and total rows, which hold no prices."""
     header = [normalise_heading(text) for text in table.header]
     return replace(
-        table, rows=tuple(row for row in table.rows if not (is_total_row(row[1]) or repeats_header(row[1], header)))
+        table,
+        rows=tuple(
+            (number, cells)
+            for number, cells in table.rows
+            if not (is_total_row(cells) or repeats_header(cells, header))
+        ),
     )
 
 

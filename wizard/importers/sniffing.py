@@ -67,7 +67,7 @@ def _xls_kind(strings: Sequence[str]) -> DroppedFileKind:
 
 def _document_kind(name: str, head: bytes) -> DroppedFileKind:
     text = csvtext.decode_text(head)
-    if _PROJECT_MARKER not in text and detect_format(ImportSource(name, {}, (), "", text))[1]:
+    if _PROJECT_MARKER not in text and detect_format(ImportSource(name, {}, (), "", text)).match:
         return "inventory"
     return "project" if text.lstrip("\ufeff \r\n\t").startswith("{") else "unreadable"
 
@@ -81,7 +81,7 @@ def _csv_kind(name: str, head: bytes) -> DroppedFileKind:
 
 def _table_kind(source: ImportSource) -> DroppedFileKind:
     """Classify tables; a list with prices is a price list unless an inventory format matches for certain."""
-    match = detect_format(source)[1]
+    match = detect_format(source).match
     if match is FormatMatch.YES:
         return "inventory"
     rows = (
@@ -93,7 +93,9 @@ def _table_kind(source: ImportSource) -> DroppedFileKind:
         return "prices"
     if match:
         return "inventory"
-    has_requirements = any(split_header(table, {})[1].is_answerable for table in source.tables.values())
+    has_requirements = any(
+        header.is_answerable for _, header in (split_header(table, {}) for table in source.tables.values())
+    )
     return "requirements" if has_requirements else "unreadable"
 
 

@@ -12,6 +12,7 @@ import re
 import zipfile
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
+from typing import NamedTuple
 from xml.sax.saxutils import escape
 
 from wizard.documents.buyers.book import WORKBOOK_PART, defined_names, sheet_parts, visit_tags, with_full_recalculation
@@ -26,12 +27,18 @@ from wizard.documents.buyers.sheet import (
 )
 from wizard.model.text import Text
 
-ByteEdit = tuple[int, int, bytes]
-"""A start offset, an end offset and the replacement."""
 CellTexts = Mapping[tuple[int, int], str]
 """Texts by row (from 1) and column (from 0)."""
 CONTROL_CHARACTERS = re.compile("[\x00-\x08\x0b\x0c\x0e-\x1f\ufffe\uffff\ud800-\udfff]")
 _MAX_SHEET_BYTES = 200 * 2**20
+
+
+class ByteEdit(NamedTuple):
+    """A replacement for the bytes between two offsets."""
+
+    start: int
+    end: int
+    replacement: bytes
 
 
 @dataclass
@@ -97,11 +104,11 @@ def _read_sheet(package: zipfile.ZipFile, part: str) -> BuyerSheet:
 def _clear_cached_values(sheet: BuyerSheet, positions: Iterable[tuple[int, int]]) -> list[ByteEdit]:
     """Return the edits that remove the cached results of the given formula cells."""
     values = (sheet.rows[row].cells[column].value_span for row, column in positions)
-    return [(*value, b"") for value in values if value is not None]
+    return [ByteEdit(*value, b"") for value in values if value is not None]
 
 
 def _apply_edits(content: bytes, edits: Sequence[ByteEdit]) -> bytes:
-    for start, end, replacement in sorted(edits, key=lambda edit: (edit[0], edit[1]), reverse=True):
+    for start, end, replacement in sorted(edits, key=lambda edit: (edit.start, edit.end), reverse=True):
         content = content[:start] + replacement + content[end:]
     return content
 
@@ -160,7 +167,7 @@ def _plan_cell_edits(sheet: BuyerSheet, cells: CellTexts, locked: Sequence[bool]
             continue
         xml = _cell_xml(name, style, text)
         if existing is not None:
-            edits.append((existing.start, existing.end, xml))
+            edits.append(ByteEdit(existing.start, existing.end, xml))
         else:
             added.setdefault(row, []).append((column, xml))
         filled.cells.append((row, column))
@@ -207,16 +214,16 @@ def _insertion_edits(sheet: BuyerSheet, added: Mapping[int, list[tuple[int, byte
                 (later_row.start for number, later_row in sheet.rows.items() if number > row), default=sheet.data_end
             )
             xml = b"".join(xml for _, xml in cells)
-            edits.append((after, after, b'<row r="%d">%s</row>' % (row, xml)))
+            edits.append(ByteEdit(after, after, b'<row r="%d">%s</row>' % (row, xml)))
         elif existing.content_start < 0:
             head = sheet.content[existing.start : existing.end].removesuffix(b"/>")
             xml = b"".join(xml for _, xml in cells)
-            edits.append((existing.start, existing.end, head + b">" + xml + b"</row>"))
+            edits.append(ByteEdit(existing.start, existing.end, head + b">" + xml + b"</row>"))
         else:
             for column, xml in cells:
                 later = [cell.start for other_column, cell in existing.cells.items() if other_column > column]
                 offset = min(later, default=existing.end)
-                edits.append((offset, offset, xml))
+                edits.append(ByteEdit(offset, offset, xml))
     return edits
 
 

@@ -50,7 +50,8 @@ class _CellRange:
         )
 
     def contains(self, position: CellPosition) -> bool:
-        return self.top <= position[0] <= self.bottom and self.left <= position[1] <= self.right
+        row, column = position
+        return self.top <= row <= self.bottom and self.left <= column <= self.right
 
 
 @dataclass(frozen=True, slots=True)

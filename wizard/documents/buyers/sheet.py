@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from dataclasses import dataclass, field
+from typing import NamedTuple
 from xml.parsers import expat
 
 from wizard.model.faults import FileFault
@@ -73,6 +74,14 @@ class SheetRow:
     cells: dict[int, SheetCell] = field(default_factory=dict)
 
 
+class ColumnStyle(NamedTuple):
+    """The style of a range of columns (from 0)."""
+
+    first: int
+    last: int
+    style: str
+
+
 class BuyerSheet:
     """An index of the byte offsets of the rows and cells in a sheet's XML."""
 
@@ -83,11 +92,12 @@ class BuyerSheet:
         self.merged_ranges: list[str] = []
         self.dropdown_lists: list[tuple[str, str]] = []
         """The list-validated ranges with their formulas."""
-        self.column_styles: list[tuple[int, int, str]] = []
+        self.column_styles: list[ColumnStyle] = []
         self.data_end = -1
         self.formula_count = 0
         self._row: SheetRow | None = None
-        self._cell: tuple[int, SheetCell] | None = None
+        self._cell: SheetCell | None = None
+        self._column = 0
         self._text_chunks: list[str] | None = None
         self._parser = expat.ParserCreate()
         self._parser.StartElementHandler = self._on_start
@@ -122,22 +132,24 @@ class BuyerSheet:
             self._row = self.rows[number] = SheetRow(number, offset, -1 if closed else end, end)
         elif name == "c" and self._row is not None:
             match = CELL_REFERENCE.fullmatch(attributes.get("r", ""))
-            column = column_number(match[1]) if match else max(self._row.cells, default=-1) + 1
-            self._cell = (column, SheetCell(offset, self._tag_end(), attributes.get("s")))
+            self._column = column_number(match[1]) if match else max(self._row.cells, default=-1) + 1
+            self._cell = SheetCell(offset, self._tag_end(), attributes.get("s"))
         elif name == "f":
             self.formula_count += 1
             if self._cell is not None:
                 array = attributes.get("ref", "") if attributes.get("t") in ("array", "dataTable") else ""
-                self._cell[1].formula = CellFormula("", attributes.get("si"), array)
+                self._cell.formula = CellFormula("", attributes.get("si"), array)
                 self._text_chunks = []
         elif name == "v" and self._cell is not None:
-            self._cell[1].value_span = (offset, offset)
+            self._cell.value_span = (offset, offset)
         elif name == "sheetProtection":
             self.protected = attributes.get("sheet", "0") in ("1", "true")
         elif name == "mergeCell":
             self.merged_ranges.append(attributes.get("ref", ""))
         elif name == "col" and "style" in attributes:
-            self.column_styles.append((int(attributes["min"]) - 1, int(attributes["max"]) - 1, attributes["style"]))
+            self.column_styles.append(
+                ColumnStyle(int(attributes["min"]) - 1, int(attributes["max"]) - 1, attributes["style"])
+            )
         elif name == "dataValidation" and attributes.get("type") == "list":
             self._validation_range, self._text_chunks = attributes.get("sqref", ""), None
         elif name == "formula1" and self._validation_range:
@@ -151,22 +163,22 @@ class BuyerSheet:
         name = name.rpartition(":")[2]
         offset = self._parser.CurrentByteIndex
         if name == "c" and self._cell is not None and self._row is not None:
-            column, cell = self._cell
+            cell = self._cell
             closed = self.content[cell.end - 2 : cell.end] == b"/>"
             cell.end = cell.end if closed else offset + len(self._closing_tag(offset))
-            self._row.cells[column] = cell
+            self._row.cells[self._column] = cell
             self._cell = None
         elif name == "row" and self._row is not None:
             if self._row.content_start >= 0:
                 self._row.end = offset
             self._row = None
-        elif name == "f" and self._cell is not None and self._cell[1].formula is not None:
-            self._cell[1].formula.text = "".join(self._text_chunks or ())
+        elif name == "f" and self._cell is not None and self._cell.formula is not None:
+            self._cell.formula.text = "".join(self._text_chunks or ())
             self._text_chunks = None
-        elif name == "v" and self._cell is not None and self._cell[1].value_span is not None:
-            start = self._cell[1].value_span[0]
+        elif name == "v" and self._cell is not None and self._cell.value_span is not None:
+            start, _ = self._cell.value_span
             closed = offset == start
-            self._cell[1].value_span = (
+            self._cell.value_span = (
                 start,
                 self._empty_element_end(start) if closed else offset + len(self._closing_tag(offset)),
             )

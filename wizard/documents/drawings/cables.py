@@ -4,8 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field
+from typing import NamedTuple
 
 from wizard.documents.drawings.lines import (
+    LegendEntry,
     distribute_width,
     draw_legend,
     min_wrapped_width,
@@ -29,17 +31,26 @@ _MARGIN, _MAX_PORT_SPACING = 4.0, 16.0
 _MACHINE_PREFIXES = ("node", "backup", "tie-breaker", "qdevice")
 
 
+class _PortKey(NamedTuple):
+    """A port of a device, in drawing order; the network tells unnumbered ports apart."""
+
+    path: int
+    card: int
+    port: int
+    network: str
+
+
 @dataclass
 class _DeviceBox:
     """A device's box with the ports that its cables use."""
 
     name: str
     in_top_row: bool
-    ports: list[tuple[int, int, int, str]] = field(default_factory=list)
+    ports: list[_PortKey] = field(default_factory=list)
     x: float = 0.0
     width: float = 0.0
 
-    def port_x(self, port: tuple[int, int, int, str]) -> float:
+    def port_x(self, port: _PortKey) -> float:
         step = self.width / (len(self.ports) + 1)
         return self.x + step * (self.ports.index(port) + 1)
 
@@ -66,17 +77,20 @@ def cable_scene(
         points = tuple(
             (device.port_x(port), _BOX_HEIGHT if device.in_top_row else _BOX_HEIGHT + depth) for device, port in ends
         )
-        if points[0][1] == points[1][1]:  # Same row: draw a bracket, each at a different height.
+        (start_x, start_y), (end_x, end_y) = points
+        if start_y == end_y:  # Same row: draw a bracket, each at a different height.
             bracket_count += 1
             reach = 8 + 4 * (bracket_count % _BRACKET_LEVELS)
-            y = points[0][1] + (reach if devices[run.start.device].in_top_row else -reach)
-            points = (points[0], (points[0][0], y), (points[1][0], y), points[1])
+            y = start_y + (reach if devices[run.start.device].in_top_row else -reach)
+            points = ((start_x, start_y), (start_x, y), (end_x, y), (end_x, end_y))
         role, dash = line_styles[run.network]
         lines.append(Line(points, role, 0.8, dash))
     boxes: list[Shape] = []
     for device in devices.values():
         boxes += _draw_box(device, 0.5 if device.in_top_row else _BOX_HEIGHT + depth, measure)
-    entries = [(*line_styles[network], formatter.label_for(NETWORK_LABELS, network)) for network in line_styles]
+    entries = [
+        LegendEntry(*line_styles[network], formatter.label_for(NETWORK_LABELS, network)) for network in line_styles
+    ]
     legend, bottom = draw_legend(entries, width, 2 * _BOX_HEIGHT + depth + 16, measure)
     return Scene(width, bottom, (*lines, *boxes, *legend))
 
@@ -97,8 +111,8 @@ def _collect_devices(runs: Sequence[CableRun], label_of: Callable[[str], str]) -
     return devices
 
 
-def _port_key(end: PortEnd, network: str) -> tuple[int, int, int, str]:
-    return (end.path or 0, end.card or 0, end.port or 0, "" if end.port else network)
+def _port_key(end: PortEnd, network: str) -> _PortKey:
+    return _PortKey(end.path or 0, end.card or 0, end.port or 0, "" if end.port else network)
 
 
 def _lay_out_row(devices: Sequence[_DeviceBox], width: float, measure: TextMeasurer) -> None:

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from typing import NamedTuple
+
 from wizard.documents.drawings.scene import ColourRole, Label, Line, Rect, Scene, Shape, TextMeasurer, elide_text
 from wizard.documents.formatting import Formatter
 from wizard.model.assessment import Storage
@@ -67,21 +69,32 @@ def _draw_bar(
     return [*shapes, *legend], bottom
 
 
-def capacity_segments(storage: Storage, formatter: Formatter) -> list[tuple[ColourRole, int, str, ColourRole]]:
-    """Return each segment's fill colour, size, name and text colour. The sizes add up to the raw capacity."""
+class CapacitySegment(NamedTuple):
+    """A part of the raw capacity [bytes] as drawn in the bar."""
+
+    fill: ColourRole
+    size: int
+    name: str
+    text_colour: ColourRole
+
+
+def capacity_segments(storage: Storage, formatter: Formatter) -> list[CapacitySegment]:
+    """Return the segments of the bar; their sizes add up to the raw capacity."""
     if not storage.raw_bytes:
-        return [("accent", storage.usable_bytes, formatter.render(Text("usable")), "paper")]
-    parts: list[tuple[ColourRole, int, str, ColourRole]] = [
-        ("accent", storage.usable_bytes, formatter.render(Text("usable")), "paper"),
-        (
+        return [CapacitySegment("accent", storage.usable_bytes, formatter.render(Text("usable")), "paper")]
+    parts = [
+        CapacitySegment("accent", storage.usable_bytes, formatter.render(Text("usable")), "paper"),
+        CapacitySegment(
             "reserve",
             storage.nominal_bytes - storage.usable_bytes,
             formatter.render(Text("reserve for failures and balancing")),
             "ink",
         ),
-        ("copies", storage.raw_bytes - storage.nominal_bytes, formatter.render(Text("replicas and parity")), "ink"),
+        CapacitySegment(
+            "copies", storage.raw_bytes - storage.nominal_bytes, formatter.render(Text("replicas and parity")), "ink"
+        ),
     ]
-    return [part for part in parts if part[1] > 0]
+    return [part for part in parts if part.size > 0]
 
 
 def capacity_alt_text(storage: Storage, formatter: Formatter) -> str:
@@ -97,7 +110,7 @@ def capacity_alt_text(storage: Storage, formatter: Formatter) -> str:
 
 
 def _describe_bar(storage: Storage, formatter: Formatter) -> str:
-    parts = "; ".join(f"{name}: {formatter.size(size)}" for _, size, name, _ in capacity_segments(storage, formatter))
+    parts = "; ".join(f"{part.name}: {formatter.size(part.size)}" for part in capacity_segments(storage, formatter))
     return formatter.render(
         Text(
             "Storage bar, to scale, from left to right: {parts}. A marker shows the capacity required at the end of "
@@ -109,7 +122,7 @@ def _describe_bar(storage: Storage, formatter: Formatter) -> str:
 
 
 def _draw_legend(
-    segments: list[tuple[ColourRole, int, str, ColourRole]],
+    segments: list[CapacitySegment],
     bar_bottom: float,
     width: float,
     formatter: Formatter,

@@ -44,16 +44,16 @@ def growth_scene(
     shapes: list[Shape] = []
     for quarter in range(int(highest * 4) + 1):
         share = Fraction(quarter, 4)
-        y = to_point(0, share)[1]
+        _, y = to_point(0, share)
         full = share == 1
         shapes.append(Line(((left, y), (left + plot_width, y)), "red" if full else "line", 1.1 if full else 0.4))
         percent = formatter.render(Text("{share:percent}", share=share))
         shapes.append(Label(left - 5, y + 2.3, percent, _FONT_SIZE, "red" if full else "quiet", "regular", "end"))
     for year in range(years + 1):
-        x = to_point(year, Fraction(0))[0]
+        x, _ = to_point(year, Fraction(0))
         label = formatter.render(Text("today")) if year == 0 else formatter.render(Text("year {n}", n=year))
         shapes.append(Label(x, top + height + 11, label, _FONT_SIZE, "quiet", "regular", "middle"))
-    x = to_point(horizon, Fraction(0))[0]
+    x, _ = to_point(horizon, Fraction(0))
     shapes.append(Line(((x, top), (x, top + height)), "slate", 0.8, (3, 2)))
     shapes.append(Label(x, top - 4, formatter.render(Text("end of period")), _FONT_SIZE, "slate", "semibold", "middle"))
     shapes += _draw_curves(lines, to_point, left + plot_width + 8, 100, measure)

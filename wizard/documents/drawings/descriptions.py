@@ -65,7 +65,7 @@ def network_legend_label(network: str, wires: Iterable[Wire], formatter: Formatt
             machines: list[DiagramDevice | Wire] = [device for device in wire.ends if device.is_machine]
             for endpoint in machines or [wire]:
                 counts[endpoint, wire.gbps] = counts.get((endpoint, wire.gbps), 0) + wire.count
-    kinds = sorted({(count, gbps) for (_, gbps), count in counts.items()}, key=lambda kind: (kind[1], kind[0]))
+    kinds = [(count, gbps) for gbps, count in sorted({(gbps, count) for (_, gbps), count in counts.items()})]
     speeds = ", ".join(f"{count} × {gbps}" for count, gbps in kinds)
     name = formatter.label_for(NETWORK_LABELS, network)[:MAX_NAME_LENGTH]
     return f"{name}: {speeds} Gbit/s" if speeds else name

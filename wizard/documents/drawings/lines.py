@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence
+from typing import NamedTuple
 
 from wizard.documents.drawings.scene import ColourRole, Label, Line, Rect, Shape, TextMeasurer, Weight, elide_text
 
@@ -52,8 +53,16 @@ def network_styles(networks: Iterable[str]) -> dict[str, LineStyle]:
     return styles
 
 
+class LegendEntry(NamedTuple):
+    """A line style and what it stands for."""
+
+    colour: ColourRole
+    dash: tuple[float, ...]
+    text: str
+
+
 def draw_legend(
-    entries: Sequence[tuple[ColourRole, tuple[float, ...], str]], width: float, y: float, measure: TextMeasurer
+    entries: Sequence[LegendEntry], width: float, y: float, measure: TextMeasurer
 ) -> tuple[list[Shape], float]:
     """Draw the legend in as many rows as needed; return its shapes and bottom edge."""
     shapes: list[Shape] = []

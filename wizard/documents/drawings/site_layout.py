@@ -311,7 +311,7 @@ class SiteLayout:
             start, end = (self._arc_endpoint(device, wire, depths) for device in wire.ends)
             role, dash = self.line_styles[wire.network]
             self.lines.append(Line(_arc_points(start, end, depth), role, 1.1, dash))
-            deepest = max(deepest, max(start[1], end[1]) + 0.75 * depth + 2)
+            deepest = max(deepest, max(edge for _, edge in (start, end)) + 0.75 * depth + 2)
             for x, edge in (start, end):
                 self.foreground += draw_ports(x, edge - PORT_OFFSET, wire.count)
         return deepest
@@ -372,10 +372,11 @@ def _junction_dot(x: float, y: float, role: ColourRole) -> Shape:
 
 def _arc_points(start: tuple[float, float], end: tuple[float, float], depth: float) -> tuple[tuple[float, float], ...]:
     """Return the points of a curve that sags between two points."""
+    (start_x, start_y), (end_x, end_y) = start, end
     points = []
     for step in range(_ARC_SEGMENTS + 1):
         t = step / _ARC_SEGMENTS
         sag = 3 * t * (1 - t) * depth
-        base = start[1] + (end[1] - start[1]) * t
-        points.append((start[0] + (end[0] - start[0]) * t, base + sag))
+        base = start_y + (end_y - start_y) * t
+        points.append((start_x + (end_x - start_x) * t, base + sag))
     return tuple(points)

@@ -11,6 +11,7 @@ from wizard.documents.drawings.lines import (
     LEADING,
     PORT_OFFSET,
     SMALL_FONT_SIZE,
+    LegendEntry,
     LineStyle,
     draw_legend,
     draw_ports,
@@ -111,9 +112,11 @@ def _draw_topology(
         grouped = grouped or sites_merged
     else:
         bottom = _draw_sites(layers, graph, formatter, measure, line_styles, dense=dense)
-    entries = [(*line_styles[network], network_legend_label(network, wires, formatter)) for network in line_styles]
+    entries = [
+        LegendEntry(*line_styles[network], network_legend_label(network, wires, formatter)) for network in line_styles
+    ]
     if layers.has_witness_link:
-        entries.append((*_WITNESS_LINK_STYLE, formatter.render(Text("via existing networks"))))
+        entries.append(LegendEntry(*_WITNESS_LINK_STYLE, formatter.render(Text("via existing networks"))))
     legend, height = draw_legend(entries, width, bottom + 14, measure)
     layers.foreground += legend
     return layers.to_scene(_draw_scale_note(layers, height + RACK_UNIT_HEIGHT, formatter, measure, grouped=grouped))

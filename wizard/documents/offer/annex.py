@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 from dataclasses import replace
+from typing import NamedTuple
 
 from wizard.documents.blocks import (
     Block,
@@ -261,12 +262,20 @@ def _derivation_blocks(calculations: Iterable[Calculation], source: DocumentSour
         )
 
 
-def used_rules(source: DocumentSource) -> list[tuple[str, str, str | None]]:
-    """Return the id, source and URL of each distinct rule that the calculations use."""
+class RuleReference(NamedTuple):
+    """A rule's id, its source as printed, and the source's URL."""
+
+    rule: str
+    origin: str
+    url: str | None
+
+
+def used_rules(source: DocumentSource) -> list[RuleReference]:
+    """Return each distinct rule that the calculations use."""
     ids = dict.fromkeys(rule for calculation in source.calculations for rule in calculation.rules)
     sources = source.offer.assessment.rule_sources
     origins = ((rule, sources.get(rule, "–")) for rule in sorted(ids))
-    return [(rule, source.formatter.rule_source(origin), source_url(origin)) for rule, origin in origins]
+    return [RuleReference(rule, source.formatter.rule_source(origin), source_url(origin)) for rule, origin in origins]
 
 
 def rules_chapter(source: DocumentSource) -> Iterable[Block]:
@@ -274,9 +283,10 @@ def rules_chapter(source: DocumentSource) -> Iterable[Block]:
     render = source.formatter.render
     origins = {finding.rule: finding.source for finding in source.offer.sized.findings}
     finding_rules = [
-        (rule, source.formatter.rule_source(origin), source_url(origin)) for rule, origin in origins.items()
+        RuleReference(rule, source.formatter.rule_source(origin), source_url(origin))
+        for rule, origin in origins.items()
     ]
-    used = sorted({row[0]: row for row in (*finding_rules, *used_rules(source))}.values())
+    used = sorted({row.rule: row for row in (*finding_rules, *used_rules(source))}.values())
     if not used:
         return
     yield Heading(1, render(Text("Rules and their sources")), "rules")

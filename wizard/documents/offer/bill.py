@@ -41,7 +41,9 @@ _BILL_COLUMNS: _Columns = {
     "each": (Text("Unit price"), Column("", "money")),
     "net": (Text("Net"), Column("", "money")),
 }
-_PACKAGE_COLUMNS: _Columns = {name: column for name, column in _BILL_COLUMNS.items() if column[1].kind != "money"}
+_PACKAGE_COLUMNS: _Columns = {
+    name: (title, column) for name, (title, column) in _BILL_COLUMNS.items() if column.kind != "money"
+}
 _OPTION_COLUMNS: _Columns = {**_BILL_COLUMNS, "changes": (Text("Change in total"), Column("", "money"))}
 
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
+from typing import NamedTuple
 
 from wizard.documents.blocks import Block, Column, Fact, FactList, Figure, Heading, Paragraph, Row, Table, truncate_line
 from wizard.documents.drawings.cables import cable_alt_text, cable_scene
@@ -103,10 +104,21 @@ def _runs_with_switch_names(design: Design, source: DocumentSource) -> tuple[Cab
     return tuple(replace(run, start=rename_end(run.start), end=rename_end(run.end)) for run in design.cabling)
 
 
-def cable_cells(run: CableRun, source: DocumentSource) -> tuple[int, str, int, str, str, str]:
-    """Return the number, network, speed, both ends and description of a cable run."""
+class CableCells(NamedTuple):
+    """A cable run as shown in a table."""
+
+    number: int
+    network: str
+    gbps: int
+    start: str
+    end: str
+    description: str
+
+
+def cable_cells(run: CableRun, source: DocumentSource) -> CableCells:
+    """Return the table cells of a cable run."""
     formatter = source.formatter
-    return (
+    return CableCells(
         run.number,
         formatter.label_for(NETWORK_LABELS, run.network),
         run.gbps,

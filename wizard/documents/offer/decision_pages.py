@@ -55,12 +55,13 @@ def decision_pages(source: DocumentSource, title: str, *, has_terms: bool) -> It
 def _price_section(source: DocumentSource) -> Iterator[Block]:
     offer, money, render = source.offer, source.formatter.money, source.formatter.render
     net, vat = (offer.once_net, offer.per_year_net), (_vat_amount(offer, "once"), _vat_amount(offer, "year"))
+    gross = [amount + tax for amount, tax in zip(net, vat, strict=True)]
     rate = Text("VAT") if offer.vat.percent is None else Text("VAT {percent:number} %", percent=offer.vat.percent)
     links = (None, SUMS_ANCHOR, SUMS_ANCHOR)
     rows = (
         Row((render(Text("Excl. VAT")), *map(money, net)), "lead", links=links),
         Row((render(rate), *map(money, vat)), links=links),
-        Row((render(Text("Incl. VAT")), money(net[0] + vat[0]), money(net[1] + vat[1])), "total", links=links),
+        Row((render(Text("Incl. VAT")), *map(money, gross)), "total", links=links),
     )
     columns = (
         Column("", weight=130),

@@ -46,7 +46,7 @@ def scope_lists(source: DocumentSource) -> SideBySideLists:
         (render(Text("Included in the price")), tuple(_included_items(source))),
         (render(Text("Not included")), tuple(map(render, _excluded_items(source)))),
     )
-    return SideBySideLists(tuple(column for column in lists if column[1]))
+    return SideBySideLists(tuple((title, items) for title, items in lists if items))
 
 
 def _included_items(source: DocumentSource) -> Iterator[str]:

@@ -10,6 +10,7 @@ from collections.abc import Callable, Iterable, Iterator, Mapping
 from dataclasses import dataclass, field
 from decimal import Decimal
 from functools import partial
+from typing import NamedTuple
 
 from wizard.documents.drawings.scene import PALETTE
 from wizard.documents.offer.bill import describe_line, group_title, line_kind_label, unit_label
@@ -33,16 +34,27 @@ PROTECTION_OPTIONS = {"format_columns": True, "format_rows": True, "sort": True,
 """Actions allowed on a protected sheet. Protection only prevents accidental overwriting of formulas."""
 
 
-DiscountRange = tuple[int, int, str | None]
-"""First row, last row and the formula for the discount percentage on those rows."""
+class DiscountRange(NamedTuple):
+    """The rows that a discount applies to, and the formula for its percentage."""
+
+    first_row: int
+    last_row: int
+    percent: str | None
+
+
+class GroupSubtotals(NamedTuple):
+    """A group with the cells of its one-off and yearly subtotals."""
+
+    group: BillGroup
+    once: str
+    per_year: str
 
 
 @dataclass(frozen=True)
 class BillReferences:
     """References to the bill's cells for formulas on other sheets, without a leading ``=``."""
 
-    group_totals: tuple[tuple[BillGroup, str, str], ...]
-    """Each group with the cells of its one-off and yearly subtotals."""
+    group_totals: tuple[GroupSubtotals, ...]
     once: str
     per_year: str
     years: str
@@ -145,7 +157,7 @@ def _write_group(sheet: Worksheet, book: WorkbookWriter, group: BillGroup, rows:
         if line.kind == "subtotal" and not line.dropped:
             subtotal_start[line.per] = row + 1
     last = first + len(group.lines) - 1
-    rows.discount_ranges[group.key] = (
+    rows.discount_ranges[group.key] = DiscountRange(
         first,
         last,
         _discount_percent_ref(sheet, book, group.key, last + 1 if group.discounts else None),
@@ -289,7 +301,7 @@ def _write_totals(sheet: Worksheet, book: WorkbookWriter, rows: _RowTracker) -> 
     discount_rows = range(rows.next_row, rows.next_row + len(offer.discounts))
     for discount, row in zip(offer.discounts, discount_rows, strict=True):
         _write_discount(sheet, book, discount, row, (rows.first_row, last, discount_rows.start), rows.rate_names)
-    rows.discount_ranges[""] = (
+    rows.discount_ranges[""] = DiscountRange(
         rows.first_row,
         last,
         _discount_percent_ref(sheet, book, "", rows.next_row if offer.discounts else None),
@@ -410,7 +422,7 @@ def _name_cells(
         column = address.rstrip("0123456789")
         book.file.define_name(defined, f"={name}!${column}${address[len(column) :]}")
     sums = tuple(
-        (group, absolute_ref(row, BillColumn.ONCE), absolute_ref(row, BillColumn.YEAR))
+        GroupSubtotals(group, absolute_ref(row, BillColumn.ONCE), absolute_ref(row, BillColumn.YEAR))
         for group, row in rows.subtotal_rows
     )
     discounts = tuple((discount, row) for discount, row in zip(book.source.offer.discounts, discount_rows, strict=True))

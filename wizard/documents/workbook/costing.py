@@ -98,7 +98,7 @@ def _group_discount_factor(book: WorkbookWriter, line: LineCost, bill_refs: Bill
     group = next(
         bill_group.key for bill_group in book.source.offer.groups if line.position.startswith(f"{bill_group.number}.")
     )
-    percent = bill_refs.discount_ranges[group][2]
+    percent = bill_refs.discount_ranges[group].percent
     return "" if percent is None else f"*(100-{percent})/100"
 
 

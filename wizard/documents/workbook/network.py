@@ -92,11 +92,10 @@ def _write_cabling_sheet(book: WorkbookWriter) -> None:
     sheet = book.add_sheet(Text("Cabling"), (8, 24, 10, 24, 40, 40, 30, 4, 30, 12))
     titles = (Text("No."), Text("Network"), Text("Gbit/s"), Text("Site"), Text("From"), Text("To"), Text("Cable"))
     book.write_header_row(sheet, _HEADER_ROW, [book.render(title) for title in titles], (0, 2))
+    cables = [(site or run.site or "–", cable_cells(run, book.source)) for site, runs in by_site for run in runs]
     rows = [
-        (*cells[:3], site or run.site or "–", *cells[3:])
-        for site, runs in by_site
-        for run in runs
-        for cells in [cable_cells(run, book.source)]
+        (cable.number, cable.network, cable.gbps, site, cable.start, cable.end, cable.description)
+        for site, cable in cables
     ]
     for row, cells in enumerate(rows, start=_HEADER_ROW + 1):
         for column, cell in enumerate(cells):
@@ -108,7 +107,7 @@ def _write_cabling_sheet(book: WorkbookWriter) -> None:
     sheet.autofilter(_HEADER_ROW, 0, last, len(titles) - 1)
     for column, title in ((8, Text("Cable")), (9, Text("Count"))):
         book.write_text(sheet, _HEADER_ROW, column, book.render(title), book.header_format(right=column == 9))
-    kinds = Counter(str(cells[6]) for cells in rows)
+    kinds = Counter(cable.description for _, cable in cables)
     cable_range = f"{cell_ref(_HEADER_ROW + 1, 6, True, True)}:{cell_ref(last, 6, True, True)}"
     for row, (kind, count) in enumerate(kinds.items(), start=_HEADER_ROW + 1):
         book.write_text(sheet, row, 8, kind)

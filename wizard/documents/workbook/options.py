@@ -122,7 +122,7 @@ def _write_change(sheet: Worksheet, book: WorkbookWriter, line: OfferLine, row: 
 
 def _discounted_formula(bill_refs: BillReferences, group: str, column: int, rate: str, amount: str) -> str:
     """Return the formula for an added amount net of the group or offer discount, rounded as on the bill."""
-    percent = bill_refs.discount_ranges[group][2]
+    percent = bill_refs.discount_ranges[group].percent
     if percent is None:
         return amount
     base = bill_refs.sum_at_rate(group, column, rate)

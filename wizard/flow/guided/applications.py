@@ -28,7 +28,8 @@ def application_size(project: Project, app: Application) -> str | None:
         return None
     # Files from before guest GB meant GiB hold decimal sizes; still older files lack the storage requirement.
     for size in APPLICATION_SIZES:
-        decimal = GuestGroup.model_validate({"name": group.name, **app.sizes[size][1]})
+        _, values = app.sizes[size]
+        decimal = GuestGroup.model_validate({"name": group.name, **values})
         presets = (application_group(app, size, group.name), decimal)
         if group in presets or group in [preset.model_copy(update={"storage": None}) for preset in presets]:
             return size
@@ -37,7 +38,7 @@ def application_size(project: Project, app: Application) -> str | None:
 
 def application_group(app: Application, size: str, name: str) -> GuestGroup:
     """Return the guest group for an application, reading GB and TB as binary units."""
-    values = app.sizes[size][1]
+    _, values = app.sizes[size]
     (memory,), (disk,) = (parse_size_input(values[field], binary=True) for field in ("memory", "disk"))
     return GuestGroup.model_validate({"name": name, **values, "memory": memory, "disk": disk})
 

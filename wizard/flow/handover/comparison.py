@@ -123,7 +123,8 @@ def _pair_nodes(nodes: Sequence[_SoldNode], cluster: Cluster) -> list[tuple[_Sol
 def _build_point(subject: Text, sold: Text, command: str, observed: tuple[Text, bool] | None) -> ComparisonPoint:
     if observed is None:
         return ComparisonPoint(subject, sold, Text("shown by: {command}", command=command), "unseen")
-    return ComparisonPoint(subject, sold, observed[0], "agrees" if observed[1] else "differs")
+    found, agrees = observed
+    return ComparisonPoint(subject, sold, found, "agrees" if agrees else "differs")
 
 
 def _plain_text(value: object) -> Text:

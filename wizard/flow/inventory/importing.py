@@ -192,7 +192,7 @@ def merge_existing_servers(existing: Existing, inventory: Inventory, *, append: 
     from wizard.flow.inventory.cluster_guests import first_disk_bytes  # slow to import
     from wizard.importers.inventory.cluster import NAME_SEPARATOR, merge_cluster
 
-    nodes = merge_cluster(Existing(), inventory.cluster)[0].servers
+    nodes = merge_cluster(Existing(), inventory.cluster).existing.servers
     names = {node.name for node in inventory.cluster.nodes}
     hosts, kept = [server for server in inventory.servers if server not in nodes], existing.servers
     if not append and (hosts or names):
@@ -202,7 +202,7 @@ def merge_existing_servers(existing: Existing, inventory: Inventory, *, append: 
         existing = existing.model_copy(update={**dict.fromkeys(server_fields), "ceph_pools": ()})
     servers = (*kept, *(server for server in hosts if server not in kept))
     existing = existing.model_copy(update={"servers": servers})
-    return merge_cluster(existing, inventory.cluster, first_disk_bytes(inventory))[0]
+    return merge_cluster(existing, inventory.cluster, first_disk_bytes(inventory)).existing
 
 
 def _select_guests(inventory: Inventory, basis: DiskBasis, include_powered_off: bool, audit: _AuditLog) -> list[Guest]:
@@ -210,7 +210,7 @@ def _select_guests(inventory: Inventory, basis: DiskBasis, include_powered_off: 
         return list(inventory.guests)
     off = [guest for guest in inventory.guests if guest.power in ("off", "suspended")]
     if off:
-        excluded_bytes = sum(_disk_size(guest, basis)[0] or 0 for guest in off)
+        excluded_bytes = sum(size or 0 for size, _ in (_disk_size(guest, basis) for guest in off))
         audit.add(
             "warning",
             Text(
@@ -232,7 +232,7 @@ def _disk_size(guest: Guest, basis: DiskBasis) -> tuple[int | None, DiskBasis]:
         if value is not None and (value > 0 or name == "disk"):
             candidates.append((value, name))
     # Prefer another figure of the same guest to an implausibly large one.
-    plausible = [candidate for candidate in candidates if candidate[0] <= MAX_PLAUSIBLE_GUEST_BYTES]
+    plausible = [(size, name) for size, name in candidates if size <= MAX_PLAUSIBLE_GUEST_BYTES]
     return next(iter(plausible or candidates), (None, basis))
 
 

@@ -83,7 +83,9 @@ class MachineList:
 
     def _with_answer(self, name: str, answer: str) -> ColumnAnswers:
         others = {
-            key: entry for key, entry in self.column_answers.items() if name in _MULTI_COLUMN_FIELDS or entry[0] != name
+            key: (other, heading)
+            for key, (other, heading) in self.column_answers.items()
+            if name in _MULTI_COLUMN_FIELDS or other != name
         }
         return {**others, _heading_key(answer): (name, answer)}
 
@@ -165,4 +167,4 @@ def _heading_separator() -> str:
 def _heading_key(heading: str) -> str:
     from wizard.importers.columns.headings import split_unit  # slow to import
 
-    return split_unit(heading)[0]
+    return split_unit(heading).stem

@@ -6,6 +6,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
 from decimal import Decimal
 
+from wizard.flow.offer.sums import NetSums
 from wizard.model.commercial import OfferTerms
 from wizard.model.money import ZERO, to_cents
 from wizard.model.offer import OfferLine
@@ -26,7 +27,7 @@ class OptionCalculator:
         }
         self._offer_discount = terms.discount_percent or ZERO
 
-    def all_options_difference(self) -> tuple[Decimal, Decimal]:
+    def all_options_difference(self) -> NetSums:
         """Return the change in the one-off and yearly sums if all options are taken."""
         return self._difference([line for line in self._lines.values() if line.kind == "optional"])
 
@@ -35,10 +36,10 @@ class OptionCalculator:
         base = self._lines.get(line.base or "")
         if line.position not in self._lines or line.kind != ("optional" if base is None else "alternative"):
             return line
-        once, year = self._difference([line], [] if base is None else [base])
-        return replace(line, difference_net=once + years * year)
+        difference = self._difference([line], [] if base is None else [base])
+        return replace(line, difference_net=difference.total(years))
 
-    def _difference(self, taken: Sequence[OfferLine], instead_of: Sequence[OfferLine] = ()) -> tuple[Decimal, Decimal]:
+    def _difference(self, taken: Sequence[OfferLine], instead_of: Sequence[OfferLine] = ()) -> NetSums:
         """Return the one-off and yearly difference of taking ``taken`` in place of ``instead_of``."""
         rest = _subtract_sums(self._base_sums, _sum_lines(line for line in instead_of if line.counted))
         before, after = (_add_sums(rest, _sum_lines(lines)) for lines in (instead_of, taken))
@@ -50,7 +51,7 @@ class OptionCalculator:
             )
             for per in ("once", "year")
         )
-        return once, year
+        return NetSums(once, year)
 
     def _discounted_net(self, sums: _SumsByKey, rate: Decimal, per: str) -> Decimal:
         """Return the net sum at one VAT rate after discounts, each rounded as on the bill."""

@@ -33,11 +33,11 @@ def offer_validity(terms: OfferTerms, lines: Sequence[PricedLine], requested: da
         for priced in lines
         if priced.line.priced and not priced.line.price_stale and priced.line.price_valid_until is not None
     ]
-    earliest = min(expiries, key=lambda pair: pair[0], default=None)
-    if earliest is None or earliest[0] >= requested:
+    expiry, first_to_expire = min(expiries, key=lambda pair: pair[0], default=(requested, None))
+    if expiry >= requested:
         return OfferValidity(requested, requested, None)
     has_reason = bool(terms.validity_reason.strip())
-    return OfferValidity(requested, requested if has_reason else earliest[0], earliest[1])
+    return OfferValidity(requested, requested if has_reason else expiry, first_to_expire)
 
 
 def check_vendor_and_terms(

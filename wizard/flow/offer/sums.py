@@ -7,6 +7,7 @@ line's quantity × unit price, to each discount per VAT rate, and to VAT on each
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
+from dataclasses import dataclass
 from decimal import Decimal
 
 from wizard.flow.offer.lines import PricedLine
@@ -15,6 +16,24 @@ from wizard.model.money import ZERO, to_cents
 from wizard.model.offer import BillGroup, Costing, Discount, LineCost, OfferLine, VatLine
 
 HUNDRED = Decimal(100)
+
+
+@dataclass(frozen=True, slots=True)
+class NetSums:
+    """A one-off and a yearly net amount."""
+
+    once: Decimal = ZERO
+    yearly: Decimal = ZERO
+
+    def __add__(self, other: NetSums) -> NetSums:
+        return NetSums(self.once + other.once, self.yearly + other.yearly)
+
+    def __sub__(self, other: NetSums) -> NetSums:
+        return NetSums(self.once - other.once, self.yearly - other.yearly)
+
+    def total(self, years: int) -> Decimal:
+        """Return the net amount over a term."""
+        return self.once + years * self.yearly
 
 
 def build_bill_groups(lines: Sequence[OfferLine], terms: OfferTerms) -> tuple[BillGroup, ...]:
@@ -45,7 +64,7 @@ def build_bill_groups(lines: Sequence[OfferLine], terms: OfferTerms) -> tuple[Bi
     return tuple(groups)
 
 
-SumsByRate = dict[Decimal, tuple[Decimal, Decimal]]
+SumsByRate = dict[Decimal, NetSums]
 """One-off and yearly net sums by VAT rate."""
 
 
@@ -53,11 +72,8 @@ def _line_sums_by_rate(lines: Iterable[OfferLine]) -> SumsByRate:
     sums: SumsByRate = {}
     for line in lines:
         if line.counted:
-            once, year = sums.get(line.vat_percent, (ZERO, ZERO))
-            sums[line.vat_percent] = (
-                once + (line.net if line.per == "once" else ZERO),
-                year + (line.net if line.per == "year" else ZERO),
-            )
+            net = NetSums(once=line.net) if line.per == "once" else NetSums(yearly=line.net)
+            sums[line.vat_percent] = sums.get(line.vat_percent, NetSums()) + net
     return sums
 
 
@@ -66,8 +82,8 @@ def calculate_discounts(sums: SumsByRate, percent: Decimal | None) -> tuple[Disc
     if not percent:
         return ()
     return tuple(
-        Discount(percent, rate, to_cents(once * percent / HUNDRED), to_cents(year * percent / HUNDRED))
-        for rate, (once, year) in sorted(sums.items())
+        Discount(percent, rate, to_cents(net.once * percent / HUNDRED), to_cents(net.yearly * percent / HUNDRED))
+        for rate, net in sorted(sums.items())
     )
 
 
@@ -75,28 +91,22 @@ def sums_by_rate(groups: Iterable[BillGroup]) -> SumsByRate:
     """Return the sums of all headings less their discounts, by rate of VAT."""
     sums: SumsByRate = {}
     for group in groups:
-        discounts = {discount.vat_percent: discount for discount in group.discounts}
-        for rate, (once, year) in _line_sums_by_rate(group.lines).items():
-            before = sums.get(rate, (ZERO, ZERO))
-            discount = discounts.get(rate)
-            deducted = (ZERO, ZERO) if discount is None else (discount.once_net, discount.per_year_net)
-            sums[rate] = (before[0] + once - deducted[0], before[1] + year - deducted[1])
+        for rate, net in subtract_discounts(_line_sums_by_rate(group.lines), group.discounts).items():
+            sums[rate] = sums.get(rate, NetSums()) + net
     return sums
 
 
 def subtract_discounts(sums: SumsByRate, discounts: Iterable[Discount]) -> SumsByRate:
-    by_rate = {discount.vat_percent: discount for discount in discounts}
-    return {
-        rate: (once - by_rate[rate].once_net, year - by_rate[rate].per_year_net) if rate in by_rate else (once, year)
-        for rate, (once, year) in sums.items()
-    }
+    """Return the sums less the discounts at the same rate of VAT."""
+    by_rate = {discount.vat_percent: NetSums(discount.once_net, discount.per_year_net) for discount in discounts}
+    return {rate: net - by_rate.get(rate, NetSums()) for rate, net in sums.items()}
 
 
 def build_vat_lines(sums: SumsByRate, years: int, country: str) -> tuple[VatLine, ...]:
     """Return the VAT for each rate, on its net sum over all years."""
     lines = []
-    for rate, (once, year) in sorted(sums.items()):
-        net = once + years * year
+    for rate, amounts in sorted(sums.items()):
+        net = amounts.total(years)
         vat = to_cents(net * rate / HUNDRED)
         lines.append(VatLine(rate, net, vat, net + vat, country))
     return tuple(lines)

@@ -8,7 +8,7 @@ from datetime import date, timedelta
 from decimal import Decimal
 from operator import itemgetter
 from pathlib import Path
-from typing import Literal
+from typing import Literal, NamedTuple
 
 from wizard.flow.prices.articles import article_fields, is_different_product, normalise_name
 from wizard.model.catalogue import Catalogue, Part, Price
@@ -38,13 +38,21 @@ class _PriceImport:
         self.problems.append(RowProblem(row.number, row.part, kind, text, taken))
 
 
+class PriceImport(NamedTuple):
+    """The result of applying a price list."""
+
+    catalogue: Catalogue
+    report: PriceReport
+    mapping: PriceMapping
+
+
 def import_price_list(
     path: Path,
     catalogue: Catalogue,
     on: date,
     saved_mappings: Sequence[PriceMapping] = (),
     mapping: PriceMapping | None = None,
-) -> tuple[Catalogue, PriceReport, PriceMapping]:
+) -> PriceImport:
     """Read a price list and apply it to a catalogue.
 
     Parameters
@@ -60,7 +68,7 @@ def import_price_list(
 
     Returns
     -------
-    tuple
+    PriceImport
         The new catalogue, the report, and the mapping to save.
 
     Raises
@@ -72,7 +80,7 @@ def import_price_list(
 
     prices = read_price_list(path, saved_mappings, mapping)
     updated, report = apply_price_list(catalogue, prices, on)
-    return updated, report, prices.mapping
+    return PriceImport(updated, report, prices.mapping)
 
 
 def apply_price_list(catalogue: Catalogue, prices: PriceList, on: date) -> tuple[Catalogue, PriceReport]:

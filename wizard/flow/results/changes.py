@@ -38,13 +38,14 @@ def announce_result(assessment: Assessment, total: Decimal, before: tuple[Assess
     if best is None or best.design is None:
         return Text("No topology fits. {why}", why=assessment.recommendation)
     text = Text("{amount:number} {currency}", amount=_round_to_units(total), currency=assessment.currency)
-    delta = ZERO if before is None or before[0].currency != assessment.currency else _round_to_units(total - before[1])
+    earlier, earlier_total = before or (assessment, total)
+    delta = _round_to_units(total - earlier_total) if earlier.currency == assessment.currency else ZERO
     if delta > 0:
         text = Text("{price}, {amount:number} more", price=text, amount=delta)
     elif delta:
         text = Text("{price}, {amount:number} less", price=text, amount=-delta)
     text = Text("{price}; {n:node|nodes}", price=text, n=count_compute_nodes(best.design))
-    if before is not None and before[0].best is not None and before[0].best.id is not best.id:
+    if earlier.best is not None and earlier.best.id is not best.id:
         text = Text("{result}; now {topology}", result=text, topology=TOPOLOGY_LABELS[best.id])
     if best.verdict is Verdict.OVER_BUDGET:
         text = Text("{result}; {verdict}", result=text, verdict=VERDICT_LABELS[best.verdict])

@@ -193,7 +193,8 @@ def _split_clauses(text: str) -> tuple[list[_Clause], list[RequirementCondition]
             position = _parse_amount(text, article.end(), Fraction(1), clauses[-1])
         elif (word := LEXICON.match(text, position)) is not None:
             position = word.end()
-            _apply_word(WORD_PATTERNS[int(str(word.lastgroup)[1:])][0], word[0], clauses, standalone)
+            meaning, _ = WORD_PATTERNS[int(str(word.lastgroup)[1:])]
+            _apply_word(meaning, word[0], clauses, standalone)
         elif (generation := _LTO.match(text, position)) is not None:
             position = generation.end()
             clauses[-1].words.add("tape")
@@ -225,7 +226,7 @@ def _apply_word(meaning: str, word: str, clauses: list[_Clause], standalone: lis
             clause.has_conflict |= clause.pending_comparison is not None
             clause.pending_comparison = token[1:]  # type: ignore[assignment]
         elif token.startswith("<"):
-            clause.has_conflict |= not clause.amounts or clause.amounts[-1][0] is not None
+            clause.has_conflict |= not clause.amounts or any(earlier is not None for earlier, _ in clause.amounts[-1:])
             clause.amounts[-1:] = [(token[1:], amount) for _, amount in clause.amounts[-1:]]  # type: ignore[misc]
         elif token.startswith("@"):
             clause.scopes.add(token[1:])
@@ -333,7 +334,8 @@ def _build_condition(clause: _Clause, previous: tuple[RequirementCondition, ...]
         if rule.subject != "ports":
             return None
         kinds = condition.kinds | (frozenset[str]() if "fc" in condition.kinds else {"ethernet"})
-        condition = replace(condition, kinds=kinds, speed=(clause.speed[0] or "exactly", clause.speed[1]))
+        speed_comparison, gbps = clause.speed
+        condition = replace(condition, kinds=kinds, speed=(speed_comparison or "exactly", gbps))
     incomplete = {
         "ports": not condition.kinds & {"ethernet", "fc"},
         "drives": not condition.kinds,

@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator, Mapping
 from pathlib import Path
+from typing import NamedTuple
 
 from wizard.documents.buyers.csv_file import fill_csv
 from wizard.documents.buyers.file import FilledFile, fill_workbook, read_dropdown_lists
@@ -50,7 +51,8 @@ def fill_requirement_list(
         if is_workbook:
             filled = fill_workbook(content, requirement_list.sheet, cells)
         else:
-            filled = fill_csv(content, csvtext.detect_delimiter(csvtext.decode_text(content))[0], cells)
+            delimiter, _ = csvtext.detect_delimiter(csvtext.decode_text(content))
+            filled = fill_csv(content, delimiter, cells)
     filled.refused += refused
     return filled
 
@@ -68,7 +70,7 @@ class _CellValidations:
     def allowed_values(self, row: int, column: int) -> _AllowedValues | None:
         """Return the values allowed in a cell: empty if it is unrestricted, None if they cannot be determined."""
         for ranges, formula in self._validations:
-            if any(top <= row <= bottom and left <= column <= right for top, left, bottom, right in ranges):
+            if any(area.top <= row <= area.bottom and area.left <= column <= area.right for area in ranges):
                 if formula not in self._cache:
                     self._cache[formula] = self._resolve_formula(formula)
                 return self._cache[formula]
@@ -97,13 +99,22 @@ class _CellValidations:
         return tuple(value for value in values if value) or None
 
 
-def _parse_ranges(areas: str) -> list[tuple[int, int, int, int]]:
-    """Return the first row, first column, last row and last column of each range."""
+class _Area(NamedTuple):
+    """The first and last row (from 1) and column (from 0) of a cell range."""
+
+    top: int
+    left: int
+    bottom: int
+    right: int
+
+
+def _parse_ranges(areas: str) -> list[_Area]:
+    """Parse a space-separated list of cell ranges."""
     ranges = []
     for area in areas.split():
         corners = [(int(match[2]), column_number(match[1])) for match in CELL_REFERENCE.finditer(area)]
         if corners:
-            ranges.append((*corners[0], *corners[-1]))
+            ranges.append(_Area(*corners[0], *corners[-1]))
     return ranges
 
 

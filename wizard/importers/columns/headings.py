@@ -10,7 +10,7 @@ import re
 import tomllib
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass
-from typing import Any, Final, Generic, TypeVar, get_args
+from typing import Any, Final, Generic, NamedTuple, TypeVar, get_args
 
 from wizard.assets import AssetKind, asset_folder
 from wizard.importers.columns.cells import normalise_heading
@@ -137,9 +137,16 @@ def heading_variants(heading: str) -> list[tuple[str, str]]:
         variants.append(
             (normalise_heading("".join(word for word in words if word not in _CURRENCY_WORDS and word != "in")), unit)
         )
-    return [variant for variant in variants if variant[0]]
+    return [(stem, removed_unit) for stem, removed_unit in variants if stem]
 
 
-def split_unit(heading: str) -> tuple[str, str]:
+class SplitHeading(NamedTuple):
+    """A normalised heading without its unit, and the unit."""
+
+    stem: str
+    unit: str
+
+
+def split_unit(heading: str) -> SplitHeading:
     """Return a heading without its unit, and the unit."""
-    return (heading_variants(heading) or [("", "")])[-1]
+    return SplitHeading(*(heading_variants(heading) or [("", "")])[-1])

@@ -37,23 +37,23 @@ def locate_header(table: RawTable, count_fields: Callable[[Sequence[str]], int] 
 
     ``count_fields`` counts the fields that a row of headings matches.
     """
-    lines = [(0, list[Cell](table.header)), *islice(table.rows, _HEADER_SEARCH_ROWS)]
-    filled = [sum(cell != "" for cell in cells) for _, cells in lines]
+    lines = [list[Cell](table.header), *(cells for _, cells in islice(table.rows, _HEADER_SEARCH_ROWS))]
+    filled = [sum(cell != "" for cell in cells) for cells in lines]
     best, header = 0, table.header
     best_count = count_fields(table.header)
     if filled and (filled[0] < max(filled) or "" in table.header or not best_count):
-        for index, (_, cells) in enumerate(lines):
+        for index, cells in enumerate(lines):
             texts = [str(cell).strip() for cell in cells]
             if any(text[:1].isdigit() for text in texts):
                 continue
-            above = [str(cell).strip() for cell in lines[index - 1][1]] if index else []
+            above = [str(cell).strip() for cell in lines[index - 1]] if index else []
             for candidate in (texts, _overlay_rows(above, texts), _concatenate_rows(above, texts)):
                 if (count := count_fields(candidate)) > max(best_count, 1):
                     best, header, best_count = index, tuple(candidate), count
     # A single known word next to a number is not a header: a machine may be called “Server”.
     if best == 0 and count_fields(header) < 2 and any(str(cell)[:1].isdigit() for cell in header):
         return with_letter_header(table)
-    units = lines[best + 1][1] if best + 1 < len(lines) else []
+    units = lines[best + 1] if best + 1 < len(lines) else []
     if any(cell != "" for cell in units) and all(cell == "" or _is_unit(cell) for cell in units):
         best, header = best + 1, tuple(_concatenate_rows(header, [str(cell) for cell in units]))
     return table if best == 0 else replace(table, header=header, rows=table.rows[best:])
@@ -109,7 +109,7 @@ def _concatenate_rows(above: Sequence[str], below: Sequence[str]) -> list[str]:
 
 
 def _is_unit(cell: Cell) -> bool:
-    return isinstance(cell, str) and split_unit(f"x {cell}")[0] == "x"
+    return isinstance(cell, str) and split_unit(f"x {cell}").stem == "x"
 
 
 def is_total_row(cells: Sequence[Cell]) -> bool:

@@ -81,7 +81,8 @@ def build_table(name: str, rows: Iterable[tuple[int, list[Cell]]]) -> RawTable:
     kept = [(number, row) for number, row in rows if any(row) or row.count("") < len(row)]
     if not kept:
         return RawTable(name, (), ())
-    return RawTable(name, tuple(str(cell) for cell in kept[0][1]), tuple(kept[1:]))
+    _, header = kept[0]
+    return RawTable(name, tuple(str(cell) for cell in header), tuple(kept[1:]))
 
 
 def hash_files(paths: Iterable[Path]) -> str:

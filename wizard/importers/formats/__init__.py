@@ -11,6 +11,7 @@ from collections.abc import Callable, Mapping
 from dataclasses import dataclass
 from enum import IntEnum
 from importlib import import_module
+from typing import NamedTuple
 
 from wizard.importers.columns.rows import locate_header
 from wizard.importers.files.tables import ANY_SHEET, ImportSource, RawTable
@@ -64,16 +65,23 @@ def all_formats() -> tuple[InventoryFormat, ...]:
     return tuple(import_module(f"{__name__}.{name}").FORMAT for name in names)
 
 
-def detect_format(source: ImportSource) -> tuple[InventoryFormat | None, FormatMatch]:
+class DetectedFormat(NamedTuple):
+    """The format of a source, if any, and how well it matches."""
+
+    format: InventoryFormat | None
+    match: FormatMatch
+
+
+def detect_format(source: ImportSource) -> DetectedFormat:
     """Return the best-matching format and its confidence; the format is None if none matches."""
-    best: tuple[InventoryFormat | None, FormatMatch] = (None, FormatMatch.NO)
+    best = DetectedFormat(None, FormatMatch.NO)
     # Try formats with many named sheets first: they decide quickly, while others inspect every heading.
     for candidate in sorted(all_formats(), key=lambda entry: -len(entry.sheets)):
         match = candidate.match(source)
         if match is FormatMatch.YES:
-            return candidate, match
-        if match > best[1]:
-            best = candidate, match
+            return DetectedFormat(candidate, match)
+        if match > best.match:
+            best = DetectedFormat(candidate, match)
     return best
 
 

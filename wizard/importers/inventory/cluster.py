@@ -46,7 +46,14 @@ class StorageUse(NamedTuple):
         return None if self.maximum is None else max(self.minimum, min(first_disks, self.maximum))
 
 
-def merge_cluster(existing: Existing, cluster: Cluster, first_disks: int = 0) -> tuple[Existing, list[Text]]:
+class MergedCluster(NamedTuple):
+    """The existing servers with an imported cluster merged in, and notes on the merge."""
+
+    existing: Existing
+    notes: list[Text]
+
+
+def merge_cluster(existing: Existing, cluster: Cluster, first_disks: int = 0) -> MergedCluster:
     """Merge the cluster data into ``existing``; return it with notes on assumptions and unused data.
 
     Values absent from the files keep the user's input. ``first_disks`` is the total size of the disks listed for the
@@ -55,7 +62,7 @@ def merge_cluster(existing: Existing, cluster: Cluster, first_disks: int = 0) ->
     if pools := _ceph_pools(cluster):
         existing = existing.model_copy(update={"ceph_pools": pools})
     if not (cluster.nodes or cluster.statuses or cluster.osds):
-        return existing, []
+        return MergedCluster(existing, [])
     servers = _merge_nodes(list(_ungroup_servers(existing.servers)), cluster.nodes) or [
         status.server for status in cluster.statuses
     ]
@@ -84,7 +91,7 @@ def merge_cluster(existing: Existing, cluster: Cluster, first_disks: int = 0) ->
         notes.append(
             Text("the drives behind local storage are not listed: a mirror of two drives of that size is assumed")
         )
-    return existing.model_copy(update={name: value for name, value in updates.items() if value}), notes
+    return MergedCluster(existing.model_copy(update={name: value for name, value in updates.items() if value}), notes)
 
 
 def estimate_storage_use(cluster: Cluster) -> StorageUse:

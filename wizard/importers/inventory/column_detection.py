@@ -181,7 +181,7 @@ def summarise_detection(
         columns.assignments.get(column, ColumnMeaning(text.strip())) for column, text in enumerate(header)
     )
     first_rows = tuple(
-        cells_as_text(cells) for _, cells in islice((row for row in rows if not is_total_row(row[1])), _PREVIEW_ROWS)
+        cells_as_text(cells) for cells in islice((cells for _, cells in rows if not is_total_row(cells)), _PREVIEW_ROWS)
     )
     total_row = next((cells_as_text(cells) for number, cells in rows if sums and number == sums[-1].row), ())
     return TableInterpretation(
@@ -206,7 +206,7 @@ def _apply_override(columns: ColumnDetection, name: str, override: str) -> bool:
         for column, heading in enumerate(columns.table.header):
             if column not in columns.assignments and normalise_heading(heading) == form:
                 columns.assign(
-                    column, name, REASON_USER_CHOICE, ColumnCertainty.CERTAIN, unit or split_unit(override)[1]
+                    column, name, REASON_USER_CHOICE, ColumnCertainty.CERTAIN, unit or split_unit(override).unit
                 )
                 return True
     return False
@@ -297,12 +297,12 @@ def _assign_extra_disks(columns: ColumnDetection) -> None:
             "disk",
             Text("one of several disks"),
             ColumnCertainty.CERTAIN,
-            split_unit(_DISK_NUMBER.sub("", header[column]))[1],
+            split_unit(_DISK_NUMBER.sub("", header[column])).unit,
         )
 
 
 def _is_disk_heading(heading: str) -> bool:
-    stem = split_unit(_DISK_NUMBER.sub("", heading))[0]
+    stem = split_unit(_DISK_NUMBER.sub("", heading)).stem
     return bool(
         stem in DISK_HEADINGS
         or _DRIVE_HEADING.fullmatch(heading)
@@ -341,7 +341,7 @@ def _assign_by_keyword(columns: ColumnDetection) -> None:
         if len(candidates) > 1:
             _add_column_question(columns, name, candidates)
         elif candidates:
-            unit = split_unit(columns.table.header[candidates[0]])[1]
+            unit = split_unit(columns.table.header[candidates[0]]).unit
             columns.assign(candidates[0], name, Text("keyword in the heading"), ColumnCertainty.LIKELY, unit)
 
 

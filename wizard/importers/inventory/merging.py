@@ -7,7 +7,7 @@ from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from fractions import Fraction
-from typing import Literal
+from typing import Literal, NamedTuple
 
 from wizard.importers.columns.cells import FieldSheet, format_row_numbers
 from wizard.importers.inventory.cluster import merge_cluster
@@ -152,12 +152,19 @@ def _deduplicate_files(parts: Sequence[InventoryPart], notes: list[AuditNote]) -
     return list(kept.values())
 
 
+class _KeptGuest(NamedTuple):
+    """A guest's position among those kept, and the file it first came from."""
+
+    position: int
+    part: InventoryPart
+
+
 def _deduplicate_guests(parts: Sequence[InventoryPart], notes: list[AuditNote]) -> list[ImportedGuest]:
     """Drop guests that an earlier file has; if both exports are dated, keep the newer data."""
     if len(parts) == 1:
         return list(parts[0].guests)
     kept: list[ImportedGuest] = []
-    by_identity: dict[str, list[tuple[int, InventoryPart]]] = {}
+    by_identity: dict[str, list[_KeptGuest]] = {}
     for part in parts:
         repeated: list[int] = []
         earlier = {identity: list(entries) for identity, entries in by_identity.items()}
@@ -166,18 +173,18 @@ def _deduplicate_guests(parts: Sequence[InventoryPart], notes: list[AuditNote]) 
                 (
                     entry
                     for entry in earlier.get(imported.identity or "", ())
-                    if _is_same_guest(kept[entry[0]], imported)
+                    if _is_same_guest(kept[entry.position], imported)
                 ),
                 None,
             )
             if previous is None:
                 if imported.identity:
-                    by_identity.setdefault(imported.identity, []).append((len(kept), part))
+                    by_identity.setdefault(imported.identity, []).append(_KeptGuest(len(kept), part))
                 kept.append(imported)
                 continue
             repeated.append(imported.row)
-            if part.created and previous[1].created and part.created > previous[1].created:
-                kept[previous[0]] = imported
+            if part.created and previous.part.created and part.created > previous.part.created:
+                kept[previous.position] = imported
         if repeated:
             text = Text(
                 "VMs also found in an earlier file, counted once: {count} (from the newer export if both are dated, "

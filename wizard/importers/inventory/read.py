@@ -9,6 +9,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from dataclasses import replace
 from pathlib import Path
+from typing import NamedTuple
 
 from wizard.importers.columns.rows import locate_header
 from wizard.importers.files import csvtext, limits, prescan, tables
@@ -128,7 +129,7 @@ def _open_workbook(path: Path) -> ImportSource:
     """Read the sheets that a format knows by name, or all sheets if those do not identify the format."""
     unused = _unused_columns(path)
     source = tables.read_workbook(path, _known_sheet_names(), unused)
-    if detect_format(source)[1] is FormatMatch.YES:
+    if detect_format(source).match is FormatMatch.YES:
         return source
     if unused or len(source.tables) < len(source.sheets):
         source = tables.read_workbook(path, ANY_SHEET)
@@ -194,7 +195,7 @@ def _open_folder(path: Path) -> list[ImportSource]:
         )
         raise FileFault(path.name, [reason])
     sources = open_sources(files)
-    recognised = [source for source in sources if detect_format(source)[0] is not None]
+    recognised = [source for source in sources if detect_format(source).format is not None]
     if not recognised or len(recognised) == len(sources):
         return sources
     unrecognised = ", ".join(source.name for source in sources if source not in recognised)
@@ -213,26 +214,34 @@ def _open_csv(path: Path) -> tuple[str, RawTable]:
     return (sheet, replace(table, name=sheet)) if sheet else (path.name.casefold(), table)
 
 
+class _CsvExport(NamedTuple):
+    """The CSV files of one export, keyed by their folder and the common part of their names."""
+
+    key: tuple[Path, str]
+    sheets: dict[str, RawTable]
+    files: list[Path]
+
+
 def _group_csv_sheets(csv_sheets: Sequence[_CsvSheet]) -> list[ImportSource]:
     """Group the CSV files of a folder that are sheets of one export.
 
     A sheet that occurs twice means several exports; the rest of the file name then determines the group.
     """
-    groups: list[tuple[tuple[Path, str], dict[str, RawTable], list[Path]]] = []
+    groups: list[_CsvExport] = []
     counts = Counter((path.resolve().parent, sheet) for path, sheet, _ in csv_sheets)
     multi_export_folders = {folder for (folder, _), count in counts.items() if count > 1}
     for path, sheet, table in csv_sheets:
         folder = path.resolve().parent
         export_key = (folder, path.stem.casefold().replace(sheet, "") if folder in multi_export_folders else "")
         group = next(
-            (candidate for candidate in groups if candidate[0] == export_key and sheet not in candidate[1]), None
+            (candidate for candidate in groups if candidate.key == export_key and sheet not in candidate.sheets), None
         )
         if group is None:
-            groups.append((export_key, {sheet: table}, [path]))
+            groups.append(_CsvExport(export_key, {sheet: table}, [path]))
         else:
-            group[1][sheet] = table
-            group[2].append(path)
-    return [_build_csv_source(sheets, files) for _, sheets, files in groups]
+            group.sheets[sheet] = table
+            group.files.append(path)
+    return [_build_csv_source(group.sheets, group.files) for group in groups]
 
 
 def _build_csv_source(sheets: dict[str, RawTable], files: list[Path]) -> ImportSource:

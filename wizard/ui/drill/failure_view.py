@@ -9,7 +9,7 @@ from PySide6.QtGui import QResizeEvent
 from PySide6.QtWidgets import QHBoxLayout, QSplitter, QVBoxLayout, QWidget
 
 from wizard.documents.blocks import truncate_line
-from wizard.documents.drawings.lines import draw_legend
+from wizard.documents.drawings.lines import LegendEntry, draw_legend
 from wizard.documents.drawings.scene import Scene, TextMeasurer
 from wizard.documents.drill_labels import DRILL_QUESTIONS, REMEDY_HEADING, drill_answers
 from wizard.documents.formatting import Formatter
@@ -152,7 +152,8 @@ class FailureView(QSplitter):
             BoardLayout(self._design, self._devices, formatter, self.site_combo.currentIndex() + 1), self._devices
         )
         entries = [
-            (*style, formatter.label_for(NETWORK_LABELS, name)) for name, style in self.board.network_styles.items()
+            LegendEntry(*style, formatter.label_for(NETWORK_LABELS, name))
+            for name, style in self.board.network_styles.items()
         ]
 
         def legend_scene(measure: TextMeasurer, width: float) -> Scene:

@@ -146,7 +146,7 @@ def _apply_unit_overrides(source: ImportSource, name: str) -> RawTable:
     """Return a sheet with the user's units added to its headings."""
     table = source.tables[name]
     overrides = (
-        {split_unit(heading)[0]: heading for heading in source.column_overrides.values()} if name == "vinfo" else {}
+        {split_unit(heading).stem: heading for heading in source.column_overrides.values()} if name == "vinfo" else {}
     )
     return (
         replace(table, header=tuple(overrides.get(normalise_heading(text), text) for text in table.header))
@@ -177,9 +177,8 @@ def _convert_to_mib(table: RawTable) -> RawTable:
             if index < len(cells) and (size := parser.parse_bytes(cells[index])) is not None:
                 cells[index] = float(size / MIB)
         rows.append((number, cells))
-    header = tuple(
-        f"{converted[index][0]}mib" if index in converted else text for index, text in enumerate(table.header)
-    )
+    renamed = {index: f"{stem}mib" for index, (stem, _) in converted.items()}
+    header = tuple(renamed.get(index, text) for index, text in enumerate(table.header))
     headings = ", ".join(table.header[index].strip() for index in converted)
     note = Text("{headings}: read in the unit given in the heading", headings=headings[:200])
     return replace(table, header=header, rows=tuple(rows), notes=(*table.notes, note))
