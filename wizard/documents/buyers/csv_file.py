@@ -18,25 +18,27 @@ def fill_csv(content: bytes, delimiter: str, cells: CellTexts) -> FilledFile:
         text = content.decode(encoding, "replace")
     fields = _field_spans(text, delimiter)
     filled = FilledFile(b"")
+    # Work from the end, so that the offsets of the remaining fields stay valid.
     for (row, column), answer in sorted(cells.items(), reverse=True):
-        answer = CONTROL_CHARACTERS.sub("", answer)
-        quoted = (
-            '"' + answer.replace('"', '""') + '"' if re.search(r'[\r\n"]|' + re.escape(delimiter), answer) else answer
-        )
-        try:
-            start, end = fields[row - 1][column]
-        except IndexError:
-            if row - 1 >= len(fields):
-                filled.refused.append(
-                    Text("{cell}: {reason}", cell=f"{row}", reason=Text("is beyond the end of the file"))
-                )
-                continue
-            start = end = fields[row - 1][-1][1]
-            quoted = delimiter * (column - len(fields[row - 1]) + 1) + quoted
-        text = text[:start] + quoted + text[end:]
+        if row > len(fields):
+            filled.refused.append(Text("{cell}: {reason}", cell=f"{row}", reason=Text("is beyond the end of the file")))
+            continue
+        spans = fields[row - 1]
+        if (missing := column + 1 - len(spans)) > 0:
+            _, row_end = spans[-1]
+            text = text[:row_end] + delimiter * missing + text[row_end:]
+            offsets = (row_end + n * len(delimiter) for n in range(1, missing + 1))
+            spans += [(offset, offset) for offset in offsets]
+        start, end = spans[column]
+        text = text[:start] + _quote_field(answer, delimiter) + text[end:]
         filled.cells.append((row, column))
     filled.content = text.encode(encoding, "replace")
     return filled
+
+
+def _quote_field(answer: str, delimiter: str) -> str:
+    answer = CONTROL_CHARACTERS.sub("", answer)
+    return '"' + answer.replace('"', '""') + '"' if re.search(r'[\r\n"]|' + re.escape(delimiter), answer) else answer
 
 
 def _field_spans(text: str, delimiter: str) -> list[list[tuple[int, int]]]:

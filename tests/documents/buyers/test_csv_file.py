@@ -1,0 +1,21 @@
+"""Answers written into a buyer's CSV file."""
+
+import pytest
+
+from wizard.documents.buyers.csv_file import fill_csv
+
+
+@pytest.mark.parametrize(
+    ("cells", "expected"),
+    [
+        ({(1, 2): "C", (1, 3): "D"}, b"a;b;C;D\r\nx\r\n"),
+        ({(1, 3): "D", (1, 5): "F"}, b"a;b;;D;;F\r\nx\r\n"),
+        ({(1, 1): "B", (1, 2): "C", (2, 1): "Y", (2, 2): "Z"}, b"a;B;C\r\nx;Y;Z\r\n"),
+    ],
+)
+def test_answers_appended_to_a_short_row_land_in_their_columns(cells, expected):
+    assert fill_csv(b"a;b\r\nx\r\n", ";", cells).content == expected
+
+
+def test_an_empty_last_field_is_filled_before_an_appended_one():
+    assert fill_csv(b"a;\n", ";", {(1, 1): "B", (1, 2): "C"}).content == b"a;B;C\n"
