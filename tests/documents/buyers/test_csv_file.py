@@ -19,3 +19,9 @@ def test_answers_appended_to_a_short_row_land_in_their_columns(cells, expected):
 
 def test_an_empty_last_field_is_filled_before_an_appended_one():
     assert fill_csv(b"a;\n", ";", {(1, 1): "B", (1, 2): "C"}).content == b"a;B;C\n"
+
+
+@pytest.mark.parametrize("encoding", ["utf-16-be", "utf-16-le", "utf-8"])
+def test_byte_order_and_its_mark_are_kept(encoding):
+    filled = fill_csv("\ufeffa;ä\r\n".encode(encoding), ";", {(1, 0): "A", (1, 2): "ö"})
+    assert filled.content == "\ufeffA;ä;ö\r\n".encode(encoding)

@@ -2,15 +2,19 @@
 
 from __future__ import annotations
 
+import codecs
 import re
 
 from wizard.documents.buyers.file import CONTROL_CHARACTERS, CellTexts, FilledFile
 from wizard.model.text import Text
 
+_ENCODINGS_BY_BOM = {codecs.BOM_UTF16_LE: "utf-16-le", codecs.BOM_UTF16_BE: "utf-16-be", codecs.BOM_UTF8: "utf-8"}
+
 
 def fill_csv(content: bytes, delimiter: str, cells: CellTexts) -> FilledFile:
     """Return the CSV file with the given texts written into its fields."""
-    encoding = "utf-16" if content[:2] in (b"\xff\xfe", b"\xfe\xff") else "utf-8"
+    bom = next((mark for mark in _ENCODINGS_BY_BOM if content.startswith(mark)), b"")
+    content, encoding = content.removeprefix(bom), _ENCODINGS_BY_BOM.get(bom, "utf-8")
     try:
         text = content.decode(encoding)
     except UnicodeDecodeError:
@@ -32,7 +36,7 @@ def fill_csv(content: bytes, delimiter: str, cells: CellTexts) -> FilledFile:
         start, end = spans[column]
         text = text[:start] + _quote_field(answer, delimiter) + text[end:]
         filled.cells.append((row, column))
-    filled.content = text.encode(encoding, "replace")
+    filled.content = bom + text.encode(encoding, "replace")
     return filled
 
 
