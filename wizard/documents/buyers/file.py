@@ -108,9 +108,12 @@ def _clear_cached_values(sheet: BuyerSheet, positions: Iterable[tuple[int, int]]
 
 
 def _apply_edits(content: bytes, edits: Sequence[ByteEdit]) -> bytes:
-    for start, end, replacement in sorted(edits, key=lambda edit: (edit.start, edit.end), reverse=True):
-        content = content[:start] + replacement + content[end:]
-    return content
+    """Apply non-overlapping edits; insertions at the same offset keep their order."""
+    pieces, position = list[bytes](), 0
+    for edit in sorted(edits, key=lambda edit: (edit.start, edit.end)):
+        pieces += [content[position : edit.start], edit.replacement]
+        position = edit.end
+    return b"".join([*pieces, content[position:]])
 
 
 def read_dropdown_lists(content: bytes, sheet: str) -> tuple[tuple[str, str], ...]:
