@@ -200,13 +200,15 @@ def _sites_section(source: DocumentSource) -> Iterable[Block]:
     yield Heading(2, render(Text("Sites")), "sites")
     yield Table((Column(render(Text("Site")), weight=2), Column(render(Text("Role")))), tuple(_site_rows(source)))
     if project.site_links:
-        links = tuple(_link_rows(source))[:MAX_GROUP_ROWS]
+        links = tuple(_link_rows(source))
         columns = (
             Column(render(Text("Link between")), weight=2),
             Column(render(Text("Latency (ms)")), "number"),
             Column(render(Text("Bandwidth (Gbit/s)")), "number"),
         )
-        yield Table(columns, links)
+        yield Table(columns, links[:MAX_GROUP_ROWS])
+        if len(links) > MAX_GROUP_ROWS:
+            yield Paragraph(render(Text("and {n:more row|more rows}", n=len(links) - MAX_GROUP_ROWS)), "small")
 
 
 def _site_rows(source: DocumentSource) -> Iterator[Row]:
