@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Mapping
+from collections.abc import Mapping, Sized
 from typing import Any
 
 from jinja2 import StrictUndefined, TemplateError
@@ -15,6 +15,7 @@ from wizard.model.brand import BrandFile
 from wizard.model.text import Text
 
 _MAX_OUTPUT_LENGTH = 100_000
+_MAX_PRODUCT_BITS = 1024
 
 
 def render_template(file: BrandFile, values: Mapping[str, str]) -> str:
@@ -51,12 +52,22 @@ _EXPRESSION_ERRORS = (TypeError, ValueError, ArithmeticError, LookupError, Attri
 
 
 class _TemplateSandbox(SandboxedEnvironment):
-    """Rejects the power operator, with which one short line can compute almost forever."""
+    """Rejects ``**`` and limits ``*``, with which one short line can exhaust time or memory."""
 
-    intercepted_binops = frozenset({"**"})
+    intercepted_binops = frozenset({"**", "*"})
 
     def call_binop(self, context: Any, operator: str, left: Any, right: Any) -> Any:
-        raise SecurityError("** is not allowed in a text")
+        if operator == "**":
+            raise SecurityError("** is not allowed in a text")
+        for operand, factor in ((left, right), (right, left)):
+            if isinstance(operand, str) and isinstance(factor, int):
+                _check_length(len(operand) * factor)
+            elif isinstance(operand, Sized):
+                raise SecurityError("* needs two numbers, or a text and a whole number")
+        product = left * right
+        if isinstance(product, int) and product.bit_length() > _MAX_PRODUCT_BITS:
+            raise SecurityError("the result of * is too large")
+        return product
 
 
 def _error_line(error: BaseException) -> int | None:
@@ -74,6 +85,10 @@ def _limit_output(parts: Any) -> Any:
     length = 0
     for part in parts:
         length += len(part)
-        if length > _MAX_OUTPUT_LENGTH:
-            raise BrandError(Text("the text is longer than {n:character|characters}", n=_MAX_OUTPUT_LENGTH))
+        _check_length(length)
         yield part
+
+
+def _check_length(length: int) -> None:
+    if length > _MAX_OUTPUT_LENGTH:
+        raise BrandError(Text("the text is longer than {n:character|characters}", n=_MAX_OUTPUT_LENGTH))
