@@ -98,7 +98,8 @@ def _select_catalogue(options: argparse.Namespace) -> None:
     """Default ``--catalogue`` to the one in the settings, and report that on standard error."""
     if "catalogue" not in options or options.catalogue is not None or options.bundled_catalogue:
         return
-    from wizard.persistence.settings import missing_catalogue_path, read_settings
+    from wizard.persistence.home import missing_catalogue_path
+    from wizard.persistence.settings import read_settings
 
     selected = read_settings().catalogue
     if selected is None:

@@ -6,10 +6,10 @@ from collections.abc import Sequence
 from dataclasses import replace
 from typing import Literal
 
-from wizard.engine import bill as billing
 from wizard.engine.backup.design import backup_link_gbps, build_backup_design
 from wizard.engine.backup.extras import AuxiliaryMachines, BackupPlan
 from wizard.engine.backup.findings import check_backup
+from wizard.engine.bill import backup_items, build_bill, node_items, quorum_host_items, tie_breaker_items
 from wizard.engine.candidate import Candidate
 from wizard.engine.checks import check_design, sort_by_severity
 from wizard.engine.choice.cheapest import find_unplaced_guest
@@ -143,15 +143,15 @@ def _ports_per_network(need: NetworkNeed) -> int:
 def _build_design_bill(candidate: Candidate, extras: AuxiliaryMachines, context: Context) -> tuple[BillLine, ...]:
     sites = context.answers.sites
     site_suffix = Text(" at {site}", site=sites[0].name) if len(sites) == 1 and sites[0].name else Text("")
-    items = billing.node_items(candidate, context, site_suffix)
+    items = node_items(candidate, context, site_suffix)
     if candidate.shape.qdevice and extras.quorum_host is not None:
-        items += billing.quorum_host_items(extras.quorum_host, context)
+        items += quorum_host_items(extras.quorum_host, context)
     if candidate.shape.tie_breaker and extras.tie_breaker is not None:
-        items += billing.tie_breaker_items(extras.tie_breaker, far=candidate.shape.far_tie_breaker)
+        items += tie_breaker_items(extras.tie_breaker, far=candidate.shape.far_tie_breaker)
     if extras.billed_backup is not None:
-        items += billing.backup_items(extras.billed_backup, context)
+        items += backup_items(extras.billed_backup, context)
     items += companion_items(context)
-    return billing.build_bill(items, context)
+    return build_bill(items, context)
 
 
 _DRIVE_USE = {

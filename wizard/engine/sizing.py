@@ -10,8 +10,7 @@ from wizard.engine.candidate import Candidate
 from wizard.engine.choice.cheapest import find_cheapest_design
 from wizard.engine.choice.exclusion_reasons import no_design_reason, slow_restart_reason
 from wizard.engine.choice.expansion import cheapest_expansion
-from wizard.engine.choice.pins import pin_exclusion_reasons as against_pins
-from wizard.engine.choice.pins import pinned_parts_reason, pinned_shapes
+from wizard.engine.choice.pins import pin_exclusion_reasons, pinned_parts_reason, pinned_shapes
 from wizard.engine.choice.ranking import judge_topology
 from wizard.engine.choice.search_cache import SearchCache
 from wizard.engine.compute.anti_affinity import anti_affinity_reason, filter_by_anti_affinity
@@ -158,7 +157,7 @@ def _excluded_result(topology: Topology, *reasons: Reason, candidates: int = 0) 
 def possible_shapes(kind: TopologySpec, cache: SearchCache) -> tuple[list[Shape], tuple[Reason, ...]]:
     """Return the shapes of a topology that the requirements allow, with storage, or the reasons for none."""
     context = cache.context
-    if reasons := kind.exclusion_reasons(context) or against_pins(kind, context):
+    if reasons := kind.exclusion_reasons(context) or pin_exclusion_reasons(kind, context):
         return [], reasons
     all_shapes = list(pinned_shapes(kind, context))
     rack_shapes = list(distribute_over_racks(all_shapes, context))

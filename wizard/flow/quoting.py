@@ -24,9 +24,9 @@ from wizard.model.brand import Brand
 from wizard.model.faults import with_fault_source
 from wizard.model.offer import Offer
 from wizard.model.text import Language, Text
+from wizard.persistence import languages
 from wizard.persistence.brands import configured_brand, read_brand
 from wizard.persistence.files import read_bytes
-from wizard.persistence.languages import language as language_of
 from wizard.persistence.projects import project_text
 from wizard.persistence.reproducible import write_reproducible
 
@@ -258,7 +258,7 @@ def file_content(
 
 def regional(offer: Offer, speech: Language) -> Language:
     """Return the regional variant of a language for the customer's country."""
-    return language_of(speech.code, offer.project.customer.country or "")
+    return languages.language(speech.code, offer.project.customer.country or "")
 
 
 def _render_pdf(

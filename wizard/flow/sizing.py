@@ -18,8 +18,9 @@ from wizard.model.project import Project
 from wizard.model.rulebook import Rulebook
 from wizard.model.text import Text
 from wizard.persistence.catalogues import catalogue_of
+from wizard.persistence.home import missing_catalogue_path
 from wizard.persistence.rulebook import bundled_rulebook
-from wizard.persistence.settings import missing_catalogue_path, read_settings
+from wizard.persistence.settings import read_settings
 
 if TYPE_CHECKING:
     from wizard.engine.explore.part_feasibility import PartKind

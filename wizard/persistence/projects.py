@@ -14,11 +14,12 @@ from typing import TYPE_CHECKING, Any, get_args
 
 from pydantic import BaseModel, TypeAdapter
 
+from wizard.model.faults import FileFault
 from wizard.model.json_schema import DescribedSchema
 from wizard.model.project import PROJECT_FORMAT, Project
 from wizard.model.text import Text
 from wizard.model.units import MIB, SIZE_UNITS, Size
-from wizard.persistence.faults import FileFault, SaveFault, format_json_value, quote_names, with_location
+from wizard.persistence.faults import SaveFault, format_json_value, quote_names, with_location
 from wizard.persistence.files import DocumentType, read_document, write_file
 from wizard.persistence.languages import LANGUAGES
 from wizard.persistence.versions import content_version

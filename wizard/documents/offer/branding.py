@@ -17,7 +17,7 @@ from reportlab.pdfbase.ttfonts import TTFError, TTFont
 from wizard.documents import fonts
 from wizard.documents.blocks import Block, Heading, Paragraph, truncate_line
 from wizard.documents.drawings.scene import PALETTE, ColourRole
-from wizard.documents.offer.brand_error import BrandError as BrandError
+from wizard.documents.offer.brand_error import BrandError
 from wizard.documents.offer.source import DocumentSource
 from wizard.documents.page_theme import DEFAULT_THEME, FontRole, PageTheme
 from wizard.model.brand import BRAND_TEXT_KINDS, Brand, BrandFile, BrandTextKind

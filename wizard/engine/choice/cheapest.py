@@ -21,10 +21,9 @@ from wizard.engine.compute.memory import MemorySet
 from wizard.engine.compute.placement import UnplacedGuest
 from wizard.engine.demand.context import Context
 from wizard.engine.network.cabling import Cabling, CablingPlanner, qdevice_cable
-from wizard.engine.storage import lower_bounds as storage_floor
-from wizard.engine.storage import options as storage
 from wizard.engine.storage import rebuild
-from wizard.engine.storage.options import StorageOption
+from wizard.engine.storage.lower_bounds import min_host_memory, min_storage_cents
+from wizard.engine.storage.options import StorageOption, find_storage_options
 from wizard.engine.storage.pools import max_platform_bays
 from wizard.engine.topologies.spec import Shape
 from wizard.model.catalogue import Cpu
@@ -85,7 +84,7 @@ def find_cheapest_design(shapes: Iterable[Shape], search_cache: SearchCache, fix
         min_prices = _min_node_prices(shape, need, search_cache)
         if not min_prices:
             continue
-        lower_bound = shape.nodes * min(min_prices) + storage_floor.min_storage_cents(shape, context) + extra_cents
+        lower_bound = shape.nodes * min(min_prices) + min_storage_cents(shape, context) + extra_cents
         if not state.would_improve(lower_bound, shape.nodes):
             continue
         network = search_cache.best_case_cabling(shape)
@@ -104,7 +103,7 @@ def qdevice_cents(context: Context) -> int:
 
 def _min_node_prices(shape: Shape, need: NodeRequirement, search_cache: SearchCache) -> list[int]:
     """Return, per platform, the lowest price of a node that meets the need, without drives and cards [cents]."""
-    memory = need.memory + storage_floor.min_host_memory(shape, search_cache.context)
+    memory = need.memory + min_host_memory(shape, search_cache.context)
     return [variant.min_cents_for(need.cores, memory) for variant in search_cache.compute_variants]
 
 
@@ -123,7 +122,7 @@ def _search_shape(
     storage_price_limit = (
         None if state.best is None else (state.best.cents - min_extra_cents) // nodes - min(min_prices)
     )
-    choices = storage.find_storage_options(shape, context, max_platform_bays(context.catalogue), storage_price_limit)
+    choices = find_storage_options(shape, context, max_platform_bays(context.catalogue), storage_price_limit)
     if not choices:
         return
     nvme_shape: Shape | None = None

@@ -9,7 +9,7 @@ from wizard.engine.choice.cheapest import SearchResult
 from wizard.engine.choice.search_cache import SearchCache
 from wizard.engine.compute.cores import node_requirement
 from wizard.engine.demand.context import Context
-from wizard.engine.storage import options as storage
+from wizard.engine.storage.options import find_storage_options, required_storage_bytes
 from wizard.engine.storage.pools import max_platform_bays
 from wizard.engine.storage.rebuild import rebuild_time_reason
 from wizard.engine.topologies.restart import ha_restart_minutes
@@ -88,7 +88,7 @@ def _describe_node_needs(largest: Shape, context: Context) -> Text:
         cores=need.cores,
         memory=need.memory,
         links=sum(network.links for network in largest.networks),
-        data=ceil_exact(Fraction(storage.required_storage_bytes(largest, context), largest.nodes)),
+        data=ceil_exact(Fraction(required_storage_bytes(largest, context), largest.nodes)),
         iops=ceil_exact(Fraction(context.demand.iops or 0, largest.nodes)),
     )
 
@@ -154,9 +154,9 @@ def _slow_rebuild_reason(shape: Shape, search_cache: SearchCache) -> Reason | No
 
 
 def _no_drives_reason(shape: Shape, context: Context) -> Reason | None:
-    if storage.find_storage_options(shape, context, max_platform_bays(context.catalogue)):
+    if find_storage_options(shape, context, max_platform_bays(context.catalogue)):
         return None
-    needed_bytes = storage.required_storage_bytes(shape, context)
+    needed_bytes = required_storage_bytes(shape, context)
     iops = context.demand.iops
     if iops:
         text = Text(

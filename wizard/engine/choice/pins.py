@@ -10,8 +10,12 @@ from operator import itemgetter
 from wizard.engine.choice.platforms import PlatformVariant
 from wizard.engine.choice.search_cache import SearchCache
 from wizard.engine.demand.context import Context
-from wizard.engine.storage import options as storage
-from wizard.engine.storage.options import StorageOption
+from wizard.engine.storage.options import (
+    StorageOption,
+    context_for_medium,
+    find_storage_options,
+    required_storage_bytes,
+)
 from wizard.engine.storage.pools import DrivePool, max_platform_bays
 from wizard.engine.topologies.requirements import collect_reasons
 from wizard.engine.topologies.spec import Shape, StorageKind, TopologySpec
@@ -274,7 +278,7 @@ def _build_bays_reason(largest: Shape, pool: DrivePool, variant: PlatformVariant
         Text(
             "{needed:size} on {nodes:node|nodes} requires {drives} × {drive} per node; {platform} has {bays:bay|bays} "
             "for them.",
-            needed=storage.required_storage_bytes(largest, storage.context_for_medium(pool.medium, context)),
+            needed=required_storage_bytes(largest, context_for_medium(pool.medium, context)),
             drives=pool.drives,
             drive=pool.drive.name,
             nodes=largest.nodes,
@@ -288,7 +292,7 @@ def _options_ignoring_bays(shape: Shape, context: Context) -> list[StorageOption
     """Return the drive sets that would suffice with unlimited bays; empty if even the search limit fails."""
     bays, limit = max_platform_bays(context.catalogue), context.rules("choice.bays_imagined")
     while bays <= limit:
-        drive_sets = storage.find_storage_options(shape, context, bays)
+        drive_sets = find_storage_options(shape, context, bays)
         if drive_sets:
             return drive_sets
         bays *= 2

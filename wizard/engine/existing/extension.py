@@ -8,11 +8,10 @@ from dataclasses import dataclass, replace
 from datetime import date
 from typing import NamedTuple
 
-from wizard.engine import bill as billing
 from wizard.engine.backup.design import backup_link_gbps, build_backup_design
 from wizard.engine.backup.extras import BackupPlan
 from wizard.engine.backup.findings import check_backup
-from wizard.engine.bill import BillItem
+from wizard.engine.bill import BILL_GROUP_ORDER, BillItem, backup_items, build_bill
 from wizard.engine.checks import sort_by_severity
 from wizard.engine.choice.search_cache import cheapest_subscription
 from wizard.engine.companion_products import companion_items
@@ -142,7 +141,7 @@ def _build_extension_bill(
 ) -> tuple[BillLine, ...]:
     context = inputs.context
     if inputs.backup is not None:
-        items += billing.backup_items(inputs.backup, context)
+        items += backup_items(inputs.backup, context)
     for server in kept if inputs.needs_subscriptions else ():
         sockets = server.sockets or 2
         if (subscription := cheapest_subscription(context, "pve", sockets)) is not None:
@@ -150,7 +149,7 @@ def _build_extension_bill(
             items.append(BillItem("subscriptions", subscription, server.count, purpose, "year"))
     lines = [
         replace(_zero_priced_line(line, context), on_request=True) if line.part.startswith(ON_REQUEST_PREFIX) else line
-        for line in billing.build_bill([*items, *companion_items(context)], context)
+        for line in build_bill([*items, *companion_items(context)], context)
     ]
     retained = enumerate(inputs.existing.servers if lines else (), start=1)
     return (*lines, *(_retained_server_line(number, server, lines[0], context) for number, server in retained))
@@ -180,7 +179,7 @@ def _retained_server_line(number: int, server: Server, template: BillLine, conte
     text = Text(
         "{name}, {n:core|cores}, {size:size}", name=server.name or Text("Server"), n=server.cores, size=server.memory
     )
-    position = f"{len(billing.BILL_GROUP_ORDER) + 1:02}.{number:03}0"
+    position = f"{len(BILL_GROUP_ORDER) + 1:02}.{number:03}0"
     line = replace(template, position=position, part=f"kept-{number}", text=text, quantity=server.count, group="kept")
     return _zero_priced_line(replace(line, because=Text("Remains in use")), context)
 

@@ -8,8 +8,8 @@ from functools import cached_property
 from itertools import islice
 
 from wizard.checkpoint import checkpoint
-from wizard.engine import bill as billing
 from wizard.engine.backup.extras import choose_quorum_host
+from wizard.engine.bill import array_items, quorum_host_items, tie_breaker_items
 from wizard.engine.choice.pins import pinned_shapes
 from wizard.engine.choice.platforms import INFEASIBLE_CENTS
 from wizard.engine.choice.search_cache import SearchCache
@@ -247,7 +247,7 @@ class ExtensionSearch:
         array = self.cache.array_for(shape)
         capacity = self.external_bytes if array is None else sum(pool.usable_bytes for pool in array.pools)
         return replace(plan, cluster=replace(plan.cluster, shape=shape, external_bytes=capacity)).with_items(
-            *billing.array_items(array)
+            *array_items(array)
         )
 
     def _add_third_vote(self, plan: ExtensionPlan) -> ExtensionPlan:
@@ -260,12 +260,10 @@ class ExtensionSearch:
             if machine is None or site is None:
                 return plan
             with_vote = replace(with_vote, nodes=(machine_node_set(machine, "tie-breaker", 1, site.name),))
-            return with_vote.with_items(*billing.tie_breaker_items(machine, far=shape.far_tie_breaker))
+            return with_vote.with_items(*tie_breaker_items(machine, far=shape.far_tie_breaker))
         host = choose_quorum_host(self.context)
         return (
             plan
             if host is None
-            else replace(with_vote, nodes=qdevice_node_sets(host)).with_items(
-                *billing.quorum_host_items(host, self.context)
-            )
+            else replace(with_vote, nodes=qdevice_node_sets(host)).with_items(*quorum_host_items(host, self.context))
         )

@@ -7,11 +7,11 @@ from collections.abc import Callable
 from dataclasses import dataclass, fields, replace
 from typing import TypeVar
 
-from wizard.engine import bill as billing
 from wizard.engine.backup.design import backup_link_gbps, build_backup_design
 from wizard.engine.backup.extras import BackupPlan, choose_quorum_host
 from wizard.engine.backup.findings import check_backup
 from wizard.engine.backup.offsite import offsite_link_mbps
+from wizard.engine.bill import BillItem, backup_items, build_bill, quorum_host_items
 from wizard.engine.checks import sort_by_severity
 from wizard.engine.choice.ranking import judge_topology, rank_by_price
 from wizard.engine.choice.search_cache import SearchCache
@@ -32,7 +32,7 @@ from wizard.engine.pricing import total_bill
 from wizard.engine.sizing import SizedTopology, size_expansion, size_new_cluster
 from wizard.engine.stages import ExpansionStage, expansion_topologies, is_staged, plan_stages
 from wizard.engine.topologies import TOPOLOGY_SPECS
-from wizard.engine.topologies.stretch import stretch_exclusions as against_stretch
+from wizard.engine.topologies.stretch import stretch_exclusions
 from wizard.model.assessment import (
     BillLine,
     Compute,
@@ -139,7 +139,7 @@ def _fleet_exclusion_reason(context: Context) -> Reason | None:
             "cluster.stretch_nodes_per_site",
             Text("The loss of one site must be tolerated; without a backup at the other site, no VM can be restored."),
         )
-    if answers.survive_site_loss and not against_stretch(context):
+    if answers.survive_site_loss and not stretch_exclusions(context):
         return context.reason(
             "cluster.stretch_nodes_per_site",
             Text(
@@ -288,7 +288,7 @@ def _merge_site_bills(
     """Merge the bills of all sites; equal parts with the same purpose become one line."""
     site_counts = Counter((line.group, line.part, line.per, line.because) for design in designs for line in design.bill)
     items = [
-        billing.BillItem(
+        BillItem(
             line.group,
             context.catalogue.parts[line.part],
             line.quantity,
@@ -299,11 +299,11 @@ def _merge_site_bills(
         for line in design.bill
     ]
     if host is not None:
-        items += billing.quorum_host_items(host, context)
+        items += quorum_host_items(host, context)
     if backup is not None and backup.server is not None:
-        items += billing.backup_items(backup, context)
+        items += backup_items(backup, context)
     items += companion_items(context)
-    return billing.build_bill(items, context)
+    return build_bill(items, context)
 
 
 def _fleet_line_purpose(line: BillLine, sites: int) -> Text:

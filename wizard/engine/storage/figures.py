@@ -13,10 +13,10 @@ from wizard.engine.compute.cores import osd_kind
 from wizard.engine.demand.context import Context
 from wizard.engine.demand.formula import BoundFormula
 from wizard.engine.demand.ledger import Ledger
-from wizard.engine.storage import options as choice
 from wizard.engine.storage.arrays import ARRAY_SHAPE, PopulatedArray
 from wizard.engine.storage.hard_disks import check_hard_disk_pool
 from wizard.engine.storage.iops import ceph_seconds_per_io, local_seconds_per_io
+from wizard.engine.storage.options import context_for_medium, effective_readers_and_writers, replica_factor
 from wizard.engine.storage.pools import DrivePool
 from wizard.engine.topologies.requirements import best_existing_storage
 from wizard.engine.topologies.spec import Shape, StorageKind
@@ -42,7 +42,7 @@ def build_storage_figures(
     records, all_findings = [], []
     for pool in pools:
         pool_ledger = Ledger(context.rules)
-        record, findings = _pool_figures(pool, candidate, choice.context_for_medium(pool.medium, context), pool_ledger)
+        record, findings = _pool_figures(pool, candidate, context_for_medium(pool.medium, context), pool_ledger)
         rename_key = partial(_pool_key, pool.medium)
         ledger.add_calculations(calculation.renamed(rename_key) for calculation in pool_ledger.calculations)
         records.append(
@@ -139,9 +139,7 @@ def _record_iops(
     if shape.storage is StorageKind.CEPH:
         seconds: BoundFormula | None = ceph_seconds_per_io(shape, pool.drive, pool.drives, context)
     else:
-        seconds = local_seconds_per_io(
-            pool.drive, *choice.effective_readers_and_writers(shape, pool, context.rules), context
-        )
+        seconds = local_seconds_per_io(pool.drive, *effective_readers_and_writers(shape, pool, context.rules), context)
     if seconds is None:
         return None
     title, formula = Text("Planned IOPS"), f"floor(1 / ({seconds.formula.text}))"
@@ -232,7 +230,7 @@ def _zfs_figures(
         {
             "nodes": (shape.nodes, "nodes"),
             "pool": node_results["storage.node.usable"],
-            "held": (choice.replica_factor(shape, context), "copies"),
+            "held": (replica_factor(shape, context), "copies"),
         },
     )
     kind = "single-disk" if single else "zfs"

@@ -7,8 +7,7 @@ from typing import TYPE_CHECKING
 
 from wizard.engine.candidate import Candidate
 from wizard.engine.demand.context import Context
-from wizard.engine.topologies.quorum import new_membership_seconds
-from wizard.engine.topologies.quorum import required_monitors as monitors_of
+from wizard.engine.topologies.quorum import new_membership_seconds, required_monitors
 from wizard.engine.topologies.site_pairs import all_site_pairs, data_site_pairs
 from wizard.engine.topologies.spec import StorageKind
 from wizard.model.assessment import Finding, Level
@@ -133,7 +132,7 @@ def check_qdevice_host(candidate: Candidate, extras: AuxiliaryMachines, context:
 
 def check_ceph_monitors(candidate: Candidate, extras: AuxiliaryMachines, context: Context) -> Iterator[Finding]:
     """Report how many monitors Ceph needs for the planned failures."""
-    amount, rules = monitors_of(candidate.shape), context.rules
+    amount, rules = required_monitors(candidate.shape), context.rules
     if amount is None or candidate.shape.tie_breaker:
         return
     required, default = amount.value(rules), rules("ceph.monitors")

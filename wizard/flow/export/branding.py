@@ -18,8 +18,9 @@ from wizard.model.brand import Brand, BrandFile
 from wizard.model.offer import Offer
 from wizard.model.text import Language
 from wizard.persistence.brands import configured_brand, read_brand, read_brand_file, write_brand
+from wizard.persistence.home import settings_path
 from wizard.persistence.projects import read_project
-from wizard.persistence.settings import read_settings, settings_path, update_settings
+from wizard.persistence.settings import read_settings, update_settings
 from wizard.process import TaskRunner, run_in_process
 
 BRAND_FOLDER_NAME: Final = "brand"

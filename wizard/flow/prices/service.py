@@ -7,7 +7,8 @@ from datetime import date
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from wizard.persistence.settings import read_settings, settings_path, update_settings
+from wizard.persistence.home import settings_path
+from wizard.persistence.settings import read_settings, update_settings
 
 if TYPE_CHECKING:
     from wizard.model.catalogue import Catalogue

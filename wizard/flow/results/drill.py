@@ -7,9 +7,8 @@ from dataclasses import replace
 from wizard.engine.demand.answers import Answers
 from wizard.engine.demand.defaults import resolve_answers
 from wizard.engine.demand.equality_cache import EqualityCache
-from wizard.engine.drill.simulation import FailureDrill as FailureDrill
+from wizard.engine.drill.simulation import FailureDrill
 from wizard.model.assessment import Assessment, Design
-from wizard.model.failures import NO_DRILL_NOTICE as NO_DRILL_NOTICE
 from wizard.model.offer import Offer
 from wizard.model.project import Project, Topology
 from wizard.model.rulebook import Rulebook

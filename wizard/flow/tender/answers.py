@@ -14,7 +14,7 @@ from textwrap import shorten
 from pydantic import ValidationError
 
 from wizard.checkpoint import with_checkpoints
-from wizard.documents.tender_proofs import collect_proofs as proofs_of
+from wizard.documents.tender_proofs import collect_proofs
 from wizard.flow.tender.matching import proves_condition
 from wizard.flow.tender.parser import RequirementCondition
 from wizard.flow.tender.rows import ParsedRow, parse_requirement_row
@@ -66,7 +66,7 @@ def answer_requirements(requirements: RequirementList, offer: Offer, project: Pr
 
 def propose_answers(requirements: RequirementList, offer: Offer) -> tuple[Answer, ...]:
     """Return the answer that the design supports for each requirement."""
-    proofs = proofs_of(offer)
+    proofs = collect_proofs(offer)
     return tuple(propose_answer(requirement, proofs) for requirement in with_checkpoints(requirements.requirements))
 
 

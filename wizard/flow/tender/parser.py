@@ -16,8 +16,7 @@ from unicodedata import normalize
 
 from wizard.flow.tender.vocabulary import LEXICON, SUBJECT_RULES, UNIT_PATTERNS, WORD_PATTERNS, SubjectRule
 from wizard.model.tender import Amount, AmountScope
-from wizard.model.units import HOURS_PER_DAY, SECONDS_PER_HOUR, SECONDS_PER_MINUTE
-from wizard.model.units import SIZE_UNITS as SIZES
+from wizard.model.units import HOURS_PER_DAY, SECONDS_PER_HOUR, SECONDS_PER_MINUTE, SIZE_UNITS
 
 ComparisonOperator = Literal["at least", "more", "exactly", "at most", "less"]
 _SECONDS_PER_DAY = HOURS_PER_DAY * SECONDS_PER_HOUR
@@ -275,9 +274,9 @@ def _parse_amount(text: str, position: int, number: Fraction, clause: _Clause) -
         return unit.end()
     factor = Fraction(1)
     if kind == "bytes":
-        name = next(name for name in SIZES if name.casefold() == _abbreviate_size_unit(word))
-        factor = Fraction(SIZES[name])
-        clause.binary_factor = SIZES.get(name.upper().replace("B", "iB"), factor) / factor
+        name = next(name for name in SIZE_UNITS if name.casefold() == _abbreviate_size_unit(word))
+        factor = Fraction(SIZE_UNITS[name])
+        clause.binary_factor = SIZE_UNITS.get(name.upper().replace("B", "iB"), factor) / factor
     elif kind == "watts":
         factor = Fraction(1000 if word.startswith("k") else 1)
     elif kind == "seconds":

@@ -88,8 +88,8 @@ def match_headings(
 
     Examples
     --------
-    >>> ([one and (one.field, one.unit)
-    ...  for one in match_headings(["VM", "RAM (GB)", "Owner", "MemoryMB"], GUEST_HEADINGS)])
+    >>> ([match and (match.field, match.unit)
+    ...  for match in match_headings(["VM", "RAM (GB)", "Owner", "MemoryMB"], GUEST_HEADINGS)])
     [('name', ''), ('memory', 'GB'), None, None]
     """
     ranks = _index_headings(fields)

@@ -12,12 +12,11 @@ from wizard.flow.project.answers import with_answer
 from wizard.model.offer import Costing, LineCost
 from wizard.model.project import Project
 from wizard.model.text import Text
-from wizard.ui.models.records import RecordColumn as RecordColumn
+from wizard.ui.models.records import RecordColumn
 from wizard.ui.offering.section_terms import SectionTermsPanel
 from wizard.ui.offering.tab import DisplayedOffer, OfferTab
 from wizard.ui.text import i18n
-from wizard.ui.text.i18n import localise as render_text
-from wizard.ui.text.i18n import tr
+from wizard.ui.text.i18n import localise, tr
 from wizard.ui.text.parsers import DecimalCodec, TextCodec
 from wizard.ui.widgets.base import Card
 from wizard.ui.widgets.fields.form import FieldGrid, LineField, ValueAccessor
@@ -112,7 +111,7 @@ class CalculationTab(OfferTab):
             return f"{share}\n{tr('below minimum')}" if line.below_floor else share
 
         def format_description(line: LineCost) -> str:
-            return render_text(line.text) if line.counted else f"{render_text(line.text)}\n{tr('not in the total')}"
+            return localise(line.text) if line.counted else f"{localise(line.text)}\n{tr('not in the total')}"
 
         return (
             RecordColumn(Text("Item"), lambda line: line.position, 80),

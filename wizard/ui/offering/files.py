@@ -26,8 +26,7 @@ from wizard.model.text import Text
 from wizard.ui.offering.revisions import RevisionsCard
 from wizard.ui.offering.tab import DisplayedOffer, OfferTab
 from wizard.ui.state.session import Session
-from wizard.ui.text.i18n import localise as render_text
-from wizard.ui.text.i18n import tr
+from wizard.ui.text.i18n import localise, tr
 from wizard.ui.widgets.base import Card, ComboBox, clear_layout, create_button, create_label, set_checked_silently
 from wizard.ui.widgets.busy import DeferredProgressBar
 from wizard.ui.widgets.collapsible import CollapsibleSection
@@ -86,9 +85,9 @@ class FilesTab(OfferTab):
         grid = FieldGrid()
         self.edition_combo, self.attach_combo, self.csv_layout_combo = ComboBox(), ComboBox(), ComboBox()
         for edition, text in EDITIONS.items():
-            self.edition_combo.addItem(render_text(text), edition)
+            self.edition_combo.addItem(localise(text), edition)
         for attach, text in _ATTACH_OPTIONS:
-            self.attach_combo.addItem(render_text(text), attach)
+            self.attach_combo.addItem(localise(text), attach)
         rows = (
             (tr("Document"), self.edition_combo),
             (tr("PDF"), self.attach_combo),
@@ -107,7 +106,7 @@ class FilesTab(OfferTab):
         row.setContentsMargins(0, 0, 0, 0)
         self.kind_checkboxes: dict[FileKind, QCheckBox] = {}
         for kind, text in _FILE_KIND_LABELS.items():
-            checkbox = self.kind_checkboxes[kind] = QCheckBox(render_text(text))
+            checkbox = self.kind_checkboxes[kind] = QCheckBox(localise(text))
             checkbox.setObjectName(f"kind-{kind}")
             checkbox.setAccessibleName(tr("Create {kind}", kind=text))
             checkbox.toggled.connect(self._on_kind_toggled)
@@ -125,7 +124,7 @@ class FilesTab(OfferTab):
         grid = QGridLayout()
         self.chapter_checkboxes: dict[str, QCheckBox] = {}
         for number, (name, title) in enumerate(OPTIONAL_CHAPTERS.items()):
-            checkbox = self.chapter_checkboxes[name] = QCheckBox(render_text(title))
+            checkbox = self.chapter_checkboxes[name] = QCheckBox(localise(title))
             checkbox.setObjectName(f"chapter-{name}")
             checkbox.setAccessibleName(checkbox.text())
             checkbox.toggled.connect(self._on_chapter_toggled)

@@ -18,7 +18,7 @@ from wizard.model.names import OFFER_MODE_LABELS, POSITION_KIND_LABELS
 from wizard.model.offer import Offer, OfferChange
 from wizard.model.project import Project, Revision
 from wizard.model.text import Text
-from wizard.ui.models.records import RecordColumn as RecordColumn
+from wizard.ui.models.records import RecordColumn
 from wizard.ui.offering.remarks import RemarkList
 from wizard.ui.offering.tab import DisplayedOffer
 from wizard.ui.runtime.worker import WorkResult
@@ -26,8 +26,7 @@ from wizard.ui.state import step_status
 from wizard.ui.state.services import error_lines
 from wizard.ui.state.session import Session
 from wizard.ui.text import i18n
-from wizard.ui.text.i18n import localise as render_text
-from wizard.ui.text.i18n import tr
+from wizard.ui.text.i18n import localise, tr
 from wizard.ui.widgets.base import Card, clear_layout, create_button, create_label, not_none
 from wizard.ui.widgets.collapsible import CollapsibleSection
 from wizard.ui.widgets.fields.form import ChoiceField, ValueAccessor
@@ -198,7 +197,7 @@ class RevisionsCard(Card):
             else tr("The price has not changed since revision {label}.", label=last.label)
         )
         total = sum((change.net for change in changes), start=ZERO)
-        rows = [(f"{render_text(change.cause)}: {render_text(change.effect)}", change.net) for change in changes]
+        rows = [(f"{localise(change.cause)}: {localise(change.effect)}", change.net) for change in changes]
         if len(rows) > 1:
             rows.append((tr("In total"), total))
         for row, (text, net) in enumerate(rows):
@@ -246,8 +245,8 @@ _OUTCOME_OPTIONS: Final = (
 def _revision_columns(today: Callable[[], date]) -> tuple[RecordColumn[Revision], ...]:
     def format_state(revision: Revision) -> str:
         return (
-            f"{render_text(OFFER_STATE_LABELS[revision_state(revision, today())])}: "
-            f"{render_text(OFFER_MODE_LABELS[revision.mode])}"
+            f"{localise(OFFER_STATE_LABELS[revision_state(revision, today())])}: "
+            f"{localise(OFFER_MODE_LABELS[revision.mode])}"
         )
 
     return (

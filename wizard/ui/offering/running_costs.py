@@ -22,14 +22,13 @@ from wizard.model.running import CostRow, YearlyCosts
 from wizard.model.text import Text
 from wizard.ui import theme
 from wizard.ui.models.columns import EditableColumn
-from wizard.ui.models.records import RecordColumn as RecordColumn
+from wizard.ui.models.records import RecordColumn
 from wizard.ui.offering.tab import DisplayedOffer, OfferTab
 from wizard.ui.runtime.scheduler import WorkSteps
 from wizard.ui.runtime.worker import WorkResult
 from wizard.ui.state.session import Session
 from wizard.ui.text import i18n
-from wizard.ui.text.i18n import localise as render_text
-from wizard.ui.text.i18n import tr
+from wizard.ui.text.i18n import localise, tr
 from wizard.ui.text.parsers import DecimalCodec, FieldCodec, MoneyCodec, NumberCodec, TextCodec
 from wizard.ui.widgets.base import Card, create_label
 from wizard.ui.widgets.fields.form import FieldGrid, LineField
@@ -253,10 +252,10 @@ def _build_cost_lines(costs: YearlyCosts) -> list[_CostLine]:
     def total_line(name: str, rows: tuple[CostRow, ...]) -> _CostLine:
         return _CostLine(name, tuple(costs.in_year(rows, year) for year in years))
 
-    lines = [_CostLine(render_text(row.text), row.amounts) for row in costs.rows]
+    lines = [_CostLine(localise(row.text), row.amounts) for row in costs.rows]
     lines.append(total_line(tr("Offer total"), costs.rows))
     if costs.today:
-        lines += [_CostLine(render_text(row.text), row.amounts) for row in costs.today]
+        lines += [_CostLine(localise(row.text), row.amounts) for row in costs.today]
         lines.append(total_line(tr("Total, status quo"), costs.today))
         savings = (costs.in_year(costs.today, year) - costs.in_year(costs.rows, year) for year in years)
         lines.append(_CostLine(tr("Savings"), tuple(savings)))

@@ -22,8 +22,7 @@ from wizard.ui.runtime.worker import WorkResult
 from wizard.ui.state.services import error_lines
 from wizard.ui.state.session import Session
 from wizard.ui.text import i18n
-from wizard.ui.text.i18n import localise as render_text
-from wizard.ui.text.i18n import tr
+from wizard.ui.text.i18n import localise, tr
 from wizard.ui.text.parsers import TextCodec
 from wizard.ui.widgets.base import Card, clear_layout, create_button, create_label, create_separator
 from wizard.ui.widgets.collapsible import CollapsibleSection
@@ -53,13 +52,13 @@ class RemedyRow(QWidget):
         column, header, footer = QVBoxLayout(self), QHBoxLayout(), QHBoxLayout()
         column.setContentsMargins(0, 0, 0, 0)
         column.addWidget(create_separator())
-        header.addWidget(create_label(render_text(trial.remedy.title), "label", wrap=True), 1)
+        header.addWidget(create_label(localise(trial.remedy.title), "label", wrap=True), 1)
         header.addWidget(self._price, 1)
         column.addLayout(header)
         for widget in (self._effect, parts_section, self._state):
             column.addWidget(widget)
         for action_button in (self._option_button, self._reprice_button, self._include_button):
-            action_button.setAccessibleDescription(render_text(trial.remedy.title))
+            action_button.setAccessibleDescription(localise(trial.remedy.title))
             footer.addWidget(action_button)
         footer.addStretch(1)
         column.addLayout(footer)
@@ -69,13 +68,13 @@ class RemedyRow(QWidget):
         self._trial, remedy, offer = trial, trial.remedy, trial.before
         formatter = Formatter(i18n.current_language(), offer.currency)
         amounts = ((Text("{amount} one-off"), remedy.once_net), (Text("{amount} per year"), remedy.per_year_net))
-        prices = [render_text(text.filled(amount=formatter.money(net, signed=True))) for text, net in amounts if net]
+        prices = [localise(text.filled(amount=formatter.money(net, signed=True))) for text, net in amounts if net]
         self._price.setText("\n".join(prices) or tr("at no extra cost"))
-        self._effect.setText(render_text(remedy.effect))
-        self._parts.setText(render_text(remedy.parts))
+        self._effect.setText(localise(remedy.effect))
+        self._parts.setText(localise(remedy.parts))
         keys = {line.key for line in remedy_option_lines(offer, remedy.key)}
         blockers = [
-            render_text(remark.text) for remark in offer.remarks if remark.key in keys and remark.level == "blocker"
+            localise(remark.text) for remark in offer.remarks if remark.key in keys and remark.level == "blocker"
         ]
         option_note = tr("The customer can select it: item {n}.", n=", ".join(remedy.positions))
         self._state.setText(f"✕ {blockers[0]}" if blockers else option_note)
@@ -124,7 +123,7 @@ class WarningRow(Notice):
             ),
         )
         section = CollapsibleSection(tr("Accept with a reason"), name=f"aside-{finding.rule}")
-        section.button.setAccessibleDescription(render_text(finding.text))
+        section.button.setAccessibleDescription(localise(finding.text))
         section.body.addWidget(self._reason)
         self.body.addWidget(section)
         section.button.setChecked(self._reason.value() is not None)
@@ -132,13 +131,13 @@ class WarningRow(Notice):
     def refresh(self, trials: tuple[RemedyTrial, ...]) -> None:
         """Show whether the warning is accepted, or else its remedies."""
         self._reason.refresh()
-        level, heading = Level.WARNING, render_text(LEVEL_LABELS[Level.WARNING])
-        remedies = [render_text(trial.remedy.title) for trial in trials if self.finding in trial.remedy.mends]
+        level, heading = Level.WARNING, localise(LEVEL_LABELS[Level.WARNING])
+        remedies = [localise(trial.remedy.title) for trial in trials if self.finding in trial.remedy.mends]
         if self._reason.value() is not None:
             level, heading = Level.ADVICE, tr("Accepted risks")
         elif remedies:
             heading = tr("Warning. Fix: {remedies}", remedies=" / ".join(remedies))
-        self.set_message(level, heading, render_text(self.finding.text), terms=[self.finding.text])
+        self.set_message(level, heading, localise(self.finding.text), terms=[self.finding.text])
 
 
 class WarningsTab(OfferTab):

@@ -11,7 +11,8 @@ from PySide6.QtWidgets import QButtonGroup, QHBoxLayout, QStackedWidget, QVBoxLa
 from wizard.documents.blocks import truncate_line
 from wizard.documents.drill_labels import DOWNTIME_HEADING, DRILL_TITLE
 from wizard.documents.formatting import Formatter
-from wizard.flow.results.drill import FailureDrill, build_drill, with_drill_results
+from wizard.engine.drill.simulation import FailureDrill
+from wizard.flow.results.drill import build_drill, with_drill_results
 from wizard.flow.results.explaining import FigureExplanation, explanation_step
 from wizard.flow.scenarios.drill_remedies import remedies_for_failures
 from wizard.flow.scenarios.remedies import find_remedies
