@@ -63,7 +63,7 @@ class SheetCell:
 
 
 @dataclass
-class SheetRow:
+class BuyerRow:
     """A row and its cells by column."""
 
     number: int
@@ -87,7 +87,7 @@ class BuyerSheet:
 
     def __init__(self, content: bytes) -> None:
         self.content = content
-        self.rows: dict[int, SheetRow] = {}
+        self.rows: dict[int, BuyerRow] = {}
         self.protected = False
         self.merged_ranges: list[str] = []
         self.dropdown_lists: list[tuple[str, str]] = []
@@ -95,7 +95,7 @@ class BuyerSheet:
         self.column_styles: list[ColumnStyle] = []
         self.data_end = -1
         self.formula_count = 0
-        self._row: SheetRow | None = None
+        self._row: BuyerRow | None = None
         self._cell: SheetCell | None = None
         self._column = 0
         self._text_chunks: list[str] | None = None
@@ -129,7 +129,7 @@ class BuyerSheet:
             number = int(attributes.get("r", max(self.rows, default=0) + 1))
             end = self._tag_end()
             closed = self.content[end - 2 : end] == b"/>"
-            self._row = self.rows[number] = SheetRow(number, offset, -1 if closed else end, end)
+            self._row = self.rows[number] = BuyerRow(number, offset, -1 if closed else end, end)
         elif name == "c" and self._row is not None:
             match = CELL_REFERENCE.fullmatch(attributes.get("r", ""))
             self._column = column_number(match[1]) if match else max(self._row.cells, default=-1) + 1

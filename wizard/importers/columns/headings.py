@@ -68,7 +68,7 @@ _PER_GUEST: Final = re.compile(
 
 
 @dataclass(frozen=True, slots=True)
-class ColumnMeaning(Generic[Field]):
+class HeadingMatch(Generic[Field]):
     """The field a column holds, and the unit of its unitless numbers if the heading names one."""
 
     field: Field
@@ -81,7 +81,7 @@ def _accept_any(field: object, column: int) -> bool:
 
 def match_headings(
     headings: Sequence[str], fields: Mapping[Field, Sequence[str]], accepts: Callable[[Field, int], bool] = _accept_any
-) -> tuple[ColumnMeaning[Field] | None, ...]:
+) -> tuple[HeadingMatch[Field] | None, ...]:
     """Match each heading to one of ``fields``; each field is assigned at most once.
 
     ``accepts`` tests whether the cells of a column are plausible for a field.
@@ -99,11 +99,11 @@ def match_headings(
         for variant, unit in heading_variants(heading)
         for field, rank in ranks.get(variant, ())
     )
-    assigned: dict[int, ColumnMeaning[Field]] = {}
+    assigned: dict[int, HeadingMatch[Field]] = {}
     used_fields: set[Field] = set()
     for _, _, column, field, unit in matches:
         if column not in assigned and field not in used_fields and accepts(field, column):
-            assigned[column] = ColumnMeaning(field, unit)
+            assigned[column] = HeadingMatch(field, unit)
             used_fields.add(field)
     return tuple(assigned.get(column) for column in range(len(headings)))
 

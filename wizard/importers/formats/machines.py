@@ -14,7 +14,7 @@ from wizard.importers.inventory.column_detection import (
     detect_columns,
     summarise_detection,
 )
-from wizard.importers.inventory.guests import MachineList, expand_to_guests, note_excluded_rows, read_machines
+from wizard.importers.inventory.guests import MachineTable, expand_to_guests, note_excluded_rows, read_machines
 from wizard.importers.inventory.merging import ImportAudit, InventoryPart
 from wizard.importers.inventory.utilisation import find_measured_days
 from wizard.model.inventory import SourceFile
@@ -32,7 +32,7 @@ def match_source(source: ImportSource) -> FormatMatch:
 
 def _find_machine_lists(source: ImportSource) -> list[ColumnDetection]:
     """Return the tables that have a size column and a name column, which may still be ambiguous."""
-    tables = [machine_list for table in source.tables.values() for machine_list in split_machine_lists(table)]
+    tables = [machine_table for table in source.tables.values() for machine_table in split_machine_lists(table)]
     detected = [
         detect_columns(table, source.column_overrides, (GUEST_HEADINGS, source.own_headings))
         for table in tables
@@ -97,7 +97,7 @@ def _describe_guess(column: ColumnMeaning) -> Text:
     return text.filled(heading=column.heading, reason=column.reason or "")
 
 
-def _drop_repeated_rows(sheets: Sequence[MachineList], audit: ImportAudit) -> None:
+def _drop_repeated_rows(sheets: Sequence[MachineTable], audit: ImportAudit) -> None:
     """Drop rows that an earlier sheet also has: workbooks often contain copies and extracts."""
     seen: set[tuple[object, ...]] = set()
     for sheet in sheets:

@@ -87,7 +87,7 @@ class MachineRow:
 
 
 @dataclass
-class MachineList:
+class MachineTable:
     """The machines of one table, with its row counts and total comparisons."""
 
     name: str
@@ -97,7 +97,7 @@ class MachineList:
     sums: tuple[SumCompared, ...] = ()
 
 
-def read_machines(columns: ColumnDetection, audit: ImportAudit) -> MachineList:
+def read_machines(columns: ColumnDetection, audit: ImportAudit) -> MachineTable:
     """Read the machines of a table; other rows are skipped and reported in the audit."""
     parsers = {
         column: SizeParser([cells[column] for _, cells in columns.table.rows if column < len(cells)], meaning.unit)
@@ -105,7 +105,7 @@ def read_machines(columns: ColumnDetection, audit: ImportAudit) -> MachineList:
         if meaning.field in SIZE_FIELDS
     }
     header = [normalise_heading(text) for text in columns.table.header]
-    result, issues = MachineList(columns.table.name, []), _RowIssues()
+    result, issues = MachineTable(columns.table.name, []), _RowIssues()
     totals = RunningTotals()
     for number, cells in iter_with_progress(columns.table.rows):
         result.rows += 1
@@ -158,16 +158,16 @@ def _is_extra_disk_row(machine: MachineRow, totals: RunningTotals) -> bool:
     return not totals.matches_totals(machine.amounts)
 
 
-def _note_suspicious_rows(machine_list: MachineList, audit: ImportAudit) -> None:
+def _note_suspicious_rows(machine_table: MachineTable, audit: ImportAudit) -> None:
     """Report rows that are imported as written but may be mistakes."""
-    machines = machine_list.machines
+    machines = machine_table.machines
     if rows := [machine.row for machine in machines if not machine.count]:
-        audit.add("info", machine_list.name, Text("skipped: rows with a VM count of 0"), rows)
+        audit.add("info", machine_table.name, Text("skipped: rows with a VM count of 0"), rows)
     if rows := [
         machine.row for machine in machines if 0 < (machine.amounts.get("memory") or 0) <= _MIN_PLAUSIBLE_MEMORY
     ]:
         text = Text("memory of {least:size} or less: check whether GB is meant", least=_MIN_PLAUSIBLE_MEMORY)
-        audit.add("warning", machine_list.name, text, rows)
+        audit.add("warning", machine_table.name, text, rows)
     last = {name: amount for name, amount in machines[-1].amounts.items() if amount} if len(machines) > 2 else {}
     if len(last) > 1 and all(
         sum(machine.amounts.get(name) or 0 for machine in machines[:-1]) == last[name] for name in last
@@ -176,7 +176,7 @@ def _note_suspicious_rows(machine_list: MachineList, audit: ImportAudit) -> None
             "“{name}” is as large as all the others combined: delete it if it is their total",
             name=machines[-1].name[:60],
         )
-        audit.add("warning", machine_list.name, text, [machines[-1].row])
+        audit.add("warning", machine_table.name, text, [machines[-1].row])
 
 
 class _RowIssues:

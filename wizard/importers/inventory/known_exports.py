@@ -13,8 +13,8 @@ from wizard.importers.formats import FormatMatch, InventoryFormat
 from wizard.importers.inventory.column_detection import ColumnDetection, summarise_detection
 from wizard.importers.inventory.equipment import DRIVE_COLUMNS, PORT_COLUMNS, read_host_drives, read_host_ports
 from wizard.importers.inventory.guests import (
-    MachineList,
     MachineRow,
+    MachineTable,
     expand_to_guests,
     note_excluded_rows,
     read_machines,
@@ -123,33 +123,33 @@ def _read_export(tool: ToolProfile, source: ImportSource) -> InventoryPart:
     assert table is not None  # guaranteed by match()
     audit = ImportAudit(source.name)
     columns = map_tool_columns(table, tool)
-    machine_list = read_machines(columns, audit)
+    machine_table = read_machines(columns, audit)
     for signature, headings in tool.extra_sheets:
         for other in source.tables.values():
             if other is not table and has_headings(other, signature):
                 _merge_extra_sheet(
-                    machine_list.machines,
+                    machine_table.machines,
                     read_machines(map_tool_columns(other, tool, headings), ImportAudit(source.name)),
                 )
     days = 0 if tool.is_snapshot else find_measured_days(source.tables.values())
-    for machine in machine_list.machines:
+    for machine in machine_table.machines:
         machine.measured_days = days
-    tool.postprocess(machine_list.machines, source, audit)
-    note_excluded_rows(((machine.row, machine.excluded) for machine in machine_list.machines), table.name, audit)
+    tool.postprocess(machine_table.machines, source, audit)
+    note_excluded_rows(((machine.row, machine.excluded) for machine in machine_table.machines), table.name, audit)
     return InventoryPart(
         file=SourceFile(name=source.name, format=tool.name),
         digest=source.digest,
         created=None,
-        rows=machine_list.rows,
-        unnamed=machine_list.unnamed,
-        guests=tuple(expand_to_guests(machine_list.machines, source.digest)),
+        rows=machine_table.rows,
+        unnamed=machine_table.unnamed,
+        guests=tuple(expand_to_guests(machine_table.machines, source.digest)),
         hosts=_read_hosts(tool, source),
         notes=tuple(audit.notes),
-        tables=(summarise_detection(columns, machine_list.sums),),
+        tables=(summarise_detection(columns, machine_table.sums),),
     )
 
 
-def _merge_extra_sheet(machines: Sequence[MachineRow], other: MachineList) -> None:
+def _merge_extra_sheet(machines: Sequence[MachineRow], other: MachineTable) -> None:
     """Sum the rows of another sheet for each guest, matching by identifier, else by name."""
     sums: dict[str, dict[str, Number]] = {}
     loads: dict[str, dict[str, str]] = {}
