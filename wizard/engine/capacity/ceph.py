@@ -198,10 +198,10 @@ def ceph_capacity(layout: CephLayout, rules: Rulebook) -> CephCapacity:
 
     Examples
     --------
-    >>> from wizard.model.layout import LAYOUT
+    >>> from wizard.model.layout import LAYOUT_ADAPTER
     >>> from wizard.persistence.rulebook import bundled_rulebook
     >>> hosts = [{"name": name, "osds": [size] * 4} for name, size in (("a", 25), ("b", 25), ("c", 25), ("d", 50))]
-    >>> layout = LAYOUT.validate_python({"format": "rackwright-layout/1", "storage": "ceph", "hosts": hosts})
+    >>> layout = LAYOUT_ADAPTER.validate_python({"format": "rackwright-layout/1", "storage": "ceph", "hosts": hosts})
     >>> answer = ceph_capacity(layout, bundled_rulebook())
     >>> answer.raw_bytes, answer.nominal_bytes, answer.ideal_bytes
     (500, 166, 150)

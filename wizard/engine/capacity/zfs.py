@@ -274,10 +274,10 @@ def zfs_capacity(layout: ZfsLayout, rules: Rulebook) -> ZfsCapacity:
 
     Examples
     --------
-    >>> from wizard.model.layout import LAYOUT
+    >>> from wizard.model.layout import LAYOUT_ADAPTER
     >>> from wizard.persistence.rulebook import bundled_rulebook
     >>> six = {"format": "rackwright-layout/1", "storage": "zfs", "layout": "raidz2", "disks": 6, "disk": 3840755982336}
-    >>> answer = zfs_capacity(LAYOUT.validate_python(six), bundled_rulebook())
+    >>> answer = zfs_capacity(LAYOUT_ADAPTER.validate_python(six), bundled_rulebook())
     >>> round(answer.pool_bytes / 2**40, 3), round(answer.usable_bytes / 2**40, 2)
     (13.83, 11.01)
     """

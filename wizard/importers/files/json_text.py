@@ -14,7 +14,7 @@ DAMAGED_JSON = Text("is damaged or incomplete JSON: export it again")
 
 
 def extract_json(text: str, file: str) -> Any:
-    """Return the single JSON value in the output of a command.
+    r"""Return the single JSON value in the output of a command.
 
     Raises
     ------
