@@ -13,6 +13,7 @@ from types import SimpleNamespace
 from typing import Any
 
 from tests.documents import sample
+from wizard.documents.pdfium import exclusive_pdfium
 from wizard.flow.export.branding import BrandingService
 from wizard.flow.export.conflicts import SaveConflict
 from wizard.flow.inventory.importing import ImportOptions
@@ -38,7 +39,6 @@ from wizard.persistence.sent_files import restore_sent_files
 from wizard.process import run_in_process
 from wizard.ui.files.dialogs import ConflictChoice, Dialogs, UnsavedChoice
 from wizard.ui.offering.send_dialog import SendSummary
-from wizard.ui.runtime.pdfium import exclusive_pdfium
 from wizard.ui.state.services import Services
 
 
@@ -85,7 +85,7 @@ def make_offer(project: Project, assessment: Assessment, *, on: date, view: str)
     return replace(made, costs=calculate_yearly_costs(made, project.offer.costs, running_defaults()))
 
 
-def write_pdf(offer: Offer, words: Any, order: Order) -> bytes:
+def write_pdf(offer: Offer, language: Any, order: Order) -> bytes:
     """Return two empty pages."""
     content = io.BytesIO()
     with exclusive_pdfium() as library, closing(library.PdfDocument.new()) as document:
@@ -96,11 +96,11 @@ def write_pdf(offer: Offer, words: Any, order: Order) -> bytes:
 
 
 def write_order(
-    offer: Offer, directory: Path, words: Any, order: Order, progress: Callable[[int], None] = print
+    offer: Offer, directory: Path, language: Any, order: Order, progress: Callable[[int], None] = print
 ) -> tuple[Path, ...]:
     paths = tuple(directory / f"offer.{kind}" for kind in order.kinds)
     for path in paths:
-        path.write_text(json.dumps([offer.view, words.code, offer.project.customer.name]), encoding="utf-8")
+        path.write_text(json.dumps([offer.view, language.code, offer.project.customer.name]), encoding="utf-8")
     return paths
 
 
@@ -109,16 +109,16 @@ def send_order(
     offer: Offer,
     path: Path,
     directory: Path,
-    words: Any,
+    language: Any,
     order: Order,
     progress: Any = print,
     instead_of: str | None = None,
 ) -> tuple[Project, tuple[Path, ...]]:
     write_project(frozen, path, instead_of)
-    return frozen, write_order(offer, directory, words, order, progress)
+    return frozen, write_order(offer, directory, language, order, progress)
 
 
-def read_inventory(paths: Any, words: Any, given: Any = None) -> Inventory:
+def read_inventory(paths: Any, language: Any, given: Any = None) -> Inventory:
     return Inventory(
         files=(SourceFile(name=paths[0].name, format="rvtools"),),
         totals=Totals(
@@ -138,7 +138,7 @@ def read_inventory(paths: Any, words: Any, given: Any = None) -> Inventory:
     )
 
 
-def draft(inventory: Inventory, words: Any, reading: ImportOptions) -> Any:
+def draft(inventory: Inventory, language: Any, reading: ImportOptions) -> Any:
     count = 10 if reading.include_powered_off else 9
     group = GuestGroup(name="imported", count=count, vcpus=4, memory=16 * GIB, disk=100 * GIB)
     project = Project.model_validate({"format": "rackwright-project/1", "title": "RV", "workload": {"groups": [group]}})
@@ -254,13 +254,13 @@ class Answers(Dialogs):
     def ask_colour(self, parent: Any, colour: str) -> str | None:
         return self.colouring
 
-    def ask_unsaved_changes(self, parent: Any, unreadable: Sequence[str] = (), words: str = "") -> UnsavedChoice:
+    def ask_unsaved_changes(self, parent: Any, invalid_inputs: Sequence[str] = (), message: str = "") -> UnsavedChoice:
         self.asked += 1
-        self.unreadable = tuple(unreadable)
+        self.unreadable = tuple(invalid_inputs)
         return self.leaving
 
-    def ask_save_conflict(self, parent: Any, other: SaveConflict, *, known: bool) -> ConflictChoice:
-        self.others.append(other)
+    def ask_save_conflict(self, parent: Any, conflict: SaveConflict, *, is_open_file: bool) -> ConflictChoice:
+        self.others.append(conflict)
         return self.counting
 
     def show_errors(self, parent: Any, title: str, lines: tuple[str, ...]) -> None:
