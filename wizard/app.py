@@ -266,7 +266,7 @@ def main(path: str | None = None) -> int:
     """Run the application, optionally opening a project, and return the exit status."""
     app = QApplication.instance() or QApplication(sys.argv[:1])
     assert isinstance(app, QApplication)
-    prioritise_gui()
+    restore_priority = prioritise_gui()
     app.applicationStateChanged.connect(collect_when_inactive)
     app.setApplicationName("Rackwright")
     app.setDesktopFileName("rackwright")
@@ -292,3 +292,5 @@ def main(path: str | None = None) -> int:
         return app.exec()
     finally:
         sys.excepthook = sys.__excepthook__
+        app.applicationStateChanged.disconnect(collect_when_inactive)
+        restore_priority()

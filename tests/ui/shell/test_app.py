@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import gc
 import sys
 from pathlib import Path
 
@@ -47,7 +48,9 @@ def test_the_program_opens_a_project_and_remembers_it(
 
     monkeypatch.setattr(sys, "excepthook", sys.excepthook)
     QTimer.singleShot(50, look)
+    tuning = gc.get_threshold(), sys.getswitchinterval()
     assert app.main(str(path)) == 0
+    assert (gc.get_threshold(), sys.getswitchinterval()) == tuning
     assert seen[0] == "VMware replacement 2027"
     assert seen[1]
     assert read_settings().recent == (str(path),)
