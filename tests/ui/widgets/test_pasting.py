@@ -12,6 +12,7 @@ from tests.ui.person import Person
 from tests.ui.widgets.test_spreadsheet import project_of, select
 from wizard.flow.guided.steps import StepId
 from wizard.model.units import GIB
+from wizard.ui.runtime.worker import MAX_SYNCHRONOUS_ROWS
 from wizard.ui.widgets.tables.table import RowsTable
 
 OpenWindow = Callable[..., Person]
@@ -75,7 +76,7 @@ def test_a_list_is_added_with_all_its_columns(person: Person, text: str, languag
 def test_what_was_not_taken_is_said_and_can_be_said_better(person: Person) -> None:
     table = paste(person, "VM\tOwner\tRechenwerk\tRAM\nDC01\tAnna\t2\t8 GiB\nSQL01\tBob\t8\t64 GiB")
     assert table.paste_report.missing_label.text() == (
-        "Not taken: Owner, Rechenwerk\nNot in the table, and assumed for every row: vCPU 2, Disk / VM 40 GiB"
+        "Not imported: Owner, Rechenwerk\nNot in the table, so assumed for every row: vCPU 2, Disk / VM 40 GiB"
     )
     press(person, "pasted-columns")
     mean(person, "Rechenwerk", "vCPU")
@@ -135,6 +136,21 @@ def test_one_undo_takes_back_a_paste_with_all_that_could_not_be_read(person: Per
     assert (pasted(person), person.session.drafts) == ([], {})
     person.press("Ctrl+Shift+Z")
     assert [table.model.index(row, column).data() for row, column in ((1, 2), (1, 3))] == ["many", "plenty"]
+
+
+def test_the_progress_of_a_large_paste_does_not_replace_the_empty_text(person: Person) -> None:
+    count = MAX_SYNCHRONOUS_ROWS + 1
+    table = person.table(PATH)
+    during: list[str] = []
+    table.controller.parsing_started.connect(lambda _: during.append(person.words(table)))
+    paste(person, "Name\tvCPU\tRAM\tDisk\n" + "".join(f"vm{row}\t2\t8 GiB\t100 GiB\n" for row in range(count)))
+    person.qtbot.waitUntil(lambda: len(pasted(person)) == count)
+    assert "Reading" in during[0]
+    assert "Reading" not in person.words(table)
+    person.press("Ctrl+A")
+    person.click(table.delete_button)
+    assert person.words(table).startswith("No VMs yet.")
+    assert "Reading" not in person.words(table)
 
 
 def test_cells_of_one_column_are_written_over_others_and_a_table_is_added(person: Person) -> None:

@@ -44,6 +44,8 @@ class SpreadsheetController(QObject):
 
     parsing_started = Signal(int)
     """Emitted with the row count when a large paste is being parsed in the background."""
+    task_finished = Signal()
+    """Emitted when background work has ended, before its result is applied."""
     changed = Signal()
     table_appended = Signal(object)
     """Emitted after an external table has been appended."""
@@ -263,6 +265,7 @@ class SpreadsheetController(QObject):
             self._worker.submit(lambda: (rows, on_result, task(rows)))
 
     def _on_worker_result(self, answer: WorkResult) -> None:
+        self.task_finished.emit()
         retry, self._retry = self._retry, None
         if answer.bug_trace is not None:
             self.bug_found.emit(answer.bug_trace)

@@ -75,6 +75,8 @@ class RowsTable(QWidget):
         self.paste_report = PasteReport(self.model)
         self.messages = create_label("", "error", wrap=True)
         self.empty_label = create_label("", "quiet", wrap=True)
+        self.progress_label = create_label("", "quiet", wrap=True)
+        self.progress_label.hide()
         self.button_row = QHBoxLayout()
         self._build_layout()
         self._set_column_widths()
@@ -89,6 +91,7 @@ class RowsTable(QWidget):
         view.resized.connect(self.fit_first_column)
         view.horizontalHeader().sectionDoubleClicked.connect(self._on_header_double_clicked)
         controller.parsing_started.connect(self._on_parsing_started)
+        controller.task_finished.connect(self.progress_label.hide)
         controller.changed.connect(self.refresh)
         controller.table_appended.connect(self._on_table_appended)
         self.paste_report.columns_requested.connect(controller.review_mapping)
@@ -116,7 +119,14 @@ class RowsTable(QWidget):
         column = QVBoxLayout(self)
         column.setContentsMargins(0, 0, 0, 0)
         column.setSpacing(10)
-        for child in (self.empty_label, self.row_filter, self.view, self.paste_report, self.messages):
+        for child in (
+            self.empty_label,
+            self.progress_label,
+            self.row_filter,
+            self.view,
+            self.paste_report,
+            self.messages,
+        ):
             column.addWidget(child)
         column.addLayout(self.button_row)
         # The table comes before the filter in the tab order.
@@ -252,5 +262,6 @@ class RowsTable(QWidget):
         self.paste_report.show_result(appended)
 
     def _on_parsing_started(self, row_count: int) -> None:
-        self.empty_label.setText(tr("Reading {n:row|rows} …", n=row_count))
-        self.empty_label.show()
+        self.progress_label.setText(tr("Reading {n:row|rows} …", n=row_count))
+        self.empty_label.hide()
+        self.progress_label.show()
