@@ -42,12 +42,12 @@ def _availability_options(project: Project) -> list[CellOption]:
 def part_columns() -> tuple[EditableColumn, ...]:
     """Return the table's columns; the remark and missing-data columns are read-only."""
     return (
-        EditableColumn("vendor", Text("Manufacturer"), TextCodec(), 88),
+        EditableColumn("vendor", Text("Manufacturer"), TextCodec(), 100),
         EditableColumn("name", Text("Part"), TextCodec(), 218),
         EditableColumn("list_net", Text("Net list price"), MoneyCodec(), 92, numeric=True),
         EditableColumn("discount_percent", Text("Discount %"), MoneyCodec(), 86, numeric=True),
         EditableColumn("purchase_net", Text("Cost, net"), MoneyCodec(), 106, numeric=True),
-        EditableColumn("net", Text("Net selling price"), MoneyCodec(), 108, numeric=True),
+        EditableColumn("net", Text("Net selling price"), MoneyCodec(), 116, numeric=True),
         EditableColumn(_STATE_KEY, Text("Remark"), TextCodec(), 172),
         EditableColumn("valid_until", Text("Valid until"), DateCodec(), 100),
         EditableColumn("available", Text("Orderable"), TextCodec(), 90, options=_availability_options),
