@@ -137,9 +137,9 @@ class Dialogs:
         box = SendDialog(summary, lambda dialog: self.ask_folder(dialog, title), parent)
         return box.folder if box.exec() else None
 
-    def ask_colour(self, parent: QWidget, ask_colour: str) -> str | None:
+    def ask_colour(self, parent: QWidget, initial: str) -> str | None:
         """Ask for a colour; return it as hex, such as ``#0B6B63``."""
-        chosen = QColorDialog.getColor(QColor(ask_colour), parent, tr("Choose a colour"))
+        chosen = QColorDialog.getColor(QColor(initial), parent, tr("Choose a colour"))
         return chosen.name().upper() if chosen.isValid() else None
 
     def ask_unsaved_changes(
