@@ -82,7 +82,7 @@ def _small():
 def test_search(benchmark):
     context, kind = _small()
     found = benchmark(lambda: find_cheapest_design(list(kind.shapes(context)), SearchCache(context)))
-    benchmark.extra_info["candidates"] = found.judged
+    benchmark.extra_info["candidates"] = found.evaluated
 
 
 @pytest.mark.benchmark(group="cheapest Ceph cluster of a small catalogue")

@@ -41,8 +41,8 @@ main([])
 """
 _REST = """
 from wizard.cli import main
-from wizard.ui.shell.content import Content
-Content.attach = drawn
+from wizard.ui.shell.content import WindowContent
+WindowContent.attach = drawn
 main([])
 """
 

@@ -8,11 +8,12 @@ from collections.abc import Callable, Sequence
 from contextlib import closing
 from dataclasses import dataclass, field, replace
 from datetime import date
+from functools import cache
 from pathlib import Path
 from types import SimpleNamespace
 from typing import Any
 
-from tests.documents import sample
+from tests.documents import once, sample
 from wizard.documents.pdfium import exclusive_pdfium
 from wizard.flow.export.branding import BrandingService
 from wizard.flow.export.conflicts import SaveConflict
@@ -25,12 +26,13 @@ from wizard.flow.project.opening import open_project
 from wizard.flow.sizing import bundled_sizer
 from wizard.flow.tender.service import TenderService
 from wizard.model.assessment import Assessment
+from wizard.model.brand import Brand
 from wizard.model.commercial import EMPTY_PARTICULARS
 from wizard.model.faults import Fault, InputFault
 from wizard.model.inventory import AuditEntry, Excluded, Hosts, Inventory, SourceFile, Totals
 from wizard.model.offer import Offer
 from wizard.model.project import GuestGroup, Project
-from wizard.model.text import Text
+from wizard.model.text import Language, Text
 from wizard.model.units import GIB
 from wizard.persistence.languages import LANGUAGES, language
 from wizard.persistence.projects import write_project
@@ -145,6 +147,18 @@ def draft(inventory: Inventory, language: Any, reading: ImportOptions) -> Any:
     return SimpleNamespace(project=project, audit=())
 
 
+class CachedBranding(BrandingService):
+    """The real service, but the example is sized once and equal previews are rendered once for all tests."""
+
+    example_offer = staticmethod(cache(BrandingService().example_offer))
+    _render = staticmethod(
+        once._once(lambda offer, language, brand: BrandingService().render_preview(brand, offer, language))
+    )
+
+    def render_preview(self, brand: Brand, offer: Offer, language: Language) -> bytes:
+        return self._render(offer, language, brand)
+
+
 def services(sizer: Callable[[Project, date], Assessment] = size) -> Services:
     memory = Memory()
     return Services(
@@ -172,7 +186,7 @@ def services(sizer: Callable[[Project, date], Assessment] = size) -> Services:
         draft_project=draft,
         language=language,
         prices=CatalogueService(),
-        load_branding=BrandingService,
+        load_branding=CachedBranding,
         tender=TenderService(sizer),
         languages=LANGUAGES,
         recent=memory,
@@ -251,7 +265,7 @@ class Answers(Dialogs):
     def ask_catalogue_save_path(self, parent: Any, proposal: str) -> Path | None:
         return self.saving
 
-    def ask_colour(self, parent: Any, colour: str) -> str | None:
+    def ask_colour(self, parent: Any, initial: str) -> str | None:
         return self.colouring
 
     def ask_unsaved_changes(self, parent: Any, invalid_inputs: Sequence[str] = (), message: str = "") -> UnsavedChoice:

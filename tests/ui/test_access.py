@@ -157,4 +157,4 @@ def test_the_recommendation_begins_with_drill_and_picture(open_window: OpenWindo
     for _ in range(6):
         names.append(person.focus().accessibleName())
         person.press("Tab")
-    assert names == ["Failure drill …", "Networks", "Racks", "Zoom out (−)", "Zoom in (+)", "Whole"]
+    assert names == ["Failure drill …", "Networks", "Racks", "Zoom out (−)", "Zoom in (+)", "Fit"]

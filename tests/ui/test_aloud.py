@@ -72,7 +72,7 @@ def test_what_is_chosen_without_a_click_is_an_answer(open_window: OpenWindow) ->
     """A screen reader changes the state of a box, which Qt does by ``toggle``."""
     person = open_window()
     person.go(StepId.BACKUP)
-    box = person.field("backup.tape").box  # type: ignore[attr-defined]
+    box = person.field("backup.tape").checkbox  # type: ignore[attr-defined]
     box.toggle()
     assert person.session.project.backup.tape is True
     box.toggle()
@@ -106,7 +106,7 @@ def test_tab_goes_from_a_field_to_what_explains_it_and_on(open_window: OpenWindo
     for _ in range(3):
         stops.append(person.focus().accessibleName())
         person.press("Tab")
-    assert stops == ["Node failures", "What it means: Node, Node failures", "Drive failures"]
+    assert stops == ["Node failures", "Definitions: Node, Node failures", "Drive failures"]
 
 
 def test_a_field_is_described_with_its_unit(open_window: OpenWindow) -> None:

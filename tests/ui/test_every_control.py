@@ -45,7 +45,7 @@ class Walk:
             # Only forms are followed into a changed project: results would offer new buttons without end.
             if step in {known.id for known in WIZARD_STEPS[:-2]} and project is self.project:
                 self.explore(step, seen, self.person.session.project)
-            self.person.session.change(project, Text("Undo"))
+            self.person.session.apply_change(project, Text("Undo"))
             self.settle()
             if project is self.project:
                 self.explore(step, seen, project)
@@ -110,6 +110,6 @@ def test_no_control_raises(person, caplog, example, mode):
     person.wait()
     assert person.answers.reports == []
     assert [record for record in caplog.records if record.levelno >= logging.ERROR] == []
-    assert person.window.exports.written[0].read_bytes().startswith(b"%PDF")
+    assert person.window.exports.written_files[0].read_bytes().startswith(b"%PDF")
     assert walk.operated[True] > 5
     assert walk.operated[False] > 50

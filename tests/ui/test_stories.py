@@ -101,7 +101,7 @@ def test_the_lay_customer(sit_down: Callable[..., Person], tmp_path: Path, capsy
     person.wait()
     person.go(StepId.RECOMMENDATION)
     words = person.words()
-    assert "If a server breaks, work goes on after about" in words
+    assert "If a server fails, work resumes after about" in words
     assert not person.window.view.panel.isVisible()
     person.go(StepId.OFFER)
     person.click(person.found(QPushButton, "hand-over"))
@@ -129,7 +129,7 @@ def test_an_inventory_of_3000_guests(sit_down: Callable[..., Person], tmp_path: 
     assert person.step(StepId.WORKLOAD).note == "3,000 VMs"
     assert "3,000 rows read, 3,000 VMs included." in person.words()
     off_box = person.found(QCheckBox, "include-off")
-    assert off_box.text() == "Include the 10 VMs that are off"
+    assert off_box.text() == "Include the 10 powered-off VMs"
     off_box.setFocus()
     person.press("Space")
     person.wait()
@@ -156,8 +156,8 @@ def test_an_inventory_that_says_nothing_of_storage(sit_down: Callable[..., Perso
     person.qtbot.waitUntil(lambda: not person.window.files.busy, timeout=60_000)
     person.wait()
     (_, first), (_, second) = person.answers.confirmed
-    assert "no VM states its storage" in first[0]
-    assert "“much” is not a size" in second[-1]
+    assert "no VM has a value for storage" in first[0]
+    assert "“much” is not a valid size" in second[-1]
     assert {group.disk for group in person.session.project.workload.groups} == {100 * GIB}
     off = person.found(QCheckBox, "include-off")
     assert off.text() == "Include the powered-off VM"

@@ -164,4 +164,4 @@ def test_a_project_that_asks_too_much_says_so(person: Person) -> None:
     step = person.step(StepId.RECOMMENDATION)
     assert step.state == "question"
     assert step.note.startswith("Budget: ")
-    assert "more than the budget of 1,000.00" in person.window.view.panel.price_remark.text()
+    assert "over the budget of 1,000.00" in person.window.view.panel.price_remark.text()

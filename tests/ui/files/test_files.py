@@ -120,7 +120,7 @@ def test_faults_of_the_sizing_stand_at_their_step(open_window: OpenWindow) -> No
     person.wait()
     assert person.step(StepId.SITES).state == "wrong"
     assert person.step(StepId.SITES).note == "Sites, row 2, Name: this place cannot be used"
-    assert person.step(StepId.WORKLOAD).note == "Workload, Planned for: too many"
+    assert person.step(StepId.WORKLOAD).note == "Workload, Planning period: too many"
     assert "this place cannot be used" in person.window.view.panel.message.text()
     person.go(StepId.OFFER)
     assert "this place cannot be used" in person.words()

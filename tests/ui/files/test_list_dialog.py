@@ -122,7 +122,7 @@ def test_a_list_without_names_is_refused_and_stays_as_it_was(person: Person, tmp
     ("total", "words"),
     [
         (24, "This matches the totals row in your list."),
-        (34, "“RAM (GB)”: the sum row says 34 GiB, the rows add up to 24 GiB."),
+        (34, "“RAM (GB)”: the totals row shows 34 GiB, but the rows add up to 24 GiB."),
     ],
 )
 def test_the_sum_row_is_the_proof(person: Person, tmp_path: Path, total: int, words: str) -> None:

@@ -34,17 +34,17 @@ from PySide6.QtCore import QTimer
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication
 from wizard.app import main
-from wizard.ui.shell.window import Window
+from wizard.ui.shell.window import MainWindow
 
 def type_():
-    window = next((w for w in QApplication.topLevelWidgets() if isinstance(w, Window)), None)
+    window = next((w for w in QApplication.topLevelWidgets() if isinstance(w, MainWindow)), None)
     if window is None or not window.isActiveWindow():
         # Keys go to a window that is in front, and on a busy machine that takes a while.
         if window is not None:
             window.activateWindow()
         QTimer.singleShot(100, type_)
         return
-    window.show_steps()
+    window.show_project()
     window.view.go_to(0)
     QTest.keyClicks(window.focusWidget(), sys.argv[1])
     window.view.go_to(6)

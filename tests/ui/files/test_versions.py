@@ -65,7 +65,7 @@ def test_the_second_one_chooses(
     second.wait()
     (other,) = second.answers.others
     facts = "\n".join(fact.render(ENGLISH) for fact in other.details)
-    assert "Title there: Hers" in facts
+    assert "Title of the other version: Hers" in facts
     assert "VMs" in facts
     assert titles(path) == expected
     assert second.session.project.title == shown
@@ -112,7 +112,7 @@ def test_a_folder_that_is_gone_asks_for_another(open_window: OpenWindow, path: P
     shutil.rmtree(path.parent)
     assert person.window.files.save()
     ((_, lines),) = person.answers.shown_faults
-    assert "there is no file of this name now" in lines[0]
+    assert "no file with this name exists now" in lines[0]
     assert read_project(tmp_path / "rescued.json") == sample.project()
 
 

@@ -29,7 +29,7 @@ def test_one_click_offers_a_remedy_and_one_takes_it(person: Person) -> None:
     click(person, "option-offsite")
     offer = session.make_offer()
     assert offer.total_net == total < offer.with_options_net
-    assert "The customer can tick it: item 09.0010." in person.words()
+    assert "The customer can select it: item 09.0010." in person.words()
     click(person, "option-offline")
     click(person, "take-offsite")
     assert session.offer_total() == offer.with_options_net
@@ -48,14 +48,14 @@ def test_a_reason_sets_a_warning_aside_until_it_is_undone(person: Person) -> Non
     person.write("work alone")
     priced(person)
     assert [one.reason for one in person.session.make_offer().accepted] == ["Tills work alone"]
-    assert "stand in for each other" not in person.words()
+    assert "Failover cluster" not in person.words()
     warning = str(person.session.make_offer().accepted[0].finding.text)
     person.go(StepId.RECOMMENDATION)
     assert warning not in person.words()
     person.go(StepId.OFFER)
     person.press("Ctrl+Z")
     priced(person)
-    assert "stand in for each other" in person.words()
+    assert "Failover cluster" in person.words()
 
 
 def test_the_partner_is_asked_once_and_one_offer_may_differ(person: Person) -> None:

@@ -19,7 +19,7 @@ def show(person: Person, project: Project) -> None:
 
 def test_a_price_on_request_and_the_support_of_what_stays_are_typed(person: Person) -> None:
     show(person, asked(servers=[SERVER | {"memory_type": "DDR2"}], way="parts"))
-    assert "1 item with a price on request" in person.words()
+    assert "1 item priced on request" in person.words()
     edit(person, page(person).tabs["bill"].findChildren(QTableView)[0], 0, 3, "100")
     assert sums_agree(person)["total_net"] == "600.00"
     assert "on request" not in person.words(page(person))

@@ -7,7 +7,7 @@ from wizard.ui.files.dialogs import UnsavedChoice
 def export(person):
     person.press("Ctrl+E")
     person.wait()
-    return person.window.exports.written[0].name.partition("_")[0]
+    return person.window.exports.written_files[0].name.partition("_")[0]
 
 
 def test_the_number_survives_undo_and_later_edits(person):
@@ -26,7 +26,7 @@ def test_two_copies_of_one_offer_get_two_numbers(person):
     original, numbers = person.session.project, {person.session.make_offer().number}
     for _ in range(2):
         person.session.open(original, None)
-        person.window.files.copy(variant=True)
+        person.window.files.copy_project(variant=True)
         person.wait()
         numbers.add(person.session.make_offer().number)
     assert len(numbers) == 3

@@ -181,6 +181,7 @@ def test_the_calculation_is_seen_in_the_internal_view_alone(person: Person) -> N
     person.wait()
     assert page(person).current_tab_key == "bill"
     assert "Purchase" not in person.words()
+    assert "Cost, net" not in person.words()
 
 
 def test_positions_of_every_kind_are_added_behind_the_selected_one(person: Person) -> None:
@@ -285,7 +286,7 @@ def test_what_stands_against_sending_is_listed_and_blocks_it(person: Person) -> 
     tab(person, "files")
     words = person.words()
     assert "Blocks sending:" in words
-    assert "✕ These are indicative prices" in words
+    assert "✕ These prices are indicative" in words
     assert not person.found(QPushButton, "send").isEnabled()
 
 
@@ -322,7 +323,7 @@ def test_whatever_quote_writes_the_window_writes(
     person.answers.phrase = "wrong"
     person.click(person.found(QPushButton, "export"))
     person.wait()
-    assert "passphrase is wrong" in str(person.answers.shown_faults[-1])
+    assert "wrong passphrase" in str(person.answers.shown_faults[-1])
     person.answers.phrase = None
     person.click(person.found(QPushButton, "export"))
     person.wait()

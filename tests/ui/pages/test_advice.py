@@ -115,7 +115,7 @@ def test_a_budget_too_small_gets_the_smallest_relaxation(open_window: OpenWindow
     assert exploration is not None
     relaxed = exploration.relaxation
     assert relaxed is not None
-    assert f"{relaxed.text}: a design is then possible, at " in person.words()
+    assert f"{relaxed.text}: this makes a design possible, at " in person.words()
 
 
 def test_the_exploration_is_cancelled_and_begun_again(open_window: OpenWindow) -> None:
@@ -131,7 +131,7 @@ def test_the_exploration_is_cancelled_and_begun_again(open_window: OpenWindow) -
 
     person = at_recommendation(open_window, explore=explore)
     person.qtbot.waitUntil(lambda: len(tried) > 3, timeout=10_000)
-    assert "Trying other answers" in person.words()
+    assert "Evaluating alternatives" in person.words()
     stop = person.found(QPushButton, "explore-stop")
     stop.setFocus()
     QTest.keyClick(stop, Qt.Key.Key_Space)
@@ -259,7 +259,7 @@ def test_an_impossible_pin_says_why(open_window: OpenWindow) -> None:
     words = page(person).whatif.findChildren(QLabel)
     shown = "\n".join(label.text() for label in words if label.isVisible())
     assert "This cannot be built" in shown
-    assert "40 nodes per site are asked for" in shown
+    assert "40 nodes per site are specified" in shown
     person.click(person.found(QPushButton, "whatif-undo"))
     person.wait()
     assert person.window.view.panel.topology.text() == "Hyper-converged Ceph, full mesh"

@@ -84,15 +84,15 @@ def test_an_answer_in_plain_words_stands_in_the_expert_field(open_window: OpenWi
     person.go(StepId.AVAILABILITY)
     assert person.line("availability.rto_minutes").text() == "60"
     person.go(StepId.WORKLOAD)
-    assert person.line("workload.growth_percent_per_year").placeholderText() == "as usual: 0"
+    assert person.line("workload.growth_percent_per_year").placeholderText() == "default: 0"
     assert "does not know" in person.words(person.field("workload.growth_percent_per_year"))
     assert person.step(StepId.WORKLOAD).state == "question"
     person.fill("workload.growth_percent_per_year", "15")
     assert person.step(StepId.WORKLOAD).state == "done"
     plain(person)
     person.go(StepId.WORKLOAD)
-    assert "Expert mode has a different answer" in person.words()
-    answer(person, "growth", "fast")
+    assert "A different answer is set in expert mode" in person.words()
+    answer(person, "growth", "quickly")
     assert person.session.project.workload.growth_percent_per_year == 40
     person.press("Ctrl+Z")
     assert person.session.project.workload.growth_percent_per_year == 15
@@ -140,7 +140,7 @@ def test_the_lay_customer_hands_over_what_the_partner_opens(open_window: OpenWin
     partner.qtbot.waitUntil(lambda: partner.window.view.step is StepId.AVAILABILITY)
     partner.fill("availability.rto_minutes", "30")
     partner.go(StepId.CUSTOMER)
-    assert "If a server breaks" not in partner.words()
+    assert "If a server fails" not in partner.words()
 
 
 def tab_to(person: Person, name: str) -> QWidget:
@@ -192,7 +192,7 @@ def test_a_lay_customer_answers_everything_by_keyboard(open_window: OpenWindow, 
     assert person.session.project.customer.name == "Musterladen e.U."
     assert person.session.project.survey["special"] == "gpu,dongle"
     person.press("Alt+Right")
-    tab_to(person, "Save the answers")
+    tab_to(person, "Save answers")
     person.press("Space")
     saved = read_project(tmp_path / "keys.json")
     words = {str(question): str(answers) for question, answers in survey_answers(saved)}
@@ -207,7 +207,7 @@ def test_an_empty_suggestion_leads_to_the_question_that_is_missing(open_window: 
     page = person.window.view.stack.currentWidget()
     assert isinstance(page, PlainResultPage)
     assert not page.summary_card.isVisible()
-    assert page.placeholder.button.text() == "Go to “What runs today”"
+    assert page.placeholder.button.text() == "Go to “Current systems”"
     person.click(page.placeholder.button)
     assert person.window.view.step is StepId.WORKLOAD
     answer(person, "growth", "I don’t know")
@@ -225,7 +225,7 @@ def test_not_known_of_several_answers_takes_the_others_back(open_window: OpenWin
     person.go(StepId.STORAGE)
     card = person.found(QuestionCard, "question-keep")
     answer(person, "keep", "servers")
-    answer(person, "keep", "a device that writes")
+    answer(person, "keep", "a tape drive for backups")
     assert [one.isChecked() for one in card.buttons] == [False, True, False, True, False, False]
     answer(person, "keep", "I don’t know")
     assert [one.isChecked() for one in card.buttons] == [False] * 5 + [True]
@@ -246,7 +246,7 @@ def test_only_the_sums_are_known(open_window: OpenWindow) -> None:
     disk.setFocus()
     person.write("lots")
     person.press("Return")
-    assert "is not a size" in person.words()
+    assert "is not a valid size" in person.words()
     assert person.session.project.workload.groups == ()
     person.press("Ctrl+A")
     person.write("2 TB")
@@ -277,6 +277,7 @@ def test_every_parameter_can_be_reached_in_expert_mode(open_window: OpenWindow) 
     """``survey`` and ``unknown`` are written by the plain questions; what an inventory knows comes with it.
 
     Drives and ports of a server are typed in one line each, and a way to extend it is taken by its card.
+    A server's ``core_share`` is looked up from its processor; only a project file overrides it.
     """
     person = open_window()
     person.session.open(sample.project(), None)
@@ -290,6 +291,11 @@ def test_every_parameter_can_be_reached_in_expert_mode(open_window: OpenWindow) 
         "workload.obstacles.",
         "existing.servers.drives.",
         "existing.servers.ports.",
+        "existing.servers.core_share",
+        "existing.ceph_pools.",
+        "existing.replication",
+        "existing.storage_used",
+        "existing.storage_fill_percent",
     )
     found = {path for path in _leaves(Project) if not path.startswith(imported)}
     assert sorted(found - {"format", "survey", "unknown", "existing.way"} - names) == []

@@ -140,12 +140,12 @@ def test_a_limit_that_is_not_enough_leads_to_what_one_can_do_without(customer: P
     answer(customer, "budget", "up to 25,000")
     customer.wait()
     customer.go(StepId.RECOMMENDATION)
-    customer.qtbot.waitUntil(lambda: "it could be enough" in customer.words(), timeout=60_000)
+    customer.qtbot.waitUntil(lambda: "It could be enough" in customer.words(), timeout=60_000)
     words = customer.words()
-    assert "You named 25,000 EUR as the limit" in words
+    assert "You set a limit of 25,000 EUR" in words
     assert "“one or two days”: " in words
     links = [one for one in customer.window.findChildren(QPushButton) if one.isVisible()]
-    (change,) = [one for one in links if one.accessibleName().startswith("Change the answer: If a server breaks")]
+    (change,) = [one for one in links if one.accessibleName().startswith("Change answer: If a server fails")]
     customer.window.view.stack.currentWidget().ensureWidgetVisible(change)
     customer.click(change)
     customer.qtbot.waitUntil(lambda: customer.window.view.step is StepId.AVAILABILITY)
@@ -154,7 +154,7 @@ def test_a_limit_that_is_not_enough_leads_to_what_one_can_do_without(customer: P
     customer.wait()
     customer.go(StepId.RECOMMENDATION)
     customer.wait()
-    assert "as the limit" not in customer.words()
+    assert "You set a limit" not in customer.words()
 
 
 def test_nobody_is_reproached_with_a_step_that_is_still_to_come(customer: Person) -> None:
@@ -165,7 +165,7 @@ def test_nobody_is_reproached_with_a_step_that_is_still_to_come(customer: Person
     # These answers also write fields of later steps, which are not answered by that.
     answer(customer, "years", "five years")
     customer.go(StepId.SITES)
-    answer(customer, "site-loss", "then we rebuild")
+    answer(customer, "site-loss", "we rebuild from a backup")
     assert customer.step(StepId.AVAILABILITY).state == customer.step(StepId.BUDGET).state == "open"
     customer.go(StepId.RECOMMENDATION)
     customer.go(StepId.CUSTOMER)
@@ -183,7 +183,7 @@ def test_answers_and_report_are_taken_along(customer: Person, tmp_path: Path) ->
     band = line(customer)
     customer.go(StepId.OFFER)
     words = customer.words()
-    assert "no prices, no passwords" in words
+    assert "no prices, passwords" in words
     assert "not answered yet" in words
     assert "saved" not in words
     customer.click(customer.found(QPushButton, "hand-over"))
@@ -201,8 +201,8 @@ def test_answers_and_report_are_taken_along(customer: Person, tmp_path: Path) ->
     assert path.name == "Musterbaeckerei_self-assessment.pdf"
     assert str(path) in customer.words()
     report = pdf_text(path.read_bytes())
-    assert "A first estimate" in report
-    assert "Your programs run on" in report
+    assert "Initial estimate" in report
+    assert "Your applications run on" in report
     low, high = re.findall(r"[\d,]+(?= to| EUR)", band)
     assert f"{low}–{high}" in report.replace("\u2013", "–")
     assert not re.search(r"Offer number|AN-2026|Infrastructure offer|\d\.\d\d\s*EUR", report)
@@ -210,7 +210,7 @@ def test_answers_and_report_are_taken_along(customer: Person, tmp_path: Path) ->
     customer.press("Ctrl+1")
     customer.fill("customer.contact", "Eva")
     customer.go(StepId.OFFER)
-    assert "save again before you send it" in customer.words()
+    assert "save it again before sending" in customer.words()
     customer.click(customer.found(QPushButton, "hand-over"))
     assert "Now send this file to your partner" in customer.words()
 
@@ -253,6 +253,6 @@ def test_a_saved_answer_is_the_same_the_next_day(customer: Person, tmp_path: Pat
     customer.press("Ctrl+O")
     customer.wait()
     customer.go(StepId.AVAILABILITY)
-    assert "Expert mode has a different answer" not in customer.words()
+    assert "A different answer is set in expert mode" not in customer.words()
     card = customer.found(QuestionCard, "question-downtime")
     assert [one.text() for one in card.buttons if one.isChecked()] == ["a few minutes"]

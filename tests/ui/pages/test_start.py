@@ -156,7 +156,7 @@ def test_over_the_window_stands_what_will_happen_by_kind_of_file(
     assert inventories[0].startswith("Import this inventory")
     assert ("Starts a new project" in inventories[0]) == at_start
     assert inventories[1].startswith("Import this inventory")
-    assert said(person, book, inventory).startswith("Read 2 files as one inventory")
+    assert said(person, book, inventory).startswith("Import 2 files as one inventory")
     for unreadable in (photo, tmp_path / "missing.xlsx"):
         assert said(person, unreadable).startswith("This cannot be imported You can drop")
     assert said(person, project, prices).startswith("This cannot be imported")

@@ -1,4 +1,4 @@
-"""“Are my servers enough?”, at the window and in the terminal, with the real engine."""
+"""“Are my servers sufficient?”, at the window and in the terminal, with the real engine."""
 
 from __future__ import annotations
 
@@ -41,7 +41,7 @@ def say(owner: Person, path: str, value: object) -> None:
 
 
 def test_the_earliest_date_is_marked_and_opens_its_calculation(owner: Person) -> None:
-    assert "Are your 3 servers enough?" in owner.words()
+    assert "Are your 3 servers sufficient?" in owner.words()
     (marked,) = [one for one in owner.window.findChildren(QPushButton) if one.isVisible() and one.property("level")]
     assert marked.objectName() == "until-memory-1"
     assert marked.text() in str(owner.session.assessment.existing.answer)
@@ -61,7 +61,7 @@ def test_what_is_taken_stands_in_steps_and_panel(owner: Person) -> None:
     for way in ways:
         owner.click(owner.found(QPushButton, f"take-{way.way}"))
         owner.wait()
-        assert owner.focus().accessibleName().startswith(f"Chosen: {way.title}")
+        assert owner.focus().accessibleName().startswith(f"Selected: {way.title}")
         assert panel.topology.text() == str(way.title)
         assert ENGLISH.money(way.price.total_net) in panel.price.text()
         assert str(way.title) in owner.step(StepId.RECOMMENDATION).accessibleName()
@@ -97,13 +97,13 @@ def test_the_files_of_a_cluster_lead_to_a_verdict(
         drop(person, path)
     assert person.session.project.existing.version == "8.4.1"
     assert person.session.assessment.demand.guests == 16
-    assert "enough as they are? Yes" in person.words(person.window.view.panel)
+    assert "sufficient as they are? Yes" in person.words(person.window.view.panel)
     person.go(StepId.RECOMMENDATION)
-    assert "Are your 3 servers enough?\nYes" in person.words()
+    assert "Are your 3 servers sufficient?\nYes" in person.words()
 
 
 def test_the_terminal_answers_the_question(capsys: pytest.CaptureFixture[str]) -> None:
     assert main(["size", str(EXAMPLE), "--language", "en"]) == 0
     said = capsys.readouterr().out
-    assert said.index("Are your 3 servers enough? ") < said.index("Chosen: ") < said.index("Buy all new hardware")
+    assert said.index("Are your 3 servers sufficient? ") < said.index("Selected: ") < said.index("Buy all new hardware")
     assert "Recommended:" not in said

@@ -80,7 +80,7 @@ def test_each_figure_is_that_of_the_design(open_window: OpenWindow) -> None:
         "memory": "1.07 TiB of 1.45 TiB | 73.9 %",
         "storage": "25.4 TiB of 32.7 TiB | 77.7 %",
         "ports": "7 | 4 × 25 G, 3 × 1 G",
-        "recovery": "3 min | no data lost",
+        "recovery": "3 min | no data loss",
         "power": "2,100 W | 7,170 BTU/h, 14 U",
         "price": "155,837.04 EUR | ",
     }
@@ -185,7 +185,7 @@ def test_a_change_is_shown_for_a_moment_with_its_difference(
     assert after.best.design is not None
     difference = after.best.design.price.total_net - before.best.design.price.total_net
     assert panel.figures["price"].change.text() == f"+{difference:,.0f} EUR"
-    assert panel.previous_topology.text() == f"before: {TOPOLOGY_LABELS[before.best.id]}"
+    assert panel.previous_topology.text() == f"previously: {TOPOLOGY_LABELS[before.best.id]}"
     assert panel.figures["nodes"].change.text() == "+2 nodes"
     assert "+2 nodes" in panel.figures["nodes"].accessibleName()
     person.qtbot.waitUntil(lambda: not panel.figures["price"].change.text(), timeout=5_000)

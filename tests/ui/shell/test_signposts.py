@@ -75,10 +75,10 @@ def test_who_waits_for_the_first_result_is_not_asked_for_guests(open_window: Ope
         words = person.words() + person.words(person.window.view.panel)
         assert "Nothing" not in words, step
         assert "nter VMs" not in words, step
-        assert step is StepId.WORKLOAD or "Being worked out" in words, step
+        assert step is StepId.WORKLOAD or "Calculating" in words, step
     go_on.set()
     person.wait()
-    assert "Being worked out" not in person.words()
+    assert "Calculating" not in person.words()
 
 
 def test_the_plain_questions_end_with_two_ways_to_an_offer(open_window: OpenWindow) -> None:

@@ -35,7 +35,7 @@ def test_services_and_discounts_are_in_every_total(person: Person) -> None:
     assert figures(person) == {f"{parts + 10_000:,.2f} EUR"}
     best = session.assessment.best  # type: ignore[union-attr]
     assert (best.verdict, best.missing_net) == (Verdict.OVER_BUDGET, D("5000.00"))  # type: ignore[union-attr]
-    assert "5,000.00\xa0EUR more than the budget" in person.window.view.panel.price_remark.text()
+    assert "5,000.00\xa0EUR over the budget" in person.window.view.panel.price_remark.text()
     session.apply_change(
         positions.change_terms(session.project, discount_percent=D(50)), positions.NEW_POSITION_TEXTS["normal"]
     )

@@ -66,7 +66,7 @@ def test_rows_are_pasted_repeated_and_deleted(open_window: OpenWindow) -> None:
     groups = person.session.project.workload.groups
     assert [(group.name, group.count, group.kind) for group in groups] == [("web", 10, "vm"), ("db", 2, "container")]
     table = person.table("workload.groups")
-    assert "Memory / VM, row 2: “plenty” is not a size" in table.messages.text()
+    assert "Memory / VM, row 2: “plenty” is not a valid size" in table.messages.text()
     assert table.model.index(1, 3).data() == "plenty"
     person.select_row("workload.groups", 0)
     person.click(table.duplicate_button)
@@ -201,7 +201,7 @@ def test_a_step_says_what_it_lacks(open_window: OpenWindow) -> None:
     assert person.step(StepId.SITES).state == "open"
     person.go(StepId.AVAILABILITY)
     person.choose("availability.survive_site_loss", "yes")
-    assert person.step(StepId.AVAILABILITY).note == "Loss of a site: needs two data sites, there are 0"
+    assert person.step(StepId.AVAILABILITY).note == "Site failure: requires two data sites, found 0"
 
 
 def test_sites_are_renamed_everywhere(open_window: OpenWindow) -> None:
@@ -215,7 +215,7 @@ def test_sites_are_renamed_everywhere(open_window: OpenWindow) -> None:
     person.cell("site_links", 0, 2, "1,5")
     assert person.session.project.site_links[0].rtt_ms == Fraction(3, 2)
     person.cell("sites", 1, 0, "Wien")
-    assert "taken already" in person.table("sites").messages.text()
+    assert "already in use" in person.table("sites").messages.text()
     person.press("Ctrl+Z")
     person.select_row("sites", 1)
     person.click(person.table("sites").delete_button)

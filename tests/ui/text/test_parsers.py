@@ -28,7 +28,7 @@ from wizard.ui.text.parsers import (
 )
 
 GERMAN = language("de")
-ASKED = "can be"
+ASKED = "could mean"
 """Where a text has two meanings, the reader is asked."""
 TB = 10**12
 
@@ -57,7 +57,7 @@ WHOLE, NUMBER, SHARE, MONEY, ARRAY = NumberCodec(whole=True), NumberCodec(), Num
         (MONEY, "1\u202f200\u00a0€", 1_200),
         (MONEY, "1.200,-", 1_200),
         (MONEY, "1.234.567,89", Decimal("1234567.89")),
-        (MONEY, "0.125", "decimals"),
+        (MONEY, "0.125", "decimal places"),
         (MONEY, "1e5", "not a number"),
         (MONEY, "12,34.5", "not a number"),
         (WHOLE, "30.000", 30_000),
@@ -111,16 +111,16 @@ WHOLE, NUMBER, SHARE, MONEY, ARRAY = NumberCodec(whole=True), NumberCodec(), Num
         (GUEST_SIZE_CODEC, "1.024", 1024 * GIB),
         (GUEST_SIZE_CODEC, "1 To", 1024 * GIB),
         (GUEST_SIZE_CODEC, "1.234 TB", ASKED),
-        (GUEST_SIZE_CODEC, "30k", "not a size"),
-        (GUEST_SIZE_CODEC, "16 apples", "not a size"),
+        (GUEST_SIZE_CODEC, "30k", "not a valid size"),
+        (GUEST_SIZE_CODEC, "16 apples", "not a valid size"),
         # arrays and drives are sold in decimal units, and a number alone says nothing of them
         (ARRAY, "40 TB", 40 * TB),
         (ARRAY, "3,84 TB", 3_840_000_000_000),
         (ARRAY, "40 TiB", 40 * 1024 * GIB),
         (ARRAY, "40T", 40 * TB),
         (ARRAY, "2.000 GB", 2 * TB),
-        (ARRAY, "40", "not a size"),
-        (ARRAY, "GiB", "not a size"),
+        (ARRAY, "40", "not a valid size"),
+        (ARRAY, "GiB", "not a valid size"),
     ],
 )
 def test_that_both_languages_read_what_people_write(
@@ -134,11 +134,11 @@ def test_that_both_languages_read_what_people_write(
 
 
 def test_that_the_question_names_both_readings_in_a_form_that_is_read() -> None:
-    with pytest.raises(InputFault, match=r"“1.234” can be 1234 or 1,2340: write one of them"):
+    with pytest.raises(InputFault, match=r"“1.234” could mean 1234 or 1,2340: enter one of them"):
         NUMBER.parse("1.234", GERMAN)
-    with pytest.raises(InputFault, match=r"“1.500 TB” can be 1500 TB or 1.5 TB"):
+    with pytest.raises(InputFault, match=r"“1.500 TB” could mean 1500 TB or 1.5 TB"):
         ARRAY.parse("1.500 TB", ENGLISH)
-    with pytest.raises(InputFault, match="can be 2026-04-03 or 2026-03-04"):
+    with pytest.raises(InputFault, match="could mean 2026-04-03 or 2026-03-04"):
         DateCodec().parse("3/4/2026", ENGLISH)
 
 
@@ -210,7 +210,7 @@ def test_days_are_read_in_any_usual_form(text: str) -> None:
 
 @pytest.mark.parametrize("text", ["soon", "2026-13-01", "31.02.2026", "1" * 10_000])
 def test_what_is_no_day_is_refused(text: str) -> None:
-    with pytest.raises(InputFault, match="is not a date"):
+    with pytest.raises(InputFault, match="is not a valid date"):
         DateCodec().parse(text, ENGLISH)
 
 

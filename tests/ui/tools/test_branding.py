@@ -36,6 +36,13 @@ OpenWindow = Callable[..., Person]
 FONTS = asset_folder(AssetKind.RESOURCES) / "fonts"
 
 
+@pytest.fixture(autouse=True)
+def _short_debounce(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Validate and preview at once: the two delays add up to a second after every edit."""
+    monkeypatch.setattr("wizard.ui.tools.branding._DEBOUNCE_MS", 10)
+    monkeypatch.setattr("wizard.ui.widgets.graphics.preview._DEBOUNCE_MS", 10)
+
+
 def tool(person: Person) -> BrandingTool:
     return person.open_tool(BrandingTool, "Ctrl+Shift+B")
 
@@ -150,7 +157,10 @@ def test_a_value_is_inserted_by_name(open_window: OpenWindow) -> None:
     assert made.texts.editor.toPlainText() == "{{ total_net }}"
 
 
-@pytest.mark.parametrize(("colour", "said"), [("#FFDD00", "Too light"), ("#12345", "write a colour as"), ("red", "wr")])
+@pytest.mark.parametrize(
+    ("colour", "said"),
+    [("#FFDD00", "Too light"), ("#12345", "enter a colour such as"), ("red", "enter a colour such as")],
+)
 def test_a_colour_that_cannot_be_read_is_said(open_window: OpenWindow, colour: str, said: str) -> None:
     person = open_window(answers=fakes.Answers(leaving=UnsavedChoice.DISCARD))
     made = tool(person)
@@ -165,7 +175,7 @@ def test_a_colour_that_cannot_be_read_is_said(open_window: OpenWindow, colour: s
     person.press("Ctrl+A")
     person.press("Del")
     person.settle(made)
-    assert "WCAG AA is met" in field.field.message
+    assert "meets WCAG AA" in field.field.message
 
 
 def test_a_colour_is_picked(open_window: OpenWindow) -> None:

@@ -87,10 +87,10 @@ def play(open_window: Callable[..., Person]) -> Play:
 def test_a_hundred_guests_with_the_mouse(play: Play) -> None:
     me = play("vmware-replacement")
     matrix = me.tool.failure_view.failure_table
-    assert "100 VMs run on." in me.words()
+    assert "100 VMs keep running." in me.words()
     me.switch("node-2")
     assert [me.device(key).is_off for key in ("node-1", "node-2", "node-2/drive-1")] == [False, True, True]
-    assert "taken over" in me.device("node-1").accessibleDescription()
+    assert "failed over" in me.device("node-1").accessibleDescription()
     assert "Yes, after a brief outage" in me.words()
     assert [str(matrix.records.all_records()[row].title) for row in matrix.selected_rows()] == ["One node"]
     me.click(me.tool.failure_view.consequences.details_button)
@@ -103,7 +103,7 @@ def test_a_hundred_guests_with_the_mouse(play: Play) -> None:
     me.row("One network card")
     cut = [one.placement for one in me.tool.failure_view.board.buttons if one.isChecked()]
     assert [one.network for one in cut] == ["ceph"] * 3
-    assert "Switch the affected node off" in me.words()
+    assert "Power off the affected node" in me.words()
     me.row("Backup server")
     assert [one.placement.key for one in me.tool.failure_view.board.buttons if one.isChecked()] == ["backup"]
     me.press("Esc")
@@ -117,7 +117,7 @@ def test_keyboard_and_screen_reader(play: Play, monkeypatch: pytest.MonkeyPatch)
     me, said = play("small-company-ha"), []
     monkeypatch.setattr(screen_reader, "announce", lambda words, about="": said.append(words))
     me.press("Right", "Right", "Right", "Down", "Space")
-    assert said[-1].startswith("Node 1, drive 1. Do we still work? Yes.")
+    assert said[-1].startswith("Node 1, drive 1. Can we keep working? Yes.")
     me.press("Tab")
     assert me.person.focus() is me.tool.failure_view.consequences.details_button
     me.press("Shift+Tab", "Return")
@@ -145,7 +145,7 @@ def test_everything_that_can_fail_can_be_hit(play: Play, example: str) -> None:
 
 def test_a_standstill_has_its_price_and_its_minutes(play: Play) -> None:
     me = play("branch-shop")
-    assert "stand in for each other: " in me.tool.failure_view.failure_table.records.index(me.row("One node"), 5).data()
+    assert "Failover cluster: " in me.tool.failure_view.failure_table.records.index(me.row("One node"), 5).data()
     me.click(me.person.found(QPushButton, "tab-downtime"))
     page = me.tool.downtime_page
     before = page.range_label.text()

@@ -22,7 +22,7 @@ def person(open_window, answers):
     made = open_window(replace(build_services(), today=lambda: ON), answers)
     yield made
     made.window.tools.current.reject()
-    made.window.tools.finish()
+    made.window.tools.shut_down()
     assert not answers.reports
 
 
@@ -52,7 +52,7 @@ def test_addresses_follow_the_prefix_and_faults_are_undone(person):
     for wrong in ("no name", tool.model.plan.machines[0].name):
         edit(person, "node-2.name", wrong)
         assert not tool.write_button.isEnabled()
-        assert tool.faults.isVisible() != bool(person.session.drafts)
+        assert tool.error_notice.isVisible() != bool(person.session.drafts)
         person.press("Ctrl+Z")
         rest(tool)
         assert tool.write_button.isEnabled()
@@ -76,9 +76,9 @@ def test_files_add_up_and_a_bad_one_changes_nothing(person, answers, tmp_path):
         (files[1:], {"agrees"}),
         (saved({"x": 1}, tmp_path), {"agrees"}),
     ):
-        tool.take(some)
+        tool.handle_files(some)
         rest(tool)
-        assert {one.result for one in tool.built.table.records.shown()} == results
+        assert {one.result for one in tool.as_built.table.records.all_records()} == results
     assert len(answers.shown_faults) == 1
     person.click(tool.protocol_button)
     rest(tool)

@@ -25,7 +25,7 @@ def test_a_product_is_named_once_and_what_it_lacks_becomes_an_item(open_window: 
     assert shown(tool, server, "missing") == "product, part number, warranty, accessories"
     for column, text in (("sold_as", "Exempla One"), ("number", "EX-1"), ("warranty", "5 years"), ("ean", "123")):
         cell(person, tool, server, column, text)
-    assert "no EAN" in tool.parts.messages.text()
+    assert "not a valid EAN" in tool.parts.messages.text()
     cell(person, tool, server, "ean", "4006381333931")
     for one in ("supplies", "cords", "heat-sinks", "management"):
         QTest.keyClick(tool.parts.includes.boxes[one], Qt.Key.Key_Space)
@@ -39,7 +39,7 @@ def test_a_product_is_named_once_and_what_it_lacks_becomes_an_item(open_window: 
     bill = page(person).tabs["bill"].bill
     assert bill.model.index(0, 1).data() == "Exempla One\nEX-1"
     bill.view.setCurrentIndex(bill.model.index(0, 1))
-    (rails,) = (one for one in bill.add_button.menu().actions() if one.isVisible() and "machine" in one.text())
+    (rails,) = (one for one in bill.add_button.menu().actions() if one.isVisible() and "For this device" in one.text())
     rails.trigger()
     person.wait()
     machine, added, *_ = person.session.make_offer().lines

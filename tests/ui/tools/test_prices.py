@@ -120,14 +120,14 @@ def test_a_list_is_shown_row_by_row_before_anything_is_kept(open_window: OpenWin
     assert person.found(ComboBox, "meaning-Artikelnummer").currentText() == "Part number"
     assert f"its heading. {PART}, 4711" in person.found(ComboBox, "meaning-Artikelnummer").accessibleDescription()
     assert rows(made) == [
-        (PART, "Taken"),
+        (PART, "Imported"),
         ("4711", "Unknown part"),
         ("am5-1u", "Price missing"),
         (PART, "Duplicate row"),
         ("boot-m2-480gb", "Other currency"),
         ("ssd-sata-ri-0.96tb", "Unreadable"),
     ]
-    assert made.price_list.report.summary.text().startswith("1 of 6 rows taken, 1 price changes")
+    assert made.price_list.report.summary.text().startswith("1 of 6 rows imported, 1 price changes")
     choose(made.price_list.report.kind_combo, "unknown-part")
     assert rows(made) == [("4711", "Unknown part")]
     choose(made.price_list.report.kind_combo, "")
@@ -223,7 +223,7 @@ def test_the_part_has_to_be_named_first(open_window: OpenWindow, tmp_path: Path)
     person.settle(made)
     mean(person, "Much", "Selling price, net")
     person.settle(made)
-    assert rows(made) == [(PART, "Taken")]
+    assert rows(made) == [(PART, "Imported")]
     assert made.price_list.use_button.isEnabled()
 
 
@@ -314,7 +314,7 @@ def test_a_long_list_ends_where_its_reading_is_cancelled(open_window: OpenWindow
     begun, read = threading.Event(), threading.Event()
 
     class Telling(CatalogueService):
-        def take(self, opened: Any, mapping: Any, catalogue: Any, on: Any) -> Any:
+        def preview_import(self, opened: Any, mapping: Any, catalogue: Any, on: Any) -> Any:
             begun.set()
             made = super().preview_import(opened, mapping, catalogue, on)
             read.set()
@@ -401,9 +401,9 @@ def test_a_change_draws_its_own_row_only(open_window: OpenWindow) -> None:
         ("net", "", "a value is required"),
         ("net", "-5", "at least 0"),
         ("discount_percent", "140", "at most 100"),
-        ("valid_until", "soon", "is not a date"),
-        ("valid_until", "2001-01-01", "cannot end before it begins"),
-        ("name", "", "needs a name"),
+        ("valid_until", "soon", "is not a valid date"),
+        ("valid_until", "2001-01-01", "cannot expire before its start date"),
+        ("name", "", "must have a name"),
         ("net", "9" * 40, "too large"),
         ("net", "5000000000", "too high for a price"),
     ],

@@ -99,7 +99,7 @@ def test_the_list_is_answered_and_the_buyers_words_stay(person: Person) -> None:
     assert cell(here, 4, "status") == "not answered"
     assert cell(here, 3, "status") == "not answered", "no is said by the bidder alone"
     here.view.setCurrentIndex(here.model.index(3, 0))
-    assert "The design has: Usable storage" in here.requirement_label.text()
+    assert "The design provides: Usable storage" in here.requirement_label.text()
     assert "p. " in cell(here, 0, "evidence") or "S. " in cell(here, 0, "evidence")
     assert "open exclusion criteria: 1" in cast("QLabel", here.findChild(QLabel, "tender-counts")).text()
     assert not here.write_button.isEnabled()
@@ -116,7 +116,7 @@ def test_answers_that_stand_in_the_list_are_shown_as_ones_own(person: Person, tm
     assert said == ["fulfilled", "not fulfilled", "not answered", "“Frau Muster”"]
     assert cell(here, 0, "comment") == "liegt bei"
     counts = cast("QLabel", here.findChild(QLabel, "tender-counts")).text()
-    assert "without an answer: 1; open exclusion criteria: 2" in counts
+    assert "unanswered: 1; open exclusion criteria: 2" in counts
     choose(person, 1, "fulfilled")
     settled(person)
     assert cell(here, 1, "status") == "fulfilled"
@@ -176,8 +176,8 @@ def test_columns_are_corrected_and_remembered(person: Person, tmp_path: Path) ->
     assert cell(here, 0, "text") == "Mindestens 3 Server"
     assert cell(here, 0, "status") == "fulfilled"
     assert read_settings().requirement_lists[0].columns["answer"] == "Urteil"
-    assert cell(here, 0, "klass") == "class not known"
-    assert "as you said. Mindestens 3" in person.found(QComboBox, "meaning-Was wir wollen").accessibleDescription()
+    assert cell(here, 0, "klass") == "class unknown"
+    assert "as you specified. Mindestens 3" in person.found(QComboBox, "meaning-Was wir wollen").accessibleDescription()
     assert "its heading" in person.found(QComboBox, "meaning-Anmerkung").accessibleDescription()
     person.click(person.found(QPushButton, "no-classes"))
     settled(person)

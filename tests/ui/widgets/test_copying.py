@@ -5,9 +5,9 @@ import sys
 
 COPIES = """
 from PySide6.QtWidgets import QApplication
-from wizard.ui.widgets.tables.copying import Copied, on_clipboard
+from wizard.ui.widgets.tables.copying import CopySource, create_cells_mime_data
 application = QApplication([])
-application.clipboard().setMimeData(on_clipboard("a", Copied("table", ("column",), False)))
+application.clipboard().setMimeData(create_cells_mime_data("a", CopySource("table", ("column",), False)))
 """
 
 

@@ -122,7 +122,7 @@ def test_nothing_of_the_project_before_stays_in_sight(person: Person, tmp_path: 
     person.session.open(new_project("en"), None)
     assert not _pages(shown.preview)
     assert person.session.requirements_path is None
-    assert person.window.exports._folder is None
+    assert person.window.exports._last_folder is None
     person.rest()
     words = person.words()
     assert "Gemischtwaren" not in words

@@ -180,7 +180,7 @@ def test_after_an_import_the_guests_are_counted_in_another_way(open_window: Open
     person.wait()
     words = person.words()
     assert "12 rows read, 10 VMs included." in words
-    assert "Left out: 2 templates: they never run." in words
+    assert "Excluded: 2 templates: they never run." in words
     off = person.found(QCheckBox, "include-off")
     assert off.text() == "Include the powered-off VM"
     off.setFocus()
@@ -238,7 +238,7 @@ def test_sums_stay_in_sight_and_are_taken_once(open_window: OpenWindow) -> None:
     ("answer", "says", "names"),
     [
         ("question-guests-0", "Add 10 VMs", ["a", "b", "imported"]),
-        ("question-guests-1", "Replace 2 by 10 VMs", ["imported"]),
+        ("question-guests-1", "Replace 2 with 10 VMs", ["imported"]),
         ("list-cancel", "", ["a", "b"]),
     ],
 )

@@ -22,12 +22,12 @@ def test_the_switch_is_there_where_something_was_measured(person: Person) -> Non
     person.session.apply_change(with_answer(person.session.project, "workload.groups", (group,)), Text("VMs"))
     person.wait()
     said = " ".join(one.text() for one in card.findChildren(QLabel)).replace("\xa0", " ")
-    assert "In use: 10 % of 400 vCPUs, 400 GiB of 1.56 TiB of memory; measured for 7 days" in said
+    assert "In use: 10 % of 400 vCPUs, 400 GiB of 1.56 TiB memory; measured over 7 days" in said
     assert not card.reserve.isVisible()
     assert person.session.assessment is not None
     given = person.session.assessment.demand.memory_bytes
     person.choose("workload.size_by", "measured usage plus headroom")
-    assert card.reserve.edit.placeholderText() == "as usual: 30"
+    assert card.reserve.edit.placeholderText() == "default: 30"
     person.fill("workload.reserve_percent", "50")
     person.wait()
     demand = person.session.assessment.demand

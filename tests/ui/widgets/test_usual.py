@@ -43,7 +43,7 @@ def test_every_field_says_what_is_usual(open_window: OpenWindow) -> None:
     for step, fields in USUAL.items():
         person.go(step)
         assert {path: shown(person, path) for path in fields} == {
-            path: f"as usual: {value}" for path, value in fields.items()
+            path: f"default: {value}" for path, value in fields.items()
         }
 
 
@@ -52,11 +52,11 @@ def test_what_is_usual_follows_the_other_answers_and_the_rules_of_the_project(op
     project = with_answer(with_answer(person.session.project, "availability.ha", False), "backup.keep.daily", 14)
     person.session.apply_change(with_answer(project, "rules", {"default.growth_percent": 12.5}), None)
     person.go(StepId.WORKLOAD)
-    assert shown(person, "workload.growth_percent_per_year") == "as usual: 12.5"
+    assert shown(person, "workload.growth_percent_per_year") == "default: 12.5"
     person.go(StepId.AVAILABILITY)
-    assert shown(person, "availability.rpo_minutes") == "as usual: a restore from backup"
+    assert shown(person, "availability.rpo_minutes") == "default: a restore from backup"
     person.go(StepId.BACKUP)
-    assert shown(person, "backup.keep.weekly") == "as usual: 0"
+    assert shown(person, "backup.keep.weekly") == "default: 0"
 
 
 def test_a_budget_of_30_000_is_shown_as_such_and_two_readings_are_asked(open_window: OpenWindow) -> None:
@@ -68,5 +68,5 @@ def test_a_budget_of_30_000_is_shown_as_such_and_two_readings_are_asked(open_win
     assert person.line("budget.net").text() == "30,000.00"
     person.go(StepId.BACKUP)
     person.fill("backup.offsite_mbps", "1.000")
-    assert "“1.000” can be 1000 or 1: write one of them" in person.words()
+    assert "“1.000” could mean 1000 or 1: enter one of them" in person.words()
     assert "backup.offsite_mbps" in person.session.drafts
