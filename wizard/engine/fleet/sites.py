@@ -137,14 +137,13 @@ def _fleet_exclusion_reason(context: Context) -> Reason | None:
     if answers.survive_site_loss and not answers.backup_wanted:
         return context.reason(
             "cluster.stretch_nodes_per_site",
-            Text("The loss of one site must be tolerated; without a backup at the other site, no VM can be restored."),
+            Text("The loss of 1 site must be tolerated; without a backup at the other site, no VM can be restored."),
         )
     if answers.survive_site_loss and not stretch_exclusions(context):
         return context.reason(
             "cluster.stretch_nodes_per_site",
             Text(
-                "The loss of one site must be tolerated; VMs do not fail over automatically between independent "
-                "clusters."
+                "The loss of 1 site must be tolerated; VMs do not fail over automatically between independent clusters."
             ),
         )
     return None

@@ -33,7 +33,7 @@ def rack_loss_reason(largest: Shape, context: Context) -> Reason:
     explanation = _rack_loss_objection(largest, context) or uneven.filled(
         nodes=largest.nodes, racks=_rack_count(largest, context)
     )
-    return context.reason("cluster.racks", Text("The loss of one rack must be tolerated. {why}", why=explanation))
+    return context.reason("cluster.racks", Text("The loss of 1 rack must be tolerated. {why}", why=explanation))
 
 
 def _rack_count(shape: Shape, context: Context) -> int:

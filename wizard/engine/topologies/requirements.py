@@ -25,7 +25,7 @@ def check_ha_not_required(context: Context) -> Reason | None:
     return context.reason(
         "cluster.nodes_minimum",
         Text(
-            "HA is required, which needs {fewest:node|nodes}, or two with a QDevice; this topology has one.",
+            "HA is required, which needs {fewest:node|nodes}, or 2 with a QDevice; this topology has 1.",
             fewest=context.rules("cluster.nodes_minimum"),
         ),
     )
@@ -58,8 +58,8 @@ def check_single_site(context: Context) -> Reason | None:
         return context.reason(
             "cluster.stretch_nodes_per_site",
             Text(
-                "The loss of a site must be tolerated: this requires two sites and a tie-breaker, but this topology "
-                "has only one site."
+                "The loss of a site must be tolerated: this requires 2 sites and a tie-breaker, but this topology has "
+                "only 1 site."
             ),
         )
     return None

@@ -22,7 +22,7 @@ def _check_two_sites(context: Context) -> Reason | None:
         return None
     return context.reason(
         "cluster.stretch_nodes_per_site",
-        Text("A stretch cluster needs two sites with VMs; the project has {sites}.", sites=sites),
+        Text("A stretch cluster needs 2 sites with VMs; the project has {sites}.", sites=sites),
     )
 
 
@@ -32,8 +32,8 @@ def _check_witness_site(context: Context) -> Reason | None:
     return context.reason(
         "cluster.stretch_monitors",
         Text(
-            "A tie-breaker at a third location is required: the project specifies none, and two sites alone cannot "
-            "form a majority."
+            "A tie-breaker at a third location is required: the project specifies none, and 2 sites alone cannot form "
+            "a majority."
         ),
     )
 
@@ -97,7 +97,7 @@ def _check_guests_restart(context: Context) -> Reason | None:
     demand, answers = context.demand, context.answers
     if not answers.survive_site_loss or (answers.ha and demand.surviving_guests):
         return None
-    text = Text("The loss of one site must be tolerated; without HA, no VM restarts at the other site.")
+    text = Text("The loss of 1 site must be tolerated; without HA, no VM restarts at the other site.")
     if answers.ha:
         text = Text(
             "The loss of a site must be tolerated; none of the {n:VM|VMs} is allowed to restart at the other site.",
@@ -114,8 +114,8 @@ def _check_concurrent_failures(context: Context) -> Reason | None:
     return context.reason(
         "cluster.stretch_copies",
         Text(
-            "The project must tolerate {asked:node failure|node failures} at one site; with two replicas per site, "
-            "only one is possible.",
+            "The project must tolerate {asked:node failure|node failures} at one site; with 2 replicas per site, only "
+            "1 is possible.",
             asked=required,
         ),
     )

@@ -304,8 +304,8 @@ def _price_amounts(price: Price) -> tuple[Decimal | None, ...]:
 def price_report_lines(report: PriceReport, language: Language) -> Iterator[str]:
     """Yield the import report as lines for a terminal."""
     yield Text(
-        "{file}: {rows:row|rows}, prices imported for {taken:part|parts} ({changed} changed), {untouched:part|parts} "
-        "not in the list",
+        "{file}: {rows:row|rows}, prices of {taken:part|parts} taken ({changed} changed), {untouched:part|parts} not "
+        "in the list",
         file=report.file,
         rows=report.rows,
         taken=report.taken,
