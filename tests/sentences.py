@@ -24,4 +24,4 @@ def unsaid(templates: Iterable[str], written: Iterable[str]) -> list[str]:
 
 
 def _pattern(template: str) -> re.Pattern[str]:
-    return re.compile(".+".join(re.escape(words) for words in re.split(r"\{[^}]*\}", template)))
+    return re.compile(".+".join(re.escape(words).replace("'", "['’]") for words in re.split(r"\{[^}]*\}", template)))

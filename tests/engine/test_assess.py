@@ -169,8 +169,8 @@ def test_a_pinned_topology_is_sized_where_another_is_cheaper(catalogue, rules):
     ("parts", "excluded", "because"),
     [
         ({}, "single-zfs", "HA"),
-        ({}, "two-node-replicated", "0 min of data"),
-        ({"preferences": {"array": "none"}}, "cluster-shared", "wants none"),
+        ({}, "two-node-replicated", "must not exceed 0 min"),
+        ({"preferences": {"array": "none"}}, "cluster-shared", "rules out buying one"),
         ({}, "stretch-ceph", "project has 1"),
         ({}, "fleet", "project has 1"),
         ({"availability": {"ha": True, "node_failures": 2}, "existing": SAN}, "two-node-shared", "failure of 2 nodes"),
@@ -181,7 +181,7 @@ def test_a_pinned_topology_is_sized_where_another_is_cheaper(catalogue, rules):
         ({"preferences": {"max_nodes_per_site": 2}}, "hci-ceph", "at most 2 are allowed"),
         ({"availability": {"ha": False, "rpo_minutes": 60}}, "single-zfs", "60 min"),
         ({**TWO_SITES, "site_links": [{"between": ["Wien", "Graz"], "rtt_ms": 12}]}, "stretch-ceph", "12 ms"),
-        ({"sites": TWO_SITES["sites"][:2]}, "stretch-ceph", "names none"),
+        ({"sites": TWO_SITES["sites"][:2]}, "stretch-ceph", "specifies none"),
     ],
 )
 def test_exclusions_name_what_is_missing(catalogue, rules, parts, excluded, because):
@@ -324,7 +324,7 @@ def test_without_ha_nothing_restarts_by_itself(catalogue, rules):
     found = size(catalogue, rules, availability={"ha": False, "rpo_minutes": 60})
     pair = found.judged(Topology.TWO_NODE_REPLICATED)
     assert pair.design.recovery.rto_minutes == 1440
-    assert "wait for its repair" in str(pair.design.recovery.text)
+    assert "stay down until it is repaired" in str(pair.design.recovery.text)
     quick = size(catalogue, rules, availability={"ha": False, "rpo_minutes": 60, "rto_minutes": 30})
     assert quick.judged(Topology.TWO_NODE_REPLICATED).verdict is Verdict.EXCLUDED
 
@@ -402,10 +402,10 @@ def test_replication_that_never_catches_up_is_excluded(catalogue, rules):
     parts = {"availability": {"ha": False}, "workload": {"groups": [group(count=2000, disk="1 GiB", memory="1 GiB")]}}
     judged = size(catalogue, rules, **parts).judged(Topology.CLUSTER_REPLICATED)
     assert judged.verdict is Verdict.EXCLUDED
-    assert any("has to end within its interval of 15 min" in str(one.text) for one in judged.reasons)
+    assert any("must finish within its interval of 15 min" in str(one.text) for one in judged.reasons)
     few = {**parts, "workload": {"groups": [group(count=20, disk="1 GiB", memory="1 GiB")]}}
     told = [str(one.text) for one in size(catalogue, rules, **few).judged(Topology.CLUSTER_REPLICATED).reasons]
-    assert not any("has to end" in one for one in told)
+    assert not any("must finish" in one for one in told)
 
 
 @pytest.mark.parametrize("growth", [0, 8, 20])
@@ -422,6 +422,6 @@ def test_guests_without_ha_are_those_of_today_whatever_the_growth(catalogue, rul
         preferences={"topology": "hci-ceph"},
     )
     design = found.best.design
-    said = [str(one.text) for one in design.findings if "without HA wait" in str(one.text)]
-    assert said == ["4 VMs without HA wait for the repair if their node fails."]
+    said = [str(one.text) for one in design.findings if "without HA stay" in str(one.text)]
+    assert said == ["4 VMs without HA stay down after a node failure until the node is repaired."]
     assert str(design.compute.placement_after_failure) == "every guest with HA placed"

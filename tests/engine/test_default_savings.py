@@ -29,7 +29,7 @@ def test_what_a_milder_answer_saves_is_the_difference_to_the_project_that_gives_
     late = assessed(catalogue, rules, availability={"ha": True, "rpo_minutes": 15})
     found = saved(unsaid)
     assert f"{now - price(alone, 'single-raid'):,.2f} EUR less" in found["availability.ha"]
-    assert f"{now - price(late, 'two-node-replicated'):,.2f} EUR less" in found["availability.rpo_minutes"]
+    assert f"saves {now - price(late, 'two-node-replicated'):,.2f} EUR" in found["availability.rpo_minutes"]
 
 
 @pytest.mark.parametrize(

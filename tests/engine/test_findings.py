@@ -42,26 +42,26 @@ MOVING = [
     (
         "raw-mapping",
         WARNING,
-        "Raw device mappings do not move with their VMs (db, erp): copy each LUN to a virtual disk first, or keep the "
-        "array and let the VM reach it by iSCSI.",
+        "Raw device mappings do not migrate with their VMs (db, erp): copy each LUN to a virtual disk first, or keep "
+        "the array and connect the VM to it over iSCSI.",
     ),
     (
         "shared-disk",
         WARNING,
-        "Several VMs write to the same disk (db, erp): replace the shared disk by replication inside the application, "
-        "or by a LUN that these VMs reach by iSCSI.",
+        "Several VMs write to the same disk (db, erp): replace the shared disk with application-level replication, or "
+        "with a LUN that these VMs access over iSCSI.",
     ),
     (
         "passed-through",
         WARNING,
-        "VMs with devices of their host (db, erp): put the device into a node, to which the VM is then bound, or reach "
-        "it over the network, such as by a USB server.",
+        "VMs that use host devices (db, erp): install the device in a node, which ties the VM to that node, or access "
+        "it over the network, for example through a USB server.",
     ),
     (
         "old-system",
         WARNING,
-        "Operating systems without current VirtIO drivers (db, erp): renew the system, or run it with an emulated SATA "
-        "disk and network card, which are slower.",
+        "Operating systems without current VirtIO drivers (db, erp): upgrade the system, or run it with an emulated "
+        "SATA disk and network card, which are slower.",
     ),
     (
         "snapshot",
@@ -71,13 +71,13 @@ MOVING = [
     (
         "large-disks",
         ADVICE,
-        "VMs with more than 4 TiB of disks (db, erp): copying takes hours. Copy the data in advance, or agree on a "
+        "VMs with more than 4 TiB of disk space (db, erp): copying takes hours. Copy the data in advance, or agree on "
         "longer downtime.",
     ),
     (
         "suspended",
         ADVICE,
-        "Suspended VMs (db, erp): resume them and shut them down before the move, or their open data is lost.",
+        "Suspended VMs (db, erp): resume them and shut them down before migration, or their unsaved data will be lost.",
     ),
 ]
 
@@ -129,8 +129,8 @@ PAIRS = [
     # --- hard disks: six of 20 TB in one group, which reads and writes like one of them, at 35 % of 168 and 550
     (
         ADVICE,
-        "40 TiB of VM data are on hard disks: an operation takes about 8 ms, and all VMs there have about 74 "
-        "operations per second together. This suits files, archives and video, not databases and system disks.",
+        "40 TiB of VM data is on hard disks: each operation takes about 8 ms, and the VMs on them share about 74 "
+        "operations per second. This suits files, archives and video, but not databases or system disks.",
         ("single-zfs", {**ALONE, **guests(ARCHIVE)}),
         ("single-zfs", {**ALONE, **guests({**ARCHIVE, "storage": "flash"})}),
     ),
@@ -145,23 +145,23 @@ PAIRS = [
     # Three nodes need 66 disks of 24 TB: with a flash drive for each of 22 a node would need more than its 40 bays
     (
         ADVICE,
-        "2 hard disks of a node share a flash drive for their databases (DB/WAL): if it fails, their OSDs are lost "
-        "together. The usable capacity has room for that.",
+        "2 hard disks in a node share one flash drive for DB/WAL: if it fails, all their OSDs are lost. The usable "
+        "capacity allows for this.",
         ("hci-ceph", {**guests({**ARCHIVE, "disk": "350 TiB"}), **cluster(3)}),
         ("hci-ceph", guests(ARCHIVE)),
     ),
     # The server with the most bays for hard disks has four for 2.5in: a mirror of three and one of two are too many
     (
         ADVICE,
-        "* has too few bays for 2.5in drives: some of them stand in bays for 3.5in. Order the trays for that.",
+        "* has too few 2.5in bays, so some drives go in 3.5in bays. Order suitable trays.",
         ("single-zfs", {**ALONE, **guests(group(), {**ARCHIVE, "disk": "150 TiB"})}),
         ("single-zfs", {**ALONE, **guests({**ARCHIVE, "disk": "150 TiB"})}),
     ),
     # 80 % of 20 TB at 40 MB/s
     (
         ADVICE,
-        "The rebuild of a failed hard disk (20 TB) takes about 112 hours; meanwhile 1 more may fail without loss of "
-        "data. Keep a spare disk on site.",
+        "Rebuilding a failed hard disk (20 TB) takes about 112 hours; during this time, 1 more can fail without data "
+        "loss. Keep a spare disk on site.",
         ("single-zfs", {**ALONE, **guests(ARCHIVE)}),
         ("single-zfs", {**ALONE, **guests({**ARCHIVE, "storage": "flash"})}),
     ),
@@ -201,24 +201,23 @@ PAIRS = [
     # 300 GiB of guests on each of three nodes: the next larger memory is 384 GiB, and two nodes have less than 900.
     (
         WARNING,
-        "After the planned failure, * of memory are left for VMs that need 900 GiB: those without HA may have "
-        "to be stopped to make room.",
+        "After the planned failure, * of memory remains for VMs that need 900 GiB: those without HA may have to be "
+        "stopped to make room.",
         ("hci-ceph", guests(group(count=3, memory="100 GiB"), group(count=6, memory="100 GiB", ha=False))),
         ("hci-ceph", guests(group(count=9, memory="100 GiB"))),
     ),
     # --- sized by use
     (
         WARNING,
-        "Sized by use: give the measured VMs no more than 65 GiB of memory together when they move. With what they "
-        "have today, the nodes may be too small.",
+        "Sized by usage: when migrating, allocate no more than 65 GiB of memory in total to the measured VMs. With "
+        "their current allocation, the nodes may be too small.",
         ("hci-ceph", guests(group(measured=USED), size_by="measured")),
         ("hci-ceph", guests(group(measured=USED))),
         ("hci-ceph", guests(group(measured={"cpu_percent": 20}), size_by="measured")),
     ),
     (
         WARNING,
-        "VMs are sized by their use, measured for 29 days. That may miss the busiest days: measure for 30 days before "
-        "you order.",
+        "VMs are sized by usage, measured over 29 days. This may miss peak days: measure for 30 days before ordering.",
         ("hci-ceph", guests(group(measured={**USED, "days": 29}), size_by="measured")),
         ("hci-ceph", guests(group(measured=USED), size_by="measured")),
     ),
@@ -234,35 +233,35 @@ PAIRS = [
     ),
     (
         ADVICE,
-        "Windows Server on 10 VMs needs licences that are not in the bill: Datacenter for * cores, or Standard for * "
-        "cores, or, with Software Assurance, Standard by VM for 80 cores. Access licences (CALs) come on top. Have "
-        "your licence partner confirm the number.",
+        "Windows Server on 10 VMs needs licences that are not included: Datacenter for * cores, Standard for * cores "
+        "or, with Software Assurance, per-VM Standard for 80 cores. Client access licences (CALs) are extra. Ask your "
+        "licensing partner to confirm the number.",
         ("hci-ceph", guests(group(software=["windows-server"]), group(count=5))),
         ("hci-ceph", guests(group())),
     ),
     # --- sites
     (
         WARNING,
-        "Graz has no VMs: no nodes for VMs are planned there.",
+        "Graz has no VMs, so no VM nodes are planned there.",
         ("hci-ceph", {"sites": SITES[:2]}),
         ("hci-ceph", {"sites": SITES[:1]}),
     ),
     (
         WARNING,
-        "The round-trip time between Wien and Graz is not known; it must be below 5 ms.",
+        "The round-trip time between Wien and Graz is unknown; it must be below 5 ms.",
         ("stretch-ceph", lines(rtt=None)),
         ("stretch-ceph", lines()),
     ),
     (
         WARNING,
-        "The round-trip time between Graz and Linz is not known; it must be below 5 ms.",
+        "The round-trip time between Graz and Linz is unknown; it must be below 5 ms.",
         ("stretch-ceph", lines(rtt_ms=None)),
         ("stretch-ceph", lines()),
     ),
     (
         WARNING,
-        "5.1 ms between Wien and Graz are outside the documented 5 ms: test latency and jitter over days, and "
-        "record them.",
+        "5.1 ms between Wien and Graz is outside the documented limit of 5 ms: measure and record latency and jitter "
+        "over several days.",
         ("stretch-ceph", lines(rtt=5.1)),
         ("stretch-ceph", lines(rtt=5)),
     ),
@@ -283,7 +282,7 @@ PAIRS = [
     # --- Ceph: twelve OSDs at least, four for each of three nodes
     (
         ADVICE,
-        "4 OSDs per node: with 6 the loss of one costs less capacity.",
+        "4 OSDs per node: with 6, losing one costs less capacity.",
         ("hci-ceph", cluster(3)),
         ("hci-ceph", cluster(4)),
         # 18 OSDs of 3.84 TB keep 3 copies of about 16 TiB
@@ -291,21 +290,21 @@ PAIRS = [
     ),
     (
         ADVICE,
-        "VMs that need flash: 4 OSDs per node: with 6 the loss of one costs less capacity.",
+        "VMs that need flash: 4 OSDs per node: with 6, losing one costs less capacity.",
         ("hci-ceph", {**cluster(3), **guests(group(), {**ARCHIVE, "disk": "30 TiB"})}),
         ("hci-ceph", cluster(3)),
     ),
     # Two lost nodes may both have a monitor: 2 × 2 + 1
     (
         WARNING,
-        "Set up 5 Ceph monitors, each on a node of its own: of the usual 3, 2 lost nodes could take the majority "
-        "along, and then all VMs stop.",
+        "Set up 5 Ceph monitors, each on a separate node: with the usual 3, 2 failed nodes could break monitor quorum "
+        "and stop all VMs.",
         ("hci-ceph", {"availability": {"node_failures": 2}}),
         ("hci-ceph", {"availability": {"node_failures": 1}}),
     ),
     (
         ADVICE,
-        "Set up 3 Ceph monitors, each on a node of its own.",
+        "Set up 3 Ceph monitors, each on a separate node.",
         ("hci-ceph", {"availability": {"node_failures": 1}}),
         ("hci-ceph", {"availability": {"node_failures": 2}}),
         ("stretch-ceph", lines()),
@@ -314,8 +313,8 @@ PAIRS = [
     # A tenth of 192 GiB is more than 16 GiB, which are the most
     (
         ADVICE,
-        "ZFS mirrors the system drives, and may use up to 16 GiB of memory per node as a cache. When VMs need that "
-        "memory, it is freed with a delay. Limit the cache (zfs_arc_max): no VM data is on these drives.",
+        "ZFS mirrors the boot drives and may use up to 16 GiB of memory per node as cache. When VMs need that memory, "
+        "it is released only after a delay. Limit the cache (zfs_arc_max): these drives store no VM data.",
         ("hci-ceph", guests(group(count=30))),
         ("two-node-replicated", REPLICATED),
         ("single-disk", {"availability": {"ha": False, "disk_failures": 0}}),
@@ -323,9 +322,9 @@ PAIRS = [
     # 0.8 ms are 1,250 writes a second: half of 2,502 operations are more, half of 2,500 are not
     (
         WARNING,
-        "One write after another, Ceph answers about 1,250 a second (0.8 ms each). These VMs write more often: erp. "
-        "That works where they write in parallel; a database that waits for each write is slower than on local "
-        "drives. Test it before you decide.",
+        "With writes issued one at a time, Ceph completes about 1,250 per second (0.8 ms each). These VMs write more "
+        "often: erp. This works if they write in parallel; a database that waits for each write will be slower than "
+        "on local drives. Test before deciding.",
         ("hci-ceph", {**NVME, **guests(group(), group(name="erp", count=1, iops=2502, write_percent=50))}),
         ("hci-ceph", {**NVME, **guests(group(), group(name="erp", count=1, iops=2500, write_percent=50))}),
         ("two-node-replicated", {**REPLICATED, **guests(group(name="erp", count=1, iops=2502, write_percent=50))}),
@@ -352,7 +351,7 @@ PAIRS = [
     # --- storage that is there: 10 guests with 120 operations per second
     (
         WARNING,
-        "It is not known whether the existing storage delivers 1,200 I/O operations per second: measure it.",
+        "It is not known whether the existing storage delivers 1,200 IOPS: measure it.",
         ("cluster-shared", {**san(), **guests(group(iops=120))}),
         ("cluster-shared", san()),
         ("hci-ceph", {**san(), **guests(group(iops=120))}),
@@ -386,15 +385,15 @@ PAIRS = [
     # --- votes
     (
         ADVICE,
-        "The second Corosync link runs over the bonded production network: set LACP to rate fast on nodes and "
-        "switches, so that a lost port is noticed within 3 s.",
+        "The second Corosync link runs over the bonded production network: set the LACP rate to fast on nodes and "
+        "switches so that a failed port is detected within 3 s.",
         ("two-node-replicated", REPLICATED),
         ("single-zfs", ALONE),
     ),
     (
         WARNING,
-        "If the QDevice runs on the backup server, the cluster's root user has root access there too: isolate "
-        "it or remove the key after the set-up (TCP port 5403).",
+        "If the QDevice runs on the backup server, the cluster’s root user also has root access there: isolate it or "
+        "remove the key after setup (TCP port 5403).",
         ("two-node-replicated", {**REPLICATED, **WITH}),
         ("two-node-replicated", {**REPLICATED, **WITHOUT}),
         ("two-node-replicated", {**REPLICATED, **WITH, "existing": {"quorum_host": False}}),
@@ -402,8 +401,8 @@ PAIRS = [
     ),
     (
         ADVICE,
-        "The QDevice host must be reachable from every node (TCP port 5403) and must be neither one of them nor a "
-        "VM of this cluster.",
+        "The QDevice host must be reachable from every node (TCP port 5403) and must not be a node or VM of this "
+        "cluster.",
         ("two-node-replicated", {**REPLICATED, **WITH, "existing": {"quorum_host": False}}),
         ("two-node-replicated", {**REPLICATED, **WITH}),
         ("hci-ceph", cluster(3)),
@@ -414,20 +413,21 @@ PAIRS = [
         for level, sentence in (
             (
                 WARNING,
-                "Once a site is lost, no further host may fail: otherwise I/O stops, the cluster loses its majority, "
-                "and nodes with HA VMs restart after 60 s. The sites must be equipped alike and connected over "
-                "redundant, separate paths; test link failures before production.",
+                "Once a site is lost, no further host failure is tolerated: I/O would stop, the cluster would lose "
+                "quorum, and nodes with HA VMs would reboot after 60 s. The sites must be equipped identically and "
+                "connected over separate, redundant paths; test link failures before going live.",
             ),
             (
                 ADVICE,
-                "Set up two monitors at each site and one on the tie-breaker, and a CRUSH rule that chooses both "
+                "Set up two monitors at each site and one on the tie-breaker, plus a CRUSH rule that selects both "
                 "sites and two hosts at each. Then ceph mon set election_strategy connectivity and ceph mon "
-                "enable_stretch_mode make it a stretch cluster: until then, writes may be kept at one site only.",
+                "enable_stretch_mode turn it into a stretch cluster: until then, writes may be stored at one site "
+                "only.",
             ),
             (
                 ADVICE,
-                "Keep VMs off the tie-breaker: HA places them on any node, so give every HA VM a strict node "
-                "affinity rule for the 4 nodes of the two sites.",
+                "Keep VMs off the tie-breaker: HA can place them on any node, so give every HA VM a strict node "
+                "affinity rule for the 4 nodes at the two sites.",
             ),
             (
                 WARNING,
@@ -440,38 +440,37 @@ PAIRS = [
             ),
             (
                 ADVICE,
-                "Ports of the new switches for the other site: 4, as * Gbit/s with * (* × *). The cables in "
-                "the bill reach the line's equipment on site; transceivers for the distance to the other site "
-                "are not included.",
+                "Inter-site ports on the new switches: 4, at * Gbit/s with * (* × *). The included cables reach the "
+                "link’s on-site equipment; transceivers for the distance to the other site are not included.",
             ),
         )
     ),
     (
         WARNING,
-        "The tie-breaker's place is too far away for a node of the cluster (more than 5 ms): the machine there has a "
-        "QDevice and a Ceph monitor, which Proxmox VE does not manage. Agree on this with Proxmox.",
+        "The tie-breaker location is too far away for a cluster node (more than 5 ms): the machine there runs a "
+        "QDevice and a Ceph monitor that Proxmox VE does not manage. Agree this setup with Proxmox.",
         ("stretch-ceph", lines(rtt_ms=5.1)),
         ("stretch-ceph", lines(rtt_ms=5)),
     ),
     (
         WARNING,
-        "With 2 nodes per site, the copies of a lost node cannot be made again at its site; this takes 3 nodes.",
+        "With 2 nodes per site, a failed node’s replicas cannot be rebuilt within its site; that requires 3 nodes.",
         ("stretch-ceph", lines()),
         ("stretch-ceph", {**lines(), **cluster(3, topology="stretch-ceph")}),
     ),
     # 2.2 × (3 + 29 × 0.125) = 14.575 s, and 2.2 × (3 + 29 × 0.65) = 48.07 s
     (
         WARNING,
-        "31 nodes: check Corosync's token coefficient, or form several clusters. After a node failure the "
-        "remaining nodes agree on the new membership in 14.58 s, in clusters created before pve-cluster 9.1.0 "
-        "in 48.07 s; the watchdog waits 60 s.",
+        "31 nodes: check the Corosync token coefficient, or split into several clusters. After a node failure, the "
+        "remaining nodes form the new membership in 14.58 s, or 48.07 s in clusters created before pve-cluster 9.1.0; "
+        "the watchdog timeout is 60 s.",
         ("cluster-shared", {**san(), **cluster(31)}),
         ("cluster-shared", {**san(), **cluster(30)}),
     ),
     # The tie-breaker is the 31st node
     (
         WARNING,
-        "31 nodes: check Corosync's token coefficient, or form several clusters. *",
+        "31 nodes: check the Corosync token coefficient, or split into several clusters. *",
         ("stretch-ceph", {**lines(), **cluster(15, topology="stretch-ceph")}),
         ("stretch-ceph", {**lines(), **cluster(14, topology="stretch-ceph")}),
     ),
@@ -486,22 +485,21 @@ PAIRS = [
     ),
     (
         ADVICE,
-        "4 VMs without HA wait for the repair if their node fails.",
+        "4 VMs without HA stay down after a node failure until the node is repaired.",
         ("hci-ceph", guests(group(), group(count=4, ha=False))),
         ("hci-ceph", guests(group(), group(count=4))),
         ("hci-ceph", {**ALONE, **guests(group(), group(count=4, ha=False))}),
     ),
     (
         ADVICE,
-        "Containers restart when they are moved (up to 180 s to shut down): proxy.",
+        "Containers restart when migrated (up to 180 s to shut down): proxy.",
         ("hci-ceph", guests(group(), group(name="proxy", kind="container"))),
         ("hci-ceph", guests(group(), group(name="proxy"))),
         ("single-zfs", {**ALONE, **guests(group(), group(name="proxy", kind="container"))}),
     ),
     (
         WARNING,
-        "Each core of the Xeon 6710E counts as 69 % of one with two threads: it suits many small VMs, and not "
-        "databases.",
+        "Each Xeon 6710E core counts as 69 % of a two-thread core: it suits many small VMs, but not databases.",
         ("hci-ceph", {"preferences": {"cpu": "xeon-6710e"}}),
         ("hci-ceph", {"preferences": {"cpu": "xeon-6515p"}}),
     ),
@@ -514,7 +512,7 @@ PAIRS = [
     ),
     (
         WARNING,
-        "Bound to their node: no live migration, and after its failure no restart elsewhere: dongle.",
+        "Tied to their node, with no live migration and no restart elsewhere if it fails: dongle.",
         ("hci-ceph", guests(group(), DONGLE, GPU)),
         ("hci-ceph", guests(group(), GPU)),
         ("hci-ceph", {}),
@@ -527,14 +525,14 @@ PAIRS = [
     ),
     (
         WARNING,
-        "No live migration; HA restarts them only where every node has the same device, mapped by the same name: gpu.",
+        "No live migration; HA restarts them only if every node has the same device, mapped under the same name: gpu.",
         ("hci-ceph", guests(group(), DONGLE, GPU)),
         ("hci-ceph", guests(group(), DONGLE)),
         ("hci-ceph", {}),
     ),
     (
         ADVICE,
-        "Make a negative resource affinity rule for domain: 2 VMs on 3 nodes.",
+        "Create a negative resource affinity rule for domain: 2 VMs on 3 nodes.",
         ("hci-ceph", {**cluster(3), **guests(group(), group(count=2, apart="domain"))}),
         ("hci-ceph", {**cluster(3), **guests(group(), group(count=2))}),
     ),
@@ -558,7 +556,7 @@ PAIRS = [
     # One backup is kept and nothing changes: 17 PiB compressed 1.7 : 1 are 10 PiB, written as TiB
     (
         WARNING,
-        "10,240 TiB of backups are more than 8 servers of the catalogue hold, so the bill contains no backup server.",
+        "10,240 TiB of backups is more than 8 catalogue servers can store, so no backup server is included.",
         (
             "cluster-shared",
             {
@@ -579,100 +577,100 @@ PAIRS = [
     # --- new switches and what is there: two for each path
     (
         ADVICE,
-        "Cables from the new switches to the existing storage: 4, as 10 Gbit/s with * (2 × *). Check the "
-        "distance, and that such ports are free there.",
+        "Cables from the new switches to the existing storage: 4, at 10 Gbit/s with * (2 × *). Check the distance and "
+        "that matching ports are free.",
         ("cluster-shared", san("iscsi")),
         ("cluster-shared", san("fc")),
     ),
     (
         ADVICE,
-        "Uplinks from the new switches to the network of the existing Ceph cluster: 2, as 25 Gbit/s with * (2 × *"
-        "), together 50 Gbit/s. All nodes share them: measure the load.",
+        "Uplinks from the new switches to the existing Ceph cluster’s network: 2, at 25 Gbit/s with * (2 × *), 50 "
+        "Gbit/s in total. All nodes share them: measure the load.",
         ("cluster-shared", san("ceph")),
         ("cluster-shared", san("nfs")),
     ),
     # 4 × 10 Gbit/s; 250,000 operations of 16 KiB are 32.768 Gbit/s, which are 80 % of 40.96; 240,000 of 39.3216
     (
         WARNING,
-        "The new switches' ports for the storage system carry 40 Gbit/s in total; the VMs' I/O needs 40.96 "
-        "Gbit/s: use more of their free ports.",
+        "The storage system ports on the new switches carry 40 Gbit/s in total, but VM I/O needs 40.96 Gbit/s: use "
+        "more of the free ports.",
         ("cluster-shared", {**san("iscsi"), **guests(group(iops=25_000))}),
         ("cluster-shared", {**san("iscsi"), **guests(group(iops=24_000))}),
     ),
     (
         WARNING,
-        "200 VMs reach the network over ports of only 1 Gbit/s, the speed that the existing switches are taken to "
-        "have. That is too slow for so many. If they have 10 Gbit/s, state it: the nodes then get cards to match. If "
-        "not, switches of that speed should be bought as well.",
+        "200 VMs reach the network over ports of only 1 Gbit/s, the assumed speed of the existing switches. This is "
+        "too slow for so many VMs. If the switches support 10 Gbit/s, specify this and the nodes will get matching "
+        "cards. If not, switches of that speed should also be purchased.",
         ("hci-ceph-mesh", {**guests(group(count=200)), "existing": {"switch_gbps": None}}),
         ("hci-ceph-mesh", {**guests(group(count=200)), "existing": {"switch_gbps": 10}}),
     ),
     (
         WARNING,
-        "These ports have to be free in the existing network: *. That network is taken to have 1 Gbit/s. RJ45 ports "
-        "adapt to it; for others it needs a faster port or a matching transceiver.",
+        "These ports must be free in the existing network: *. That network is assumed to run at 1 Gbit/s. RJ45 ports "
+        "adapt to this speed; other types need a faster port or a matching transceiver there.",
         ("cluster-replicated", {**REPLICATED, "existing": {"quorum_host": True, "switch_gbps": 1}}),
         ("cluster-replicated", {**REPLICATED, "existing": {"quorum_host": True, "switch_gbps": 25}}),
     ),
     (
         ADVICE,
-        "These ports have to be free in the existing network: 4 × 10 Gbit/s SFP+.",
+        "These ports must be free in the existing network: 4 × 10 Gbit/s SFP+.",
         ("two-node-replicated", {**REPLICATED, "existing": {"quorum_host": True, "switch_gbps": 10}}),
         ("two-node-replicated", {**REPLICATED, "existing": {"quorum_host": True}}),
     ),
     (
         ADVICE,
-        "These ports have to be free on the existing storage or on the switches in front of it: 6 × 32 Gbit/s FC.",
+        "These ports must be free on the existing storage or its switches: 6 × 32 Gbit/s FC.",
         ("cluster-shared", {**san("fc"), **cluster(3)}),
         ("cluster-shared", {**san("iscsi"), **cluster(3)}),
     ),
     (
         ADVICE,
-        "2 remote management ports (BMC) have to be connected to the existing network (1 Gbit/s); the bill "
-        "contains no cables for that.",
+        "2 remote management ports (BMC) must be connected to the existing network (1 Gbit/s); cables for this are "
+        "not included.",
         ("two-node-replicated", REPLICATED),
         # Switches of 100 Mbit/s carry nothing: a new one also takes these ports.
         ("cluster-replicated", {**REPLICATED, "existing": {"quorum_host": True, "switch_gbps": 0.1}}),
     ),
     (
         ADVICE,
-        "Networks with all their ports on one card of a node: Production. If that card fails, the node loses these "
-        "networks. HA reacts only if the node also loses its quorum: otherwise VMs that are cut off from users or "
-        "disks wait for an administrator.",
+        "Networks with all their ports on a single card in a node: Production. If that card fails, the node loses "
+        "these networks. HA responds only if the node also loses quorum; otherwise, VMs cut off from users or disks "
+        "need manual intervention.",
         ("two-node-replicated", {**REPLICATED, "existing": {"quorum_host": True}}),
         ("single-zfs", ALONE),
     ),
     # --- traffic: 30 guests of 100 GiB on 3 nodes are 1000 GiB each; 80 % of 25 Gbit/s carry that in 7.2 min
     (
         ADVICE,
-        "Emptying a node by live migration takes at least 8 minutes at 25 Gbit/s.",
+        "Evacuating a node by live migration takes at least 8 minutes at 25 Gbit/s.",
         ("hci-ceph", {**cluster(3), **guests(group(count=30, memory="100 GiB"))}),
         ("single-zfs", ALONE),
     ),
     (
         ADVICE,
-        "Emptying a node by live migration takes at least 8 minutes at 25 Gbit/s. No node keeps room for "
-        "another's VMs, so some may have to be stopped for that.",
+        "Evacuating a node by live migration takes at least 8 minutes at 25 Gbit/s. No node reserves capacity for "
+        "another node’s VMs, so some may have to be stopped.",
         ("hci-ceph", {**cluster(3), **guests(group(count=30, memory="100 GiB")), "availability": {"node_failures": 0}}),
         ("hci-ceph", {**cluster(3), **guests(group(count=30, memory="100 GiB"))}),
     ),
     # 3 copies of 1000 GiB on 4 nodes: 750 GiB. 3 nodes take them with 4 SATA drives of 150 MB/s each: 7.5 min after 10.
     (
         ADVICE,
-        "The copies of a lost node are made again within about 18 min.",
+        "A failed node’s replicas are rebuilt within about 18 min.",
         ("hci-ceph", cluster(4, **SATA)),
         ("hci-ceph", cluster(3, **SATA)),
     ),
     # 4 copies of 1000 GiB on 6 nodes: 667 GiB, which the two others of its site take: 9.9 min
     (
         ADVICE,
-        "The copies of a lost node are made again within about 20 min.",
+        "A failed node’s replicas are rebuilt within about 20 min.",
         ("stretch-ceph", {**lines(), **cluster(3, topology="stretch-ceph", **SATA)}),
         ("stretch-ceph", lines()),
     ),
     (
         None,
-        "The other nodes rebuild the copies of a failed node; the drives limit the speed.",
+        "The other nodes rebuild a failed node’s replicas; the drives limit the speed.",
         ("hci-ceph", cluster(4, **SATA)),
         ("hci-ceph", cluster(3, **SATA)),
     ),
@@ -697,21 +695,21 @@ PAIRS = [
     ),
     (
         WARNING,
-        "The bandwidth between the sites is not known; 10 Gbit/s are needed, on two paths.",
+        "The inter-site bandwidth is unknown; 10 Gbit/s is required, over two paths.",
         ("stretch-ceph", lines(gbps=None)),
         ("stretch-ceph", lines(gbps=10)),
     ),
     (
         WARNING,
-        "9.9 Gbit/s between the sites are too little: 10 Gbit/s are needed.",
+        "9.9 Gbit/s between the sites is not enough: 10 Gbit/s is required.",
         ("stretch-ceph", lines(gbps=9.9)),
         ("stretch-ceph", lines(gbps=10)),
     ),
     # Each of 160,000 writes of 16 KiB goes to the other site twice: 41.94 Gbit/s, 80 % of 52.43; 150,000 need 49.15
     (
         WARNING,
-        "The new switches' ports for the other site carry 50 Gbit/s in total; 52.43 Gbit/s are needed: use "
-        "more of their free ports.",
+        "The inter-site ports on the new switches carry 50 Gbit/s in total, but 52.43 Gbit/s is required: use more of "
+        "the free ports.",
         ("stretch-ceph", writing(16_000)),
         ("stretch-ceph", writing(15_000)),
     ),
@@ -726,11 +724,10 @@ PAIRS = [
             ),
             (
                 ADVICE,
-                "Offline Mirror needs a Debian machine with Internet access and 150 GiB for Debian and Proxmox "
-                "VE. Its file system has to support hard links, and so does that of the medium that is carried "
-                "over.",
+                "Offline Mirror needs a Debian machine with Internet access and 150 GiB for Debian and Proxmox VE. "
+                "The file systems of both the machine and the transfer medium must support hard links.",
             ),
-            (ADVICE, "Offline keys have to be refreshed at least every 365 days."),
+            (ADVICE, "Offline keys must be refreshed at least every 365 days."),
         )
     ),
     *(
@@ -760,8 +757,8 @@ PAIRS = [
     ),
     (
         WARNING,
-        "Mail gateways: 2. This catalogue has no price for subscriptions of this level. Ask for the price; it "
-        "is not in the bill.",
+        "Mail gateways: 2. This catalogue has no price for this subscription level. Request a price; it is not in the "
+        "bill of materials.",
         ("hci-ceph", {"mail_gateways": 2}),
         ("hci-ceph", {"mail_gateways": 2, **COMMUNITY}),
         ("hci-ceph", {}),
@@ -794,27 +791,28 @@ PAIRS = [
     ),
     (
         WARNING,
-        "Linz has no VMs: no nodes for VMs are planned there.",
+        "Linz has no VMs, so no VM nodes are planned there.",
         ("fleet", {**fleet(), "sites": [*SITES[:2], {"name": "Linz"}]}),
         ("fleet", fleet()),
     ),
     (
         ADVICE,
-        "One machine serves as QDevice for all clusters (sites with one: 2). Every node has to reach it on TCP "
-        "port 5403, it must not be one of the nodes, and the clusters need different names. It is best placed "
-        "at a location of its own.",
+        "One machine serves as the QDevice for all clusters (sites using it: 2). Every node must be able to reach it "
+        "on TCP port 5403, it must not be one of the nodes, and the clusters need unique names. Ideally, place it at "
+        "a separate location.",
         ("fleet", fleet(**REPLICATED, existing={"quorum_host": False})),
         ("fleet", fleet(**REPLICATED)),
     ),
     (
         ADVICE,
-        "Basic or more on 5 of 5 nodes (100 %): Datacenter Manager's enterprise repository is included (from 80 %).",
+        "Basic or higher on 5 of 5 nodes (100 %): the Datacenter Manager enterprise repository is included (from 80 "
+        "%).",
         ("fleet", fleet(**BASIC)),
         ("fleet", fleet(**COMMUNITY)),
     ),
     (
         WARNING,
-        "Basic or more on 0 of 6 nodes (0 %): Datacenter Manager's enterprise repository needs 80 %; Community "
+        "Basic or higher on 0 of 6 nodes (0 %): the Datacenter Manager enterprise repository requires 80 %; Community "
         "does not count.",
         ("fleet", fleet(**COMMUNITY)),
         ("fleet", fleet(**BASIC)),
@@ -854,26 +852,26 @@ SMALL_CORES = {"preferences": {"cpu": "xeon-6710e"}}
 OTHER_PARTS = [
     (
         ADVICE,
-        "A node draws up to * W: check that each of its two power supplies carries that alone.",
+        "A node draws up to * W: check that each of its two power supplies can carry that load alone.",
         silent,
         ("hci-ceph", {"preferences": {"platform": "sr645-v3"}}),
     ),
     (
         WARNING,
-        "The cores of the Xeon 6710E have no second thread, and the catalogue does not say what they are worth: "
-        "compare their throughput.",
+        "The Xeon 6710E cores have no second thread, and the catalogue does not rate their performance: compare their "
+        "throughput.",
         alike,
         ("hci-ceph", SMALL_CORES),
     ),
     (
         WARNING,
-        "The catalogue does not say which processors * can cool: check it for * W.",
+        "The catalogue does not specify which processors * can cool: check that it supports * W.",
         silent,
         ("hci-ceph", {}),
     ),
     (
         WARNING,
-        "The catalogue does not say which slots of * work with one processor: check them for the cards.",
+        "The catalogue does not specify which slots in * work with one processor: check that the cards can be fitted.",
         silent,
         ("hci-ceph", {"preferences": {"platform": "sr645-v3"}}),
     ),
@@ -887,21 +885,21 @@ OTHER_PARTS = [
     # Seven of eight slots are for data: 100 TiB are 110 TB and fill seven cartridges to 95 %, 110 TiB eight
     (
         WARNING,
-        "A tape set has 8 cartridges, more than the device has slots: they have to be changed by hand.",
+        "A tape set has 8 cartridges, more than the device has slots: they must be changed manually.",
         only("tape_drives", "tape-lto9-autoloader"),
         ("cluster-shared", much(11, tape=True)),
     ),
     (
         ADVICE,
-        "* has no MLAG: the bonds are active-backup, not LACP.",
+        "* does not support MLAG: the bonds are active-backup, not LACP.",
         apart,
         ("hci-ceph", {}),
     ),
     # 16 ports are too few for 20 nodes with a port for production and one for Ceph at each of a pair
     (
         WARNING,
-        "* pairs of switches at a site: the cables between the pairs limit the traffic from one to "
-        "another; a larger switch would not have that limit.",
+        "* pairs of switches at one site: the cables between the pairs limit the traffic between them; a larger "
+        "switch would avoid this limit.",
         only("switches", "sw-1g-48", "sw-crs518"),
         ("hci-ceph", cluster(20)),
     ),
@@ -930,7 +928,7 @@ def said(of: Design) -> list[tuple[Level | None, str]]:
     found: list[tuple[Level | None, str]] = [(one.level, str(one.text)) for one in of.findings]
     if of.traffic is not None:
         found.append((None, str(of.traffic.text)))
-    return [(level, text.replace("’", "'")) for level, text in found]
+    return found
 
 
 def matching(topology: str, parts: dict, level: Level | None, sentence: str) -> int:

@@ -20,8 +20,7 @@ from wizard.engine.choice.search_cache import SearchCache
 from wizard.engine.compute import cores, memory
 from wizard.engine.demand.formula import Formula
 from wizard.engine.sizing import size_topology
-from wizard.engine.storage.iops import CEPH_SECONDS_FORMULA as CEPH_SECONDS
-from wizard.engine.storage.iops import LOCAL_SECONDS_FORMULA as LOCAL_SECONDS
+from wizard.engine.storage.iops import CEPH_SECONDS_FORMULA, LOCAL_SECONDS_FORMULA
 from wizard.model.assessment import Design
 from wizard.model.project import Topology
 from wizard.model.rulebook import Rulebook
@@ -88,8 +87,8 @@ def contradictions(found: Design) -> list[str]:
         (memory.RESERVED_CEPH_FORMULA, CEPH, "compute.reserved_memory"),
         (memory.RESERVED_ZFS_FORMULA, ZFS, "compute.reserved_memory"),
         (memory.RESERVED_BASE_FORMULA, SHARED, "compute.reserved_memory"),
-        (CEPH_SECONDS, CEPH, "storage.iops"),
-        (LOCAL_SECONDS, ZFS, "storage.iops"),
+        (CEPH_SECONDS_FORMULA, CEPH, "storage.iops"),
+        (LOCAL_SECONDS_FORMULA, ZFS, "storage.iops"),
         (server.CORES_FORMULA, SHARED, "backup.cores_needed"),
         (server.MEMORY_FORMULA, SHARED, "backup.memory_needed_bytes"),
         (datastore.SPECIAL_DEVICE_FORMULA, SHARED, "backup.special_needed_bytes"),

@@ -80,7 +80,7 @@ def test_a_ceph_design_is_sufficient_and_minimal(chosen):
     assert found.guest_memory * found.shape.survivors >= context.demand.surviving_memory_bytes
     assert found.guest_cores * found.shape.survivors * context.demand.vcpus_per_core >= context.demand.surviving_vcpus
     (pool,), shape = found.storage.pools, found.shape
-    assert pool.usable >= context.demand.disk_bytes
+    assert pool.usable_bytes >= context.demand.disk_bytes
     fewer = ceph.homogeneous_usable_bytes(
         shape.nodes, pool.drives - 1, pool.drive.bytes, shape.copies, 1, context.rules
     )
@@ -100,7 +100,7 @@ def test_a_zfs_design_is_sufficient_and_minimal(chosen, disks):
     def held(vdevs):
         return zfs.zfs_pool_sizes("mirror", max(2, disks + 1), vdevs, pool.drive.bytes, 16, context.rules)[-1]
 
-    assert pool.usable == held(pool.groups) >= context.demand.disk_bytes
+    assert pool.usable_bytes == held(pool.groups) >= context.demand.disk_bytes
     assert pool.groups == 1 or held(pool.groups - 1) < context.demand.disk_bytes
 
 

@@ -62,7 +62,7 @@ def test_the_loss_of_a_site_is_survived_only_by_guests_that_restart_at_the_other
             assert stretch.design.recovery.site_loss_survived
             assert found.recommended is Topology.STRETCH_CEPH
         else:
-            assert "has to be survived" in str(stretch.reasons[0].text)
+            assert "must be tolerated" in str(stretch.reasons[0].text)
             assert found.recommended is Topology.FLEET
             assert not found.best.design.recovery.site_loss_survived
             assert "comes closest" in str(found.recommendation)
@@ -97,8 +97,8 @@ def test_a_budget_too_small_hides_no_requirement_that_is_not_met(catalogue, rule
     for more in ({}, {"budget": {"net": "1000.00"}}, {"preferences": {"topology": "fleet"}}):
         found = assess(make_project(**parts, **more), catalogue, rules, DAY)
         assert found.recommended is Topology.FLEET
-        assert "by hand" in str(found.recommendation)
-        assert ("short" in str(found.recommendation)) == ("budget" in more)
+        assert "manually" in str(found.recommendation)
+        assert ("over budget" in str(found.recommendation)) == ("budget" in more)
 
 
 def test_a_budget_is_named_only_where_one_was_stated(catalogue, rules):
@@ -176,7 +176,7 @@ OUTCOMES = [
 def test_what_is_lost_and_when_the_guests_run_again(topology, parts, loss, minutes, sentence):
     found = design("fleet", parts).per_site[1].design if topology == "branch" else design(topology, parts)
     assert (found.recovery.rpo_minutes, found.recovery.rto_minutes) == (loss, minutes)
-    assert str(found.recovery.text).replace("’", "'") == sentence
+    assert str(found.recovery.text) == sentence
     for of, promised in (("rpo", loss), ("rto", minutes)):
         parts_of_it = [one.seconds for one in found.recovery.parts if one.of == of]
         assert not parts_of_it or -(-sum(parts_of_it) // 60) == promised

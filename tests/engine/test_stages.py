@@ -131,7 +131,7 @@ def test_a_pair_becomes_a_cluster_or_it_is_said_why_not():
     )
     assert "from 2 to" in str(free.remarks[0])
     said = " ".join(map(str, (bound.text, *bound.short)))
-    assert "With 2 nodes, the most that are possible here" in said
+    assert "With 2 nodes, the maximum possible here" in said
     assert "at most 2 are allowed" in said
 
 

@@ -13,14 +13,14 @@ def test_a_witness_is_offered_at_the_price_of_the_cluster_that_it_makes(catalogu
     two = assess(make_project(sites=ROOMS, **LOST), catalogue, rules, DAY)
     three = assess(make_project(sites=[*ROOMS, {"name": "Linz", "role": "witness"}], **LOST), catalogue, rules, DAY)
     price = three.judged(Topology.STRETCH_CEPH).design.price.total_net
-    assert f"the witness, makes it a stretch cluster for {price:,.2f} EUR" in str(two.recommendation)
+    assert f"the witness creates a stretch cluster for {price:,.2f} EUR" in str(two.recommendation)
     assert "witness" not in str(three.recommendation)
 
 
 def test_what_does_not_survive_the_loss_of_a_site_does_not_fit(catalogue, rules):
     judged = assess(make_project(sites=ROOMS, backup={}, **LOST), catalogue, rules, DAY).judged(Topology.FLEET)
     assert judged.verdict is Verdict.EXCLUDED
-    assert str(judged.reasons[0].text).endswith("its VMs are restored at another one, by hand.")
+    assert str(judged.reasons[0].text).endswith("its VMs are restored manually at another site.")
     assert judged.design is not None
 
 
@@ -40,4 +40,4 @@ def test_a_price_that_holds_costs_of_the_vendor_is_not_told(catalogue, rules):
         for name, parts in catalogue.groups.items()
     }
     told = str(assess(make_project(sites=ROOMS, **LOST), catalogue.replaced(costs), rules, DAY).recommendation)
-    assert "the witness, makes it a stretch cluster: the VMs" in told
+    assert "the witness creates a stretch cluster: if a site is lost" in told

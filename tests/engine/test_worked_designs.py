@@ -292,7 +292,7 @@ def test_the_calculation_of_a_figure_ends_in_it(name):
 def test_a_figure_says_whether_a_failure_is_planned_for():
     for name, words in (
         ("four nodes with Ceph", "after the planned failure"),
-        ("one node, two backup servers, tape", "no failure is planned for"),
+        ("one node, two backup servers, tape", "no failover reserve"),
     ):
         titles = {one.key: str(one.title) for one in design(name).calculations}
         assert titles["compute.cores_after_failure"].endswith(words)

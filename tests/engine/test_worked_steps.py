@@ -178,25 +178,25 @@ REASONS = {
     "one node, two backup servers, tape": {
         "1 server for the VMs",
         "15 cores per node for VMs, 2 threads for the host",
-        "96 GiB per node, 17.81 GiB of it for the host",  # 2 and 2, and one for each of 13.81 TiB
-        "8 per node hold 10.99 TiB of VM data in all nodes",
+        "96 GiB per node, including 17.81 GiB for the host",  # 2 and 2, and one for each of 13.81 TiB
+        "8 per node; 10.99 TiB usable in total for VM data",
         "Connects the drives directly, without hardware RAID",
         "Mirrored boot drives, separate from VM data",
         "Ports for: Production",
         "Cables for: Production",
-        "Backup server with room for 11.06 TiB of backups",
+        "Backup server with 11.06 TiB of backup capacity",
         "Datastore, raidz2 of 6",
         "Tape copies",
         "Connects the tape drives",
-        "Tape sets: 5, each of 1 cartridge, without compression",
+        "Tape sets: 5, with 1 cartridge each, uncompressed",
         "Cleans the tape drives",
         "One key per node, for 1 socket",
     },
     "four nodes with Ceph": {
         "4 servers for the VMs",
         "10 cores per node for VMs, 12 threads for the host",
-        "192 GiB per node, 42 GiB of it for the host",
-        "4 per node hold 10.58 TiB of VM data in all nodes",
+        "192 GiB per node, including 42 GiB for the host",
+        "4 per node; 10.58 TiB usable in total for VM data",
         "Connects the drives directly, without hardware RAID",
         "Mirrored boot drives, separate from VM data",
         "Ports for: Production, Ceph",
@@ -209,16 +209,16 @@ REASONS = {
     "two nodes on existing storage": {
         "2 servers for the VMs",
         "15 cores per node for VMs, 2 threads for the host",
-        "192 GiB per node, 2 GiB of it for the host",
+        "192 GiB per node, including 2 GiB for the host",
         "Mirrored boot drives, separate from VM data",
         "Ports for: Production, Storage network",
         "Ports for: Corosync",
         "Cables for: Production, Corosync, Storage network",
-        "Backup server with room for 29 TiB of backups",
+        "Backup server with 29 TiB of backup capacity",
         "Datastore, mirror of 2",
         "Metadata mirror for the hard disks",
         "Connects the drives directly, without hardware RAID",
-        "Removable sets: 3, disks of each: 2",
+        "Removable disk sets: 3, disks per set: 2",
         "One key per node, for 1 socket",
     },
 }
@@ -226,14 +226,14 @@ REASONS = {
 
 @pytest.mark.parametrize("name", REASONS)
 def test_the_bill_says_what_each_part_is_for(name):
-    assert {str(line.because).replace("’", "'") for line in design(name).bill} == REASONS[name]
+    assert {str(line.because) for line in design(name).bill} == REASONS[name]
 
 
 def test_the_bill_names_the_only_site_and_the_replicas():
     asked = make_project(sites=[{"name": "Wien"}], availability={"rpo_minutes": 15})
     said = {str(line.because) for line in made_of(handful(), Topology.TWO_NODE_REPLICATED, asked).bill}
-    assert "2 servers for the VMs in Wien" in said
-    assert [text for text in said if text.endswith(" of VM data and replicas in all nodes")]
+    assert "2 servers for the VMs at Wien" in said
+    assert [text for text in said if text.endswith(" usable in total for VM data and replicas")]
 
 
 def test_positions_begin_with_the_number_of_their_heading():
@@ -290,12 +290,12 @@ def test_storage_has_room_for_the_copies_of_each_host_that_may_be_lost():
 
 
 LIMITS = {
-    "one node, two backup servers, tape": "50 % of the disk space holds data, and the pool is filled to 80 %",
+    "one node, two backup servers, tape": "50 % of the disk space stores data, and the pool is filled to 80 %",
     "the same with a controller that makes the RAID": "the thin pool is filled to 80 %",
     # Twelve drives hold three copies: 4 × 3.84 TB
-    "four nodes with Ceph": "the loss of a host, whose data the others must take (13.97 TiB at most)",
-    "two sites and a tie-breaker": "when a drive fails, its data must fit on the other drives of the same host "
-    "(10.48 TiB at most). The copies of a failed host are not rebuilt until it is repaired or replaced",
+    "four nodes with Ceph": "the loss of a host, whose data must fit on the others (at most 13.97 TiB)",
+    "two sites and a tie-breaker": "when a drive fails, its data must fit on the other drives in the same host "
+    "(at most 10.48 TiB). A failed host’s replicas are not rebuilt until it is repaired or replaced",
     "two nodes on existing storage": "the storage is filled to 80 %",
 }
 

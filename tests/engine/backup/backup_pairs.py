@@ -61,7 +61,7 @@ BACKUP_PAIRS = [
     *(
         (
             WARNING,
-            "Copies of the data: 2 of 3 (3-2-1 rule). A second server elsewhere, tape or removable disks add one.",
+            "Copies of the data: 2 of 3 (3-2-1 rule). A second server off site, tape or removable disks would add one.",
             concerned,
             TAPE,
             DISKS,
@@ -74,7 +74,7 @@ BACKUP_PAIRS = [
     *(
         (
             WARNING,
-            "Kinds of media: 1 of 2 (3-2-1 rule). Tape, removable disks or an object store add one.",
+            "Media types: 1 of 2 (3-2-1 rule). Tape, removable disks or an object store would add one.",
             concerned,
             TAPE,
             DISKS,
@@ -84,8 +84,8 @@ BACKUP_PAIRS = [
     ),
     (
         WARNING,
-        "Off-site copies: 0 of 1 (3-2-1 rule). A fire where the backups are kept would destroy them and the data "
-        "there.",
+        "Off-site copies: 0 of 1 (3-2-1 rule). A fire at the backup location would destroy both the backups and the "
+        "data there.",
         PLAIN,
         TAPE,
         AWAY,
@@ -94,7 +94,7 @@ BACKUP_PAIRS = [
     *(
         (
             WARNING,
-            "Off-site copies: 0 of 1 (3-2-1 rule). Take the ejected media there, and decide who does it.",
+            "Off-site copies: 0 of 1 (3-2-1 rule). Take the ejected media off site, and decide who is responsible.",
             concerned,
             PLAIN,
             ("hci-ceph", kept(tape=True, offsite="one-way")),
@@ -104,8 +104,8 @@ BACKUP_PAIRS = [
     *(
         (
             WARNING,
-            "Copies out of an intruder's reach: 0 of 1. Eject tape, unmount disks, or let a server with logins of "
-            "its own fetch the copies.",
+            "Copies out of an attacker’s reach: 0 of 1. Eject tapes, unmount disks, or have a server with separate "
+            "credentials pull the copies.",
             concerned,
             TAPE,
             DISKS,
@@ -116,84 +116,85 @@ BACKUP_PAIRS = [
     # 31 daily backups have 30 days between the first and the last
     (
         WARNING,
-        "The oldest backup is 29 days old: malware that went unnoticed for 30 days is in every backup.",
+        "The oldest backup is 29 days old: malware that goes unnoticed for 30 days would be in every backup.",
         ("hci-ceph", kept(keep={"daily": 30})),
         ("hci-ceph", kept(keep={"daily": 31})),
     ),
     # --- servers
     (
         ADVICE,
-        "No server in the catalogue holds 1,000 TiB of backups, so * servers share the VMs of a place, about * "
-        "each. Assign each VM to one server in its backup job; deduplication does not span servers.",
+        "No server in the catalogue can store 1,000 TiB of backups, so a site’s VMs are split across * servers, about "
+        "* each. Assign each VM to one server in its backup job; deduplication does not span servers.",
         ("cluster-shared", much(100)),
         ("cluster-shared", much(1)),
     ),
     # 88 % of 1 Gbit/s carry 110 MB/s: 10 TiB take 27.8 hours, 86.4 % of them 23.99
     (
         WARNING,
-        "A daily backup takes 28 hours: it does not end before the next one.",
+        "A daily backup takes 28 hours: it does not finish before the next one starts.",
         ("hci-ceph", slow(100)),
         ("hci-ceph", slow(86.4)),
     ),
     (
         WARNING,
-        "A daily backup takes 25 hours: it does not end before the next one.",
+        "A daily backup takes 25 hours: it does not finish before the next one starts.",
         ("hci-ceph", slow(86.5)),
         ("hci-ceph", slow(86.4)),
     ),
     (
         ADVICE,
-        "5 nodes can back up at the same time, but the server is planned for 4 streams: stagger the jobs.",
+        "5 nodes can back up at the same time, but the server is sized for 4 streams: stagger the jobs.",
         ("hci-ceph", {**kept(), "preferences": {"nodes_per_site": 5}}),
         ("hci-ceph", {**kept(), "preferences": {"nodes_per_site": 4}}),
         ("hci-ceph", {**kept(streams=5), "preferences": {"nodes_per_site": 5}}),
     ),
     (
         ADVICE,
-        "Verify new backups every day, and all backups every 30 days (takes *); test restores to a new VM.",
+        "Verify new backups daily and all backups every 30 days (takes *); test restores to a new VM.",
         PLAIN,
         ("hci-ceph", {"backup": {"wanted": False}}),
     ),
     # --- another place
     (
         WARNING,
-        "The bandwidth of the line to the other place is not known. The copy needs 478 Mbit/s for 8 hours a "
-        "day; the first copy is 10 TiB.",
+        "The bandwidth of the off-site link is unknown. The copy needs 478 Mbit/s for 8 hours a day; the initial copy "
+        "is 10 TiB.",
         AWAY,
         ("hci-ceph", kept(offsite="one-way", offsite_mbps=478)),
         PLAIN,
     ),
     (
         WARNING,
-        "The daily copy needs 478 Mbit/s for 8 hours a day; the line has only 477 Mbit/s.",
+        "The daily copy needs 478 Mbit/s for 8 hours a day; the link provides only 477 Mbit/s.",
         ("hci-ceph", kept(offsite="one-way", offsite_mbps=477)),
         ("hci-ceph", kept(offsite="one-way", offsite_mbps=478)),
     ),
     # Graz and Linz have 5 of 17 TiB each: 477.2 × 10 / 17 = 280.7
     (
         ADVICE,
-        "Where the lines of all sites meet, 281 Mbit/s are needed for 8 hours a day.",
+        "Where the links from all sites converge, 281 Mbit/s is required for 8 hours a day.",
         ("fleet", spread(WIEN, GRAZ, LINZ, offsite="many-to-one")),
         ("fleet", spread(WIEN, GRAZ, offsite="many-to-one")),
     ),
     # 80 % of 181 Mbit/s are 18.1 MB/s: 10 TiB take 168.7 hours, and 167.8 with 182 Mbit/s; a week has 168
     (
         ADVICE,
-        "The first copy takes 8 days over the line, day and night: use a removable datastore or tape for it instead.",
+        "The initial copy takes 8 days over the link, running around the clock: use a removable datastore or tape "
+        "instead.",
         ("hci-ceph", kept(offsite="one-way", offsite_mbps=181)),
         ("hci-ceph", kept(offsite="one-way", offsite_mbps=182)),
     ),
     (
         ADVICE,
-        "One namespace for each of 2 sites; each sync job transfers only that of its own site, so that copies "
-        "are not sent back.",
+        "One namespace for each of 2 sites; each sync job transfers only its own site’s namespace, so copies are not "
+        "sent back.",
         ("hci-ceph", kept(WIEN, GRAZ, offsite="two-way")),
         ("hci-ceph", kept(WIEN, GRAZ, offsite="one-way")),
         AWAY,
     ),
     (
         ADVICE,
-        "One namespace for each of 2 sites: VMs with the same VMID stay apart, and deduplication still covers "
+        "One namespace for each of 2 sites: VMs with the same VMID are kept separate, and deduplication still covers "
         "all of them.",
         ("hci-ceph", kept(WIEN, GRAZ, offsite="one-way")),
         ("hci-ceph", kept(WIEN, GRAZ, offsite="two-way")),
@@ -201,7 +202,7 @@ BACKUP_PAIRS = [
     ),
     (
         ADVICE,
-        "Even at 10 Gbit/s, restoring all VMs takes *: decide which of them come first.",
+        "Even at 10 Gbit/s, restoring all VMs takes *: decide which to restore first.",
         ("cluster-shared", much(10, own_network=True)),
         ("cluster-shared", much(0.5, own_network=True)),
     ),
@@ -213,17 +214,17 @@ BACKUP_PAIRS = [
     ),
     (
         ADVICE,
-        "Daily backup takes up to 0.88 of 1 Gbit/s (Production). That leaves 0.12 Gbit/s for: VMs, Management, Second "
-        "Corosync link. If they suffer, limit it to 50*% of the port; it then takes longer. While the first Corosync "
-        "link is down, this load can make nodes restart.",
+        "Daily backup uses up to 0.88 of 1 Gbit/s (Production). This leaves 0.12 Gbit/s for: VMs, Management, Second "
+        "Corosync link. If that traffic is affected, limit the transfer to 50*% of the port; it will then take "
+        "longer. While the first Corosync link is down, this load can cause nodes to reboot.",
         ("hci-ceph-mesh", SLOW),
         ("hci-ceph-mesh", {**SLOW, "backup": {"own_network": True}}),
     ),
     # 200 guests of 100 GiB at 88 % of 1 Gbit/s take 54.2 h, 20 of them 5.4 h
     (
         WARNING,
-        "With 1 Gbit/s in the existing network, restoring all VMs takes more than a day. The backup server has "
-        "ports of 10 Gbit/s: switches of that speed make it shorter. A separate backup network includes them.",
+        "At 1 Gbit/s on the existing network, restoring all VMs takes more than a day. The backup server has 10 "
+        "Gbit/s ports: switches of that speed would shorten the restore. A separate backup network includes them.",
         ("hci-ceph", {**SLOW, "workload": {"groups": [group(count=200, vcpus=1, memory="1 GiB")], "years": 0}}),
         ("hci-ceph", {**SLOW, "workload": {"groups": [group(count=20, vcpus=1, memory="1 GiB")], "years": 0}}),
     ),
@@ -259,7 +260,7 @@ BACKUP_PAIRS = [
     (ADVICE, "A restore from tape needs every cartridge in the set and goes through a datastore first.", TAPE, PLAIN),
     (
         ADVICE,
-        "Each new cartridge is optimised for up to 120 minutes before its first use; new cartridges: 10.",
+        "Each new cartridge is optimised for up to 120 minutes before first use; new cartridges: 10.",
         TAPE,
         PLAIN,
     ),
@@ -272,16 +273,16 @@ BACKUP_PAIRS = [
     ),
     (
         WARNING,
-        "A tape set takes 169 hours to write, more than the planned 84. A job writes with one drive. To use all 2, "
-        "split the VMs by group filters over one job and one media pool for each drive.",
+        "A tape set takes 169 hours to write, more than the planned 84. Each job writes to one drive. To use all 2, "
+        "split the VMs with group filters into one job and one media pool per drive.",
         ("cluster-shared", much(16.6, tape=True)),
         ("cluster-shared", much(8.3, tape=True)),
     ),
     # --- disks that are taken out
     (
         ADVICE,
-        "Removable datastores use ext4 or xfs. Mounting one starts the sync job; when the job ends it is "
-        "unmounted. 2 sets rotate, one is always off site; disks per set: *, each a datastore of its own.",
+        "Removable datastores use ext4 or xfs. Mounting one starts the sync job, and it is unmounted when the job "
+        "ends. 2 sets are in rotation, with one always off site; disks per set: *, each a separate datastore.",
         DISKS,
         PLAIN,
     ),
@@ -296,7 +297,7 @@ BACKUP_PAIRS = [
     (
         WARNING,
         "Object store: 20 TiB at the provider, who charges for storage, requests and retrieval; none of this "
-        "is in the bill.",
+        "is in the bill of materials.",
         BUCKET,
         PLAIN,
     ),
@@ -337,8 +338,8 @@ BACKUP_PAIRS = [
     ),
     (
         ADVICE,
-        "4 separate keys or datastores share no chunks: together they take up 2.5 TiB more than a single one, "
-        "at the planned deduplication of 2 across VMs.",
+        "4 separate keys or datastores share no chunks: together they use 2.5 TiB more than a single one, at the "
+        "planned cross-VM deduplication ratio of 2.",
         ("hci-ceph", {**kept(domains=4), "rules": {"backup.dedup": 2, "backup.used_share": 0.5}}),
         ("hci-ceph", {**kept(domains=1), "rules": {"backup.dedup": 2, "backup.used_share": 0.5}}),
     ),

@@ -199,7 +199,7 @@ def test_the_device_holds_a_set_without_a_hand():
     assert chosen(130 * TB, tape=True).tape.device.id == "tape-lto9-library"  # 8 cartridges, 7 slots beside cleaning
     assert chosen(100 * TB, tape=True).tape.device.id == "tape-lto9-autoloader"  # a second drive is no faster
     too_much = chosen(1000 * TB, tape=True).tape
-    assert too_much.by_hand
+    assert too_much.needs_manual_change
     assert too_much.per_set == 59
 
 
@@ -234,7 +234,7 @@ def test_a_tape_job_writes_with_one_drive(guests, drives, catalogue, rules):
     tape = found.backup.tape
     assert tape.drives == drives
     assert tape.job_hours == -(-found.backup.stored.typical_bytes // (300 * 10**6 * 3600))
-    assert ("A job writes with one drive" in str(findings(found, "tape.window_hours"))) == (drives > 1)
+    assert ("Each job writes to one drive" in str(findings(found, "tape.window_hours"))) == (drives > 1)
 
 
 def test_tape_without_parts_is_said(catalogue, rules):
@@ -451,7 +451,7 @@ def test_what_one_server_cannot_hold_is_shared_by_the_fewest_that_can(catalogue,
     assert [one.site for one in servers] == ["A"] * plan.servers_per_location + [None] * plan.servers_per_location
     tapes = [line.quantity for line in design.bill if line.part == plan.media.tape.device.id]
     assert tapes == [plan.servers_per_location]
-    assert any("share the VMs" in str(one.text) for one in design.findings)
+    assert any("VMs are split across" in str(one.text) for one in design.findings)
     # Two copies at the other place are still one more copy of the data.
     assert design.backup.copy_rule.offsite == 1
 
@@ -464,7 +464,7 @@ def test_more_than_all_servers_hold_is_said_and_not_billed(catalogue, rules):
     )
     design = assess(project, catalogue, rules, DAY).judged(Topology.CLUSTER_SHARED).design
     assert design.backup is None
-    assert any("the bill contains no backup server" in str(one.text) for one in design.findings)
+    assert any("no backup server is included" in str(one.text) for one in design.findings)
 
 
 def test_a_copy_that_falls_behind_every_day_is_none(catalogue, rules):
@@ -486,10 +486,6 @@ def test_a_copy_that_falls_behind_every_day_is_none(catalogue, rules):
 def test_copies_without_backups_are_said_to_be_missing(catalogue, rules):
     project = make_project(backup={"wanted": False, "tape": True})
     design = assess(project, catalogue, rules, DAY).best.design
-    assert any(
-        "The project asks for copies of backups, but not for backups" in str(one.text) for one in design.findings
-    )
+    assert any("The project specifies backup copies but no backups" in str(one.text) for one in design.findings)
     plain = assess(make_project(backup={"wanted": False}), catalogue, rules, DAY).best.design
-    assert not any(
-        "The project asks for copies of backups, but not for backups" in str(one.text) for one in plain.findings
-    )
+    assert not any("The project specifies backup copies but no backups" in str(one.text) for one in plain.findings)

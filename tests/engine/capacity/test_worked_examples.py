@@ -36,18 +36,18 @@ def test_safe_data(name):
 
 
 LIMITS = [
-    ([[FOUR] * 4] * 2, 3, "too few hosts: a block needs 3 of them in 1 site, one for each copy; 2 are left"),
+    ([[FOUR] * 4] * 2, 3, "too few hosts: a block needs 3 at 1 site, one per replica; 2 remain"),
     # With a host for each copy the other drive of the same host takes all
     (
         [[FOUR] * 2] * 5,
         5,
-        "when a drive fails, its data must fit on the other drives of the same host (4 TiB at most). "
-        "The copies of a failed host are not rebuilt until it is repaired or replaced",
+        "when a drive fails, its data must fit on the other drives in the same host (at most 4 TiB). A failed host’s "
+        "replicas are not rebuilt until it is repaired or replaced",
     ),
     # Without a drive of 4 TiB 16 TiB are left for three copies
-    ([[FOUR, TIB]] * 4, 3, "the loss of a drive, whose data the others must take (5.33 TiB at most)"),
+    ([[FOUR, TIB]] * 4, 3, "the loss of a drive, whose data must fit on the others (at most 5.33 TiB)"),
     # 19 hosts of 40 TiB
-    ([[FOUR] * 10] * 20, 3, "the loss of a host, whose data the others must take (253.33 TiB at most)"),
+    ([[FOUR] * 10] * 20, 3, "the loss of a host, whose data must fit on the others (at most 253.33 TiB)"),
 ]
 
 

@@ -111,7 +111,7 @@ def _program(shape, context, workshop, once):
     networks = _networks(program, shape, context, workshop, drives)
     _bays(program, variants, drives)
     # Which chassis keeps bays free for growth is taken from the search, and tested apart.
-    most = {(one.platform.id, one.sockets): one.max_drives for one in workshop.compute}
+    most = {(one.platform.id, one.sockets): one.max_drives for one in workshop.compute_variants}
     room = {column: -most.get((platform.id, sockets), 0) for column, (platform, sockets) in variants.items()}
     program.row(-FREE, 0, {**{column: one[1] for column, one in drives.items()}, **room})
     _slots(program, variants, controllers, networks, drives)
@@ -299,7 +299,7 @@ def _networks(program, shape, context, workshop, drives):
         {
             program.column(one.cents): (pcie, ocp, one.cards.lanes)
             for pcie, ocp in sorted(rooms)
-            if (one := workshop.wiring_for(wired).cheapest(pcie, ocp)) is not None
+            if (one := workshop.wiring_for(wired).cheapest_cabling(pcie, ocp)) is not None
         }
         for wired in (shape, rebuild.with_fast_ceph_ports(shape, context))
     )

@@ -38,7 +38,7 @@ def three(number):
 CASES = [
     (
         "single-external",
-        "With 1 node, each would need 191 GiB of memory for VMs; the largest available one gives 190 GiB.",
+        "With 1 node, each would need 191 GiB of memory for VMs; the largest available node provides 190 GiB.",
         {**ALONE, **STORED, **guests(memory="191 GiB")},
         {**ALONE, **STORED, **guests(memory="190 GiB")},
     ),
@@ -51,22 +51,21 @@ CASES = [
     # 4 vCPUs on a core
     (
         "single-external",
-        "With 1 node, each would need 17 cores for VMs; the largest available one has 16.",
+        "With 1 node, each would need 17 cores for VMs; the largest available node has 16.",
         {**ALONE, **STORED, **guests(count=17, memory="1 GiB")},
         {**ALONE, **STORED, **guests(count=15, memory="1 GiB")},
     ),
     (
         "single-external",
-        "Each node needs cores (16), memory (16 GiB) and drives (1.56 TiB) for VMs, and network ports (4): no "
-        "machine of the catalogue has the bays, lanes and slots for that. Nodes tried: up to 1.",
+        "Each node needs cores (16), memory (16 GiB) and drives (1.56 TiB) for VMs, plus network ports (4): no "
+        "machine in the catalogue has enough bays, lanes and slots. Nodes tried: up to 1.",
         {**ALONE, **STORED, **guests(count=16, memory="1 GiB")},
         {**ALONE, **STORED, **guests(count=15, memory="1 GiB")},
     ),
     (
         "single-external",
-        "Each node needs cores (16), memory (16 GiB) and drives (1.56 TiB, 1,600 I/O operations per second) for VMs, "
-        "and network ports (4): no machine of the catalogue has the bays, lanes and slots for that. Nodes tried: up "
-        "to 1.",
+        "Each node needs cores (16), memory (16 GiB) and drives (1.56 TiB, 1,600 IOPS) for VMs, plus network ports "
+        "(4): no machine in the catalogue has enough bays, lanes and slots. Nodes tried: up to 1.",
         {**ALONE, **STORED, **guests(count=16, memory="1 GiB", iops=100)},
         {**ALONE, **STORED, **guests(count=15, memory="1 GiB", iops=100)},
     ),
@@ -80,20 +79,20 @@ CASES = [
     # Five mirrors of 3.84 TB, filled to 80 %: 13.97 TiB before metadata
     (
         "single-zfs",
-        "14 TiB are more than the drives hold safely (nodes: 1).",
+        "The drives cannot safely store 14 TiB (nodes: 1).",
         {**ALONE, **guests(disk="14 TiB", storage="flash")},
         {**ALONE, **guests(disk="13 TiB", storage="flash")},
     ),
     # 35 % of 98,000 reads from ten drives and of 30,000 writes to five mirrors: 70 % and 30 % of 128,947 operations
     (
         "single-zfs",
-        "100 GiB and 129,000 I/O operations per second are more than the drives give (nodes: 1).",
+        "The drives cannot provide 100 GiB and 129,000 IOPS (nodes: 1).",
         {**ALONE, **guests(iops=129_000)},
         {**ALONE, **guests(iops=128_900)},
     ),
     (
         "cluster-shared",
-        "After the planned failure there is no room for application (100 GiB, 4 vCPUs), even with 3 nodes.",
+        "After the planned failure, there is no capacity for application (100 GiB, 4 vCPUs), even with 3 nodes.",
         three(3),
         three(2),
     ),
@@ -104,7 +103,7 @@ CASES = [
         {"preferences": {"cpu_vendor": "AMD"}},
     ),
 ]
-NO_PORTS = "With 50 nodes, no cards, switches and cables of the catalogue give each 5 ports."
+NO_PORTS = "With 50 nodes, no cards, switches and cables in the catalogue can provide 5 ports per node."
 
 
 def said(topology, parts, **catalogue):
@@ -128,38 +127,38 @@ PINS = [
         AM5,
     ),
     (
-        "* takes 1 processor of the catalogue (SP6*); * (AM5-4005) is not among them.",
+        "* supports 1 processor in the catalogue (SP6*); * (AM5-4005) is not among them.",
         {"cpu": "epyc-4245p", "platform": "sp6-1u-10n"},
         {"cpu": "epyc-8124p", "platform": "sp6-1u-10n"},
         AM5,
     ),
     (
-        "The catalogue has 1 platform; none takes * (AM5-4005).",
+        "The catalogue has 1 platform; none supports * (AM5-4005).",
         {"cpu": "epyc-4245p"},
         {"cpu": "epyc-8124p"},
         {**AM5, "platforms": ("sp6-1u-10n",)},
     ),
     (
-        "* is built for hard disks; the data of these VMs need flash.",
+        "* is built for hard disks; these VMs need flash storage.",
         {"platform": "backup-2u-12lff"},
         {"platform": "sp6-1u-10n"},
         AM5,
     ),
     (
-        "* (AM5-4004, AM5-4005) takes none of the processors that can be had (1).",
+        "* (AM5-4004, AM5-4005) supports none of the available processors (1).",
         {"platform": "am5-1u"},
         {"platform": "sp6-1u-10n"},
         {**AM5, "cpus": ("epyc-8124p",)},
     ),
     (
-        "* is not one of the flash drives with power-loss protection that are used for VMs (1 in the catalogue).",
+        "* is not one of the flash drives with power-loss protection used for VMs (1 in the catalogue).",
         {"drive": "hdd-20tb"},
         {"drive": "ssd-sata-ri-3.84tb"},
         {},
     ),
     # Five mirrors hold 13 TiB, six 14
     (
-        "14 TiB on 1 node need 12 × * in each; * has 10 bays for them.",
+        "14 TiB on 1 node requires 12 × * per node; * has 10 bays for them.",
         {"drive": "ssd-sata-ri-3.84tb"},
         {},
         {"platforms": ("sp6-1u-10n",)},
@@ -172,7 +171,7 @@ def test_a_part_that_is_asked_for_stands_in_the_way(sentence, asked, possible, p
     def told(preferences, disk):
         project = make_project(**ALONE, **guests(disk=disk, storage="flash"), preferences=preferences)
         found = judge(handful(**parts), Topology.SINGLE_ZFS, project)
-        return [str(one.text).replace("’", "'") for one in found.reasons]
+        return [str(one.text) for one in found.reasons]
 
     (text,) = told(asked, "14 TiB" if "bays" in sentence else "1 TiB")
     assert fnmatchcase(text, sentence), text
@@ -185,11 +184,11 @@ def test_without_a_kind_of_part_there_are_no_networks(missing):
 
 
 def test_no_obstacle_is_without_its_case():
-    of_time = "VMs have to run again"  # beside the other reasons against a topology
+    of_time = "VMs must recover"  # beside the other reasons against a topology
     templates = [one for one in whole_sentences(exclusion_reasons) if not one.startswith(of_time)]
     assert len(templates) > 8
     assert unsaid(templates, [NO_PORTS, *(sentence for _, sentence, *_ in CASES)]) == []
-    of_shapes = ("{asked:node per site", "{asked:copy")  # beside the other reasons, too
+    of_shapes = ("{asked:node per site", "{asked:replica")  # beside the other reasons, too
     templates = [one for one in whole_sentences(pins) if not one.startswith(of_shapes)]
     assert len(templates) > 6
     assert unsaid(templates, [sentence for sentence, *_ in PINS]) == []

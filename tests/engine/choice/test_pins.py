@@ -91,10 +91,10 @@ def test_a_backup_server_keeps_its_own_parts(catalogue, rules):
 @pytest.mark.parametrize(
     ("pins", "message"),
     [
-        ({"cpu": "epyc-9355"[:-1] + "6p"}, r'^preferences\.cpu: .*did you mean "epyc-9355p"\?'),
-        ({"drive": "ssd-nvme-ri-7.86tb"}, r'^preferences\.drive: .*did you mean "ssd-nvme-ri-7\.68tb"\?'),
-        ({"platform": "sr655v3"}, r'^preferences\.platform: .*did you mean "sr655-v3"\?'),
-        ({"cpu": "<b>🙂 {n} %s"}, r"^preferences\.cpu: .*it has 56 others"),
+        ({"cpu": "epyc-9355"[:-1] + "6p"}, r"^preferences\.cpu: .*did you mean “epyc-9355p”\?"),
+        ({"drive": "ssd-nvme-ri-7.86tb"}, r"^preferences\.drive: .*did you mean “ssd-nvme-ri-7\.68tb”\?"),
+        ({"platform": "sr655v3"}, r"^preferences\.platform: .*did you mean “sr655-v3”\?"),
+        ({"cpu": "<b>🙂 {n} %s"}, r"^preferences\.cpu: .*it lists 56 others"),
     ],
 )
 def test_an_unknown_part_is_refused_with_the_nearest(catalogue, rules, pins, message):
@@ -108,14 +108,14 @@ LARGE = {"workload": {"groups": [group(count=100, disk="4 TiB")], "years": 0}}
 @pytest.mark.parametrize(
     ("pins", "parts", "excluded", "because"),
     [
-        ({"copies": 2}, {}, "hci-ceph", "2 copies are asked for; the planned failures need at least 3"),
+        ({"copies": 2}, {}, "hci-ceph", "2 replicas are specified; the planned failures require at least 3"),
         ({"copies": 8}, {}, "hci-ceph", "at most 7"),
         ({"copies": 3}, {"availability": {"rpo_minutes": 15}}, "two-node-replicated", "at most 2 nodes"),
         (
             {"copies": 5, "nodes_per_site": 4},
             {},
             "hci-ceph",
-            "5 copies need a node each; here this topology has at most 4 nodes",
+            "5 replicas need one node each; in this project, the topology allows at most 4 nodes",
         ),
         ({"copies": 6}, {**TWO_SITES, "availability": {"survive_site_loss": True}}, "stretch-ceph", "keeps 4"),
         ({"copies": 2}, {"existing": SAN}, "cluster-shared", "keeps 1"),
@@ -123,9 +123,9 @@ LARGE = {"workload": {"groups": [group(count=100, disk="4 TiB")], "years": 0}}
             {"nodes_per_site": 4},
             {"availability": {"rpo_minutes": 15}},
             "two-node-replicated",
-            "4 nodes per site are asked for",
+            "4 nodes per site are specified",
         ),
-        ({"nodes_per_site": 9, "max_nodes_per_site": 6}, {}, "hci-ceph", "has 3 to 6"),
+        ({"nodes_per_site": 9, "max_nodes_per_site": 6}, {}, "hci-ceph", "allows 3 to 6"),
         ({"platform": "sr650-v4", "cpu": "epyc-9355p"}, {}, "hci-ceph", "epyc-9355p"),
         ({"cpu_vendor": "Intel", "cpu": "epyc-9355p"}, {}, "hci-ceph", "AMD"),
         ({"drive": "hdd-20tb"}, {}, "hci-ceph", "is not one of the flash drives"),

@@ -37,7 +37,7 @@ def ranked(*offers, budget=None, pinned=None, lost=False, then=()):
     known = tuple(map(priced, known, then)) if then else known
     judged = tuple(ranking.apply_budget(one, money) for one in ranking.explain_ranking(known, answers))
     chosen, why = ranking.recommend_topology(judged, answers)
-    return judged, chosen, str(why).replace("’", "'")
+    return judged, chosen, str(why)
 
 
 TWO = (offer(MESH, 200), offer(CEPH, 100))
@@ -48,7 +48,7 @@ CASES = [
         TWO,
         {"budget": "200"},
         CEPH,
-        "The cheapest of 2 topologies that meet every requirement and the budget.",
+        "The cheapest of 2 topologies that meet every requirement within budget.",
     ),
     (
         TWO,
@@ -60,7 +60,7 @@ CASES = [
         TWO,
         {"budget": "99.99"},
         CEPH,
-        "No design meets the budget. This is the cheapest that meets the requirements; it is 0.01 EUR over budget.",
+        "No design is within budget. This is the cheapest that meets the requirements; it is 0.01 EUR over budget.",
     ),
     (TWO, {"pinned": MESH}, MESH, "This topology is specified in the project."),
     (
@@ -88,8 +88,8 @@ CASES = [
         TWO,
         {"lost": True, "budget": "60"},
         CEPH,
-        "No topology survives the loss of a site automatically, and no design meets the budget. This one comes "
-        "closest: the VMs are restored by hand at another site, and the budget is 40.00 EUR short.",
+        "No topology survives the loss of a site automatically, and no design is within budget. This one comes "
+        "closest: the VMs are restored manually at another site, and it is 40.00 EUR over budget.",
     ),
     (
         TWO,
@@ -110,7 +110,7 @@ CASES = [
         TWO,
         {"then": (200, 300), "budget": "250"},
         CEPH,
-        "It meets every requirement; 50.00 EUR of the budget are missing.",
+        "It meets every requirement but is 50.00 EUR over budget.",
     ),
 ]
 

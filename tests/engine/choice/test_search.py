@@ -159,7 +159,7 @@ def every_drive(shape, variant, context):
         yield None, 0
         return
     for drive in context.catalogue.drives:
-        for drives in range(4, variant.bays(drive) + 1):
+        for drives in range(4, variant.bays_for(drive) + 1):
             held = held_by_ceph(shape, drives, drive.bytes, context.rules)
             if held >= context.demand.disk_bytes and drives * shape.nodes >= 12:
                 yield drive, drives
@@ -194,7 +194,7 @@ def test_more_guests_never_cost_less(kind):
             sites=[{"name": "A"}, {"name": "B"}, {"name": "C", "role": "witness"}] if "stretch" in kind.id else [],
         )
         context = make_context(project)
-        assert kind.against(context) == ()
+        assert kind.exclusion_reasons(context) == ()
         found = find_cheapest_design(list(kind.shapes(context)), SearchCache(context)).candidate
         if found is not None:
             prices.append(found.cents)

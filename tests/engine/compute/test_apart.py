@@ -116,11 +116,11 @@ def test_a_guest_bound_to_its_node_does_not_survive_unless_stated(catalogue, rul
     assert demand.surviving_memory_bytes == 4 * 16 * GIB
     stated = make_context(make_project(workload={"groups": [plain, {**bound, "ha": True}], "years": 0})).demand
     assert stated.surviving_memory_bytes == 6 * 16 * GIB
-    for ha, words in ((None, "no restart elsewhere: gpu"), (True, "same device")):
+    for ha, words in ((None, "no restart elsewhere if it fails: gpu"), (True, "same device")):
         found = size(catalogue, rules, [plain, {**bound, "ha": ha}])
         texts = [str(one.text) for one in found.best.design.findings if one.rule == "cluster.local_resources"]
         assert len(texts) == 2
-        assert "passed through are not planned" in texts[0]
+        assert "Passthrough devices are not included in the sizing" in texts[0]
         assert words in texts[1]
 
 

@@ -7,8 +7,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from wizard.engine.compute.placement import GuestSet, PlacementCache
-from wizard.engine.compute.placement import place_on_equal_nodes as place_crowd
+from wizard.engine.compute.placement import GuestSet, PlacementCache, place_on_equal_nodes
 from wizard.engine.demand.horizon import GuestClass
 from wizard.persistence.rulebook import bundled_rulebook
 
@@ -16,7 +15,7 @@ STEPS = bundled_rulebook().whole("placement.steps")
 
 
 def place(classes, nodes, memory, vcpus):
-    return place_crowd(GuestSet.from_classes(classes), nodes, memory, vcpus, STEPS)
+    return place_on_equal_nodes(GuestSet.from_classes(classes), nodes, memory, vcpus, STEPS)
 
 
 def guests(number, memory, vcpus=1, name="guest"):

@@ -46,34 +46,34 @@ CASES = [
     # --- the workload
     (
         "workload.growth_percent_per_year",
-        "No growth was stated: 0 % per year is assumed.",
+        "No growth specified: 0 % per year is assumed.",
         {},
         work(growth_percent_per_year=0),
     ),
-    ("workload.years", "No planning period was stated: 3 years are assumed.", work(years=None), work(years=0)),
+    ("workload.years", "No planning period specified: 3 years are assumed.", work(years=None), work(years=0)),
     (
         "workload.vcpus_per_core",
-        "No ratio of vCPUs to cores was stated: 4 vCPUs per physical core are assumed.",
+        "No vCPU-to-core ratio specified: 4 vCPUs per physical core are assumed.",
         {},
         work(vcpus_per_core=4),
     ),
     (
         "workload.vcpus_per_core",
-        "No ratio of vCPUs to cores was stated for all VMs: where a group has none of its own, 4 vCPUs per physical "
-        "core are assumed.",
+        "No overall vCPU-to-core ratio specified: for groups without their own ratio, 4 vCPUs per physical core are "
+        "assumed.",
         guests(group(vcpus_per_core=1), group()),
         guests(group(), group()),
     ),
     (
         "workload.reserve_percent",
-        "No headroom on measured usage was stated: 30 % is assumed.",
+        "No headroom on measured usage specified: 30 % is assumed.",
         guests(USED, size_by="measured"),
         guests(USED, size_by="measured", reserve_percent=30),
     ),
     (
         "workload.size_by",
-        "VMs are sized by the CPU and memory that they use, with a reserve of 30 %, and not by what they were given. "
-        "Those that nobody measured count like others of their size, or in full.",
+        "VMs are sized by their CPU and memory usage plus 30 % headroom, not by their allocation. Unmeasured VMs are "
+        "treated like others of their size, or counted in full.",
         guests(USED, size_by="measured"),
         guests(USED),
     ),
@@ -97,7 +97,7 @@ CASES = [
     ),
     (
         "workload.groups.write_percent",
-        "Not every group states its share of writes: 30 % is assumed.",
+        "Some groups have no write ratio specified: 30 % is assumed.",
         guests(group(iops=10), group(iops=10, write_percent=30)),
         guests(group(iops=10, write_percent=30), group(iops=0)),
     ),
@@ -115,8 +115,8 @@ CASES = [
     ),
     (
         "workload.groups.storage",
-        "Nothing was said about how fast the storage of files has to be: with 10 TiB or more in a VM, hard disks are "
-        "assumed to be fast enough, as for files, archives and video.",
+        "Storage performance not specified for files: with 10 TiB or more per VM, hard disks are assumed to be fast "
+        "enough, as for files, archives and video.",
         guests(group(), group(name="files", count=1, disk="10 TiB", iops=100)),
         guests(group(), group(name="files", count=1, disk="10 TiB", iops=101)),
     ),
@@ -154,19 +154,19 @@ CASES = [
     ),
     (
         "availability.node_failures",
-        "No number of node failures was stated: 1 is planned for.",
+        "Number of node failures not specified: the design allows for 1.",
         {},
         {"availability": {"node_failures": 1}},
     ),
     (
         "availability.node_failures",
-        "No number of node failures was stated: 1 is planned for.",
+        "Number of node failures not specified: the design allows for 1.",
         {},
         {"availability": {"ha": False}},
     ),
     (
         "availability.disk_failures",
-        "No number of drive failures was stated: 1 per node is planned for.",
+        "Number of drive failures not specified: the design allows for 1 per node.",
         {},
         {"availability": {"disk_failures": 1}},
     ),
@@ -215,27 +215,27 @@ CASES = [
     ),
     (
         "backup.keep",
-        "No retention was stated: 7 daily and 4 weekly backups are kept.",
+        "No retention specified: 7 daily and 4 weekly backups are kept.",
         backup(),
         backup(keep={"daily": 7, "weekly": 4}),
     ),
     (
         "backup.daily_change_percent",
-        "No daily change was stated: 3 % is assumed. Measure it, as it determines the size of the datastore.",
+        "No daily change rate specified: 3 % is assumed. Measure it, as it determines the datastore size.",
         backup(),
         backup(daily_change_percent=3),
     ),
     (
         "backup.daily_change_percent",
-        "No daily change was stated: 3 % is assumed, for the snapshots that replicas keep.",
+        "No daily change rate specified: 3 % is assumed for the replication snapshots.",
         backup(wanted=False),
         backup(),
     ),
-    ("backup.streams", "No number of concurrent backups was stated: 4 is assumed.", backup(), backup(streams=4)),
+    ("backup.streams", "Number of concurrent backups not specified: 4 is assumed.", backup(), backup(streams=4)),
     *(
         (
             "backup.offsite_window_hours",
-            "No window for the copy to another place was stated: 8 hours a day are assumed.",
+            "No window specified for the off-site copy: 8 hours a day are assumed.",
             backup(**copy),
             other,
         )
@@ -244,20 +244,20 @@ CASES = [
     ),
     (
         "backup.tape_sets",
-        "No number of tape sets was stated: 5 in rotation are assumed.",
+        "Number of tape sets not specified: a rotation of 5 is assumed.",
         backup(tape=True),
         backup(tape=True, tape_sets=5),
     ),
-    ("backup.tape_sets", "No number of tape sets was stated: 5 in rotation are assumed.", backup(tape=True), backup()),
+    ("backup.tape_sets", "Number of tape sets not specified: a rotation of 5 is assumed.", backup(tape=True), backup()),
     (
         "backup.removable_sets",
-        "No number of removable sets was stated: 2 in rotation are assumed.",
+        "Number of removable disk sets not specified: a rotation of 2 is assumed.",
         backup(removable=True),
         backup(removable=True, removable_sets=2),
     ),
     (
         "backup.removable_sets",
-        "No number of removable sets was stated: 2 in rotation are assumed.",
+        "Number of removable disk sets not specified: a rotation of 2 is assumed.",
         backup(removable=True),
         backup(),
     ),
@@ -282,14 +282,14 @@ CASES = [
     ),
     (
         "existing.switch_gbps",
-        "The speed of the existing switches is not known: 1 Gbit/s is assumed. Faster ones shorten backups, "
+        "The speed of the existing switches is unknown: 1 Gbit/s is assumed. Faster switches shorten backups, "
         "restores and migrations.",
         existing(),
         existing(switch_gbps=10),
     ),
     (
         "existing.switch_gbps",
-        "The existing switches have enough free ports of 10 Gbit/s, and act as a pair.",
+        "The existing switches have enough free 10 Gbit/s ports and operate as a pair.",
         existing(switch_gbps=10),
         existing(switch_gbps=25),
     ),
@@ -309,7 +309,7 @@ CASES = [
     ("budget.net", "No budget specified: the cheapest design is recommended.", {}, {"budget": {"net": "0.00"}}),
     (
         "budget.subscription_years",
-        "No term of the subscriptions was stated: 3 years are assumed.",
+        "No subscription term specified: 3 years are assumed.",
         {},
         {"budget": {"subscription_years": 3}},
     ),
@@ -334,7 +334,7 @@ ALWAYS = "Memory is not overcommitted; ballooning and KSM do not count as capaci
 def test_an_assumption_is_listed_where_something_was_left_open(catalogue, rules, key, sentence, left_open, stated):
     def assumed(parts):
         found = assess.assess(make_project(**parts), catalogue, rules, DAY).assumptions
-        said = [(one.key, str(one.text).replace("’", "'")) for one in found]
+        said = [(one.key, str(one.text)) for one in found]
         assert ("workload.memory", ALWAYS) in said
         return said
 
@@ -344,6 +344,6 @@ def test_an_assumption_is_listed_where_something_was_left_open(catalogue, rules,
 
 def test_no_assumption_is_without_its_case():
     given = (node for node in ast.walk(ast.parse(inspect.getsource(defaults))) if isinstance(node, ast.Constant))
-    texts = [one.value for one in given if isinstance(one.value, str) and one.value.startswith(("No ", "Not "))]
+    texts = [one.value for one in given if isinstance(one.value, str) and " specified" in one.value]
     texts += [text for module in (defaults, assess) for text in whole_sentences(module) if "Changed for" not in text]
     assert unsaid(texts, [ALWAYS, *(sentence for _, sentence, *_ in CASES)]) == []

@@ -51,11 +51,11 @@ def test_nobody_gets_more_memory_than_he_has_and_cores_are_not_shared_without_en
 def test_without_a_measurement_what_was_given_counts():
     context = make_context(make_project(workload=workload(group())))
     assert (context.demand.memory_bytes, context.demand.reserve_percent) == (160 * GIB, None)
-    assert any("no use is known" in one.text.render(ENGLISH) for one in context.answers.assumptions)
+    assert any("there is no usage data" in one.text.render(ENGLISH) for one in context.answers.assumptions)
 
 
 @pytest.mark.parametrize(
-    ("days", "said"), [(0, "at a single moment"), (7, "for 7 days"), (None, "is not known"), (30, None)]
+    ("days", "said"), [(0, "at a single point in time"), (7, "over 7 days"), (None, "period unknown"), (30, None)]
 )
 def test_every_design_says_that_it_was_sized_by_use(catalogue, rules, days, said):
     groups = workload(measured(cpu_percent=20, memory="5 GiB", days=days))
@@ -63,7 +63,7 @@ def test_every_design_says_that_it_was_sized_by_use(catalogue, rules, days, said
     assert found.demand.reserve_percent == 30
     texts = [one.text.render(ENGLISH) for one in found.best.design.findings]
     assert any("no more than 65 GiB" in text for text in texts)
-    doubts = [text for text in texts if "busiest days" in text]
+    doubts = [text for text in texts if "peak days" in text]
     assert len(doubts) == (said is not None)
     assert all(said in text for text in doubts)
     assert any("30 % is assumed" in one.text.render(ENGLISH) for one in found.assumptions)

@@ -74,7 +74,7 @@ def played(name):
 
 
 def judge(name, keys):
-    return played(name)[1].judge(keys.split())
+    return played(name)[1].simulate(keys.split())
 
 
 def test_every_topology_is_played():
@@ -85,8 +85,8 @@ def test_every_topology_is_played():
 def test_any_failure_adds_up(name):
     drill, chance, german = played(name)[1], random.Random(name), language("de")
     number = sum(one.count for one in make_project(**CASES[name][1]).workload.groups)
-    some = [drill.judge(chance.sample(list(drill.devices), size)) for size in (0, 2, 3, 5) * 4]
-    for one in (*drill.rows, *some, drill.judge(drill.devices)):
+    some = [drill.simulate(chance.sample(list(drill.devices), size)) for size in (0, 2, 3, 5) * 4]
+    for one in (*drill.scenarios, *some, drill.simulate(drill.devices)):
         assert one.guests.run + one.guests.restart + one.guests.down == number
         assert min(node.own.run for node in one.nodes) >= 0
         assert len(set(one.down_names)) == one.guests.down
@@ -95,7 +95,7 @@ def test_any_failure_adds_up(name):
         assert (one.state == "stops") == (one.seconds is None)
         assert calculation_of(one.cores_left, one.calculations)
         assert one.text.render(german) != str(one.text)
-    for one in (*drill.downtime.calculations, *(each for row in drill.rows for each in row.calculations)):
+    for one in (*drill.downtime.calculations, *(each for row in drill.scenarios for each in row.calculations)):
         assert compile_formula(one.formula).evaluate(one.inputs) == one.result
     minutes = drill.downtime.minutes_per_year
     assert 0 < minutes.low < minutes.typical < minutes.high
@@ -107,7 +107,7 @@ def test_no_single_device_does_more_than_the_design_says(name):
     for key, device in drill.devices.items():
         if key.split(":")[-1] in ("lan", "array", "pool") or name == "standby":
             continue
-        one, expected = drill.judge([key]), "runs"
+        one, expected = drill.simulate([key]), "runs"
         if device.what == "node" or key in ("site-link", "rack-1", "rack-2", "rack-3"):
             expected = "returns" if sized.compute.failures_tolerated else "stops"
         elif device.what == "site":
@@ -131,24 +131,24 @@ def test_the_planned_failure_has_the_figures_of_the_design(name):
     sized, drill = played(name)
     compute = sized.compute
     planned = [f"node-{n + 1}" for n in range(compute.failures_tolerated)]
-    one = drill.judge(["rack-1"] if sized.racks > 1 else planned)
+    one = drill.simulate(["rack-1"] if sized.racks > 1 else planned)
     assert (one.cores_left, one.memory_left_bytes) == (compute.cores_after_failure, compute.memory_after_failure_bytes)
     if planned:
         assert (one.seconds, math.ceil(one.seconds_at_most / 60)) == (123, sized.recovery.rto_minutes)
     if sized.storage.min_size:
-        times = {each.key: each.result for each in drill.judge(["node-1"]).calculations}
+        times = {each.key: each.result for each in drill.simulate(["node-1"]).calculations}
         assert times.get("failure.refill_minutes") == sized.traffic.rebuild_minutes
     most = [f"node-{n + 1}" for n in range(sized.quorum.node_failures_tolerated + 1)]
-    assert drill.judge(most[:-1]).quorum
-    assert not drill.judge(most).quorum
+    assert drill.simulate(most[:-1]).quorum
+    assert not drill.simulate(most).quorum
 
 
 @every_case
 def test_where_any_further_node_may_fail_each_does(name):
     drill = played(name)[1]
-    for row in (row for row in drill.rows if row.next_may_fail):
+    for row in (row for row in drill.scenarios if row.next_may_fail):
         for node in row.nodes:
-            then = drill.judge([*row.devices, node.device])
+            then = drill.simulate([*row.devices, node.device])
             assert then.state != "stops", (row.devices, node.device)
 
 

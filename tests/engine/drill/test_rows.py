@@ -11,7 +11,7 @@ from wizard.flow.results.drill import build_drill
 
 
 def row(drill, title):
-    return next(one for one in drill.rows if str(one.title) == title)
+    return next(one for one in drill.scenarios if str(one.title) == title)
 
 
 @pytest.mark.parametrize("name", ["stretch", "far", "wide"])
@@ -19,7 +19,7 @@ def test_stretch_mode_needs_a_copy_at_each_site(name):
     drill = played(name)[1]
     drives = row(drill, "Two drives in two nodes")
     assert (drives.storage, drives.copies_left, drives.guests.run) == ("stopped", 2, 0)
-    assert "no copy at one of the sites" in str(drives.works.evidence)
+    assert "no replica at one of the sites" in str(drives.works.evidence)
     node = row(drill, "One node")
     assert "no drive failure" in str(node.further.short)
     whole_site = name == "stretch"  # its two nodes: Ceph goes on with the other site alone
@@ -31,7 +31,7 @@ def test_stretch_mode_needs_a_copy_at_each_site(name):
 
 def test_a_site_without_drives_but_with_monitors_is_not_rebuilt():
     drill = played("stretch")[1]
-    one = drill.judge(key for key in drill.devices if key.startswith(("node-1/", "node-2/")))
+    one = drill.simulate(key for key in drill.devices if key.startswith(("node-1/", "node-2/")))
     assert (one.state, one.storage, one.data_lost) == ("stops", "stopped", False)
 
 
@@ -40,7 +40,7 @@ def test_making_room_needs_an_administrator(topology):
     parts = LOSSY | guests(group(count=8, memory="24 GiB"), group(name="lab", count=8, memory="24 GiB", ha=False))
     one = row(build_drill(make_project(**parts), design(topology, parts)), "One node")
     assert (one.state, one.seconds) == ("manual", 123)
-    number = re.match(r"Shut down (\d+) VMs? without HA by hand", str(one.remedy))[1]
+    number = re.match(r"Manually shut down (\d+) VMs? without HA", str(one.remedy))[1]
     assert f"To make room, {number} VM" in str(one.text)
     assert str(one.remedy).endswith("Repair the node. VMs without HA stay down until then")
 
@@ -56,10 +56,10 @@ def test_the_site_link_names_the_risk_of_different_choices(name):
 
 @every_case
 def test_nothing_comes_back_by_itself_that_needs_a_hand(name):
-    for one in played(name)[1].rows:
-        if any(words in str(one.text) for words in ("by hand", "Keep room", "switched off")):
+    for one in played(name)[1].scenarios:
+        if any(words in str(one.text) for words in ("manually", "Reserve capacity", "powered off")):
             assert one.state in ("manual", "stops"), one.title
-            assert any(words in str(one.remedy) for words in ("by hand", "switch one site off")), one.title
+            assert any(words in str(one.remedy).lower() for words in ("manually", "power off one site")), one.title
 
 
 @pytest.mark.parametrize("name", ["mesh", "ceph", "array", "stretch"])

@@ -13,8 +13,8 @@ GOLD = {"cpu": "Xeon Gold 6226R"}
 MEETING_PAIRS = [
     (
         ADVICE,
-        "Assumed for R740, from its model or processor: 2 processors, 64 threads, DDR4 RDIMM, 8 free memory slots if "
-        "modules of 16 GiB are fitted, 1 free PCIe slot, built in 2019 or later. Check this before parts are ordered.",
+        "Assumed for R740, based on its model or processor: 2 processors, 64 threads, DDR4 RDIMM, 8 free memory slots "
+        "if 16 GiB modules are fitted, 1 free PCIe slot, built in 2019 or later. Check this before ordering parts.",
         {"name": "R740", **GOLD},
         {"name": "pve740"},
     ),
@@ -35,28 +35,28 @@ MEETING_PAIRS = [
     # The newer processor is the one without AVX-512.
     (
         ADVICE,
-        "Processors of several generations meet (Cascade Lake, Sierra Forest): give the VMs the CPU type x86-64-v3 "
-        "instead of host, so that every node can run them. The change takes a restart of each VM.",
+        "The cluster mixes processor generations (Cascade Lake, Sierra Forest): set the VMs’ CPU type to x86-64-v3 "
+        "instead of host so that every node can run them. The change requires a restart of each VM.",
         {**GOLD, "new": "Xeon 6710E"},
         {"cpu": "Xeon 6740E", "new": "Xeon 6710E"},
     ),
     (
         WARNING,
-        "Processors without x86-64-v3 (Ivy Bridge): systems that need it, such as Red Hat Enterprise Linux 10, do not "
-        "start on them.",
+        "Processors without x86-64-v3 (Ivy Bridge): systems that require it, such as Red Hat Enterprise Linux 10, do "
+        "not boot on them.",
         {"cpu": "E5-2650 v2"},
         {"cpu": "E5-2650 v3"},
     ),
     (
         WARNING,
-        "Proxmox VE 8 gets no more updates: bring the servers to version 9, one major version at a time, before any "
-        "node joins.",
+        "Proxmox VE 8 no longer receives updates: upgrade the servers to version 9, one major version at a time, "
+        "before any node joins.",
         {"version": "8.4.1"},
         {"version": "9.0"},
     ),
     (
         ADVICE,
-        "Ceph has to be at version 19 before the step to Proxmox VE 9.",
+        "Ceph must be at version 19 before the upgrade to Proxmox VE 9.",
         {"version": "8", "topology": "hci-ceph"},
         {"version": "8"},
     ),
@@ -75,13 +75,13 @@ MEETING_PAIRS = [
     ),
     (
         WARNING,
-        "pve: support ended on 21 November 2026. Renew it, or keep spare parts.",
+        "pve: support ended on 21 November 2026. Renew it or stock spare parts.",
         {"support_until": "2026-11-21"},
         {"support_until": "2026-11-22"},
     ),
     (
         ADVICE,
-        "pve: support ends on 21 November 2029, within the planning period. Ask what it costs to extend it.",
+        "pve: support ends on 21 November 2029, within the planning period. Ask for the price of a renewal.",
         {"support_until": "2029-11-21"},
         {"support_until": "2029-11-22"},
     ),

@@ -15,11 +15,11 @@ SHARED = {"topology": "cluster-shared", "storage": [{**NAS, "redundant": True}]}
         ({}, CEPH, vms(), None),
         ({}, SHARED, vms(), None),
         ({}, {"switch_gbps": 25}, vms(), "the topology is “Hyper-converged Ceph”"),
-        ({}, {"topology": "hci-ceph"}, vms(), "the network has 10 Gbit/s"),
-        ({"ports": []}, CEPH, vms(), "the network has 10 Gbit/s"),
+        ({}, {"topology": "hci-ceph"}, vms(), "the network runs at 10 Gbit/s"),
+        ({"ports": []}, CEPH, vms(), "the network runs at 10 Gbit/s"),
         ({"drives": flash(kind=None)}, CEPH, vms(), "the drives are as assumed"),
         ({"drives": [{**flash()[0], "assumed": True}]}, CEPH, vms(), "the drives are as assumed"),
-        ({"drives": [], "ports": []}, CEPH, vms(), "the storage is sufficient and the network has 10 Gbit/s"),
+        ({"drives": [], "ports": []}, CEPH, vms(), "the storage is sufficient and the network runs at 10 Gbit/s"),
         ({}, {**CEPH, "storage_fill_percent": 81}, vms(), "the storage is sufficient"),
         ({}, {**CEPH, "storage_fill_percent": 80}, vms(), None),
         ({}, SHARED, vms(iops=10), "the storage is sufficient"),
@@ -53,7 +53,7 @@ def test_another_topology_is_a_rebuild(there, parts, name):
     ports = [{"count": 4, "gbps": 25}]
     found = verdict([server(ports=ports)], there=there, **parts)
     assert (found.verdict, str(found.answer), found.lasts_until) == ("extend", "No, not as they are", None)
-    assert str(found.extension.title) == f"Rebuild as “{name}”"
+    assert str(found.extension.title) == f"Convert to “{name}”"
 
 
 def test_retiring_a_node_is_no_rebuild():
@@ -81,4 +81,4 @@ def test_efficiency_cores_outside_the_catalogue_count_as_the_lowest_of_their_gen
     assert cores_of_one(cpu="Xeon 6780E", **size) == cores_of_one(cpu="Xeon 6766E", **size) < cores_of_one(**size)
     found = verdict([server(cpu="Xeon 6780E", **size)], vms(200, memory=1), there=SHARED)
     assert found.missing.cores
-    assert any("Each core of the Xeon 6780E" in str(one.text) for one in found.findings)
+    assert any("Each Xeon 6780E core" in str(one.text) for one in found.findings)

@@ -76,7 +76,7 @@ def test_slow_ports_get_cards_and_slow_switches_a_pair():
 def test_a_host_that_cannot_feed_its_drives_is_no_ceph_node():
     found = verdict([server(cores=4, threads=4, free_pcie_slots=0)])
     assert found.verdict == "replace"
-    assert "alone need all cores" in str(found.findings[0].text)
+    assert "alone use all cores" in str(found.findings[0].text)
 
 
 def test_only_a_backup_server():
@@ -132,7 +132,7 @@ def test_the_disks_of_a_replicated_vm_are_whole_in_one_node():
     runs = {"topology": "cluster-replicated"}
     assert verdict([server(4)], vms(2, disk=7000), there=runs).verdict == "enough"
     made = assessed([server(4)], vms(1, disk=14000), there=runs)
-    assert str(made.existing.because) == "The largest VM needs 13.67 TiB in each of 2 servers."
+    assert str(made.existing.because) == "The largest VM needs 13.67 TiB on each of 2 servers."
     new = next(one.design for one in made.topologies if one.id == "cluster-replicated")
     assert new.storage.usable_bytes * 2 >= new.nodes[0].count * 14000 * GIB
 
@@ -155,19 +155,19 @@ def test_the_limits_of_luns_are_said_of_kept_and_of_new_storage():
 
 
 SAID = [
-    ("The threads are not known*", [BARE], vms()),
-    ("Neither drives nor*3.91 TiB*", [BARE], vms()),
-    ("The network ports are not known*2 × 10 Gbit/s.", [server(ports=[])], vms()),
+    ("The thread count is unknown*", [BARE], vms()),
+    ("No drives or storage system*3.91 TiB*", [BARE], vms()),
+    ("The network ports are unknown*2 × 10 Gbit/s.", [server(ports=[])], vms()),
     ("A server has 2 ports where a new one would have 5*", [server()], vms()),
     ("It is not known whether the storage delivers 400 *", [BARE], vms(iops=10)),
-    ("Drives of no stated kind*", [server(drives=flash(kind=None))], vms()),
+    ("Drives of unspecified type*", [server(drives=flash(kind=None))], vms()),
     ("The hard disks are not counted*", [server(drives=flash(4) + flash(2, kind="disk"))], vms()),
     ("Ceph and ZFS need*", [server()], vms()),
-    ("Free memory slots were not stated*has 2.", [server()], vms(memory=10)),
-    ("The type of memory is not known*", [server()], vms(memory=10)),
-    ("Free drive bays were not stated*", [server()], vms(disk=700)),
-    ("Free PCIe slots were not stated*has 1.", [server(ports=[{"count": 4, "gbps": 1}])], vms()),
-    ("The new nodes have no drives*", [server()], vms(50)),
+    ("Free memory slots not specified*has 2.", [server()], vms(memory=10)),
+    ("The memory type is unknown*", [server()], vms(memory=10)),
+    ("Free drive bays not specified*", [server()], vms(disk=700)),
+    ("Free PCIe slots not specified*has 1.", [server(ports=[{"count": 4, "gbps": 1}])], vms()),
+    ("The new nodes have no Ceph drives*", [server()], vms(50)),
     ("No backup server is included*", [server()], vms()),
     ("Subscriptions for the existing*", [server()], vms()),
 ]

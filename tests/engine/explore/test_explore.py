@@ -77,7 +77,9 @@ def test_every_amount_is_a_difference_of_two_assessed_prices(growing, catalogue,
         update={"preferences": further.preferences.model_copy(update={"topology": assessment.recommended})}
     )
     assert grown.figures.total_net == total(pinned, catalogue, rules) == base + grown.difference.total_net
-    assert "sized anew" in str(grown.gained[-1]), "slots are full, and the storage system has no port for a fifth node"
+    assert "sized from scratch" in str(grown.gained[-1]), (
+        "slots are full, and the storage system has no port for a fifth node"
+    )
     assert found.recommended.total_net == base
 
 
@@ -125,8 +127,8 @@ def test_what_else_becomes_worse_is_said(growing):
     given_up = next(one for one in found.relaxations if one.requirement == "availability.ha")
     assert assessment.best.design.recovery.rpo_minutes == 0
     lost, late = (str(one) for one in given_up.consequences)
-    assert lost == "24 h instead of 0 min of data may be lost"
-    assert "until the VMs run again" in late
+    assert lost == "possible data loss of 24 h instead of 0 min"
+    assert "VM recovery time" in late
 
 
 def test_ha_is_given_up_for_the_guests_too_that_ask_for_it(catalogue, rules):

@@ -29,11 +29,11 @@ PARTS = {
         (
             "platform",
             [
-                "is built for hard disks; the data of these VMs need flash.",
-                "takes none of the processors that can be had (56)",
+                "is built for hard disks; these VMs need flash storage.",
+                "supports none of the available processors (56)",
             ],
         ),
-        ("drive", ["is not one of the flash drives with power-loss protection that are used for VMs (18 ", None]),
+        ("drive", ["is not one of the flash drives with power-loss protection used for VMs (18 ", None]),
     ],
 )
 def test_a_part_that_cannot_be_had_has_the_reason_that_asking_for_it_gives(

@@ -53,12 +53,12 @@ LOOSE = {
 
 def test_each_requirement_is_relaxed_by_its_smallest_step():
     assert relaxed(**STRICT) == {
-        "preferences": "free choice instead of the fixed selection: topology, processor",
-        "availability.rto_minutes": "24 h instead of 10 min until the VMs run again",
+        "preferences": "no longer pinned: topology, processor",
+        "availability.rto_minutes": "VM recovery time of 24 h instead of 10 min",
         "workload.years": "growth over 2 years instead of 3",
         "backup.keep": "5 backups kept per VM instead of 9",  # 3 of 5 daily and 2 of 4 weekly ones
         "preferences.subscription": "subscription level Standard instead of Premium",
-        "availability.rpo_minutes": "up to 15 min instead of 0 min of data lost when a node fails",
+        "availability.rpo_minutes": "data loss of up to 15 min instead of 0 min when a node fails",
         "backup.offsite": "no off-site backup copy",
         "availability.disk_failures": "drive failures tolerated per node: 1 instead of 2",
         "availability.node_failures": "node failures tolerated: 1 instead of 2",
@@ -83,12 +83,12 @@ NEAREST = [
     (
         "availability.rto_minutes",
         available(rto_minutes=1439),
-        "24 h instead of 23 h 59 min until the VMs run again",
+        "VM recovery time of 24 h instead of 23 h 59 min",
     ),
     (
         "availability.rto_minutes",
         available(rto_minutes=1440),
-        "no limit on recovery time instead of 24 h",
+        "no recovery time limit instead of 24 h",
     ),
     ("workload.years", {"workload": {**GROWING, "years": 1}}, "growth over 0 years instead of 1"),
     ("workload.years", {"workload": {**GROWING, "years": 0}}, None),
@@ -111,7 +111,7 @@ NEAREST = [
     (
         "availability.rpo_minutes",
         available(rpo_minutes=15),
-        "up to 15 min * instead of 15 min of data lost when a node fails",
+        "data loss of up to 15 min * instead of 15 min when a node fails",
     ),
     ("availability.rpo_minutes", available(rpo_minutes=1440), None),
     ("availability.node_failures", available(node_failures=1), None),

@@ -117,7 +117,7 @@ def test_both_links_of_a_bond_leave_from_different_cards_where_there_are_two(cat
         for network in ("ceph", "production"):
             ends = [run.start for run in design.cabling if run.start.device == "node-1" and run.network == network]
             assert len({end.card for end in ends}) == cards
-        assert any("all their ports on one card" in str(one.text) for one in design.findings) == (cards == 1)
+        assert any("all their ports on a single card" in str(one.text) for one in design.findings) == (cards == 1)
 
 
 def test_a_site_has_its_own_switches(catalogue, rules):
@@ -146,7 +146,7 @@ def test_ports_that_have_to_be_there_are_counted(catalogue, rules):
         parts = {"backup": {"wanted": True}, "availability": {"ha": True, "rpo_minutes": 15}}
         found = assess(make_project(existing=existing, **parts), catalogue, rules, DAY)
         design = found.judged(Topology.TWO_NODE_REPLICATED).design
-        told = next(one for one in design.findings if "have to be free" in str(one.text))
+        told = next(one for one in design.findings if "must be free" in str(one.text))
         assert told.level is Level.ADVICE
         wanted = Counter(
             (run.gbps, catalogue.parts[run.part].connector) for run in design.cabling if run.end.device == "lan"
@@ -170,9 +170,9 @@ def test_ports_at_the_existing_storage_are_counted(catalogue, rules):
 
 def test_ports_faster_than_the_existing_network_are_said(catalogue, rules):
     found = assess(make_project(existing={"switch_gbps": 1}, backup={"wanted": True}), catalogue, rules, DAY)
-    told = next(one for one in found.judged(Topology.HCI_CEPH).design.findings if "have to be free" in str(one.text))
+    told = next(one for one in found.judged(Topology.HCI_CEPH).design.findings if "must be free" in str(one.text))
     assert told.level is Level.WARNING
-    assert "network is taken to have 1 Gbit/s" in str(told.text)
+    assert "network is assumed to run at 1 Gbit/s" in str(told.text)
 
 
 def test_a_fleet_names_the_sites_of_its_findings(catalogue, rules):

@@ -130,7 +130,7 @@ def test_new_switches_are_joined_to_what_is_there(catalogue, rules):
     told = [str(one.text) for one in stretch.findings if one.rule == "network.uplinks_per_switch"]
     assert sum("other site" in one for one in told) == 1
     lan = [run for run in stretch.cabling if run.end.device == "lan"]
-    free = next(one for one in told if "have to be free" in one)
+    free = next(one for one in told if "must be free" in one)
     assert f"{sum(run.gbps == 1 for run in lan)} × 1 Gbit/s RJ45" in free
 
 
@@ -140,7 +140,7 @@ def test_switches_without_mlag_make_active_backup(catalogue, rules):
         found = size(catalogue.model_copy(update={"switches": switches}), rules)
         design = found.judged(Topology.HCI_CEPH).design
         assert all(words in str(one.redundancy) for one in design.networks if one.name in ("ceph", "production"))
-        told = [one for one in design.findings if "has no MLAG" in str(one.text)]
+        told = [one for one in design.findings if "does not support MLAG" in str(one.text)]
         assert bool(told) == (words == "active-backup")
 
 
@@ -161,7 +161,7 @@ def test_corosync_has_a_port_of_its_own_and_a_second_link(catalogue, rules):
             assert corosync.dedicated
             assert corosync.links == 1
             assert "not a bond" in str(corosync.redundancy)
-            assert any("LACP to rate fast" in str(one.text) for one in judged.design.findings)
+            assert any("LACP rate to fast" in str(one.text) for one in judged.design.findings)
 
 
 LARGE = {"workload": {"groups": [group(count=100, disk="1 TiB")], "years": 0}}
@@ -226,7 +226,7 @@ def test_evacuation_counts_what_moves(catalogue, rules):
             assert judged.design.traffic.evacuation_bytes == ceil_exact(Fraction(6 * 16 * 2**30, nodes))
 
 
-@pytest.mark.parametrize(("gbps", "words"), [(None, "is not known"), (1, "too little"), (25, None)])
+@pytest.mark.parametrize(("gbps", "words"), [(None, "is unknown"), (1, "is not enough"), (25, None)])
 def test_the_link_between_the_sites(catalogue, rules, gbps, words):
     links = [{"between": ["A", "B"], "rtt_ms": 1, "gbps": gbps}]
     workload = {"groups": [group(count=40, iops=300)], "years": 0}
@@ -332,7 +332,7 @@ def test_emptying_a_node_without_spare_room_is_told(catalogue, rules):
     for failures in (0, 1):
         found = size(catalogue, rules, availability={"ha": True, "node_failures": failures})
         told = [str(one.text) for one in found.judged(Topology.HCI_CEPH).design.findings]
-        emptied = next(one for one in told if "Emptying a node" in one)
+        emptied = next(one for one in told if "Evacuating a node" in one)
         assert ("may have to be stopped" in emptied) == (failures == 0)
 
 
@@ -344,7 +344,7 @@ def test_an_existing_ceph_cluster_is_reached_over_uplinks_not_controllers(catalo
         run.end.device: 1 for run in design.cabling if run.network == "storage" and run.start.device == "node-1"
     }
     told = next(str(one.text) for one in design.findings if "existing Ceph cluster" in str(one.text))
-    assert f"together {sum(run.gbps for run in to_pool)} Gbit/s" in told
+    assert f"{sum(run.gbps for run in to_pool)} Gbit/s in total" in told
 
 
 def test_guests_are_kept_off_the_tie_breaker(catalogue, rules):
@@ -364,7 +364,7 @@ def test_uplinks_to_the_storage_that_are_too_narrow_are_told(catalogue, rules, k
         design = size(catalogue, rules, existing=existing, workload=workload).judged(Topology.CLUSTER_SHARED).design
         ports = sum(run.gbps for run in design.cabling if run.end.device in ("array", "pool"))
         needed = 100 * iops * 16384 * 8 / 10**9 / float(rules("network.link_share"))
-        return any("ports for the storage system" in str(one.text) for one in design.findings), needed > ports
+        return any("storage system ports" in str(one.text) for one in design.findings), needed > ports
 
     assert told(10) == (False, False)
     assert told(9000) == (True, True)

@@ -44,7 +44,7 @@ def test_what_a_backup_and_a_migration_leave():
     assert rows["backup",].left_gbps == Fraction("0.12")
     assert rows["backup",].others == ("guests", "management", "corosync")
     assert (rows["rebuild", "migration"].load_gbps, rows["rebuild", "migration"].left_gbps) == (15, 0)
-    assert any("0.88 of 1 Gbit/s" in str(one.text) and "restart" in str(one.text) for one in design.findings)
+    assert any("0.88 of 1 Gbit/s" in str(one.text) and "reboot" in str(one.text) for one in design.findings)
     assert [one.fallback for one in design.networks] == ["bond", "second-link", "by-hand"]
 
 

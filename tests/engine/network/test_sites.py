@@ -49,8 +49,8 @@ def test_without_the_tie_breaker_a_site_is_too_much(rules):
 def test_each_pair_whose_time_is_unknown_is_said(catalogue, rules):
     design = judged(catalogue, rules, [link("Wien", "Graz", 1), link("Graz", "Linz", 2)]).design
     texts = [str(one.text) for one in design.findings if one.rule == "cluster.latency_supported_ms"]
-    assert [text for text in texts if "not known" in text] == [
-        "The round-trip time between Wien and Linz is not known; it must be below 5 ms."
+    assert [text for text in texts if "is unknown" in text] == [
+        "The round-trip time between Wien and Linz is unknown; it must be below 5 ms."
     ]
 
 
@@ -81,7 +81,7 @@ def test_a_tie_breaker_too_far_for_a_node_has_a_qdevice(catalogue, rules):
 def test_a_tie_breaker_too_far_away(catalogue, rules):
     found = judged(catalogue, rules, [link("Wien", "Graz", 1), link("Wien", "Linz", 130)])
     assert found.design is None
-    assert "even a Ceph monitor alone" in str(found.reasons[0].text)
+    assert "even a standalone Ceph monitor" in str(found.reasons[0].text)
 
 
 def test_the_nearest_third_location_is_taken(catalogue, rules):

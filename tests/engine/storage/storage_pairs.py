@@ -49,12 +49,12 @@ ROOMY = growing(PAIR, 6, **NVME)
 STORAGE_PAIRS = [
     (
         ADVICE,
-        "Each node takes 3 more memory modules, up to 192 GiB.",
+        "Each node has room for 3 more memory modules, up to 192 GiB.",
         ROOMY,
         FULL,
         growing(PAIR, 6, growth=0),
     ),
-    (ADVICE, "Each node has 8 free bays for more of its drives.", ROOMY, FULL),
+    (ADVICE, "Each node has 8 free bays for more drives of the same type.", ROOMY, FULL),
     (
         ADVICE,
         "No PCIe lanes are left for the free bays: no NVMe drives can be added.",
@@ -90,40 +90,40 @@ STORAGE_PAIRS = [
     ),
     (
         WARNING,
-        "It is not known whether the plugin supports live migration: ask its maker.",
+        "It is not known whether the plugin supports live migration: ask the manufacturer.",
         kept("plugin"),
         kept("plugin", live_migration=True),
         kept("nfs"),
     ),
     (
         ADVICE,
-        "The plugin supports snapshots, as stated in the project.",
+        "The plugin supports snapshots, as specified in the project.",
         kept("plugin", snapshots=True),
         kept("plugin"),
     ),
     (
         ADVICE,
-        "A SAS enclosure without controllers is no storage system*. A new one is in the bill.",
+        "A SAS enclosure without controllers is not a storage system*. A new one is included.",
         kept("sas-enclosure"),
         kept("sas"),
     ),
     (
         ADVICE,
-        "The storage system has two controllers: if one fails, the other takes over after a short pause. All VMs "
-        "depend on this one device, so it needs a support contract. Bays taken: * of *.",
+        "The storage system has two controllers: if one fails, the other takes over after a brief pause. All VMs "
+        "depend on this one device, so it needs a support contract. Bays used: * of *.",
         bought("iscsi"),
         kept("iscsi"),
     ),
     (
         ADVICE,
-        "The nodes are cabled straight to the storage system, which has ports for 4.",
+        "The nodes are cabled directly to the storage system, which has ports for 4.",
         bought("sas"),
         bought("nfs"),
     ),
     (
         WARNING,
-        "Mount 1 node in each of 3 racks with power feeds of their own, and the two switches of a pair in different "
-        "ones. A QDevice stands in none of them. Check the length of the cables.",
+        "Mount 1 node in each of 3 racks with separate power feeds, and the two switches of a pair in different "
+        "racks. A QDevice must not be in any of these racks. Check the cable lengths.",
         ("hci-ceph", RACKS),
         ("hci-ceph", {}),
     ),
@@ -142,8 +142,8 @@ STORAGE_PAIRS = [
     ),
     (
         WARNING,
-        "The QDevice runs on the backup server (TCP port 5403). The set-up gives the cluster root access there: remove "
-        "that key afterwards. It must never run on a node, or in a VM of this cluster.",
+        "The QDevice runs on the backup server (TCP port 5403). Setup gives the cluster root access to it: remove "
+        "that key afterwards. The QDevice must never run on a node or in a VM of this cluster.",
         ("two-node-shared", VOTING),
         ("two-node-shared", {"backup": {"wanted": False, "qdevice": True}}),
     ),
@@ -168,7 +168,7 @@ STORAGE_PAIRS = [
     ),
     (
         ADVICE,
-        "A node draws up to * W: order it with two power supplies of * W or more each.",
+        "A node draws up to * W: order it with two power supplies of at least * W each.",
         ("hci-ceph", {"preferences": {"platform": "sr645-v3"}}),
     ),
     (
