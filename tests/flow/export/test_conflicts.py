@@ -25,13 +25,16 @@ def test_what_differs_is_said_from_there_to_here(tmp_path: Path) -> None:
     workload = MINE.workload.model_copy(update={"years": 5, "groups": MINE.workload.groups[:1]})
     theirs = MINE.model_copy(update={"title": "Other", "workload": workload})
     assert said(tmp_path / "gone", theirs) == [
-        "There: 40 VMs, no price yet",
-        "Here: 255 VMs, 5 EUR",
+        "Other version: 40 VMs, no price yet",
+        "Your version: 255 VMs, 5 EUR",
         "Title there: Other",
-        "From there to here: VMs changed",
-        "From there to here: planning period in years from 5 to 3",
+        "Changed in your version: VMs changed",
+        "Changed in your version: planning period in years from 5 to 3",
     ]
-    assert said(tmp_path / "gone", MINE.model_copy()) == ["There: 255 VMs, no price yet", "Here: 255 VMs, 5 EUR"]
+    assert said(tmp_path / "gone", MINE.model_copy()) == [
+        "Other version: 255 VMs, no price yet",
+        "Your version: 255 VMs, 5 EUR",
+    ]
 
 
 def test_of_many_differences_eight_are_named(tmp_path: Path) -> None:
@@ -51,7 +54,7 @@ def test_of_many_differences_eight_are_named(tmp_path: Path) -> None:
         }
     )
     found = said(tmp_path / "gone", theirs)
-    assert len([line for line in found if line.startswith("From there to here: ")]) == 8
+    assert len([line for line in found if line.startswith("Changed in your version: ")]) == 8
     assert found[-1] == "and 1 more answer"
 
 

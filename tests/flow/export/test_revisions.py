@@ -100,7 +100,7 @@ def test_the_changes_name_their_causes_and_add_up(sent):
     found = changes_since_last_revision(changed, SIZER.size, DAY)
     assert sum(one.net for one in found) == now.total_net - sent.revisions[0].total_net
     lines = [f"{one.cause}: {one.effect}; {ENGLISH.money(one.net, signed=True)}" for one in found]
-    assert any(line.startswith("growth per year from") and "to 60" in line for line in lines), lines
+    assert any(line.startswith("annual growth from") and "to 60" in line for line in lines), lines
     assert any(line.startswith("overall discount from the default to 4 %: hardware unchanged; −") for line in lines)
     assert changes_since_last_revision(sent, SIZER.size, DAY) == ()
     assert changes_since_last_revision(PROJECT, SIZER.size, DAY) == ()

@@ -128,14 +128,14 @@ def test_a_run_without_any_knowledge_gives_a_plausible_range() -> None:
     assert band.low <= total * Decimal("0.7") < total < total * Decimal("1.3") <= band.high
     assert band.low % 1000 == band.high % 1000 == 0
     words = " ".join(map(str, describe_consequences(best.design)))
-    assert "Your programs run on" in words
-    assert "If a server breaks" in words
+    assert "Your applications run on" in words
+    assert "If a server fails" in words
 
 
 def test_the_partner_sees_open_questions_at_their_steps_and_closes_them() -> None:
     project = all_unknown()
     (problem,) = [one for one in open_question_problems(project, StepId.WORKLOAD) if one.field.endswith("per_year")]
-    assert "fast does your data grow" in str(problem.text)
+    assert "fast is your data growing" in str(problem.text)
     assert not problem.blocking
     project = with_answer(project, "workload.growth_percent_per_year", Fraction(15))
     assert "workload.growth_percent_per_year" not in project.unknown
@@ -277,7 +277,7 @@ def test_sums_become_guests_of_average_size_and_nothing_is_missing() -> None:
     assert 0 <= group.count * group.disk - 5 * TB < 7 * MIB
     usual = average_group(WorkloadTotals(guests=3))
     assert (usual.vcpus, usual.memory, usual.disk) == (4, 8 * GIB, 100 * GIB)
-    with pytest.raises(InputFault, match="at least the number"):
+    with pytest.raises(InputFault, match="at least the count"):
         average_group(WorkloadTotals(disk=TB))
 
 

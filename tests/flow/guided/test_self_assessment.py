@@ -142,10 +142,10 @@ def test_a_time_is_said_as_long_as_it_is(minutes: int, words: str) -> None:
 @pytest.mark.parametrize(
     ("safety", "line", "said"),
     [
-        ("elsewhere", "100", "is kept at another place, safe from a fire"),
-        ("elsewhere", "10", "of upload, and your Internet line has"),
-        ("disks", "10", "Backups that somebody takes along"),
-        ("no", "100", "backups would be lost as well."),
+        ("elsewhere", "100", "is kept off site, safe from fire"),
+        ("elsewhere", "10", "Mbit/s, and your Internet connection provides"),
+        ("disks", "10", "Backups that are taken off site"),
+        ("no", "100", "would also destroy the backups."),
     ],
 )
 def test_it_says_whether_a_backup_survives_a_fire(safety: str, line: str, said: str) -> None:

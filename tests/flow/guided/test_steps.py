@@ -47,7 +47,7 @@ def test_subtitles_say_the_figure_of_a_step() -> None:
     words = {step.id: str(step.subtitle(project, made)) for step in WIZARD_STEPS}
     assert words[StepId.WORKLOAD] == "255 VMs"
     assert words[StepId.SITES] == "3 sites"
-    assert words[StepId.STORAGE] == "40 TiB there already"
+    assert words[StepId.STORAGE] == "40 TiB existing"
     assert words[StepId.BACKUP] == "14 d, 8 w, 12 m"
     assert words[StepId.BUDGET] == "150,000.00 EUR"
     assert words[StepId.RECOMMENDATION] == "Hyper-converged Ceph"
@@ -100,7 +100,7 @@ def test_a_witness_holds_no_guests() -> None:
         (StepId.SITES, {"site_links": (), "sites": ()}, "1 site"),
         (StepId.AVAILABILITY, {"availability": None}, "HA, tolerates 1 node failure"),
         (StepId.AVAILABILITY, {"availability.node_failures": None}, "HA, tolerates 1 node failure"),
-        (StepId.AVAILABILITY, {"availability.node_failures": 2}, "HA, 2 nodes may fail"),
+        (StepId.AVAILABILITY, {"availability.node_failures": 2}, "HA, tolerates 2 node failures"),
         (StepId.AVAILABILITY, {"availability.ha": False}, "no high availability"),
         (StepId.AVAILABILITY, {"availability.ha": False, "workload.groups.1.ha": True}, "HA for some VMs"),
         (StepId.STORAGE, {"existing.storage": ()}, "no existing storage"),
@@ -124,7 +124,7 @@ def test_loss_of_a_site_needs_sites() -> None:
     without_witness = remove_sites(project, {2})
     assert problems(StepId.AVAILABILITY, without_witness) == ["Site failure: no third site for the witness"]
     one = remove_sites(project, {1})
-    assert problems(StepId.AVAILABILITY, one) == ["Loss of a site: needs two data sites, there are 1"]
+    assert problems(StepId.AVAILABILITY, one) == ["Site failure: requires two data sites, found 1"]
     assert one.site_links == ()
 
 

@@ -51,7 +51,7 @@ def test_what_is_built_as_sold_agrees_and_without_files_nothing_does(name, tmp_p
         (lambda f: f["resources"][0].update(level=""), "Subscription (pve1)"),
         (lambda f: f["resources"][0].update(status="offline"), "Nodes online"),
         (lambda f: f["resources"].append({**f["resources"][0], "node": "pve9", "maxmem": GIB}), "Nodes online"),
-        (lambda f: f["resources"].pop(1), "Storage for VMs (pve1)"),
+        (lambda f: f["resources"].pop(1), "VM storage (pve1)"),
         (lambda f: f["pve2"]["cpuinfo"].update(model="AMD EPYC 7643"), "Processor (pve2)"),
         (lambda f: f["osds"]["nodes"][1].update(status="down"), "OSDs up and in (pve1)"),
         (lambda f: f["osds"]["nodes"][1].update(kb=10**9), "OSDs up and in (pve1)"),
@@ -77,7 +77,12 @@ def test_the_later_file_counts_and_the_paper_says_so(tmp_path):
     protocol = compare_as_built(project, saved(files, tmp_path), SIZER, ON)
     with pypdfium2.PdfDocument(write_acceptance_report(protocol, tmp_path / "out", ENGLISH)) as pages:
         words = " ".join(" ".join(page.get_textpage().get_text_range() for page in pages).split())
-    for said in ("1 point differs", "later.json counts", str(protocol.differences[0].found), "For the customer"):
+    for said in (
+        "1 item differs",
+        "later.json takes precedence",
+        str(protocol.differences[0].found),
+        "For the customer",
+    ):
         assert said in words
 
 
@@ -120,5 +125,5 @@ def test_an_extension_misses_the_memory_that_was_not_put_in(tmp_path):
 
 
 def test_a_list_of_vms_is_refused(tmp_path):
-    with pytest.raises(FileFault, match="says nothing of nodes"):
+    with pytest.raises(FileFault, match="contains no node or Ceph data"):
         compare_as_built(example()[0], saved({"vms": [{"vmid": 1, "maxmem": GIB}]}, tmp_path), SIZER, ON)

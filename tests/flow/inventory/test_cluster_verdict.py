@@ -63,7 +63,7 @@ def test_full_local_storage_is_short_today(sized, count, rows, data):
     found = sized(nodes(count) + guests() + rows)
     assert found.demand.disk_bytes == data * GIB
     assert str(found.existing.answer).startswith("No, short of")
-    assert "in use today" not in str(found.existing.because)
+    assert "currently in use" not in str(found.existing.because)
     assert "95 % full" in warnings(found).replace("\xa0", " ")
 
 
@@ -77,7 +77,7 @@ def test_local_storage_without_replicas_is_a_rebuild_even_with_room(sized):
     found = sized(nodes() + guests() + storage("lvmthin", 100, 100, 100)).existing
     assert (found.verdict, str(found.answer), found.failures_tolerated) == ("extend", "No, not as they are", 0)
     assert "no VM survives the failure of its node" in str(found.because)
-    assert str(found.extension.title) == "Rebuild as “Hyper-converged Ceph”"
+    assert str(found.extension.title) == "Convert to “Hyper-converged Ceph”"
     assert all(one.reasons for one in found.tried)
 
 
@@ -89,7 +89,7 @@ def test_other_data_on_a_share_takes_up_its_space(sized, plugin, used, verdict):
     assert (found.demand.disk_bytes, found.existing.verdict) == (500 * GIB, verdict)
     (row, *_) = (one for one in found.existing.lasting if one.resource == "storage")
     assert row.available == max(0, 3200 - (used - 500)) * GIB
-    assert ("other data takes up" in str(found.existing.because)) == (verdict == "extend")
+    assert ("Other data takes up" in str(found.existing.because)) == (verdict == "extend")
 
 
 @pytest.mark.parametrize(
@@ -97,7 +97,7 @@ def test_other_data_on_a_share_takes_up_its_space(sized, plugin, used, verdict):
     [
         ([pool(2, 1)], "can be lost"),
         ([pool(3, 2), pool(3, 1, "second")], "can be lost"),
-        ([pool(2, 2)], "the VMs on the pool stop"),
+        ([pool(2, 2)], "the VMs on this pool stop"),
         ([pool(3, 2), pool(2, 1, ".mgr")], None),
     ],
 )
@@ -137,7 +137,7 @@ def test_thin_disks_are_sized_by_use_or_both_figures_are_named(sized, rows, file
     rows = rows + guests(disk=1024)
     by_use = sized(rows, "used", **files)
     assert (by_use.demand.disk_bytes, by_use.existing.verdict) == (900 * GIB, "enough")
-    assert "full size of 10 TiB; 900 GiB are in use" in str(sized(rows, **files).existing.because)
+    assert "full size of 10 TiB; 900 GiB is currently in use" in str(sized(rows, **files).existing.because)
 
 
 def test_use_is_unknown_while_a_node_is_offline(sized):

@@ -64,8 +64,8 @@ def folder(tmp_path_factory: pytest.TempPathFactory) -> Path:
         ("guests.csv", "inventory", "Import this inventory"),
         ("guests.xlsx", "inventory", "Import this inventory"),
         ("export", "inventory", "Import this inventory"),
-        ("guests.csv guests.xlsx", "inventory", "Read 2 files as one inventory"),
-        ("guests.csv notes.csv", "inventory", "Read 2 files as one inventory"),
+        ("guests.csv guests.xlsx", "inventory", "Import 2 files as one inventory"),
+        ("guests.csv notes.csv", "inventory", "Import 2 files as one inventory"),
         ("guests.csv project.txt", "inventory", None),
         ("guests.csv offer.txt", "inventory", None),
         ("prices.csv prices.xlsx", "inventory", None),
@@ -90,8 +90,13 @@ def test_files_are_known_by_what_they_hold(folder: Path, names: str, action: str
     ("at_start", "guests", "words"),
     [
         (True, 5, "Starts a new project with the VMs from guests.csv."),
-        (False, 5, "You are asked whether the VMs from guests.csv replace the 5 in this project or are added to them."),
-        (False, 0, "The VMs from guests.csv are added to this project. You can undo this."),
+        (
+            False,
+            5,
+            "You will be asked whether the VMs from guests.csv should replace the 5 in this project or be added to "
+            "them.",
+        ),
+        (False, 0, "The VMs from guests.csv will be added to this project. You can undo this."),
     ],
 )
 def test_guests_that_are_there_already_are_asked_about(folder: Path, at_start: bool, guests: int, words: str) -> None:

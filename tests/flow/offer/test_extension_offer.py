@@ -116,7 +116,7 @@ def test_everything_new_says_what_was_found_about_the_servers():
 
 
 def test_a_bid_is_refused():
-    with pytest.raises(InputFault, match="Offer everything new"):
+    with pytest.raises(InputFault, match="Offer all-new hardware"):
         offered(asked(offer={"mode": "tender"}))
 
 

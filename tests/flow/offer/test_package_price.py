@@ -66,6 +66,6 @@ def test_the_vendor_keeps_the_prices_and_the_costs_stay_the_same(tmp_path):
     assert not apply_package_price(replace(offer, view="internal")).packaged
     assert all(one.unit_net for one in offer.project.revisions[-1].positions)
     assert apply_package_price(offer).costs.total == offer.costs.total
-    content, sheet = file_content(offer, "xlsx", ENGLISH), "Multi-year costs"
+    content, sheet = file_content(offer, "xlsx", ENGLISH), "Cost over the years"
     stored, again = cells(content)[sheet], cells(recalculated(content, tmp_path))[sheet]
     assert again == pytest.approx(stored)

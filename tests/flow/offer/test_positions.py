@@ -100,7 +100,7 @@ def test_a_resizing_keeps_the_edit_and_says_what_no_longer_fits(tmp_path):
     texts = [str(remark.text) for remark in again.remarks]
     if any(one.key == MEMORY.key for one in again.lines):
         assert line(again, MEMORY.key).quantity == 99
-        assert any(f"The sizing needed {MEMORY.quantity} then" in text for text in texts)
+        assert any(f"The sizing required {MEMORY.quantity} at the time" in text for text in texts)
     else:
         assert any("no longer part of the sizing" in text for text in texts)
 

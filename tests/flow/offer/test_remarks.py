@@ -16,8 +16,7 @@ import pytest
 from tests.documents import sample
 from tests.flow.offer.test_sendable import AT_COST, SOLD, WARNING, offered, project
 from tests.sentences import unsaid, whole_sentences
-from wizard.flow.offer import customer_view, survey_remarks
-from wizard.flow.offer import remarks as offer_remarks
+from wizard.flow.offer import customer_view, remarks, survey_remarks
 from wizard.model.assessment import Assessment
 from wizard.model.money import ZERO
 from wizard.model.offer import Offer
@@ -86,13 +85,13 @@ PAIRS: list[tuple[str, str, Callable[[], Offer], Callable[[], Offer]]] = [
     # --- prices that nobody has promised
     (
         "blocker",
-        f"{PART}: price on request. Enter the price in the bill.",
+        f"{PART}: price on request. Enter the price in the bill of materials.",
         of(UNPRICED),
         of(UNPRICED, edits=({"key": KEY, "unit_net": "5.00"},)),
     ),
     (
         "blocker",
-        "These are indicative prices: a binding offer needs the vendor’s own price list.",
+        "These prices are indicative: a binding offer requires the vendor’s own price list.",
         of(replace(SOLD, catalogue_indicative=True)),
         of(replace(SOLD, catalogue_indicative=True), mode="indication"),
     ),
@@ -110,7 +109,7 @@ PAIRS: list[tuple[str, str, Callable[[], Offer], Callable[[], Offer]]] = [
     ),
     (
         "blocker",
-        f"{PART}: the price is an estimate; nobody has quoted it.",
+        f"{PART}: the price is an estimate, not a quoted price.",
         of(sold(price_estimated=True)),
         of(sold(price_estimated=True), mode="indication"),
     ),
@@ -122,34 +121,34 @@ PAIRS: list[tuple[str, str, Callable[[], Offer], Callable[[], Offer]]] = [
     ),
     (
         "blocker",
-        "06.0010: there is no price.",
+        "06.0010: the price is missing.",
         said(positions=(own(unit_net="0.00"),)),
         said(positions=(own(unit_net="0.01"),)),
     ),
     (
         "note",
-        "06.0010: there is no price.",
+        "06.0010: the price is missing.",
         said(positions=(own(unit_net="0.00"),), mode="indication"),
         said(positions=(own(kind="text", unit_net="0.00"),)),
     ),
-    ("note", f"{PART}: there is no price.", edited(unit_net="0.00"), edited(unit_net="0.01")),
+    ("note", f"{PART}: the price is missing.", edited(unit_net="0.00"), edited(unit_net="0.01")),
     (
         "blocker",
-        f"{PART}: there is no price.",
+        f"{PART}: the price is missing.",
         said(edits=({"key": KEY, "unit_net": "0.00"},), **TENDER),
         said(edits=({"key": KEY, "unit_net": "0.01"},), **TENDER),
     ),
     # --- how long it holds
     (
         "blocker",
-        f"{PART}: the price expires before the end of the binding period, and no reason is given.",
+        f"{PART}: the price expires before the bid validity period ends, and no reason is given.",
         said(**LATE),
         said(**TENDER),
     ),
     ("note", "The bid validity date is missing.", said(mode="tender"), said(**TENDER)),
     (
         "note",
-        f"{PART}: the offer is valid longer than this price. Reason: agreed",
+        f"{PART}: the offer is valid for longer than this price. Reason: agreed",
         said(**LATE, validity_reason="agreed"),
         said(**TENDER, validity_reason="agreed"),
     ),
@@ -160,30 +159,30 @@ PAIRS: list[tuple[str, str, Callable[[], Offer], Callable[[], Offer]]] = [
         said(edits=({"key": "nodes/gone", "note": "x"},)),
         edited(note="x"),
     ),
-    ("note", f"{KEY}: removed by hand.", edited(removed=True), edited(removed=False)),
+    ("note", f"{KEY}: removed manually.", edited(removed=True), edited(removed=False)),
     (
         "note",
         "06.0010: its base item no longer exists.",
         said(positions=(own(kind="alternative", base="nodes/gone"),)),
         said(positions=(own(kind="alternative", base=KEY),)),
     ),
-    ("note", f"{PART}: quantity set to 9 by hand; the sizing needs 10.", edited(quantity=9), edited(quantity=10)),
+    ("note", f"{PART}: quantity manually set to 9; the sizing requires 10.", edited(quantity=9), edited(quantity=10)),
     (
         "note",
-        f"{PART}: quantity set to 9 by hand; the sizing needs 10.",
+        f"{PART}: quantity manually set to 9; the sizing requires 10.",
         edited(quantity=9, sized_quantity=10),
         edited(quantity=10, sized_quantity=9),
     ),
     (
         "note",
-        f"{PART}: quantity set to 9 by hand. The sizing needed 8 then and needs 10 now.",
+        f"{PART}: quantity manually set to 9. The sizing required 8 at the time and now requires 10.",
         edited(quantity=9, sized_quantity=8),
         edited(quantity=9, sized_quantity=10),
     ),
     # --- costs
     (
         "blocker",
-        f"{PART}: only the purchase price is known. State a markup or a margin.",
+        f"{PART}: only the purchase price is known. Enter a markup or a margin.",
         of(AT_COST),
         of(AT_COST, markup_percent=1),
     ),
@@ -259,18 +258,18 @@ PAIRS: list[tuple[str, str, Callable[[], Offer], Callable[[], Offer]]] = [
 ]
 
 
-def remarks(offer: Offer) -> list[tuple[str, str]]:
+def remark_texts(offer: Offer) -> list[tuple[str, str]]:
     return [(one.level, str(one.text)) for one in offer.remarks]
 
 
 @pytest.mark.parametrize(("level", "sentence", "concerned", "other"), PAIRS)
 def test_a_remark_is_made_where_it_applies_and_not_next_to_it(level, sentence, concerned, other) -> None:
-    assert remarks(concerned()).count((level, sentence)) == 1, remarks(concerned())
+    assert remark_texts(concerned()).count((level, sentence)) == 1, remark_texts(concerned())
     anything = re.sub(r"\d+", ".+", re.escape(sentence))
-    assert not [text for _, text in remarks(other()) if re.fullmatch(anything, text)]
+    assert not [text for _, text in remark_texts(other()) if re.fullmatch(anything, text)]
 
 
 def test_no_remark_is_without_its_pair() -> None:
-    modules = (offer_remarks, customer_view, survey_remarks)
+    modules = (remarks, customer_view, survey_remarks)
     templates = [text.replace("'", "’") for module in modules for text in whole_sentences(module)]
     assert unsaid(templates, [sentence for _, sentence, *_ in PAIRS]) == []

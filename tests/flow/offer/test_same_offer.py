@@ -131,7 +131,7 @@ def test_parts_of_other_designs_that_nobody_has_priced_are_left_out():
     ours, theirs = (make_offer(project, assessment, on=DAY, view=view) for view in ("internal", "customer"))
     assert ours.assessment.exploration is not None
     assert theirs.assessment.exploration is None
-    assert [str(one.text) for one in ours.remarks if "show no comparisons" in str(one.text)]
+    assert [str(one.text) for one in ours.remarks if "omit comparisons" in str(one.text)]
     assert sum(one.design is not None for one in ours.assessment.topologies) > 1
     assert [one.id for one in theirs.assessment.topologies if one.design is not None] == [theirs.topology]
 

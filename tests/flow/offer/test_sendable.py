@@ -59,7 +59,7 @@ def test_a_whole_offer_may_go_out() -> None:
 
 
 def test_a_missing_company_blocks() -> None:
-    assert "enter it with the terms" in against(offered(project(vendor=" ")))
+    assert "enter it in the offer terms" in against(offered(project(vendor=" ")))
     assert against(offered(project(vendor=None), usual=Particulars(vendor="Haus & Co"))) == ""
     own = {"vendor": None, "mode": "indication", "self_assessment": True}
     assert against(offered(project(**own))) == "", "who sizes for himself sells nothing"
@@ -75,9 +75,9 @@ def test_a_missing_company_blocks() -> None:
     ],
 )
 def test_example_terms_block_however_they_were_copied(kept: str) -> None:
-    assert "replace them by your own" in against(offered(project(), words=("Guten Tag", kept)))
+    assert "replace them with your own" in against(offered(project(), words=("Guten Tag", kept)))
     noted = positions.add_position(project(), "Terms", kind="text", note=kept)
-    assert "replace them by your own" in against(offered(noted))
+    assert "replace them with your own" in against(offered(noted))
 
 
 def test_terms_of_ones_own_do_not() -> None:
@@ -98,7 +98,7 @@ def test_terms_of_ones_own_do_not() -> None:
 def test_a_part_at_or_below_its_purchase_price_needs_a_reason(terms: dict[str, object]) -> None:
     low = project(**terms)
     assert "sold at or below its purchase price" in against(offered(low))
-    assert "The calculation lacks a reason" in against(offered(low, view="customer")), (
+    assert "A reason is missing from the costing" in against(offered(low, view="customer")), (
         "in words that a customer may see"
     )
     assert against(offered(positions.change_terms(low, margin_reason="Zielkunde"))) == ""
@@ -111,7 +111,7 @@ def test_a_discount_that_leaves_a_margin_needs_none() -> None:
 @pytest.mark.parametrize("mode", ["indication", "binding"])
 def test_no_customer_gets_a_paper_at_purchase_prices(mode: str, tmp_path) -> None:  # type: ignore[no-untyped-def]
     at_cost = project(mode=mode, margin_reason="any")
-    assert "State a markup or a margin" in against(offered(at_cost, AT_COST))
+    assert "Enter a markup or a margin" in against(offered(at_cost, AT_COST))
     offer = offered(at_cost, AT_COST, "customer")
     assert "enter a markup or a margin" in against(offer)
     with pytest.raises(InputFault, match="only the purchase price is known"):
@@ -123,7 +123,7 @@ def test_no_customer_gets_a_paper_at_purchase_prices(mode: str, tmp_path) -> Non
 
 def test_a_discount_does_not_make_a_selling_price() -> None:
     less = project(mode="indication", edits=({"key": "nodes/srv-2u", "discount_percent": "5"},))
-    assert "State a markup or a margin" in against(offered(less, AT_COST))
+    assert "Enter a markup or a margin" in against(offered(less, AT_COST))
 
 
 @pytest.mark.parametrize(

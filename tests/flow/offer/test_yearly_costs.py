@@ -63,7 +63,7 @@ def test_staying_as_it_is_is_the_customers_own_figures():
     offer = offered(positions.change_terms(PROJECT, costs={"today": today, "kwh_price": "0"}))
     assert offer.costs.today_total == D("65000.00")
     assert offer.costs.in_year(offer.costs.today, 1) == D("29000.00")
-    assert any("energy is not included in the comparison" in str(words) for words in offer.costs.assumptions)
+    assert any("energy costs are not included in the comparison" in str(words) for words in offer.costs.assumptions)
 
 
 def full_after(months, *parts):
@@ -94,7 +94,7 @@ def test_an_expansion_after_the_comparison_or_without_a_price_is_not_made_up():
     assert with_expansion_costs(costs, full_after(60, (1000, "once")), "EUR") == costs
     unknown = with_expansion_costs(costs, full_after(38), "EUR")
     assert unknown.rows == costs.rows
-    assert "From 02/2030 on the growth needs more than is offered" in str(unknown.assumptions[-1])
+    assert "From 02/2030, growth exceeds the capacity offered" in str(unknown.assumptions[-1])
 
 
 def test_the_step_reaches_the_end_of_the_comparison():
@@ -113,7 +113,7 @@ def grown(growth, years=3):
 def test_without_growth_nothing_runs_out():
     found = offered(grown(0)).expansion
     assert (found.first, found.parts) == (None, ())
-    assert "Without growth the capacity does not run" in str(found.text)
+    assert "Without growth, the capacity does not run" in str(found.text)
 
 
 def test_the_first_to_run_out_is_within_what_the_sizing_promised_and_the_step_has_a_price():

@@ -40,7 +40,7 @@ def test_an_amount_says_that_it_was_entered_and_the_rest_stays_indicative():
     assert (price.net, price.source, price.date, price.confidence) == (D("321.00"), "entered manually", DAY, "A")
     assert not price.indicative
     assert not made.indicative
-    assert made.label == "Own prices as of 22 November 2026"
+    assert made.label == "Custom prices as of 22 November 2026"
     others = [part for part in made.parts.values() if part.id != PART]
     assert all(part.price.indicative for part in others)
     assert edit_part(BUNDLED, PART, "net", D(1), DAY, language("de")).parts[PART].price.source == "von Hand eingetragen"
@@ -60,9 +60,9 @@ def test_list_discount_and_purchase_are_kept_apart_and_agree():
     ("field", "value", "words"),
     [
         ("net", D(10) ** 9, "too high for a price"),
-        ("valid_until", date(2020, 1, 1), "cannot end before it begins"),
-        ("source", "  ", "needs a source"),
-        ("name", "", "needs a name"),
+        ("valid_until", date(2020, 1, 1), "cannot expire before its start date"),
+        ("source", "  ", "must have a source"),
+        ("name", "", "must have a name"),
     ],
 )
 def test_a_contradiction_is_refused(field, value, words):
@@ -167,5 +167,5 @@ def test_a_list_is_opened_before_anything_is_taken(tmp_path):
     again = desk.open_list(path)
     assert again.remembered
     assert again.proposed.columns == chosen.columns, "a column that was left out stays out"
-    with pytest.raises(FileFault, match="no column with part numbers was found: assign one"):
+    with pytest.raises(FileFault, match="no part number column was found: assign one"):
         desk.preview_import(opened, chosen.model_copy(update={"columns": {"purchase": "Dealer price"}}), BUNDLED, DAY)

@@ -80,7 +80,7 @@ def test_every_row_is_taken_or_named(german):
     assert mapping.columns["list"] == "Listenpreis"
     lines = list(price_report_lines(report, ENGLISH))
     assert lines[0].startswith("liste.csv: 9 rows, prices of 3 parts taken")
-    assert any("row 7, nix-da: the catalogue has no part “nix-da” (Unbekannt) (not taken)" in line for line in lines)
+    assert any("row 7, nix-da: the catalogue has no part “nix-da” (Unbekannt) (not imported)" in line for line in lines)
 
 
 def test_a_workbook_with_typed_cells_and_a_markup(tmp_path):
@@ -119,11 +119,11 @@ def test_a_list_of_ones_own_makes_the_offer_bindable(german, tmp_path):
     project = change_terms(sample.project(), mode="binding")
     offer = make_offer(project, Sizer(made, bundled_rulebook()).size(project, DAY), on=DAY)
     blockers = [str(remark.text) for remark in offer.remarks if remark.level == "blocker"]
-    assert not any("These are indicative prices" in text for text in blockers)
+    assert not any("These prices are indicative" in text for text in blockers)
     named = {line.position for line in offer.lines if line.part in ("epyc-4245p", "ram-udimm-48")}
     assert not any(text.split(":")[0] in named for text in blockers)
     assert any("the price is indicative" in text for text in blockers), "it is still said where it is so"
-    assert any("nobody has quoted it" in text for text in blockers), "what the list does not name stays open"
+    assert any("not a quoted price" in text for text in blockers), "what the list does not name stays open"
 
 
 def test_the_window_sizes_with_the_catalogue_of_the_settings(german, monkeypatch, tmp_path):
@@ -143,8 +143,8 @@ def test_the_window_sizes_with_the_catalogue_of_the_settings(german, monkeypatch
 @pytest.mark.parametrize(
     ("content", "words"),
     [
-        ("a,b\n1,2\n", "no column with part numbers was found: assign one"),
-        ("part,what\nx,y\n", "no column with a price was found: assign one; the headings are part, what"),
+        ("a,b\n1,2\n", "no part number column was found: assign one"),
+        ("part,what\nx,y\n", "no price column was found: assign one; the headings are part, what"),
         ("", "contains no rows"),
     ],
 )
@@ -259,7 +259,12 @@ def test_prices_for_many_pieces_are_those_of_one(tmp_path):
         ("22.11.2026", "22.11.2026", True, None),
         ("23.11.2026", "31.12.2026", True, "the price is only valid from 23 November 2026"),
         ("01.01.2026", "21.11.2026", True, "the price was valid until 21 November 2026"),
-        ("31.12.2026", "30.12.2026", False, "the price ends on 30 December 2026 before it begins on 31 December 2026"),
+        (
+            "31.12.2026",
+            "30.12.2026",
+            False,
+            "the price expires on 30 December 2026, before its start date of 31 December 2026",
+        ),
     ],
 )
 def test_a_price_that_does_not_hold_today_is_named(tmp_path, since, until, kept, words):
@@ -275,7 +280,7 @@ def test_a_price_that_does_not_hold_today_is_named(tmp_path, since, until, kept,
 )
 def test_a_price_is_neither_negative_nor_beyond_all_limits(tmp_path, written, kept):
     _, report = taken(tmp_path, f"Teil;Listenpreis\nam5-1u;{written}\nepyc-4245p;1,00\n")
-    assert [str(one.text) for one in report.problems] == ([] if kept else [f"“{written}” is not a price"])
+    assert [str(one.text) for one in report.problems] == ([] if kept else [f"“{written}” is not a valid price"])
     assert report.taken == 1 + kept
 
 
@@ -302,7 +307,7 @@ def test_a_report_says_of_each_row_what_became_of_it(tmp_path):
         (4, "nobody", "unknown-part", "the catalogue has no part “nobody”"),
         (5, "epyc-4345p", "taken", "imported, price down"),
         (6, "am5-1u", "duplicate", "is listed twice with the same price"),
-        (7, "am5-1u", "duplicate", "is listed twice with different prices; row 2 was taken"),
+        (7, "am5-1u", "duplicate", "is listed twice with different prices; row 2 was used"),
     ]
     assert (report.rows, report.taken, report.changed) == (6, 3, 2)
 
@@ -321,7 +326,7 @@ def test_prices_of_all_sheets_with_the_same_headings_are_read(tmp_path):
                 sheet.write_row(number, 0, row)
     prices = read_price_list(path)
     assert [(row.part, row.purchase_net) for row in prices.rows] == [("am5-1u", D(2000)), ("epyc-4245p", D(230))]
-    assert any("other headings are not read: Fees" in str(note) for note in prices.notes)
+    assert any("different headings are skipped: Fees" in str(note) for note in prices.notes)
 
 
 def test_that_a_price_for_nobody_knows_how_many_is_none(tmp_path):
@@ -329,7 +334,7 @@ def test_that_a_price_for_nobody_knows_how_many_is_none(tmp_path):
     path.write_text("Artikelnummer;EK netto;Preiseinheit\na;442,00;100\nb;442,00;?\nc;4,42;\n")
     rows = read_price_list(path).rows
     assert [row.purchase_net for row in rows] == [D("4.42"), None, D("4.42")]
-    assert "“?” is not an amount" in str(rows[1].problem)
+    assert "“?” is not a valid amount" in str(rows[1].problem)
 
 
 def test_one_day_proves_that_all_begin_with_the_month(tmp_path):

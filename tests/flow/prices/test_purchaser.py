@@ -57,7 +57,7 @@ def test_every_line_of_a_binding_offer_can_be_ordered_by_its_number(name, tmp_pa
     assert main([*prices, *(f"--alias=BD{n}={part.id}" for n, part in parts.items())]) == 0
     if any(line.article.machine for line in offer_of(binding(name)).lines):
         assert main(quote) == 2
-        assert "the warranty with its reaction time is missing" in capsys.readouterr().err
+        assert "the warranty and its response time are missing" in capsys.readouterr().err
     whole = ("includes=all", "warranty=5y-NBD")
     assert main([*prices, *(f"--set={part.id}.{one}" for part in parts.values() if part.needs for one in whole)]) == 0
     assert main([*quote, "--formats=pdf,xlsx,csv,json"]) == 0

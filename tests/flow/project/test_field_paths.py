@@ -25,7 +25,7 @@ from wizard.persistence.languages import language
         ),
         # Of another file only the rows are counted as people do.
         ("cpus.0.cores: 0", "“cpus”, row 1, “cores”: 0", "„cpus“, Zeile 1, „cores“: 0"),
-        ("line 3, column 4: is not JSON", *["line 3, column 4: is not JSON"] * 2),
+        ("line 3, column 4: is not valid JSON", *["line 3, column 4: is not valid JSON"] * 2),
         ("prices.csv: is empty", *["prices.csv: is empty"] * 2),
         ("nothing to offer", *["nothing to offer"] * 2),
     ],

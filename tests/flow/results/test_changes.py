@@ -39,7 +39,7 @@ def test_every_figure_has_its_difference_and_sign() -> None:
     assert words(judged(old), judged(new)) == {
         "nodes": "+1 node",
         "cores": "+32",
-        "memory": "−8 GiB needed",
+        "memory": "−8 GiB required",
         "price": "+3,410 EUR",
         "power": "−50 W",
     }

@@ -90,7 +90,7 @@ def test_an_option_does_not_go_out_for_another_design_nor_bind_to_example_prices
     grown = with_answer(project, "workload.growth_percent_per_year", 30)
     assert not offered(grown).sendable
     assert offered(with_remedy_option(found(grown)["offsite"], ENGLISH)).sendable
-    assert "lacks a firm price" in str(
+    assert "has no firm price" in str(
         next(check_remedy_options(offered(with_answer(project, "offer.mode", "binding")))).text
     )
 

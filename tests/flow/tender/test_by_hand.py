@@ -105,7 +105,7 @@ def test_a_comment_by_hand_stays_beside_the_answer(tmp_path: Path) -> None:
         ["nein", ""],
         ["", "liegt bei"],
     ]
-    unclear = "your answer does not say whether it is met. Begin it with yes or no."
+    unclear = "your answer does not say whether it is met. Start it with yes or no."
     assert [str(text) for text in check_exclusion_criteria(found)] == [
         f"Exclusion criterion 3: {unclear}",
         "Exclusion criterion 4: not met",

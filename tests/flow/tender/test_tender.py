@@ -299,5 +299,5 @@ def test_csv_keeps_every_other_byte(end):
 def test_what_is_no_requirement_list_is_refused(tmp_path):
     path = tmp_path / "no.csv"
     path.write_text("a;b\n1;2\n")
-    with pytest.raises(FileFault, match="no sheet has a column with requirements"):
+    with pytest.raises(FileFault, match="no sheet has both a requirements column and an answer column"):
         read_requirements(path)
