@@ -858,8 +858,8 @@ OTHER_PARTS = [
     ),
     (
         WARNING,
-        "The Xeon 6710E cores have no second thread, and the catalogue does not rate their performance: compare their "
-        "throughput.",
+        "The cores of the Xeon 6710E have no second thread, and the catalogue does not rate their performance: "
+        "compare their throughput.",
         alike,
         ("hci-ceph", SMALL_CORES),
     ),

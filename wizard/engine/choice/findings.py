@@ -127,8 +127,8 @@ def check_core_performance(candidate: Candidate, extras: AuxiliaryMachines, cont
         yield efficiency_cores_finding(cpu.name, cpu.core_share, context)
     elif cpu.threads == cpu.cores:
         text = Text(
-            "The {cpu} cores have no second thread, and the catalogue does not rate their performance: compare their "
-            "throughput.",
+            "The cores of the {cpu} have no second thread, and the catalogue does not rate their performance: compare "
+            "their throughput.",
             cpu=cpu.name,
         )
         yield context.finding(Level.WARNING, "choice.parts_checked", text)
