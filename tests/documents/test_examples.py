@@ -77,7 +77,7 @@ def test_the_backup_says_its_digits_line_and_tape(code: str) -> None:
     offer = make_offer(project, bundled_sizer().size(project, DAY), on=DAY)
     text = " ".join(pdf_text(pdf(offer, language(code))).split())
     sheet = cells(workbook(offer, language(code)))[{"en": "Backup", "de": "Datensicherung"}[code]].values()
-    words = {"en": ("Copies an attacker cannot delete", "Tape sets", "First copy over the stated")}
+    words = {"en": ("Copies an attacker cannot delete", "Tape sets", "Initial copy over the specified")}
     words["de"] = (
         "Kopien, die ein Angreifer nicht löschen kann",
         "Bandsätze",

@@ -156,7 +156,7 @@ def test_figures_of_the_workbook_lead_to_their_calculations(name: str, code: str
     book = openpyxl.load_workbook(io.BytesIO(workbook(offer, language(code))))
     speech = language(code)
     target = speech.translate("Calculations")
-    for title, fewest in (("Capacity", 12), ("Backup", 18), ("Network", 1), ("Multi-year costs", 1)):
+    for title, fewest in (("Capacity", 12), ("Backup", 18), ("Network", 1), ("Cost over the years", 1)):
         sheet = book[speech.translate(title)]
         links = [cell for row in sheet.iter_rows() for cell in row if cell.hyperlink]
         assert len(links) >= fewest, title

@@ -44,4 +44,4 @@ def test_an_installed_font_prints_the_name(tmp_path, font_folder, capsys):
 
 def test_without_a_font_the_field_is_named(tmp_path, font_folder, capsys):
     assert "□□ Łódź" in quote(tmp_path, "示例 Łódź")
-    assert "Customer: no installed font has the characters 示 例," in capsys.readouterr().err
+    assert "Customer: no installed font contains the characters 示 例," in capsys.readouterr().err

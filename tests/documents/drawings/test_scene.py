@@ -201,7 +201,7 @@ def test_words_say_what_hangs_on_which_switch() -> None:
     assert sites.startswith("Branch 0 and 6 more sites: Two nodes, ZFS replication.")
 
 
-@pytest.mark.parametrize(("kinds", "end"), [(12, None), (13, "and 1 more kind of sites.")])
+@pytest.mark.parametrize(("kinds", "end"), [(12, None), (13, "and 1 more site type.")])
 def test_words_name_twelve_kinds_of_sites(kinds: int, end: str | None) -> None:
     fleet = sample.fleet(kinds)
     sites = tuple(
@@ -209,7 +209,7 @@ def test_words_name_twelve_kinds_of_sites(kinds: int, end: str | None) -> None:
     )
     words = topology_alt_text(build_topology_graph(replace(fleet, per_site=sites), VOICE), VOICE)
     assert "Branch 11" in words
-    assert words.endswith(end) if end else "more kinds" not in words
+    assert words.endswith(end) if end else "more site type" not in words
 
 
 def test_cables_between_nodes_are_drawn_without_a_switch() -> None:

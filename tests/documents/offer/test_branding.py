@@ -109,13 +109,16 @@ def test_a_hostile_name_is_only_words(name: str) -> None:
         (Brand(accent="#EEDD00"), "too light"),
         (Brand(logo=BrandFile("logo.png", b"no picture")), "logo.png: is not a PNG"),
         (Brand(logo=picture(size=(5000, 5))), "larger than 4,000 pixels"),
-        (Brand(regular=BrandFile("a.ttf", b"x"), semibold=BrandFile("b.ttf", b"x")), "a.ttf: is not a TrueType"),
+        (
+            Brand(regular=BrandFile("a.ttf", b"x"), semibold=BrandFile("b.ttf", b"x")),
+            "a.ttf: is not an embeddable TrueType",
+        ),
         (
             Brand(
                 regular=BrandFile("a.ttf", (FONTS / "NotoEmoji-Regular.ttf").read_bytes()),
                 semibold=BrandFile("b.ttf", b"x"),
             ),
-            "a.ttf: the font lacks",
+            "a.ttf: the font is missing",
         ),
     ],
 )
@@ -129,8 +132,8 @@ def test_a_bad_look_says_what_is_wrong(brand: Brand, said: str) -> None:
     [
         ("accent = 'green'", "accent"),
         ("colour = '#112233'", "colour"),
-        ("accent = ", "is not TOML"),
-        ("logo = '../secret.png'", "logo: .* not in the folder"),
+        ("accent = ", "is not valid TOML"),
+        ("logo = '../secret.png'", "logo: .* not in the branding folder"),
         ("logo = 'missing.png'", "missing.png"),
         ("[texts.fr]\nletter = 'a.txt'", "texts.fr"),
         ("[texts.en]\nlettr = 'a.txt'", "lettr"),

@@ -31,8 +31,8 @@ def answers(source: DocumentSource) -> str:
 def test_the_answers_have_the_figures_of_the_design() -> None:
     source = source_of("two-sites")
     said, backup = answers(source), source.offer.design.backup
-    assert "You buy 192 cores" in said, "tie-breaker and backup servers run no VMs"
-    assert "156 count for the VMs, which need 75. With 2 servers down, 78 cores are left." in said
+    assert "You are buying 192 cores" in said, "tie-breaker and backup servers run no VMs"
+    assert "that leaves 156 for the VMs, which need 75. With 2 servers down, 78 cores remain." in said
     assert "96.2 % of the cores" in said
     assert backup is not None
     assert f"{source.formatter.minutes(backup.restore_all_minutes)} for all VMs" in said
@@ -51,7 +51,7 @@ def test_a_reserve_that_is_not_for_all_vms_says_so() -> None:
 def test_an_extension_answers_what_it_knows() -> None:
     said = answers(source_of("server-check"))
     assert "of the memory" in said
-    assert "You buy" not in said
+    assert "You are buying" not in said
 
 
 @pytest.mark.parametrize("code", ["en", "de"])
@@ -104,4 +104,4 @@ def test_where_few_vms_have_ha_everyday_operation_is_what_runs_out() -> None:
 
 def test_a_shop_needs_no_faster_ports_than_it_has() -> None:
     said = [str(one.text) for one in source_of("branch-shop").offer.findings]
-    assert "These ports have to be free in the existing network: 4 × 1 Gbit/s RJ45." in said
+    assert "These ports must be free in the existing network: 4 × 1 Gbit/s RJ45." in said

@@ -91,11 +91,11 @@ def test_a_gap_names_its_remedy_until_it_is_set_aside() -> None:
     offer = binding()
     remedy = next(one for one in offer.remedies if one.key == "offsite")
     first, second, *_ = pages(offer)
-    assert "lost together. Remedy A: about" in first
+    assert "backups are lost. Option A: about" in first
     assert f"A {remedy.title.render(ENGLISH)}" in second
     aside = [{"warning": warning_key(one), "reason": "Copied by hand"} for one in remedy.mends]
     first, *rest = pages(binding(set_aside=aside))
-    assert "lost together. Ransomware" in first
+    assert "backups are lost. Ransomware" in first
     assert "Reason: Copied by hand" in " ".join(rest)
 
 
@@ -110,5 +110,5 @@ def test_warnings_are_no_boxes_and_their_sources_are_in_the_annex() -> None:
 
 def test_the_partner_words_the_paragraph_on_free_software() -> None:
     offer, own = example("branch-shop"), Brand(texts={("en", "software"): BrandFile("own", b"No strings.")})
-    assert "means for you Proxmox is free" in " ".join(pages(offer))
-    assert "means for you No strings." in " ".join(pages(offer, brand=own))
+    assert "Benefits of free software Proxmox is free" in " ".join(pages(offer))
+    assert "Benefits of free software No strings." in " ".join(pages(offer, brand=own))

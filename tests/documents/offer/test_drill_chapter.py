@@ -72,5 +72,5 @@ def test_a_bid_cites_the_matrix_and_names_nothing_else(tmp_path: Path) -> None:
     bundle = build_bid_bundle(read_project(NEW["small-company-ha"]), asked, bundled_sizer().size, DAY, ENGLISH)
     assert "What happens when something fails?" in bundle.answers[0].evidence
     said = pdf_text(bundle.files[0].content) + str(cells(bundle.files[1].content))
-    for words in ("why not the others", "ext expansion", "Hyper-converged", "without service in a year"):
+    for words in ("Reasons for choosing", "ext expansion", "Hyper-converged", "minutes per year"):
         assert words not in said, said[said.index(words) - 100 :][:200]

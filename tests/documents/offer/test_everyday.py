@@ -22,13 +22,12 @@ def said(**changes: object) -> list[str]:
 
 def test_a_design_has_its_consequences() -> None:
     assert said() == [
-        "Your programs run on 4 servers.",
-        "If a server breaks, work goes on after about 3 minutes.",
+        "Your applications run on 4 servers.",
+        "If a server fails, work resumes after about 3 minutes.",
         "Saved data is not lost.",
         "A fire would also destroy the backups.",
-        "There is room for 36 TB of data. Including growth, that is enough for the whole planning period.",
-        "All the equipment together uses about 2,100 watts and takes up 14 height units in a server cabinet, "
-        "each 4.45 cm high.",
+        "There is room for 36 TB of data, enough for the whole planning period including growth.",
+        "In total, the equipment uses about 2,100 watts and takes up 14 rack units (4.45 cm each) in a server rack.",
     ]
     assert said(nodes=sample.nodes(1))[0] == "Your applications run on one server."
 
@@ -37,7 +36,7 @@ def test_what_is_lost_and_when_work_goes_on() -> None:
     recovery = replace(DESIGN.recovery, rto_minutes=None, rpo_minutes=None)
     assert said(recovery=recovery)[1] == "Anything entered since the last backup is then lost."
     assert said(recovery=replace(recovery, rpo_minutes=Fraction(15)))[1] == (
-        "The latest entries are lost: at most the work of about 15 minutes."
+        "The most recent changes are lost: at most about 15 minutes of work."
     )
 
 
@@ -58,8 +57,8 @@ def test_what_is_lost_and_when_work_goes_on() -> None:
         ({"backup": replace(NO_RULE, removable=None)}, "Backups that are taken off site are safe from fire."),
         (
             {"backup": replace(NO_MEDIA, offsite_copy=replace(BACKUP.offsite_copy, mbps_stated=169))},
-            "In a fire the backups would be lost as well: a copy at another place needs 170 Mbit/s of upload, "
-            "and your Internet line has 169.",
+            "A fire would also destroy the backups: an off-site copy needs an upload speed of 170 Mbit/s, and your "
+            "Internet connection provides 169.",
         ),
         (
             {"backup": replace(NO_MEDIA, offsite_copy=replace(BACKUP.offsite_copy, mbps_stated=170))},

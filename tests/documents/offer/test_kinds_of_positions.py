@@ -56,7 +56,7 @@ TABLES = {
             "2U server, 24 × NVMe, 1 socket · Mfr. no. EX-1 · List price 120.00, discount 25 % · "
             "4 nodes: 3 carry the demand, 1 may fail",
             "10",
-            "piece",
+            "each",
             "90.00",
             "900.00",
         ),
@@ -65,14 +65,14 @@ TABLES = {
         ("06.0010", "Work · by night", "2", "day", "900.00", "1800.00"),
         (
             "06.0020",
-            "Remote · Alternative to 06.0010: not in the total, see below",
+            "Remote · Alternative to 06.0010: not included in the total, see below",
             "2",
             "day",
             "800.00",
             "alternative",
         ),
-        ("06.0030", "Course · Option: not in the total, see below", "1", "piece", "500.00", "optional"),
-        ("06.0040", "Hour · On demand: not in the total, see below", "1", "hour", "150.00", "on demand"),
+        ("06.0030", "Course · Option: not included in the total, see below", "1", "each", "500.00", "optional"),
+        ("06.0040", "Hour · On demand: not included in the total, see below", "1", "hour", "150.00", "on demand"),
         ("06.0050", "Travel", "1", "lump sum", "300.00", "300.00"),
         ("06.0060", "Read this", "", "", "", ""),
         ("06.0070", "Services", "", "", "", "2100.00"),
@@ -83,7 +83,7 @@ TABLES = {
             "08.0010",
             "Care · Support: 5 × 9 · 3 years of support · Lead time 2 weeks",
             "1",
-            "piece/year",
+            "each/year",
             "50.00",
             "50.00",
         ),
@@ -92,7 +92,7 @@ TABLES = {
     # An option brings its price less 5 % and 10 %; the alternative is 200.00 cheaper than the position.
     "options": [
         ("06.0020", "Remote · Alternative to 06.0010", "2", "day", "800.00", "1600.00", "-171.00"),
-        ("06.0030", "Course · Option · VAT 7 %", "1", "piece", "500.00", "500.00", "427.50"),
+        ("06.0030", "Course · Option · VAT 7 %", "1", "each", "500.00", "500.00", "427.50"),
         ("06.0040", "Hour · On demand", "1", "hour", "150.00", "150.00", ""),
     ],
     "sums": [
@@ -178,7 +178,7 @@ def test_the_margin_of_all_is_less_the_discounts() -> None:
     figures = next(block for block in internal()["costing"] if isinstance(block, KeyFigures)).figures
     assert [plain(f"{one.label}: {one.value} ({one.note})") for one in figures] == [
         "Cost, net: 1,000.00 EUR (Items without a known purchase price: 3)",
-        "Sold for, net: 810.00 EUR (after all discounts)",
+        "Revenue, net: 810.00 EUR (after all discounts)",
         "Margin: −190.00 EUR (−23.46 %, minimum 10 %)",
     ]
 

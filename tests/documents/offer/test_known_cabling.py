@@ -59,10 +59,10 @@ def test_the_workbook_counts_the_cables_of_each_kind() -> None:
 def test_the_load_on_the_network() -> None:
     assert facts(under_headings(OFFER)["traffic"]) == [
         "Minimum time to evacuate a node: 8 min (VMs, 25 Gbit/s)",
-        "Memory to move: 400 GiB",
+        "Memory to migrate: 400 GiB",
         "Data on a failed node: 7 TiB",
         "Full redundancy restored after: 2 h 10 min",
         "Load per port during this time: 5 Gbit/s, 20 % of the port",
         "Maximum combined VM write rate, limited by the ports: 2.79 GiB/s",
-        "Required between sites: 9 Gbit/s; stated: 10",
+        "Required between sites: 9 Gbit/s; specified: 10",
     ]

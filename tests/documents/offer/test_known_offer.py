@@ -51,44 +51,92 @@ BACKUP = BackupDesign(
 )
 
 FACTS = {
-    "scope": "\n        Space in racks: 14 rack units\n        Power: up to 3,400 W\n        Cooling: 3,400 W "
-    "(7,170 BTU/h)\n        Referee (QDevice): a machine outside the cluster for the third vote\n        Links "
-    "between the sites: as stated, including the round-trip times",
-    "availability": "\n        High availability: yes\n        Node failures tolerated: 1\n        Acceptable data "
-    "loss (RPO): 0 min\n        Time to be back in service: 10 min\n        Existing storage: "
-    "Fibre Channel, 40 TiB\n        Backups kept: 14 daily, 8 weekly, 12 monthly\n        Change "
-    "per day: 3 %\n        Off-site copy: none\n        Tape: no\n        Budget, net: 150,000.00 "
-    "EUR",
-    "storage": "\n        Kind: Ceph, replicated\n        Layout: 6 OSDs per node, 4 nodes\n        Copies: 3\n        "
-    "Minimum copies for writes (min_size): 2",
+    "scope": """
+        Space in the rack: 14 rack units
+        Power: up to 3,400 W
+        Cooling: 3,400 W (7,170 BTU/h)
+        Witness (QDevice): a machine outside the cluster for the third vote
+        Inter-site links: as specified, including latency""",
+    "availability": """
+        High availability: yes
+        Node failures tolerated: 1
+        Acceptable data loss (RPO): 0 min
+        Recovery time: 10 min
+        Existing storage: Fibre Channel, 40 TiB
+        Backup retention: 14 daily, 8 weekly, 12 monthly
+        Daily change rate: 3 %
+        Off-site copy: none
+        Tape: no
+        Budget, net: 150,000.00 EUR""",
+    "storage": """
+        Kind: Ceph, replicated
+        Layout: 6 OSDs per node, 4 nodes
+        Replicas: 3
+        Minimum replicas for writes (min_size): 2""",
     "network": "Ethernet ports in use per node: 7",
-    "recovery": "\n        Votes of the cluster: 5, of which 3 are needed\n        Node failures without losing "
-    "quorum: 2\n        QDevice outside the cluster: yes\n        Tie-breaker: no\n        Data lost when "
-    "a node fails: 0 min\n        Back in service after: 3 min\n        Survives the loss of a site: "
-    "no\n        Power, typical and maximum: 2,100 W, 3,400 W\n        Heat: 3,400 W (7,170 BTU/h)\n        Height "
-    "in the rack: 14 rack units",
-    "backup": "\n        Backup servers: 3\n        Backups kept per VM: 34\n        Age of the oldest backup: 366 "
-    "days\n        Space used with little change: 18 TiB\n        Space used, typically: 27 TiB\n        Space "
-    "used with much change: 42 TiB\n        Usable space for backups: 60 TiB\n        Layout: draid2\n        "
-    "Cores that one server needs: 10\n        Memory that one server needs: 64 GiB\n        Metadata mirror "
-    "beside the hard disks, at least: 448 GiB\n        Off-site copy: pbs\n        Encrypted by the nodes: "
-    "yes\n        Separate keys or datastores: 4, taking up 5 TiB more",
-    "backup-times": "\n        Duration of a nightly backup: 3 h 10 min\n        Restore of the largest VM: 42 "
-    "min\n        Restore of all VMs: 48 h\n        Verification of all backups: 10 h",
-    "offsite": "\n        Started by: the target server (pull)\n        Namespaces, one for each site: 5\n        "
-    "Data per day over the busiest line: 700 GiB\n        Bandwidth needed: 170 Mbit/s for 9 hours a "
-    "day\n        Bandwidth where all lines meet: 340 Mbit/s\n        Stated bandwidth: 500 "
-    "Mbit/s\n        Duration of the daily copy: 2 h 10 min\n        First copy: 26 TiB\n        First "
-    "copy over the stated line: 30 h\n        Time on that line alone to fetch the largest VM: 95 min",
-    "variants": "\n        Topology: Hyper-converged Ceph\n        Nodes: 4\n        Cores, memory, usable storage: "
-    "128, 2 TiB, 30 TiB\n        Price over all years, net: 900.00 EUR (−100.00 EUR)\n        Given up: "
-    "one node less\n        Topology: Hyper-converged Ceph\n        Nodes: 4\n        Cores, memory, "
-    "usable storage: 128, 2 TiB, 30 TiB\n        Price over all years, net: 1,250.00 EUR\n        Lasts "
-    "until: 22 November 2032\n        Gained: two years more",
-    "media": "\n        Tape device: Tape library\n        Tape sets: 6 sets of 4 × LTO-9\n        Time to write a "
-    "tape set: 11 h\n        Cartridges changed by hand during a job: no\n        Removable sets: 8 sets "
-    "of 2 × Disk cartridge\n        Backup capacity of one removable set: 7 TiB\n        In the object "
-    "store, at the provider’s price: 12 TiB\n        Cache of the object store here: 2 TiB",
+    "recovery": """
+        Cluster votes: 5, of which 3 are required
+        Node failures without losing quorum: 2
+        QDevice outside the cluster: yes
+        Tie-breaker: no
+        Data loss on node failure: 0 min
+        Back in service after: 3 min
+        Survives the loss of a site: no
+        Power, typical and maximum: 2,100 W, 3,400 W
+        Heat output: 3,400 W (7,170 BTU/h)
+        Rack space: 14 rack units""",
+    "backup": """
+        Backup servers: 3
+        Backups kept per VM: 34
+        Age of the oldest backup: 366 days
+        Space used, low change rate: 18 TiB
+        Space used, typical: 27 TiB
+        Space used, high change rate: 42 TiB
+        Usable backup capacity: 60 TiB
+        Layout: draid2
+        Cores required per server: 10
+        Memory required per server: 64 GiB
+        Minimum metadata mirror for the hard disks: 448 GiB
+        Off-site copy: pbs
+        Encrypted by the nodes: yes
+        Separate keys or datastores: 4, using an extra 5 TiB""",
+    "backup-times": """
+        Nightly backup duration: 3 h 10 min
+        Restore of the largest VM: 42 min
+        Restore of all VMs: 48 h
+        Verification of all backups: 10 h""",
+    "offsite": """
+        Initiated by: the target server (pull)
+        Namespaces, one per site: 5
+        Daily data over the busiest link: 700 GiB
+        Required bandwidth: 170 Mbit/s for 9 hours a day
+        Bandwidth where all links converge: 340 Mbit/s
+        Specified bandwidth: 500 Mbit/s
+        Daily copy duration: 2 h 10 min
+        Initial copy: 26 TiB
+        Initial copy over the specified link: 30 h
+        Transfer time for the largest VM over that link: 95 min""",
+    "variants": """
+        Topology: Hyper-converged Ceph
+        Nodes: 4
+        Cores, memory, usable storage: 128, 2 TiB, 30 TiB
+        Full-term price, net: 900.00 EUR (−100.00 EUR)
+        Trade-off: one node less
+        Topology: Hyper-converged Ceph
+        Nodes: 4
+        Cores, memory, usable storage: 128, 2 TiB, 30 TiB
+        Full-term price, net: 1,250.00 EUR
+        Sufficient until: 22 November 2032
+        Benefit: two years more""",
+    "media": """
+        Tape device: Tape library
+        Tape sets: 6 sets of 4 × LTO-9
+        Time to write a tape set: 11 h
+        Manual cartridge changes during a job: no
+        Removable disk sets: 8 sets of 2 × Disk cartridge
+        Backup capacity per removable disk set: 7 TiB
+        In the object store, at the provider’s rates: 12 TiB
+        Local object store cache: 2 TiB""",
 }
 COPIES = [
     ("Copies of the data, including the original", 3, 4, "yes", "–"),
@@ -204,14 +252,14 @@ def test_each_table_has_its_rows(anchor: str) -> None:
 def test_key_figures_stand_above_all() -> None:
     figures = [one for block in blocks()["glance"] if isinstance(block, KeyFigures) for one in block.figures]
     assert [plain(f"{one.label}: {one.value} ({one.note})") for one in figures] == [
-        "Nodes: 4 (on one site)",
-        "Cores after a failure: 96 (84 are needed then)",
-        "Memory after a failure: 1.45 TiB (1.07 TiB are needed then)",
-        "Usable storage: 32.7 TiB (25.4 TiB are needed at the end of the planning period)",
+        "Nodes: 4 (at one site)",
+        "Cores after a failure: 96 (84 are then required)",
+        "Memory after a failure: 1.45 TiB (1.07 TiB then required)",
+        "Usable storage: 32.7 TiB (25.4 TiB required at the end of the planning period)",
         "Data loss on node failure: 0 min ()",
         "Back in service after: 3 min ()",
-        "Typical power: 2,100 W (14 rack units)",
-        "Total over 3 years, net: 155,837.04 EUR (5,837.04 EUR above the budget of 150,000.00 EUR)",
+        "Typical power draw: 2,100 W (14 rack units)",
+        "Total over 3 years, net: 155,837.04 EUR (5,837.04 EUR over the budget of 150,000.00 EUR)",
     ]
 
 

@@ -117,7 +117,7 @@ def test_a_machine_by_itself_has_no_votes_and_no_failure_that_is_planned_for() -
     figures = [one for block in document.blocks if isinstance(block, KeyFigures) for one in block.figures]
     assert not any("vote" in label.lower() or "QDevice" in label for label in labels)
     assert not any("after a failure" in one.label or one.note.startswith("0 ") for one in figures)
-    growth = next(text for text in said(document) if text.startswith("Lines over the years"))
+    growth = next(text for text in said(document) if text.startswith("Line chart by year"))
     assert "0 % today" not in growth
     assert not any("planned failure" in text for text in said(document))
 
@@ -139,9 +139,9 @@ def test_an_offer_above_the_budget_says_so_beside_its_price() -> None:
     budget = replace(offer.assessment, budget_net=offer.total_net)
     over = replace(offer, assessment=budget, total_net=offer.total_net + 1, as_sized=False)
     texts = said(offer_document(over, ENGLISH))
-    assert any("1.00\u00a0EUR above the budget of" in text for text in texts)
+    assert any("1.00\u00a0EUR over the budget of" in text for text in texts)
     assert any(
-        text.startswith("Topologies are compared by the net price of machines and subscriptions") for text in texts
+        text.startswith("Topologies are compared on the net price of machines and subscriptions") for text in texts
     )
 
 
@@ -161,7 +161,7 @@ def test_changes_lead_from_the_total_before_to_the_total_now() -> None:
 def test_a_reason_is_not_written_twice_below_itself() -> None:
     rows = rows_under(example("vmware-replacement"), "bill")
     reasons = [row.note for row in rows if row.note]
-    assert any(one.startswith("Backup server with room") for one in reasons)
+    assert any(re.fullmatch("Backup server with .+ of backup capacity", one) for one in reasons)
     assert [a for a, b in itertools.pairwise(reasons) if a == b] == []
 
 
@@ -177,12 +177,12 @@ def test_what_a_catalogue_says_to_vendors_no_customer_reads(code: str) -> None:
 
 def test_an_offer_says_what_it_does_not_contain_and_what_the_customer_provides() -> None:
     texts = said(example("vmware-replacement"))
-    assert any("Installation, and moving" in text for text in texts)
+    assert any("Installation and migration" in text for text in texts)
     project, assessment = assessed(PATHS["vmware-replacement"])
     own = [OwnPosition(id="work", text="Installation", quantity=Decimal(1), unit_net=Decimal("900.00"))]
     project = project.model_copy(update={"offer": project.offer.model_copy(update={"positions": tuple(own)})})
     with_work = said(offer_document(make_offer(project, assessment, on=DAY), ENGLISH))
-    assert not any("Installation, and moving" in text for text in with_work)
+    assert not any("Installation and migration" in text for text in with_work)
     assert "Installation" in with_work
     ports = next(text for text in with_work if re.fullmatch(r"(\d+ × \d+\u00a0Gbit/s(, )?)+", text))
     lan = sum(end.device == "lan" for run in assessment.best.design.cabling for end in (run.start, run.end))  # type: ignore[union-attr]
@@ -232,7 +232,7 @@ def test_of_a_fleet_only_sites_that_plan_for_a_failure_count_after_it() -> None:
     assert design.compute.cores_after_failure == sum(one.cores_after_failure for one in plans)
     assert design.compute.memory_after_failure_bytes == sum(one.memory_after_failure_bytes for one in plans)
     assert any(
-        f"the sites with a reserve for one: {len(plans)} of {len(sites)}." in text for text in said(example("fleet"))
+        f"only sites with a failover reserve: {len(plans)} of {len(sites)}." in text for text in said(example("fleet"))
     )
 
 
@@ -243,7 +243,7 @@ def test_what_is_the_same_at_several_sites_is_said_once() -> None:
         sum("Branch 1, Branch 2 and 4 more" in text for text in headings) == 4
     )  # network, recovery, calculations, cabling
     assert any(text.endswith("For all sites") for text in headings)
-    listed = [text for text in said(document) if text.startswith("The same at each of these sites")]
+    listed = [text for text in said(document) if text.startswith("Identical at each of these sites")]
     assert len(listed) == 4
     assert all("Branch 6" in text for text in listed)
     anchors = {block.anchor for block in document.blocks if isinstance(block, Derivation)}
@@ -255,9 +255,9 @@ def test_a_topology_by_request_is_not_called_the_cheapest() -> None:
     project, assessment = assessed(PATHS["vmware-replacement"])
     other = next(one.id for one in assessment.topologies if one.design and one.id is not assessment.recommended)
     texts = said(offer_document(make_offer(project, assessment, topology=other, on=DAY), ENGLISH))
-    first = next(text for text in texts if text.startswith("Chosen by request; recommended is: "))
+    first = next(text for text in texts if text.startswith("Chosen on request; our recommendation is: "))
     assert "more than the cheapest design" in first
-    assert texts.count("The cheapest of 2 topologies that meet every requirement and the budget.") == 0
+    assert texts.count("The cheapest of 2 topologies that meet every requirement within budget.") == 0
 
 
 def test_assumptions_are_written_in_the_language_of_the_reader() -> None:
@@ -337,7 +337,7 @@ def test_figures_of_a_single_node_speak_of_no_planned_failure() -> None:
     for name, planned in (("branch-shop", False), ("vmware-replacement", True)):
         titles = [block.title for block in example(name).blocks if isinstance(block, Derivation)]
         assert any("after the planned failure" in title for title in titles) == planned
-        assert any("no failure is planned for" in title for title in titles) != planned
+        assert any("no failover reserve" in title for title in titles) != planned
         offer = make_offer(*assessed(PATHS[name]), on=DAY)
         written = [str(value) for sheet in cells(workbook(offer, ENGLISH)).values() for value in sheet.values()]
         assert any("after the planned failure" in value.lower() for value in written) == planned

@@ -33,11 +33,11 @@ def words(edition: Edition, **answers: object) -> tuple[str, str]:
 @pytest.mark.parametrize("edition", ["offer", "annex", "complete"])
 def test_sizing_by_use_is_never_silent(edition: Edition) -> None:
     said, cells = words(edition, size_by="measured", reserve_percent=40)
-    assert "20 % of 80 vCPUs, 120 GiB of 320 GiB of memory; measured for 30 days" in said
-    assert "for this use with a reserve of 40 %" in said
+    assert "20 % of 80 vCPUs, 120 GiB of 320 GiB memory; measured over 30 days" in said
+    assert "for this usage plus 40 % headroom" in said
     assert "20 %, 6 GiB" in cells
 
 
 def test_what_was_measured_stands_beside_what_counts() -> None:
     said, _ = words("offer")
-    assert "sized by what they were given" in said
+    assert "sized by their allocated resources" in said

@@ -102,7 +102,7 @@ def test_forty_groups_are_listed_and_the_rest_is_summed_up() -> None:
     text = pdf_text(pdf(sample.offer(groups=43), ENGLISH))
     assert "Application servers 40" in text
     assert "Application servers 41" not in text
-    assert "and 3 more groups, together" in text
+    assert "and 3 more groups, combined" in text
 
 
 def test_the_customer_sees_nothing_internal() -> None:

@@ -93,9 +93,9 @@ def check_offer(edited: Edited, expected: Offer) -> None:
     letter = "BCDEFGHIJ"
     for row in costs.rows:
         for year, amount in enumerate(row.amounts):
-            assert edited.label("Multi-year costs", str(row.text), letter[year]) == amount, (row.key, year)
+            assert edited.label("Cost over the years", str(row.text), letter[year]) == amount, (row.key, year)
     if costs.today:
-        assert edited.label("Multi-year costs", "Total, status quo", letter[costs.years]) == costs.today_total
+        assert edited.label("Cost over the years", "Total, status quo", letter[costs.years]) == costs.today_total
 
 
 def test_a_quantity_changes_bill_summary_options_and_costs(tmp_path: Path) -> None:
@@ -273,7 +273,7 @@ def test_no_sum_stands_as_a_constant() -> None:
     book = openpyxl.load_workbook(io.BytesIO(workbook(made(rich()[0]), ENGLISH)))
     fixed = {
         (sheet, cell.coordinate)
-        for sheet in ("Summary", "Capacity", "Backup", "Multi-year costs")
+        for sheet in ("Summary", "Capacity", "Backup", "Cost over the years")
         for row in book[sheet].iter_rows()
         for cell in row
         if isinstance(cell.value, int | float) and cell.protection.locked

@@ -118,7 +118,7 @@ def test_each_column_of_the_bill_holds_what_it_is_named_after() -> None:
             "2U server, 24 × NVMe, 1 socket",
             "srv-2u",
             10,
-            "piece",
+            "each",
             120,
             25,
             90,
@@ -134,7 +134,7 @@ def test_each_column_of_the_bill_holds_what_it_is_named_after() -> None:
             "25 Gbit/s switch, 48 + 8 ports\u00a0†",
             "sw-25g-48",
             2,
-            "piece",
+            "each",
             7980,
             None,
             7980,
@@ -145,7 +145,7 @@ def test_each_column_of_the_bill_holds_what_it_is_named_after() -> None:
             "†",
         ],
         ["06.0010", "Option", "Work", None, 2, "day", 900, None, 900, None, None, None, None, None],
-        ["08.0010", None, "Care", None, 1, "piece/year", 50, None, 50, None, 50, 7, None, None],
+        ["08.0010", None, "Care", None, 1, "each/year", 50, None, 50, None, 50, 7, None, None],
     ]
 
 
