@@ -41,16 +41,16 @@ def test_everything_follows_the_prefix_but_what_was_changed():
 @pytest.mark.parametrize(
     ("key", "value", "said"),
     [
-        ("node-1.production", "10.10.0.12", "collides with Node 2"),
-        ("node-1.production", "10.10.0.255", "no host address"),
-        ("node-2.name", "pve-pbs1", "collides with Backup server 1"),
-        ("corosync.subnet", "10.10.0.128/25", "collides with Production"),
-        ("bmc.vlan", "100", "collides with Production"),
+        ("node-1.production", "10.10.0.12", "conflicts with Node 2"),
+        ("node-1.production", "10.10.0.255", "not a valid host address"),
+        ("node-2.name", "pve-pbs1", "conflicts with Backup server 1"),
+        ("corosync.subnet", "10.10.0.128/25", "conflicts with Production"),
+        ("bmc.vlan", "100", "conflicts with Production"),
         ("prefix", "10.0.0.0/28", "too few"),
-        ("prefix", "10.0.0.1/16", "cannot be used"),
+        ("prefix", "10.0.0.1/16", "is not valid"),
         ("cluster.name", "AUX", "Windows"),
         ("node-2.name", "com1", "Windows"),
-        ("dns", "300.1.1.1", "cannot be used"),
+        ("dns", "300.1.1.1", "is not valid"),
     ],
 )
 def test_what_does_not_fit_is_said_at_its_entry_and_nothing_is_written(key, value, said, tmp_path):
@@ -97,7 +97,7 @@ def test_the_command_keeps_changes_and_what_was_filled_in(tmp_path, capsys):
     assert main([*command, "--out", str(out), "--set", "cluster.name=new", "--set", "node-1.name=old-01"]) == 0
     assert [one.read_text() for one in out.glob("machines/old-01/*.bak")] == ["filled in"]
     said = capsys.readouterr().err
-    assert ("it is kept" in said, "old is left from an earlier plan" in said) == (True, True)
+    assert ("it has been kept" in said, "old is left over from an earlier plan" in said) == (True, True)
     before = path.read_bytes()
     for wrong in ("node-1.production=10.10.0.1", "nothing=1"):
         assert main([*command, "--set", wrong]) == 2
@@ -108,4 +108,4 @@ def test_the_command_keeps_changes_and_what_was_filled_in(tmp_path, capsys):
 
 def test_an_extension_is_refused(tmp_path, capsys):
     assert main(["handover", str(EXAMPLES / "server-check.json"), "--out", str(tmp_path), "--language", "en"]) == 2
-    assert "no hand-over files for an extension" in capsys.readouterr().err
+    assert "Handover files are not available for an extension" in capsys.readouterr().err
