@@ -114,13 +114,13 @@ def test_that_disks_shared_by_several_guests_count_once(expected: dict[str, Any]
 def test_that_the_doubts_about_each_file_are_said(expected: dict[str, Any]) -> None:
     doubts = {
         "rvtools/lrivallain_comprehensive_test_data.xlsx": (
-            "claim more than 100 TiB, which; rows 12, 13, 40",
+            "reporting more than 100 TiB, which; rows 12, 13, 40",
             "physical mode",
             "suspended VMs: 2",
         ),
-        "rvtools/crazy54_example_csv": ("state no storage (empty or zero): 4",),
+        "rvtools/crazy54_example_csv": ("reporting no storage (empty or zero): 4",),
         "rvtools/crazy54_generated_csv": ("templates (3)", "maintenance mode", "virtual mode"),
-        "rvtools/mjvincent_rvtools-small-complete.xlsx": ("file systems in vPartition hold (320 GiB)",),
+        "rvtools/mjvincent_rvtools-small-complete.xlsx": ("file system usage in vPartition (320 GiB)",),
         "rvtools/neil1taylor_test-rvtools.xlsx": ("means MiB",),
     }
     for name, sentences in doubts.items():
@@ -131,7 +131,7 @@ def test_that_the_doubts_about_each_file_are_said(expected: dict[str, Any]) -> N
 
 
 def test_that_an_estate_without_storage_figures_is_not_sized_on_zero(expected: dict[str, Any]) -> None:
-    with pytest.raises(FileFault, match="no VM states its storage: ask for the figure and enter it"):
+    with pytest.raises(FileFault, match="no VM has a value for storage: ask for the figure and enter it"):
         draft_project(read("rvtools/crazy54_example_csv"))
 
 

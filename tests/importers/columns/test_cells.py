@@ -103,7 +103,7 @@ def test_that_the_first_of_two_equal_headings_is_read_and_that_it_is_said() -> N
     rows = [["VM", "Memory", "Memory"], ["a", 1.0, 2.0]]
     sheet = FieldSheet(build_table("vInfo", enumerate(rows, 1)), {"memory": ("memory",)}, "vinfo")
     assert [sheet.number(row, "memory") for row in sheet] == [1]
-    assert "occurs twice" in str(sheet.notes[0])
+    assert "appears twice" in str(sheet.notes[0])
 
 
 def test_that_a_row_may_end_before_a_column() -> None:
@@ -151,4 +151,4 @@ def test_that_quoted_line_breaks_stay_in_their_cell() -> None:
 
 def test_that_an_unclosed_quote_is_said() -> None:
     _, note = parse_csv(b'VM,CPUs\na,1\n"b,2\nc,3\n')
-    assert "do not match" in str(note)
+    assert "unmatched quotation marks" in str(note)

@@ -39,11 +39,11 @@ def test_that_a_missing_an_empty_and_an_unknown_file_are_told_apart(tmp_path: Pa
     assert reason(tmp_path / "gone.xlsx") == "gone.xlsx: does not exist: check the name and the folder"
     assert reason(empty) == "empty.xlsx: is empty"
     assert "has an unknown format: found Dear customer" in reason(text)
-    assert "RVTools (xlsx, csv)" in reason(text).partition("expected are ")[2]
+    assert "RVTools (xlsx, csv)" in reason(text).partition("; expected ")[2]
 
 
 def test_that_a_folder_without_csv_says_so(tmp_path: Path) -> None:
-    assert "the folder holds no CSV files and no workbooks" in reason(tmp_path)
+    assert "the folder contains no CSV files or workbooks" in reason(tmp_path)
 
 
 def test_that_binary_content_is_no_table(tmp_path: Path) -> None:
@@ -79,7 +79,7 @@ def test_that_locked_and_old_workbooks_are_named_for_what_they_are(tmp_path: Pat
     locked, old = tmp_path / "locked.xlsx", tmp_path / "old.xlsx"
     locked.write_bytes(signature + bytes(500) + "EncryptedPackage".encode("utf-16-le") + bytes(500))
     old.write_bytes(signature + bytes(500) + "Workbook".encode("utf-16-le") + bytes(500))
-    assert "protected by a password" in reason(locked)
+    assert "password-protected" in reason(locked)
     assert ".xls" in reason(old)
 
 
@@ -89,7 +89,7 @@ def test_that_an_old_workbook_is_measured_before_it_is_read(tmp_path: Path) -> N
     path = books.old_workbook(tmp_path / "old.xls", cells)
     assert [(one.name, one.vcpus) for one in read.import_files([path]).guests] == [("web", 2)]
     books.old_workbook(path, {(0, 0): 1.0, (65535, 255): 1.0}, sheets=2)
-    assert "spreads its values over 33554432 cells" in reason(path).replace(",", "")
+    assert "spans 33554432 cells" in reason(path).replace(",", "")
     whole = path.read_bytes()
     for length in range(8, len(whole), 509):
         path.write_bytes(whole[:length])
@@ -109,7 +109,7 @@ def test_that_an_encrypted_entry_is_refused(tmp_path: Path) -> None:
     content[content.index(b"PK\x01\x02") + 8] |= 1
     path = tmp_path / "locked.xlsx"
     path.write_bytes(content)
-    assert "protected by a password" in reason(path)
+    assert "password-protected" in reason(path)
 
 
 def test_that_a_sparse_workbook_is_refused_before_it_is_opened(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -150,7 +150,8 @@ def test_that_the_child_dies_alone_when_the_scan_is_fooled(tmp_path: Path, monke
     blind = tmp_path / "blind.py"
     blind.write_text(
         "import sys\nfrom wizard.importers.files import worker, prescan\n"
-        "prescan.check = lambda book: {}\nraise SystemExit(worker.main(sys.argv[1:]))\n"
+        "assert callable(prescan.validate_xlsx)\nprescan.validate_xlsx = lambda book: {}\n"
+        "raise SystemExit(worker.main(sys.argv[1:]))\n"
     )
     command = tables.child_command()
     monkeypatch.setattr(tables, "child_command", lambda: [command[0], str(blind)])
@@ -213,12 +214,12 @@ def test_that_a_child_that_works_too_long_is_ended(tmp_path: Path, monkeypatch: 
     path = books.workbook(tmp_path / "book.xlsx", GOOD)
     endless = tmp_path / "endless.py"
     endless.write_text(
-        "from wizard.importers.files import worker, limits\nlimits.CHILD_SECONDS = 1\nworker._limit_work()\n"
+        "from wizard.importers.files import worker, limits\nlimits.CHILD_SECONDS = 1\nworker._set_resource_limits()\n"
         "while True:\n    pass\n"
     )
     command = tables.child_command()
     monkeypatch.setattr(tables, "child_command", lambda: [command[0], str(endless)])
-    assert "more than 120 seconds of work" in reason(path)
+    assert "more than 120 seconds of processing time" in reason(path)
 
 
 def test_that_a_zip_bomb_is_refused_unread(tmp_path: Path) -> None:
@@ -226,7 +227,7 @@ def test_that_a_zip_bomb_is_refused_unread(tmp_path: Path) -> None:
     # It says that it is as large as a real one, which would take seconds to pack.
     said = (limits.EXPANDED_BYTES + 1).to_bytes(4, "little")
     path.write_bytes(path.read_bytes().replace((5_000_001).to_bytes(4, "little"), said))
-    assert "is too large when unpacked" in reason(path)
+    assert "is too large when uncompressed" in reason(path)
 
 
 def test_that_an_entry_that_lies_about_its_size_is_damage(tmp_path: Path) -> None:
@@ -243,7 +244,7 @@ def test_that_thousands_of_parts_are_refused(tmp_path: Path) -> None:
     with zipfile.ZipFile(path, "w") as archive:
         for number in range(limits.ZIP_ENTRIES + 1):
             archive.writestr(f"{number}.xml", b"")
-    assert "more than any inventory has" in reason(path)
+    assert "too many for an inventory" in reason(path)
 
 
 def test_that_entities_are_refused(tmp_path: Path) -> None:
@@ -271,7 +272,7 @@ def test_that_more_cells_than_any_export_has_are_refused(tmp_path: Path, monkeyp
     path.write_text("VM,CPUs\n" * 51)
     assert "more than 100 cells" in reason(path)
     monkeypatch.setattr(limits, "CSV_BYTES", 100)
-    assert "is too large: at most 100 B" in reason(path)
+    assert "is too large: the limit is 100 B" in reason(path)
     monkeypatch.setattr(limits, "RESULT_CELLS", 1)
     with pytest.raises(prescan.RefusedError, match="too much"):
         worker._read_with_calamine(

@@ -41,6 +41,6 @@ def test_a_part_is_never_taken_for_the_whole(text, said, tmp_path):
 def test_an_unknown_type_is_named(tmp_path):
     found = read(tmp_path, json.dumps([VM, {"type": "sdn"}, {"type": "box"}, {**VM, "vmid": 7, "type": "jail"}]))
     assert [one.text for one in found.audit if "type" in one.text] == [
-        "left out, because the type “box” is unknown; rows 3",
+        "skipped because the type “box” is unknown; rows 3",
         "counted as VMs, although the type “jail” is unknown; rows 4",
     ]

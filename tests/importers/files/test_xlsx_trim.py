@@ -18,7 +18,7 @@ from wizard.checkpoint import checkpoint_callback
 from wizard.importers.files import tables
 from wizard.importers.files.xlsx_fast import FALLBACK_ERRORS, FastXlsxReader
 from wizard.importers.files.xlsx_trim import trim_workbook
-from wizard.importers.inventory import read as inventories
+from wizard.importers.inventory.read import import_files
 
 CELLS = (
     '<c r="{place}"><v>7</v></c>',
@@ -145,8 +145,7 @@ def test_that_an_export_reads_alike_whatever_stands_between_its_columns(tmp_path
     plain = [books.HEAD, *guests]
     wide = [[cell for at, one in enumerate(row) for cell in (one, *([f"x{at}"] * 9))] for row in plain]
     found = [
-        inventories.import_files([books.workbook(tmp_path / f"{len(rows[0])}.xlsx", {"vInfo": rows})])
-        for rows in (plain, wide)
+        import_files([books.workbook(tmp_path / f"{len(rows[0])}.xlsx", {"vInfo": rows})]) for rows in (plain, wide)
     ]
     assert found[0].totals == found[1].totals
     assert [(guest.name, guest.vcpus, guest.memory_bytes) for guest in found[1].guests[:2]] == [

@@ -19,30 +19,31 @@ from wizard.importers.inventory import preview
 from wizard.model.faults import FileFault
 
 MODULE = """
-from wizard.importers.formats import Format, Match
-from wizard.importers.inventory.merging import FoundGuest, Part
+from wizard.importers.formats import FormatMatch, InventoryFormat
+from wizard.importers.inventory.merging import ImportedGuest, InventoryPart
 from wizard.model.inventory import Guest, SourceFile
 from wizard.model.text import Text
 
 
 def match(source):
     if "barn/1" in source.text:
-        return Match.YES
-    return Match.PERHAPS if any("Animal" in table.header for table in source.tables.values()) else Match.NO
+        return FormatMatch.YES
+    headed = any("Animal" in table.header for table in source.tables.values())
+    return FormatMatch.PERHAPS if headed else FormatMatch.NO
 
 
 def read(source):
     names = [str(row[0]) for table in source.tables.values() for _, row in table.rows] or source.text.split()[1:]
     guests = tuple(
-        FoundGuest(Guest(name=name, key=name, power="on", vcpus=2, memory_bytes=2**30, provisioned_bytes=2**34,
-                         used_bytes=None, disk_bytes=None, os=None, cluster=None, host=None), row)
+        ImportedGuest(Guest(name=name, key=name, power="on", vcpus=2, memory_bytes=2**30, provisioned_bytes=2**34,
+                            used_bytes=None, disk_bytes=None, os=None, cluster=None, host=None), row)
         for row, name in enumerate(names, 2)
     )
-    return Part(SourceFile(name=source.name, format="Barn", version=None), source.digest, None, len(names), 0, guests,
-                None, ())
+    file = SourceFile(name=source.name, format="Barn", version=None)
+    return InventoryPart(file, source.digest, None, len(names), 0, guests, None, ())
 
 
-FORMAT = Format(Text("Barn"), ("barn", "xlsx"), match, read, lacks=Text("Barn weighs nobody"))
+FORMAT = InventoryFormat(Text("Barn"), ("barn", "xlsx"), match, read, missing_data=Text("Barn weighs nobody"))
 """
 
 
@@ -89,7 +90,7 @@ def test_it_is_named_where_files_are_chosen_and_refused(barn: Path) -> None:
     letter = barn / "letter.txt"
     letter.write_text("Dear customer,\nthank you\n", encoding="utf-8")
     assert "Barn (barn, xlsx), " in str(preview_drop([letter], at_start=True).text)
-    with pytest.raises(FileFault, match=r"expected are .*Barn \(barn, xlsx\), .*RVTools \(xlsx, csv\)"):
+    with pytest.raises(FileFault, match=r"; expected .*Barn \(barn, xlsx\), .*RVTools \(xlsx, csv\)"):
         read_inventory([letter])
 
 

@@ -9,21 +9,21 @@ import pytest
 
 from tests.importers import books
 from wizard.importers.files import limits
-from wizard.importers.inventory import read as inventories
+from wizard.importers.inventory.read import import_files
 from wizard.model.faults import FileFault
 from wizard.model.inventory import Inventory
 from wizard.model.units import GIB, MIB, TIB
 
 
 def read(folder: Path, sheets: Mapping[str, books.Rows], name: str = "book.xlsx") -> Inventory:
-    return inventories.import_files([books.workbook(folder / name, sheets)])
+    return import_files([books.workbook(folder / name, sheets)])
 
 
 def tabs(folder: Path, sheets: Mapping[str, books.Rows]) -> Inventory:
     """Read the same sheets as CSV files, which is quicker than a workbook."""
     for name, rows in sheets.items():
         books.tab(folder, name, rows)
-    return inventories.import_files([folder])
+    return import_files([folder])
 
 
 def says(inventory: Inventory, piece: str) -> bool:
@@ -69,11 +69,11 @@ def test_that_a_german_desktop_is_understood(tmp_path: Path) -> None:
         ["muster", "poweredOff", "WAHR", "2", "8.192", "51.200,5", "20.480"],
     ]
     (tmp_path / "vinfo.csv").write_bytes(books.csv_text(rows, ";").encode("cp1252"))
-    inventory = inventories.import_files([tmp_path / "vinfo.csv"])
+    inventory = import_files([tmp_path / "vinfo.csv"])
     assert inventory.excluded.template == 1
     assert inventory.totals.memory_bytes == 4 * GIB
     assert inventory.totals.provisioned_bytes == 51200 * MIB + MIB // 2
-    assert says(inventory, "“,” is read as the decimal mark")
+    assert says(inventory, "“,” is read as the decimal separator")
 
 
 def test_that_unknown_is_not_zero(tmp_path: Path) -> None:
@@ -89,7 +89,7 @@ def test_that_rows_are_named_by_their_number_in_the_file(tmp_path: Path) -> None
     blank: list[str] = []
     rows = [blank, blank, books.HEAD, blank, books.guest("a", "many"), blank, books.guest("b"), books.guest("c", "few")]
     for inventory in (read(tmp_path, {"vInfo": rows}), tabs(tmp_path, {"vInfo": rows})):
-        assert says(inventory, "“CPUs”: not a number, taken as unknown; rows 5, 8")
+        assert says(inventory, "“CPUs”: not a number, treated as unknown; rows 5, 8")
 
 
 def test_that_impossible_figures_are_unknown_and_said(tmp_path: Path) -> None:
@@ -98,7 +98,7 @@ def test_that_impossible_figures_are_unknown_and_said(tmp_path: Path) -> None:
     assert [guest.vcpus for guest in inventory.guests] == [None, None, None, 2]
     assert inventory.guests[3].memory_bytes is None
     assert inventory.guests[3].provisioned_bytes is None
-    assert says(inventory, "“CPUs”: impossible value (zero, negative or far too large), taken as unknown; rows 2, 3, 4")
+    assert says(inventory, "“CPUs”: invalid value (zero, negative or far too large), treated as unknown; rows 2, 3, 4")
 
 
 def test_that_powerstates_differ_in_case_only(tmp_path: Path) -> None:
@@ -128,7 +128,7 @@ def test_that_each_reason_to_leave_a_row_out_is_counted(tmp_path: Path) -> None:
     left = inventory.excluded
     assert (left.template, left.placeholder, left.vcls, left.ft_secondary, left.unnamed) == (1, 1, 3, 1, 1)
     assert (inventory.totals.rows, inventory.totals.guests) == (8, 1)
-    assert says(inventory, "vCLS VMs (3); VMware’s cluster services are not migrated; rows 4, 5, 6")
+    assert says(inventory, "vCLS VMs (3); VMware cluster services are not migrated; rows 4, 5, 6")
 
 
 def test_that_a_repeated_row_counts_once_and_a_shared_uuid_identifies_nothing(tmp_path: Path) -> None:
@@ -136,8 +136,8 @@ def test_that_a_repeated_row_counts_once_and_a_shared_uuid_identifies_nothing(tm
     rows = [[*books.guest("a"), "u1"], [*books.guest("a"), "u1"], [*books.guest("b"), "u2"], [*books.guest("c"), "u2"]]
     inventory = tabs(tmp_path, {"vInfo": [head, *rows]})
     assert [guest.name for guest in inventory.guests] == ["a", "b", "c"]
-    assert says(inventory, "repeat an earlier one (1); rows 3")
-    assert says(inventory, "share a UUID")
+    assert says(inventory, "duplicate rows (1); rows 3")
+    assert says(inventory, "with a duplicate UUID")
 
 
 # --- the other sheets ------------------------------------------------------------------------------------------------
@@ -175,7 +175,7 @@ def test_that_disks_are_joined_by_uuid_then_by_name_and_place(tmp_path: Path) ->
     ]
     inventory = tabs(tmp_path, {"vInfo": vinfo, "vDisk": vdisk})
     assert [guest.disk_bytes for guest in inventory.guests] == [GIB, 2 * GIB, 4 * GIB]
-    assert says(inventory, "match no VM of vInfo, or several, not counted: 2; rows 5, 6")
+    assert says(inventory, "matching no VM or several VMs in vInfo, not counted: 2; rows 5, 6")
 
 
 def test_that_a_shared_disk_counts_once_and_equal_local_paths_count_both(tmp_path: Path) -> None:
@@ -216,7 +216,7 @@ def test_that_zero_of_everything_is_unknown_and_a_guest_without_disks_has_none(t
     ]
     inventory = tabs(tmp_path, {"vInfo": vinfo})
     assert [guest.disk_bytes for guest in inventory.guests] == [None, 0]
-    assert says(inventory, "VMs that state no storage (empty or zero): 1; it is taken as unknown, not as zero; rows 2")
+    assert says(inventory, "VMs reporting no storage (empty or zero): 1; treated as unknown, not as zero; rows 2")
 
 
 def test_that_bind_mounts_count_once(tmp_path: Path) -> None:
@@ -231,7 +231,7 @@ def test_that_bind_mounts_count_once(tmp_path: Path) -> None:
     assert inventory.guests[0].used_bytes == 2560 * MIB
     assert inventory.guests[0].disk_bytes == 11 * GIB
     assert inventory.totals.used_bytes is None, "what vInfo does not say is unknown in the totals"
-    assert says(inventory, "file system a second time, not counted: 1; rows 3")
+    assert says(inventory, "duplicate file system rows, not counted: 1; rows 3")
 
 
 def test_that_snapshots_vsan_and_linked_clones_are_said(tmp_path: Path) -> None:
@@ -241,7 +241,7 @@ def test_that_snapshots_vsan_and_linked_clones_are_said(tmp_path: Path) -> None:
         "vDatastore": [["Name", "In Use MiB", "Type"], ["one", 1024, "vsan"]],
     }
     inventory = tabs(tmp_path, sheets)
-    assert says(inventory, "snapshots hold 10 GiB")
+    assert says(inventory, "snapshots occupy 10 GiB")
     assert says(inventory, "vSAN datastores")
     assert says(inventory, "linked clones")
 
@@ -259,9 +259,9 @@ def test_that_hosts_are_counted_and_unknown_figures_stay_unknown(tmp_path: Path)
     assert inventory.hosts.count == 3
     assert (inventory.hosts.sockets, inventory.hosts.cores) == (5, 96)
     assert inventory.hosts.memory_bytes == 262109 * MIB + 2**38
-    assert says(inventory, "VMs on hosts that vHost does not list, counted: 1; rows 3")
-    assert says(inventory, "other cores than their sockets have together: 1")
-    assert says(inventory, "hosts that do not state their memory: 1 of 3")
+    assert says(inventory, "VMs on hosts not listed in vHost, counted: 1; rows 3")
+    assert says(inventory, "core count does not match the total for their sockets: 1")
+    assert says(inventory, "hosts that do not report their memory: 1 of 3")
 
 
 def test_that_a_cluster_is_read_from_the_resource_pool(tmp_path: Path) -> None:
@@ -284,7 +284,7 @@ def test_that_the_newer_of_two_exports_says_what_a_guest_is_like(tmp_path: Path)
     new = export(tmp_path / "new.xlsx", "2026-02-01T10:00:00", ("a", "u1", "v1", 8), ("c", "u3", "v1", 2))
     old = export(tmp_path / "old.xlsx", "2025-02-01T10:00:00", ("a", "u1", "v1", 4), ("b", "u2", "v1", 2))
     for order in ([new, old], [old, new]):
-        inventory = inventories.import_files(order)
+        inventory = import_files(order)
         assert {guest.name: guest.vcpus for guest in inventory.guests} == {"a": 8, "b": 2, "c": 2}
         assert inventory.totals.rows == 4
         assert inventory.files[0].version == "4.7.1"
@@ -293,21 +293,21 @@ def test_that_the_newer_of_two_exports_says_what_a_guest_is_like(tmp_path: Path)
 def test_that_one_uuid_in_two_vcenters_is_a_move_by_name_and_a_copy_otherwise(tmp_path: Path) -> None:
     one = export(tmp_path / "1.xlsx", "", ("a", "u1", "v1", 2), ("b", "u2", "v1", 2))
     two = export(tmp_path / "2.xlsx", "", ("A", "u1", "v2", 2), ("copy", "u2", "v2", 2))
-    assert [guest.name for guest in inventories.import_files([one, two]).guests] == ["a", "b", "copy"]
+    assert [guest.name for guest in import_files([one, two]).guests] == ["a", "b", "copy"]
 
 
 def test_that_equal_names_without_identity_are_all_counted_and_said(tmp_path: Path) -> None:
     one = books.workbook(tmp_path / "1.xlsx", {"vInfo": [books.HEAD, books.guest("web", 2)]})
     two = books.workbook(tmp_path / "2.xlsx", {"vInfo": [books.HEAD, books.guest("web", 4)]})
-    inventory = inventories.import_files([one, two])
+    inventory = import_files([one, two])
     assert inventory.totals.vcpus == 6
-    assert says(inventory, "names that several VMs have, all of them counted: 1 (web)")
+    assert says(inventory, "names shared by several VMs, all counted: 1 (web)")
 
 
 def test_that_two_lists_of_guests_in_one_folder_are_two_exports(tmp_path: Path) -> None:
     for name in ("north", "south"):
         (tmp_path / f"{name}.csv").write_text(f"VM,Powerstate,CPUs,Memory\n{name},poweredOn,2,4096\n")
-    inventory = inventories.import_files([tmp_path / "north.csv", tmp_path / "south.csv"])
+    inventory = import_files([tmp_path / "north.csv", tmp_path / "south.csv"])
     assert [guest.name for guest in inventory.guests] == ["north", "south"]
 
 
@@ -316,7 +316,7 @@ def test_that_csv_files_given_one_by_one_complete_each_other(tmp_path: Path) -> 
         books.tab(tmp_path, "vDisk", [["VM", "Capacity MiB"], ["web", 1024]]),
         books.tab(tmp_path, "vInfo", [books.HEAD, books.guest("web")]),
     ]
-    inventory = inventories.import_files(paths)
+    inventory = import_files(paths)
     assert inventory.guests[0].disk_bytes == GIB
     assert len(inventory.files) == 1
 
@@ -326,10 +326,10 @@ def test_that_a_file_is_read_up_to_its_limit(tmp_path: Path, monkeypatch: pytest
     table = books.tab(tmp_path, "vInfo", [books.HEAD, books.guest("web")])
     for path, limit in ((book, "FILE_BYTES"), (table, "CSV_BYTES")):
         monkeypatch.setattr(limits, limit, path.stat().st_size)
-        assert len(inventories.import_files([path]).guests) == 1
+        assert len(import_files([path]).guests) == 1
         monkeypatch.setattr(limits, limit, path.stat().st_size - 1)
         with pytest.raises(FileFault, match="too large"):
-            inventories.import_files([path])
+            import_files([path])
 
 
 # --- what is recognised ----------------------------------------------------------------------------------------------
@@ -337,11 +337,11 @@ def test_that_a_file_is_read_up_to_its_limit(tmp_path: Path, monkeypatch: pytest
 
 def test_that_another_collector_with_a_sheet_of_that_name_is_not_rvtools(tmp_path: Path) -> None:
     path = books.workbook(tmp_path / "nutanix.xlsx", {"vInfo": [["VM Name", "Power State", "MOID"], ["a", "On", "1"]]})
-    assert [file.format for file in inventories.import_files([path]).files] == ["Nutanix Collector"]
+    assert [file.format for file in import_files([path]).files] == ["Nutanix Collector"]
 
 
 def test_that_empty_sheets_and_headings_alone_are_no_failure_of_the_program(tmp_path: Path) -> None:
-    with pytest.raises(FileFault, match="the sheet vInfo has no heading"):
+    with pytest.raises(FileFault, match="the vInfo sheet has no heading"):
         read(tmp_path, {"vInfo": []})
     inventory = read(tmp_path, {"vInfo": [books.HEAD], "vHost": [["Host", "# CPU"]], "vDisk": []})
     assert (inventory.totals.guests, inventory.totals.vcpus, inventory.hosts.count) == (0, 0, 0)
@@ -352,7 +352,7 @@ def test_that_empty_sheets_and_headings_alone_are_no_failure_of_the_program(tmp_
 def test_that_the_name_of_a_file_does_not_matter(tmp_path: Path) -> None:
     path = books.workbook(tmp_path / "book.xlsx", {"tabvInfo": [books.HEAD, books.guest("web")]})
     renamed = path.rename(tmp_path / "export.csv")
-    assert inventories.import_files([renamed]).totals.guests == 1
+    assert import_files([renamed]).totals.guests == 1
 
 
 # --- names, privacy, size --------------------------------------------------------------------------------------------
@@ -406,7 +406,7 @@ def test_that_ten_thousand_guests_are_read_exactly(tmp_path: Path) -> None:
         for n in range(count)
     ]
     path = books.long_workbook(tmp_path / "big.xlsx", [head, *rows])
-    inventory = inventories.import_files([path])
+    inventory = import_files([path])
     assert inventory.totals.guests == count
     assert inventory.totals.provisioned_bytes == sum(2048 + n for n in range(count)) * MIB
     assert inventory.totals.vcpus == sum(1 + n % 8 for n in range(count))
@@ -415,7 +415,7 @@ def test_that_ten_thousand_guests_are_read_exactly(tmp_path: Path) -> None:
 def test_that_petabytes_per_guest_are_doubted(tmp_path: Path) -> None:
     inventory = tabs(tmp_path, {"vInfo": [books.HEAD, books.guest("a", 2, 4096, 200 * TIB // MIB, 1)]})
     assert inventory.totals.provisioned_bytes == 200 * TIB
-    assert says(inventory, "claim more than 100 TiB: 1")
+    assert says(inventory, "reporting more than 100 TiB: 1")
 
 
 # --- copies ----------------------------------------------------------------------------------------------------------
@@ -436,7 +436,7 @@ def test_that_exports_of_two_vcenters_in_one_folder_both_count(tmp_path: Path) -
             ("vDisk", [["VM", "Capacity MiB"], ["web", 1024 * number]]),
         ):
             (tmp_path / f"{place}_RVTools_tab{tab}.csv").write_text(books.csv_text(rows))
-    inventory = inventories.import_files([tmp_path])
+    inventory = import_files([tmp_path])
     assert [one.disk_bytes for one in inventory.guests] == [GIB, 2 * GIB]
 
 
@@ -444,20 +444,20 @@ def test_that_a_folder_may_hold_workbooks(tmp_path: Path) -> None:
     for name in "ab":
         books.workbook(tmp_path / f"{name}.xlsx", {"vInfo": [books.HEAD, books.guest(name)]})
     (tmp_path / "~$a.xlsx").write_bytes(b"lock")
-    assert [one.name for one in inventories.import_files([tmp_path]).guests] == ["a", "b"]
+    assert [one.name for one in import_files([tmp_path]).guests] == ["a", "b"]
 
 
 def test_that_the_unit_of_the_memory_is_asked_where_it_is_doubted(tmp_path: Path) -> None:
     path = books.workbook(tmp_path / "a.xlsx", {"vInfo": [books.HEAD, books.guest("web", memory=8)]})
-    (question,) = inventories.import_files([path]).tables[0].questions
+    (question,) = import_files([path]).tables[0].questions
     assert [choice.answer for choice in question.choices] == ["Memory GB", "Memory MB"]
-    said = inventories.import_files([path], overrides={"memory": question.choices[0].answer})
+    said = import_files([path], overrides={"memory": question.choices[0].answer})
     assert (said.totals.memory_bytes, said.tables) == (8 * GIB, ())
 
 
 def test_that_strange_files_in_a_folder_are_left_out_and_named(tmp_path: Path) -> None:
     books.workbook(tmp_path / "a.xlsx", {"vInfo": [books.HEAD, books.guest("web")]})
     (tmp_path / "read me.txt").write_text("Hello")
-    inventory = inventories.import_files([tmp_path])
+    inventory = import_files([tmp_path])
     assert inventory.totals.guests == 1
-    assert says(inventory, "are left out: read me.txt")
+    assert says(inventory, "were skipped: read me.txt")

@@ -105,34 +105,34 @@ WHOLE = {"Total disk capacity MiB": 102400}
 PAIRS: list[tuple[str, str, Any, Any]] = [
     (
         "info",
-        "the hosts share datastores of 1 GiB: enter them as existing storage if they stay",
+        "the hosts share 1 GiB of datastores: enter them as existing storage if they will be kept",
         lambda: read(export(vdatastore=[{"Type": "VMFS", "Capacity MiB": 1024, "# Hosts": 2}])),
         lambda: read(export(vdatastore=[{"Type": "VMFS", "Capacity MiB": 1024, "# Hosts": 1}])),
     ),
     # --- what is left out
-    ("info", "left out: templates (1); rows 3", lambda: guest(Template=True), lambda: guest(Template=False)),
+    ("info", "excluded: templates (1); rows 3", lambda: guest(Template=True), lambda: guest(Template=False)),
     (
         "info",
-        "left out: placeholders of Site Recovery Manager (1); the VM is counted at its own site; rows 3",
+        "excluded: Site Recovery Manager placeholders (1); the VM is counted at its own site; rows 3",
         lambda: guest(SRM_Placeholder=True),
         lambda: guest(SRM_Placeholder=False),
     ),
     (
         "info",
-        "left out: vCLS VMs (1); VMware's cluster services are not migrated; rows 3",
+        "excluded: vCLS VMs (1); VMware cluster services are not migrated; rows 3",
         lambda: guest("vCLS-12"),
         lambda: guest("vclsmart"),
     ),
     (
         "info",
-        "left out: secondary VMs of Fault Tolerance (1); the primary ones are counted; rows 3",
+        "excluded: Fault Tolerance secondary VMs (1); the primary VMs are counted; rows 3",
         lambda: guest(FT_Role=2),
         lambda: guest(FT_Role=1),
     ),
-    ("warning", "left out: rows without a name (1); rows 3", lambda: guest(""), guest),
+    ("warning", "skipped: rows without a name (1); rows 3", lambda: guest(""), guest),
     (
         "warning",
-        "left out: rows that repeat an earlier one (1); rows 4",
+        "skipped: duplicate rows (1); rows 4",
         lambda: read(export(vinfo=[{**GUEST, **KNOWN}, {**GUEST, **KNOWN}])),
         lambda: read(export(vinfo=[{**GUEST, **KNOWN}, {**GUEST, **KNOWN, "VM UUID": "u2"}])),
     ),
@@ -145,7 +145,7 @@ PAIRS: list[tuple[str, str, Any, Any]] = [
     ),
     (
         "warning",
-        "suspended VMs: 1; resume and shut them down before moving; rows 3",
+        "suspended VMs: 1; resume and shut them down before migration; rows 3",
         lambda: guest(Powerstate="suspended"),
         lambda: guest(Powerstate="poweredOff"),
     ),
@@ -154,19 +154,19 @@ PAIRS: list[tuple[str, str, Any, Any]] = [
     ("warning", "VMs with an unknown amount of memory: 1; rows 3", lambda: guest(Memory=""), guest),
     (
         "warning",
-        "VMs that claim more than 100 TiB: 1; their disks are used instead where they are known; rows 3",
+        "VMs reporting more than 100 TiB: 1; their disk sizes are used instead where known; rows 3",
         lambda: guest(Provisioned_MiB=100 * 1024**2 + 1),
         lambda: guest(Provisioned_MiB=100 * 1024**2),
     ),
     (
         "warning",
-        "VMs that use more than they were provisioned: 1; rows 3",
+        "VMs using more than their provisioned space: 1; rows 3",
         lambda: guest(In_Use_MiB=51201),
         lambda: guest(In_Use_MiB=51200),
     ),
     (
         "warning",
-        "VMs that state no storage (empty or zero): 1; it is taken as unknown, not as zero; rows 3",
+        "VMs reporting no storage (empty or zero): 1; treated as unknown, not as zero; rows 3",
         lambda: guest(Provisioned_MiB=0, In_Use_MiB=0),
         lambda: guest(Provisioned_MiB=0, In_Use_MiB=1),
     ),
@@ -186,11 +186,16 @@ PAIRS: list[tuple[str, str, Any, Any]] = [
         lambda: read(export(vinfo=[{**GUEST, "VM": n, "Memory": 511} for n in "ab"])),
         lambda: read(export(vinfo=[{**GUEST, "VM": n, "Memory": 512} for n in "ab"])),
     ),
-    ("warning", "“CPUs”: not a number, taken as unknown; rows 3", lambda: guest(CPUs="many"), lambda: guest(CPUs="4")),
+    (
+        "warning",
+        "“CPUs”: not a number, treated as unknown; rows 3",
+        lambda: guest(CPUs="many"),
+        lambda: guest(CPUs="4"),
+    ),
     *(
         (
             "warning",
-            f"“{name}”: impossible value (zero, negative or far too large), taken as unknown; rows 3",
+            f"“{name}”: invalid value (zero, negative or far too large), treated as unknown; rows 3",
             lambda name=name, wrong=wrong: guest(**{name: wrong}),
             lambda name=name, right=right: guest(**{name: right}),
         )
@@ -211,45 +216,45 @@ PAIRS: list[tuple[str, str, Any, Any]] = [
     ),
     (
         "warning",
-        "VMs that share a UUID with another one, all of them counted: 2; rows 3, 4",
+        "VMs with a duplicate UUID, all counted: 2; rows 3, 4",
         lambda: read(export(vinfo=[{**GUEST, **KNOWN}, {**GUEST, **KNOWN, "VM": "b"}])),
         lambda: read(export(vinfo=[{**GUEST, **KNOWN}, {**GUEST, **KNOWN, "VM": "b", "VI SDK UUID": "v2"}])),
     ),
     # --- disks
     (
         "warning",
-        "rows that name a disk already counted: 1 (1 GiB); a shared disk is counted once; rows 3",
+        "rows referring to a disk already counted: 1 (1 GiB); a shared disk is counted once; rows 3",
         lambda: disk(Path="[one] plain.vmdk", Sharing_mode="sharingMultiWriter"),
         disk,
     ),
     (
         "warning",
-        "disks with the path of another VM's disk, though not shared: 1; all are counted; rows 3",
+        "disks with the same path as another VM’s disk, but not shared: 1; all are counted; rows 3",
         lambda: disk(Path="[one] plain.vmdk", Sharing_mode="sharingNone"),
         lambda: disk(Path="[one] plain.vmdk", Sharing_mode="sharingMultiWriter"),
     ),
     (
         "warning",
-        "raw device mappings in physical mode, LUNs of an array: 1 (1 GiB); they are counted, decide whether "
-        "they move; rows 3",
+        "raw device mappings in physical mode (array LUNs): 1 (1 GiB); they are counted, so decide whether to migrate "
+        "them; rows 3",
         lambda: disk(Raw=True, Raw_Comp_Mode="physicalMode"),
         lambda: disk(Raw=True, Raw_Comp_Mode="virtualMode"),
     ),
     (
         "info",
-        "raw device mappings in virtual mode: 1 (1 GiB); they are counted like disks; rows 3",
+        "raw device mappings in virtual mode: 1 (1 GiB); they are counted as disks; rows 3",
         lambda: disk(Raw=True, Raw_Comp_Mode="virtualMode"),
         lambda: disk(Raw=False, Raw_Comp_Mode="virtualMode"),
     ),
     (
         "info",
-        "independent disks: 1 (1 GiB); snapshots do not include them, check their backup; rows 3",
+        "independent disks: 1 (1 GiB); snapshots exclude them, so check how they are backed up; rows 3",
         lambda: disk(Disk_Mode="independent_persistent"),
         lambda: disk(Disk_Mode="persistent"),
     ),
     (
         "info",
-        "disks of rows that are left out: 1 (1 GiB); templates have to be moved as well; rows 3",
+        "disks in excluded rows: 1 (1 GiB); templates must also be migrated; rows 3",
         lambda: disk(VM="model"),
         disk,
     ),
@@ -259,42 +264,42 @@ PAIRS: list[tuple[str, str, Any, Any]] = [
         lambda: disk(Capacity_MiB="large"),
         lambda: disk(Capacity_MiB=0),
     ),
-    ("warning", "rows that match no VM of vInfo, or several, not counted: 1; rows 3", lambda: disk(VM="nobody"), disk),
+    ("warning", "rows matching no VM or several VMs in vInfo, not counted: 1; rows 3", lambda: disk(VM="nobody"), disk),
     (
         "info",
-        "rows that show a file system a second time, not counted: 1; rows 3",
+        "duplicate file system rows, not counted: 1; rows 3",
         lambda: beside("vpartition", *({"VM": "plain", "Disk Key": 2000, "Capacity MiB": 1024} for _ in "12")),
         lambda: beside("vpartition", *({"VM": "plain", "Disk Key": key, "Capacity MiB": 1024} for key in (2000, 2001))),
     ),
     (
         "info",
-        "VMs whose disks vInfo does not state: 1; the rows of vDisk are added up",
+        "VMs without disk data in vInfo: 1; the vDisk rows are added up",
         read,
         lambda: read(export(plain={"Total disk capacity MiB": 20480})),
     ),
     (
         "info",
-        "VMs without stated disks: 1; the file systems of vPartition are used instead, which is the minimum",
+        "VMs without disk data: 1; the file systems in vPartition are used instead, which gives a minimum",
         lambda: read(export(vinfo=[bare()], vpartition=[{"VM": "bare", "Capacity MiB": 1024}])),
         lambda: read(export(vinfo=[bare(Provisioned_MiB=1)], vpartition=[{"VM": "bare", "Capacity MiB": 1024}])),
     ),
     (
         "info",
-        "VMs without stated space in use: 1; what their file systems in vPartition hold (2 GiB) is used instead",
+        "VMs without a value for used space: 1; the file system usage in vPartition (2 GiB) is used instead",
         lambda: read(export(vinfo=[bare()], vpartition=[{"VM": "bare", "Consumed MiB": 2048}])),
         lambda: read(export(vinfo=[bare(In_Use_MiB=1)], vpartition=[{"VM": "bare", "Consumed MiB": 2048}])),
     ),
     # One part in a hundred of 100 GiB is 1 GiB
     (
         "warning",
-        "the disks add up to 102 GiB and vInfo states 100 GiB; vInfo is used",
+        "the disks add up to 102 GiB but vInfo reports 100 GiB; vInfo is used",
         lambda: read(export(vinfo=[{**GUEST, "VM": "b", **WHOLE}], vdisk=[{"VM": "b", "Capacity MiB": 102 * 1024}])),
         lambda: read(export(vinfo=[{**GUEST, "VM": "b", **WHOLE}], vdisk=[{"VM": "b", "Capacity MiB": 101 * 1024}])),
     ),
     # One part in twenty of 20 GiB is 1 GiB
     (
         "warning",
-        "snapshots hold 2 GiB; no space is planned for them: remove them before moving",
+        "snapshots occupy 2 GiB; no space is planned for them: remove them before migration",
         lambda: beside("vsnapshot", {"VM": "plain", "Size MiB (total)": 2048}),
         lambda: beside("vsnapshot", {"VM": "plain", "Size MiB (total)": 1024}),
     ),
@@ -306,7 +311,7 @@ PAIRS: list[tuple[str, str, Any, Any]] = [
     ),
     (
         "warning",
-        "the VMs claim 20 GiB in use, the datastores hold 19 GiB: linked clones share a base",
+        "the VMs report 20 GiB in use, but the datastores contain 19 GiB: linked clones share a base disk",
         lambda: beside("vdatastore", {"Name": "a", "In Use MiB": 19 * 1024}),
         lambda: beside("vdatastore", {"Name": "a", "In Use MiB": 20 * 1024}),
     ),
@@ -319,29 +324,29 @@ PAIRS: list[tuple[str, str, Any, Any]] = [
     ),
     (
         "warning",
-        "hosts that state other cores than their sockets have together: 1; the stated cores are used; rows 3",
+        "hosts whose core count does not match the total for their sockets: 1; the reported core count is used; rows 3",
         lambda: host(**{"# Cores": 31}),
         host,
     ),
     (
         "warning",
-        "hosts that state their memory in bytes: 1; it was converted; rows 3",
+        "hosts reporting memory in bytes: 1; the values were converted; rows 3",
         lambda: host(**{"# Memory": 2**27}),
         lambda: host(**{"# Memory": 2**27 - 1}),
     ),
     (
         "warning",
-        "VMs on hosts that vHost does not list, counted: 1; rows 3",
+        "VMs on hosts not listed in vHost, counted: 1; rows 3",
         lambda: guest(Host="esx9"),
         lambda: guest(Host="esx1.example.net"),
     ),
     (
         "warning",
-        "hosts that do not state their memory: 1 of 2; the sum is that of the others",
+        "hosts that do not report their memory: 1 of 2; the total covers only the others",
         lambda: host(**{"# Memory": ""}),
         host,
     ),
-    ("info", "hosts that are listed more than once, counted once: 1", lambda: host(Host="ESX1"), host),
+    ("info", "hosts listed more than once, counted once: 1", lambda: host(Host="ESX1"), host),
     # --- other sheets
     (
         "warning",
@@ -379,7 +384,7 @@ PAIRS: list[tuple[str, str, Any, Any]] = [
     ("info", "In Use MB: RVTools writes MB but means MiB", lambda: read(only([{"VM": "a", "In Use MB": 1}])), read),
     (
         "warning",
-        "Memory GB: read in the unit that the heading names",
+        "Memory GB: read in the unit given in the heading",
         lambda: read(only([{"VM": "a", "Memory GB": 8}])),
         lambda: read(only([{"VM": "a", "Memory MiB": 8192}])),
     ),
@@ -391,7 +396,7 @@ PAIRS: list[tuple[str, str, Any, Any]] = [
     ),
     (
         "warning",
-        "“CPUs”: the sum below the list differs from its rows, which are counted; rows 3",
+        "“CPUs”: the total below the list does not match the rows; the rows are used; rows 3",
         lambda: guest("Summe", Powerstate="", Template="", CPUs=3),
         lambda: guest("Summe", Powerstate="", Template="", CPUs=2),
     ),
@@ -404,14 +409,14 @@ PAIRS: list[tuple[str, str, Any, Any]] = [
     ),
     (
         "warning",
-        "VMs that are in an earlier file too, counted once: 1 (from the newer export where both are dated, "
-        "otherwise from the first file); rows 3",
+        "VMs also found in an earlier file, counted once: 1 (from the newer export if both are dated, otherwise from "
+        "the first file); rows 3",
         lambda: two({**GUEST, **KNOWN}, {**GUEST, **KNOWN, "VM": "renamed"}),
         lambda: two({**GUEST, **KNOWN}, {**GUEST, **KNOWN, "VM": "copied", "VI SDK UUID": "v2"}),
     ),
     (
         "warning",
-        "VMs that the newer export no longer has, counted all the same: 1 (a)",
+        "VMs missing from the newer export, still counted: 1 (a)",
         lambda: two({**GUEST, **KNOWN}, {**GUEST, **KNOWN, "VM": "b", "VM UUID": "u2"}, "2026-01-01", "2026-02-01"),
         lambda: two(
             {**GUEST, **KNOWN},
@@ -420,12 +425,12 @@ PAIRS: list[tuple[str, str, Any, Any]] = [
             "2026-02-01",
         ),
     ),
-    ("warning", "names that several VMs have, all of them counted: 1 (plain)", lambda: guest("plain"), guest),
+    ("warning", "names shared by several VMs, all counted: 1 (plain)", lambda: guest("plain"), guest),
 ]
 
 
 def entries(inventory: Inventory) -> list[tuple[str, str]]:
-    return [(entry.level, entry.text.replace("’", "'")) for entry in inventory.audit]
+    return [(entry.level, entry.text) for entry in inventory.audit]
 
 
 @pytest.mark.parametrize(("level", "sentence", "concerned", "other"), PAIRS, ids=[one[1][:50] for one in PAIRS])
@@ -474,7 +479,7 @@ def test_that_a_guest_that_was_renamed_counts_once_as_the_newer_file_says() -> N
 def test_that_a_host_that_does_not_state_its_sockets_has_the_cores_that_it_states() -> None:
     found = host(**{"# CPU": "", "# Cores": 24})
     assert found.hosts.cores == 32 + 24
-    assert not [text for _, text in entries(found) if "other cores than" in text]
+    assert not [text for _, text in entries(found) if "core count does not match" in text]
 
 
 @pytest.mark.parametrize(("other", "guests"), [({}, 1), ({"VM ID": "vm-8"}, 2), ({"VI SDK UUID": "v2"}, 2)])

@@ -121,13 +121,13 @@ def test_each_storage_counts_once(tmp_path, rows, topology, kinds, drives):
 @pytest.mark.parametrize(
     ("words", "files"),
     [
-        ("not judged: pve4", {"a": [*NODES, {"type": "node", "node": "pve4"}]}),
-        ("two to a core", {"a": NODES}),
-        ("fits no node", {"a": NODES, "b": status(threads=64)}),
-        ("differ in their subscriptions", {"a": [NODES[0], NODES[1] | {"level": ""}]}),
-        ("count only where", {"a": tree()}),
-        ("taken to run on the nodes", {"a": NODES + stores("rbd")}),
-        ("taken as existing storage", {"a": NODES + stores("lvm")}),
+        ("not assessed: pve4", {"a": [*NODES, {"type": "node", "node": "pve4"}]}),
+        ("two threads per core", {"a": NODES}),
+        ("matches no node", {"a": NODES, "b": status(threads=64)}),
+        ("have different subscriptions", {"a": [NODES[0], NODES[1] | {"level": ""}]}),
+        ("are counted only if", {"a": tree()}),
+        ("assumed to run on the nodes", {"a": NODES + stores("rbd")}),
+        ("imported as existing storage", {"a": NODES + stores("lvm")}),
         ("a mirror of two", {"a": NODES + stores("zfspool", 0)}),
     ],
 )

@@ -57,11 +57,11 @@ HABITS = {
 }
 """Each has 6 vCPUs, 24 GiB of memory and 300 GiB of disks."""
 DOUBTS = {
-    "as large as all others": "Name;CPU;RAM (GB);Disk (GB)\na1;2;8;100\nb1;4;16;200\nAlle Server;6;24;300\n",
+    "as large as all the others": "Name;CPU;RAM (GB);Disk (GB)\na1;2;8;100\nb1;4;16;200\nAlle Server;6;24;300\n",
     "not a number": "Name;CPU;RAM (GB);Disk (GB)\na1;2;8;100\nb1;4;16;150/50\n",
     "whether GB is meant": "Name;CPU;RAM;Disk\na1;2;8;100\nb1;4;16384;200\n",
     "may be per socket": "Name;Sockets;Cores;RAM (GB);Disk (GB)\na1;1;2;8;100\nb1;2;2;16;200\n",
-    "may be the sockets": "Name;CPUs;Kerne;RAM (GB);Disk (GB)\na1;1;2;8;100\nb1;1;4;16;200\n",
+    "may be the socket count": "Name;CPUs;Kerne;RAM (GB);Disk (GB)\na1;1;2;8;100\nb1;1;4;16;200\n",
 }
 OSD = {
     "id": 0,
@@ -73,15 +73,15 @@ OSD = {
     "var": "NAN",
 }
 CEPH = {
-    "2 OSDs of the class ssd: raw capacity 8 GiB, of which 2 GiB": {
+    "2 OSDs of class ssd: raw capacity 8 GiB, of which 2 GiB": {
         "nodes": [{**OSD, "id": -1, "type": "host"}, OSD, OSD, {**OSD, "id": 1}]
     },
-    "hold 2 GiB of data": {
+    "store 2 GiB of data": {
         "stats": {"total_bytes": 9 * GIB, "total_avail_bytes": GIB},
         "pools": [{"stats": {"stored": GIB}}] * 2,
     },
     "9 GiB, of which 1 GiB": {"data": {"pgmap": {"bytes_total": 9 * GIB, "bytes_used": GIB}}},
-    "erasure coding, size 6 and min_size 5: 1": [{"pg_placement_num": 1, "type": 3, "size": 6, "min_size": 5}],
+    "erasure-coded pools with size 6 and min_size 5: 1": [{"pg_placement_num": 1, "type": 3, "size": 6, "min_size": 5}],
 }
 
 
@@ -131,6 +131,6 @@ def test_a_discount_formatted_as_percent_keeps_its_decimals(tmp_path: Path) -> N
 def test_days_and_discounts_with_two_readings_are_said(tmp_path: Path) -> None:
     found = read_price_list(saved(tmp_path, "SKU;Listenpreis;Rabatt;Gültig bis\na;100 Euro;0,15;3/4/2027 00:00\n"))
     said = " ".join(note.render(ENGLISH) for note in found.notes)
-    assert "read with the day first" in said
+    assert "read as day-first" in said
     assert "below 1 %" in said
     assert (found.rows[0].list_net, found.rows[0].currency, found.rows[0].problem) == (100, "EUR", None)

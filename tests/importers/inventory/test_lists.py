@@ -85,14 +85,14 @@ def test_a_cell_that_is_no_number_is_unknown_and_said(tmp_path: Path) -> None:
     inventory = read(tmp_path, rows)
     assert [one.memory_bytes for one in inventory.guests] == [None, 8 * GIB, 8 * GIB]
     assert [one.disk_bytes for one in inventory.guests] == [100 * GIB, None, 150 * GIB]
-    assert said(inventory, "“RAM (GB)”: not a number, taken as unknown; rows 2")
-    assert said(inventory, "“CPU”: not a number, taken as unknown; rows 3")
+    assert said(inventory, "“RAM (GB)”: not a number, treated as unknown; rows 2")
+    assert said(inventory, "“CPU”: not a number, treated as unknown; rows 3")
     assert not said(inventory, "“Disk (GB)”")
 
 
 def test_the_names_are_asked_for_where_no_heading_says_them(tmp_path: Path) -> None:
     rows: list[list[Any]] = [["Owner", "CPU", "RAM (GB)"], ["Anna", 2, 8], ["Bert", 4, 16]]
-    with pytest.raises(OpenQuestions, match="which column holds the name"):
+    with pytest.raises(OpenQuestions, match="which column contains the name"):
         read(tmp_path, rows)
     assert [one.name for one in read(tmp_path, rows, {"name": "Owner"}).guests] == ["Anna", "Bert"]
 
@@ -107,7 +107,7 @@ def test_what_a_list_does_not_say_is_unknown(tmp_path: Path, capsys: pytest.Capt
     assert cli.main(["import", str(path)]) == 0
     printed = capsys.readouterr().out
     assert "unknown on" not in printed
-    assert "“RAM (GB)”: not a number, taken as unknown; rows 5 [list.csv]" in printed
+    assert "“RAM (GB)”: not a number, treated as unknown; rows 5 [list.csv]" in printed
 
 
 def test_a_sum_of_sizes_is_rounded_once(tmp_path: Path) -> None:
@@ -136,10 +136,10 @@ def test_what_is_no_machine_is_left_out_and_said(tmp_path: Path) -> None:
     ]
     inventory = read(tmp_path, rows)
     assert figures(inventory) == [tuple(ROWS[0]), tuple(ROWS[1])]
-    for piece in ("sums below the rows; they fit; rows 6", "repeated headings; rows 4", "a single cell"):
+    for piece in ("totals below the rows; they match; rows 6", "repeated headings; rows 4", "a single cell"):
         assert said(inventory, piece), piece
     rows[5][1] = 11
-    assert said(read(tmp_path, rows), "“CPU”: the sum below the list differs")
+    assert said(read(tmp_path, rows), "“CPU”: the total below the list does not match")
 
 
 def test_a_sum_is_one_in_any_column(tmp_path: Path) -> None:
@@ -159,7 +159,7 @@ def test_a_sheet_that_repeats_another_one_counts_once(tmp_path: Path) -> None:
     sheets = {"All": [PLAIN, *ROWS], "Berlin": [PLAIN, ROWS[1], other], "Notes": [["Call Anna"]]}
     inventory = import_files([books.workbook(tmp_path / "list.xlsx", sheets)])
     assert figures(inventory) == [*(tuple(row) for row in ROWS), tuple(other)]
-    assert said(inventory, "an earlier sheet has as well (1); rows 2")
+    assert said(inventory, "already on an earlier sheet (1); rows 2")
 
 
 def test_equal_machines_stand_in_one_row(tmp_path: Path) -> None:
@@ -225,4 +225,4 @@ def test_hidden_rows_are_counted_and_said(tmp_path: Path, sheet: str) -> None:
         page.set_row(2, None, None, {"hidden": True})
     inventory = import_files([path])
     assert inventory.totals.guests == 3
-    assert said(inventory, "hidden or filtered rows, counted all the same: 1; rows 3")
+    assert said(inventory, "hidden or filtered rows, still counted: 1; rows 3")

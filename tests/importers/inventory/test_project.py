@@ -109,7 +109,7 @@ def test_that_too_many_groups_are_merged_and_that_it_is_said() -> None:
     made = draft_project(found)
     assert len(made.project.workload.groups) <= 2
     assert disk_sum(made.project) == sum(GIB + n for n in range(MAX_GUEST_GROUPS + 1))
-    assert any("its sum is exact" in entry.text for entry in made.audit)
+    assert any("the total is exact" in entry.text for entry in made.audit)
 
 
 @pytest.mark.parametrize(("basis", "wanted"), [("disk", 10), ("provisioned", 20), ("used", 5)])
@@ -147,12 +147,12 @@ def test_that_unknown_figures_are_estimated_by_the_median_and_said() -> None:
         (4, 4 * GIB, 2),
         (16, 4 * GIB, 1),
     ]
-    assert any(entry.text.startswith("VMs with unknown vCPUs: 1; estimated as 4") for entry in made.audit)
+    assert any(entry.text.startswith("VMs with unknown vCPUs: 1; estimated at 4") for entry in made.audit)
 
 
 def test_that_what_nobody_states_is_asked_and_the_answer_is_used() -> None:
     found = inventory(guest("a", disk=None), guest("b", disk=None))
-    with pytest.raises(FileFault, match=r"estate\.xlsx: no VM states its storage: ask for the figure"):
+    with pytest.raises(FileFault, match=r"estate\.xlsx: no VM has a value for storage: ask for the figure"):
         _project(found)
     assert disk_sum(_project(found, assumed=GuestAssumptions(disk_bytes=40 * GIB))) == 80 * GIB
 
@@ -162,7 +162,7 @@ def test_that_guests_that_do_not_run_count_unless_switched_off() -> None:
     assert disk_sum(_project(found)) == 25 * GIB
     made = draft_project(found, include_powered_off=False)
     assert disk_sum(made.project) == 10 * GIB
-    assert any("not running: 2; their storage of 15 GiB" in entry.text for entry in made.audit)
+    assert any("not running: 2; their 15 GiB of storage" in entry.text for entry in made.audit)
 
 
 def test_that_an_estate_without_running_guests_is_an_empty_project() -> None:

@@ -11,7 +11,7 @@ from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
 from tests.examples import ASKED, examples
-from wizard.importers.inventory import read as inventories
+from wizard.importers.inventory.read import import_files
 from wizard.importers.price_list import read_price_list
 from wizard.importers.tender.read import read_requirements
 from wizard.model.faults import FileFault
@@ -125,7 +125,7 @@ def test_that_a_list_is_read_alike_or_asked_about(tmp_path: Path, machines: list
     path = tmp_path / "list.csv"
     path.write_bytes(written(machines, how))
     try:
-        found = inventories.import_files([path])
+        found = import_files([path])
     except OpenQuestions:
         return
     wanted = [(one.name, one.vcpus, one.memory * GIB, one.disk * GIB) for one in machines]
@@ -163,7 +163,7 @@ def test_that_any_table_is_read_or_refused_by_everyone(tmp_path: Path, table: li
     text = "\n".join(sign.join(row) for row in table)
     path.write_bytes(b" " + text.encode(errors="replace"))
     for read in (
-        lambda: inventories.import_files([path]),
+        lambda: import_files([path]),
         lambda: read_price_list(path),
         lambda: read_requirements(path),
     ):

@@ -75,7 +75,7 @@ def test_a_list_without_classes_has_exclusion_criteria_only_where_the_bidder_say
 def test_a_workbook_of_the_old_kind_is_named(tmp_path: Path) -> None:
     path = tmp_path / "list.xls"
     path.write_bytes(bytes.fromhex("d0cf11e0a1b11ae1") + bytes(600))
-    with pytest.raises(FileFault, match="old format"):
+    with pytest.raises(FileFault, match=r"legacy \.xls format"):
         read_requirements(path)
 
 
