@@ -68,6 +68,6 @@ def test_a_price_that_ends_before_it_begins_is_refused(tmp_path: Path, raw: dict
 
 def test_another_version_is_one_sentence(tmp_path: Path) -> None:
     assert lines(tmp_path, {"format": "rackwright-catalogue/9", "parts": []}) == [
-        'format: is "rackwright-catalogue/9"; this program understands "rackwright-catalogue/1"; '
-        "the file was written by a newer version"
+        'format: is "rackwright-catalogue/9"; this version supports "rackwright-catalogue/1"; the file was written by '
+        "a newer version"
     ]

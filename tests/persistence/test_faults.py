@@ -49,10 +49,9 @@ SIZE = 'is not a valid size: use a number and a unit, such as "16 GiB" or "3.84 
         (
             project(existing={"xyz": 1}),
             [
-                'existing.xyz: unknown; known here are "servers", "storage", "quorum_host", "switch_gbps", '
+                'existing.xyz: unknown; expected one of "servers", "storage", "quorum_host", "switch_gbps", '
                 '"keep_nodes", "way", "retire", "topology", "version", "subscription", "replication", "ceph_pools", '
-                '"storage_used", "storage_fill_percent"; '
-                "a newer version may know it"
+                '"storage_used", "storage_fill_percent"; a newer version may support it'
             ],
         ),
         ({"format": PROJECT_FORMAT}, ["workload: is missing"]),
@@ -60,8 +59,8 @@ SIZE = 'is not a valid size: use a number and a unit, such as "16 GiB" or "3.84 
         (project({"vcpus": 1.5}), ["workload.groups.0.vcpus: 1.5 is not a whole number"]),
         (project({"vcpus": "many"}), ['workload.groups.0.vcpus: "many" is not a whole number']),
         (project({"vcpus": 0}), ["workload.groups.0.vcpus: 0 is too small: the minimum is 1"]),
-        (project({"vcpus": True}), ["workload.groups.0.vcpus: true does not belong here"]),
-        (project({"memory": 0}), ["workload.groups.0.memory: 0 is too small: it has to be above 0"]),
+        (project({"vcpus": True}), ["workload.groups.0.vcpus: true is not allowed here"]),
+        (project({"memory": 0}), ["workload.groups.0.memory: 0 is too small: it must be greater than 0"]),
         (project({"write_percent": 101}), ["workload.groups.0.write_percent: 101 is too large: the maximum is 100"]),
         (project({"write_percent": float("nan")}), ["workload.groups.0.write_percent: NaN is not a finite number"]),
         (project({"iops": float("inf")}), ["workload.groups.0.iops: Infinity is not a finite number"]),
@@ -70,7 +69,7 @@ SIZE = 'is not a valid size: use a number and a unit, such as "16 GiB" or "3.84 
             ['workload.groups.0.kind: "vms" is not one of "vm", "container"; did you mean "vm"?'],
         ),
         (project({"name": "a" * 10_001}), ["workload.groups.0.name: is longer than 10,000 characters"]),
-        (project({"name": 3}), ["workload.groups.0.name: 3 is not a text"]),
+        (project({"name": 3}), ["workload.groups.0.name: 3 is not a string"]),
         (project({"ha": "perhaps"}), ['workload.groups.0.ha: "perhaps" is neither true nor false']),
         (project({"site": "Graz"}), ['workload.groups.0.site: "Graz" is not one of the sites']),
         (project(workload=[]), ["workload: a list is not an object with named fields"]),
@@ -78,24 +77,24 @@ SIZE = 'is not a valid size: use a number and a unit, such as "16 GiB" or "3.84 
         (project(sites=[{}]), ["sites.0.name: is missing"]),
         (project(site_links=[{"between": ["a"]}]), ["site_links.0.between.1: is missing"]),
         (project(site_links=[{"between": ["a", "b", "c"]}]), ["site_links.0.between: has 3 entries: the maximum is 2"]),
-        (project(rules={"x": None}), ["rules.x: null is neither a number nor a text"]),
-        (project(rules={"x": True}), ["rules.x: true does not belong here"]),
+        (project(rules={"x": None}), ["rules.x: null is neither a number nor a string"]),
+        (project(rules={"x": True}), ["rules.x: true is not allowed here"]),
         (project(budget={"net": "-1.00"}), ['budget.net: "-1.00" is too small: the minimum is 0']),
         (project(customer={"language": "xx"}), ['customer.language: "xx" is not one of "en", "de"']),
         (project(budget={"net": "1e99999"}), ['budget.net: "1e99999" is too large: the maximum is 1000000000000000']),
         (project(budget={"currency": "eur"}), ['budget.currency: "eur" is not a code of 3 capital letters']),
-        ({"workload": {}}, [f'format: is missing, so this is no Rackwright file; expected is "{PROJECT_FORMAT}"']),
+        ({"workload": {}}, [f'format: is missing, so this is not a Rackwright file; expected "{PROJECT_FORMAT}"']),
         (
             {"format": "rackwright-project/2", "workload": 7, "new": 1},
             [
-                f'format: is "rackwright-project/2"; this program understands "{PROJECT_FORMAT}"; '
+                f'format: is "rackwright-project/2"; this version supports "{PROJECT_FORMAT}"; '
                 "the file was written by a newer version"
             ],
         ),
-        ([], ["holds a list, not an object with named fields"]),
-        ("null", ["holds null, not an object with named fields"]),
+        ([], ["contains a list, not an object with named fields"]),
+        ("null", ["contains null, not an object with named fields"]),
         (" \n", ["is empty"]),
-        ('{"format": "x",\n  "title" "y"}', ["line 2, column 11: is not JSON: Expecting ':' delimiter"]),
+        ('{"format": "x",\n  "title" "y"}', ["line 2, column 11: is not valid JSON: Expecting ':' delimiter"]),
         ('{"a": {"b": [{"c": 1, "c": 2}]}}', ['a.b.0: occurs twice: "c"']),
         ("[" * 100_000, ["is nested too deeply"]),
         ("1" * 5_000, ["contains a number with too many digits"]),
@@ -166,7 +165,7 @@ def test_values_are_cut_and_cannot_steer_a_terminal(tmp_path: Path) -> None:
 
 def test_very_many_faults_are_counted(tmp_path: Path) -> None:
     lines = faults(tmp_path, project(workload={"groups": [{**GROUP, "memroy": 1}] * 20_000}))
-    assert lines[-1] == f"and {20_000 - MAX_SHOWN_FAULTS:,} more faults"
+    assert lines[-1] == f"and {20000 - MAX_SHOWN_FAULTS:,} more errors"
     assert len(lines) == MAX_SHOWN_FAULTS + 1
 
 

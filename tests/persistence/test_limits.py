@@ -37,11 +37,11 @@ LIMITS = [
     # (what is asked, the last value that may be, the first that may not, what is said of it)
     (lambda value: {"groups": ({"vcpus": value},)}, 1, 0, "too small: the minimum is 1"),
     (lambda value: {"groups": ({"vcpus": value},)}, 100_000, 100_001, "too large: the maximum is 100000"),
-    (lambda value: {"groups": ({"memory": value},)}, "1 MiB", 0, "too small: it has to be above 0"),
+    (lambda value: {"groups": ({"memory": value},)}, "1 MiB", 0, "too small: it must be greater than 0"),
     (lambda value: {"groups": ({"write_percent": value},)}, 100, 100.1, "too large: the maximum is 100"),
     (lambda value: {"groups": ({"name": "x" * value},)}, 10_000, 10_001, "is longer than 10,000 characters"),
     (lambda value: {"availability": {"node_failures": value}}, 16, 17, "too large: the maximum is 16"),
-    (lambda value: {"availability": {"rto_minutes": value}}, 0.1, 0, "too small: it has to be above 0"),
+    (lambda value: {"availability": {"rto_minutes": value}}, 0.1, 0, "too small: it must be greater than 0"),
     (lambda value: {"backup": {"streams": value}}, 64, 65, "too large: the maximum is 64"),
     (lambda value: {"budget": {"net": value}}, "0.00", "-0.01", "too small: the minimum is 0"),
     (lambda value: {"budget": {"subscription_years": value}}, 5, 6, "too large: the maximum is 5"),
@@ -62,15 +62,15 @@ def test_a_value_at_its_limit_is_read_and_the_next_one_is_named(tmp_path, asked,
 def test_a_hundred_faults_are_listed_and_the_others_counted(tmp_path: Path) -> None:
     assert len(said(tmp_path, *[{"vcpus": 0}] * 100)) == 100
     faults = said(tmp_path, *[{"vcpus": 0}] * 101)
-    assert (len(faults), faults[-1]) == (101, "and 1 more fault")
+    assert (len(faults), faults[-1]) == (101, "and 1 more error")
 
 
 def test_what_the_model_lets_pass_is_named_beside_other_faults(tmp_path: Path) -> None:
     found = said(tmp_path, {"vcpus": True, "memory": 0}, {"iops": "10.000"})
     assert found == [
-        "workload.groups.0.memory: 0 is too small: it has to be above 0",
-        "workload.groups.0.vcpus: true does not belong here",
-        'workload.groups.1.iops: "10.000" can be 10000 or 10: write one of them',
+        "workload.groups.0.memory: 0 is too small: it must be greater than 0",
+        "workload.groups.0.vcpus: true is not allowed here",
+        'workload.groups.1.iops: "10.000" could mean 10000 or 10: enter one of them',
     ]
 
 

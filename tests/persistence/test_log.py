@@ -35,7 +35,7 @@ def test_a_log_that_cannot_be_written_stops_nobody() -> None:
 
 def test_a_crash_of_native_code_says_where_the_program_was() -> None:
     write_log("begun")
-    code = "import ctypes; from wizard.persistence.log import watch_crashes; watch_crashes(); ctypes.string_at(0)"
+    code = "import ctypes; from wizard.persistence.log import enable_crash_log; enable_crash_log(); ctypes.string_at(0)"
     assert subprocess.run([sys.executable, "-c", code], capture_output=True, check=False).returncode != 0
     said = log_path().read_text(encoding="utf-8")
     assert said.count("begun") == 1

@@ -343,7 +343,7 @@ def test_a_full_disk_leaves_the_old_file(tmp_path: Path, monkeypatch: pytest.Mon
     with pytest.raises(SaveFault) as caught:
         write_project(titled("new"), path)
     assert caught.value.lines == (
-        f"{path}: could not be saved (No space left on device); an existing file is unchanged. "
+        f"{path}: could not be saved (No space left on device); any existing file is unchanged. "
         "Try another name or folder.",
     )
     assert read_project(path).title == "old"

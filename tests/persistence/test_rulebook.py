@@ -43,5 +43,5 @@ def test_a_rule_that_stands_twice_is_named(tmp_path: Path) -> None:
 def test_a_rulebook_that_is_no_toml_is_named(tmp_path: Path) -> None:
     path = tmp_path / "rulebook.toml"
     path.write_text("[[rule]\n")
-    with pytest.raises(ValueError, match=r"rulebook\.toml: is not TOML: .*line 1"):
+    with pytest.raises(ValueError, match=r"rulebook\.toml: is not valid TOML: .*line 1"):
         read_rulebook(path)

@@ -106,7 +106,7 @@ def test_what_is_not_there_any_more_or_was_changed_is_said(path: Path, tmp_path:
         restore_sent_files(path, revision, tmp_path / "again")
     assert contents(tmp_path / "again") == {}
     shutil.rmtree(kept)
-    with pytest.raises(FileFault, match="the files of revision A are kept in it, beside the project"):
+    with pytest.raises(FileFault, match="it stores the files of revision A, next to the project"):
         restore_sent_files(path, revision, tmp_path / "again")
 
 
@@ -115,7 +115,7 @@ def test_another_file_of_the_same_revision_is_never_replaced(path: Path, tmp_pat
     write_sent_revision(frozen(), CONTENTS, path, tmp_path / "out")
     write_project(project(), path)
     before = all_files(tmp_path)
-    with pytest.raises(SaveFault, match="what was sent is never replaced"):
+    with pytest.raises(SaveFault, match="sent files are never replaced"):
         write_sent_revision(frozen(), dict.fromkeys(CONTENTS, b"another"), path, tmp_path / "out")
     assert all_files(tmp_path) == before
 

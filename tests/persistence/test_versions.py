@@ -66,14 +66,14 @@ def test_a_write_protected_file_is_not_replaced(tmp_path: Path) -> None:
     path.write_bytes(b"kept")
     path.chmod(0o444)
     with pytest.raises(
-        SaveFault, match="\\(it is read-only\\); an existing file is unchanged\\. Try another name or folder"
+        SaveFault, match="\\(it is read-only\\); any existing file is unchanged\\. Try another name or folder"
     ):
         write_file(path, b"new")
     assert path.read_bytes() == b"kept"
 
 
 def test_nothing_is_said_of_a_file_that_is_gone(tmp_path: Path) -> None:
-    with pytest.raises(SaveFault, match="there is no file of this name now"):
+    with pytest.raises(SaveFault, match="no file with this name exists now"):
         write_file(tmp_path / "gone" / "p.json", b"new")
 
 
