@@ -1,28 +1,42 @@
-"""The commands of the contract, run as their user would: as processes, with files."""
+"""The commands of the contract, run with real files: mostly through ``main``, and a few as processes."""
 
+import io
 import json
 import os
 import re
 import subprocess
 import sys
+from contextlib import redirect_stderr, redirect_stdout
 from pathlib import Path
 
 import pytest
 
 from wizard import __version__
+from wizard.cli import main
 from wizard.model.project import Topology
 
 EXAMPLES = sorted(Path("templates/examples").glob("*.json"))
 PROJECT = Path("templates/examples/vmware-replacement.json")
 
 
-def run(*words, **environment):
+def run(*words):
+    """Run a command in this process, and return the result in the same form as ``run_process``."""
+    arguments = [str(word) for word in words]
+    with redirect_stdout(io.StringIO()) as stdout, redirect_stderr(io.StringIO()) as stderr:
+        try:
+            status = main(arguments)
+        except SystemExit as stop:
+            status = stop.code
+    return subprocess.CompletedProcess(arguments, status, stdout.getvalue(), stderr.getvalue())
+
+
+def run_process(*words):
     return subprocess.run(
         [sys.executable, "-m", "wizard", *map(str, words)],
         capture_output=True,
         text=True,
         encoding="utf-8",
-        env={**os.environ, "QT_QPA_PLATFORM": "offscreen", **environment},
+        env={**os.environ, "QT_QPA_PLATFORM": "offscreen"},
         timeout=120,
         check=False,
     )
@@ -49,7 +63,7 @@ def test_the_module_of_the_commands_runs_as_the_package_does():
 
 
 def test_version_and_help():
-    assert run("--version").stdout.strip() == f"rackwright {__version__}"
+    assert run_process("--version").stdout.strip() == f"rackwright {__version__}"
     text = run("--help").stdout
     assert all(word in text for word in ("size", "quote", "import", "capacity", "schema", "wizard"))
     for command in ("size", "quote", "import", "capacity", "schema"):
@@ -104,13 +118,13 @@ def test_the_texts_are_german_where_german_is_asked_for():
 
 
 def test_plain_output_names_the_recommendation():
-    result = run("size", PROJECT)
+    result = run_process("size", PROJECT)
     assert result.returncode == 0
     assert f"Recommended: {size(PROJECT)['recommended']}" in result.stdout
 
 
 def test_quote_writes_both_files(tmp_path):
-    result = run("quote", PROJECT, "--out", tmp_path / "offer", "--language", "de")
+    result = run_process("quote", PROJECT, "--out", tmp_path / "offer", "--language", "de")
     assert result.returncode == 0, result.stderr
     paths = [Path(line) for line in result.stdout.splitlines()]
     assert [path.suffix for path in paths] == [".pdf", ".xlsx"]
@@ -189,9 +203,7 @@ def test_what_cannot_be_used_is_named(tmp_path, parts, lines):
 def test_files_that_are_no_projects(tmp_path, content):
     path = tmp_path / "broken.json"
     path.write_bytes(content)
-    for words in (("size", path), ("quote", path, "--out", tmp_path), ("capacity", path), (path,)):
-        if words == (path,):
-            continue  # the window shows the fault itself
+    for words in (("size", path), ("quote", path, "--out", tmp_path), ("capacity", path)):
         result = run(*words)
         assert result.returncode == 2, words
         assert "Traceback" not in result.stderr
@@ -200,7 +212,7 @@ def test_files_that_are_no_projects(tmp_path, content):
 
 def test_a_missing_file_is_named(tmp_path):
     for words in (("size", tmp_path / "no.json"), ("import", tmp_path / "no.xlsx"), (tmp_path / "no.json",)):
-        result = run(*words)
+        result = run_process(*words)
         assert result.returncode == 2
         assert "no." in result.stderr
         assert "Traceback" not in result.stderr
@@ -259,7 +271,7 @@ def test_from_an_inventory_to_an_offer(tmp_path):
         + "golden,poweredOff,True,2,4096,40960,2048,40960,t1,vc\n"
     )
     project = tmp_path / "project.json"
-    read = json.loads(run("import", folder, "--out", project, "--json").stdout)
+    read = json.loads(run_process("import", folder, "--out", project, "--json").stdout)
     assert read["totals"]["guests"] == 60
     assert read["excluded"]["template"] == 1
     demand = size(project)["demand"]
@@ -282,8 +294,7 @@ def test_explore_adds_what_other_answers_would_change(tmp_path):
     lines = run("size", project, "--explore", "--language", "de").stdout
     assert "Eine Anforderung weniger:" in lines
     assert "Was den Preis beeinflusst, wenn ein Wert um 10 % sinkt oder steigt:" in lines
-    plain = run("size", project).stdout
-    assert "Relaxing one requirement" not in plain
+    assert "Eine Anforderung weniger:" not in run("size", project, "--language", "de").stdout
 
 
 def test_quote_writes_the_bill_for_other_systems(tmp_path):
@@ -301,12 +312,11 @@ def test_a_price_list_becomes_a_catalogue_that_sizes(tmp_path):
     listed = tmp_path / "list.csv"
     listed.write_text("Part;Net price\nepyc-4245p;111,11\nno-such-part;5\n", encoding="utf-8")
     own = tmp_path / "own.json"
-    environment = {"RACKWRIGHT_CONFIG": str(tmp_path / "settings")}
-    result = run("prices", listed, "--out", own, "--on", "2026-11-22", **environment)
+    result = run("prices", listed, "--out", own, "--on", "2026-11-22")
     assert result.returncode == 0, result.stderr
-    assert "row 3, no-such-part: the catalogue has no part “no-such-part” (not taken)" in result.stdout
+    assert "row 3, no-such-part: the catalogue has no part “no-such-part” (not imported)" in result.stdout
     assert size(PROJECT, "--catalogue", own)["catalogue_label"].startswith("list.csv")
-    refused = run("prices", listed, "--out", own, "--currency", "euro", **environment)
+    refused = run("prices", listed, "--out", own, "--currency", "euro")
     assert (refused.returncode, "currency" in refused.stderr) == (2, True)
 
 

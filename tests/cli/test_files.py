@@ -97,7 +97,7 @@ def test_a_lost_catalogue_is_named(folder: Path, capsys: pytest.CaptureFixture[s
 
 def test_examples_are_listed_and_copied_as_projects(folder: Path, capsys: pytest.CaptureFixture[str]) -> None:
     assert cli.main(["examples"]) == 0
-    assert "vmware-replacement: VMware replacement. 100 VMs move" in capsys.readouterr().out
+    assert "vmware-replacement: VMware replacement. 100 VMs migrate" in capsys.readouterr().out
     (folder / "mine").mkdir()
     own = folder / "mine" / "fleet.rackwright"
     own.write_text("worked on for a day", encoding="utf-8")

@@ -102,5 +102,5 @@ def test_a_handover_replaces_its_own_files_but_not_another_customers(run, tmp_pa
     for customer in ("Shop", ""):
         status, _, errors = run("handover --out out", customer=customer)
         assert status == 2
-        assert "hand-over of another offer" in errors
+        assert "handover files for another offer" in errors
     assert (tmp_path / "out" / "runbook.md").read_bytes() == before

@@ -24,8 +24,8 @@ def quote(out: Path, *options: str) -> int:
 @pytest.mark.parametrize(
     ("document", "has", "has_not"),
     [
-        ("offer", "Bill of materials", "Every figure of this"),
-        ("annex", "Every figure of this", "Bill of materials"),
+        ("offer", "Bill of materials", "Every figure in this"),
+        ("annex", "Every figure in this", "Bill of materials"),
         ("self-assessment", "Self-assessment, non-binding", "Bill of materials"),
     ],
 )
@@ -46,7 +46,7 @@ def test_a_self_assessment_names_no_price_to_the_cent(tmp_path: Path) -> None:
     document = pypdfium2.PdfDocument(path)
     pages = [page.get_textpage().get_text_range() for page in document]
     document.close()
-    assert [number for number, text in enumerate(pages, start=1) if "not binding" not in text] == []
+    assert [number for number, text in enumerate(pages, start=1) if "non-binding" not in text] == []
     asked = "Budget, net"
     exact = [line for text in pages for line in text.splitlines() if ".00" in line and "EUR" in line]
     assert [line for line in exact if asked not in line and "budget" not in line] == []
@@ -107,7 +107,7 @@ def test_a_bid_has_the_branding_and_the_columns_that_the_window_remembers(
     listed.write_text("Lfd;We want;Verdict;Second;Note\n1;At least 1 server;;;\n", encoding="utf-8")
     bid = ("tender", SHOP, "--requirements", str(listed), "--draft", "--on", "2026-11-22", "--language", "en")
     assert cli.main([*bid, "--out", str(tmp_path / "unknown")]) == 2
-    assert "no sheet has a column with requirements" in capsys.readouterr().err
+    assert "no sheet has both a requirements column and an answer column" in capsys.readouterr().err
     columns: dict[RequirementField, str] = {"text": "We want", "answer": "Verdict", "comment": "Note"}
     headings = ("Lfd", "We want", "Verdict", "Second", "Note")
     write_settings(read_settings().with_mapping(RequirementMapping(headings=headings, columns=columns)))
@@ -136,7 +136,7 @@ def test_chapters_are_remembered_for_each_reader(tmp_path: Path, monkeypatch: py
         (path,) = tmp_path.glob("*.pdf")
         text = pdf_text(path.read_bytes())
         path.unlink()
-        return [title in text for title in ("Your requirements", "What free software")]
+        return [title in text for title in ("Your requirements", "Benefits of free software")]
 
     assert has("--chapters", "request") == [True, True]
     assert has() == [False, True]

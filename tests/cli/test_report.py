@@ -24,7 +24,7 @@ def test_an_assessment() -> None:
     found = list(assessment_lines(sample.project(), sample.assessment(sample.design()), ENGLISH))
     assert found[:14] == [
         "VMware replacement 2027",
-        "VMs today: 803. Required at the end of the planning period: 3,212 vCPUs, 1.18 TiB memory, 25.4 TiB of disk "
+        "Current VMs: 803. Required at the end of the planning period: 3,212 vCPUs, 1.18 TiB memory, 25.4 TiB of disk "
         "space",
         "",
         "Recommended: hci-ceph",
@@ -33,8 +33,8 @@ def test_an_assessment() -> None:
         "  4 × Node (Vienna): 2U server, 24 × NVMe, 1 × AMD EPYC 9355P, 512 GiB",
         "  1 × Backup server (Vienna): 2U backup server, 1 × AMD EPYC 8024P, 64 GiB",
         "  1 × QDevice (Vienna): Small fanless computer",
-        "  Storage: 167.64 TiB raw, 32.7 TiB usable, 25.4 TiB needed; one node may fail, and its data is "
-        "rebuilt on the others",
+        "  Storage: 167.64 TiB raw, 32.7 TiB usable, 25.4 TiB required; one node may fail, and its data is rebuilt on "
+        "the others",
         "  Price: 155,837.04 EUR net over 3 years (149,957.04 one-off, 1,960.00 per year)",
         "  Prices: 10 lines, 2 estimated, 1 no longer valid on 22 November 2026",
         "  Warning: The switch speed is unknown: two new 25 Gbit/s switches are in the bill",
@@ -42,7 +42,7 @@ def test_an_assessment() -> None:
     ]
     assert found[14:17] == ["", "All topologies:", f"  single-disk          excluded       {AGAINST}"]
     assert found[24:26] == [
-        "  hci-ceph             fits           155,837.04 EUR",
+        "  hci-ceph             suitable       155,837.04 EUR",
         "  hci-ceph-mesh        over budget    155,837.04 EUR",
     ]
     assert found[28:] == [
@@ -63,7 +63,7 @@ def test_a_second_backup_server_without_a_site_stands_elsewhere() -> None:
     both = (replace(server, site=None), replace(server, site=None))
     found = assessment_lines(sample.project(), sample.assessment(replace(design, nodes=both)), ENGLISH)
     places = [line.partition(":")[0] for line in found if "Backup server" in line]
-    assert places == ["  1 × Backup server", "  1 × Backup server (another place)"]
+    assert places == ["  1 × Backup server", "  1 × Backup server (off site)"]
 
 
 def test_an_assessment_without_a_design_says_why() -> None:
@@ -87,10 +87,10 @@ def test_an_inventory() -> None:
         "one",
         "4 VMs from 7 rows: 2 on, 1 off, 1 suspended",
         "8 vCPUs, 16 GiB memory, 200 GiB provisioned, 80 GiB used",
-        "Left out: 1 template, 0 placeholders, 1 vCLS, 0 FT secondaries, 1 unnamed",
+        "Excluded: 1 template, 0 placeholders, 1 vCLS, 0 FT secondaries, 1 unnamed",
         "Hosts: 1, 2 sockets, 32 cores, 256 GiB",
     ]
-    assert "info: left out: templates (1); rows 6 [one, vInfo]" in found
+    assert "info: excluded: templates (1); rows 6 [one, vInfo]" in found
 
 
 def figures(net: str) -> DesignSummary:
@@ -146,18 +146,18 @@ def test_other_answers() -> None:
         "Alternatives:",
         "  Economy: hci-ceph, 900.00 EUR",
         "    compared with the recommendation: −1 node, −32 cores, −512 GiB memory, 0 B usable, −100.00 EUR",
-        "    given up: one node less",
+        "    trade-off: one node less",
         "  Growth: hci-ceph, 1,250.00 EUR",
-        "    gained: two years more",
-        "    lasts until 22 November 2032",
-        "  Smallest relaxation that fits: no spare node, hci-ceph, 800.00 EUR",
+        "    benefit: two years more",
+        "    sufficient until 22 November 2032",
+        "  Smallest compromise that works: no spare node, hci-ceph, 800.00 EUR",
         "",
         "With one requirement relaxed:",
         "  no spare node: −200.00 EUR",
         "  slower restart: unchanged",
         "  no backup: no design",
         "",
-        "Price drivers, with each value 20 % lower and higher:",
+        "Price sensitivity, with each value 20 % lower and higher:",
         "  Memory: −50.00 EUR, no design",
     ]
     assert list(exploration_lines(sample.assessment(sample.design()), ENGLISH)) == []

@@ -67,7 +67,7 @@ def test_every_revision_keeps_its_files(project: Path, tmp_path: Path, capsys: p
     assert contents(out) == first
     assert capsys.readouterr().out.splitlines() == [str(out / name) for name in first]
     assert quote(project, out, "--revision", "C") == 2
-    assert "sent were: A, B" in capsys.readouterr().err
+    assert "sent revisions: A, B" in capsys.readouterr().err
 
 
 def test_a_revision_from_before_files_were_kept_says_so(
