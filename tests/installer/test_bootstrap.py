@@ -43,7 +43,7 @@ def boot(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> ModuleType:
 
 
 class Recorder:
-    """Stands in for ``logged``: notes the commands, makes a runnable environment, and may fail at one of them."""
+    """Stands in for ``run_logged``: notes the commands, makes a runnable environment, and may fail at one of them."""
 
     def __init__(self, boot: ModuleType) -> None:
         self.boot = boot
@@ -69,7 +69,7 @@ class Recorder:
 @pytest.fixture
 def ran(boot: ModuleType, monkeypatch: pytest.MonkeyPatch) -> Recorder:
     recorder = Recorder(boot)
-    monkeypatch.setattr(boot, "logged", recorder)
+    monkeypatch.setattr(boot, "run_logged", recorder)
     return recorder
 
 
@@ -78,7 +78,7 @@ def as_user(boot: ModuleType, monkeypatch: pytest.MonkeyPatch) -> None:
     """An ordinary user of a Debian with apt."""
     monkeypatch.setattr(boot.os, "geteuid", lambda: 1000, raising=False)
     monkeypatch.setattr(boot.shutil, "which", lambda name, path=None: f"/usr/bin/{name}")
-    monkeypatch.setattr(boot, "debian_names", lambda packages: packages)
+    monkeypatch.setattr(boot, "resolve_debian_names", lambda packages: packages)
     monkeypatch.delenv("CI", raising=False)
 
 
@@ -86,36 +86,36 @@ def as_user(boot: ModuleType, monkeypatch: pytest.MonkeyPatch) -> None:
 
 
 def test_first_run_installs_and_second_run_does_nothing(boot: ModuleType, ran: Recorder) -> None:
-    boot.set_up(boot.RUNTIME_LOCK)
+    boot.sync_venv(boot.RUNTIME_LOCK)
     assert (ran.count("-m venv"), ran.count("--require-hashes"), ran.count("--editable")) == (1, 1, 1)
     ran.commands.clear()
-    boot.set_up(boot.RUNTIME_LOCK)
+    boot.sync_venv(boot.RUNTIME_LOCK)
     assert ran.commands == []
 
 
 def test_development_environment_serves_start_too_but_not_the_other_way(boot: ModuleType, ran: Recorder) -> None:
-    boot.set_up(boot.RUNTIME_LOCK)
-    boot.set_up(boot.DEV_LOCK)
+    boot.sync_venv(boot.RUNTIME_LOCK)
+    boot.sync_venv(boot.DEV_LOCK)
     assert ran.count("--require-hashes") == 2
     assert ran.count("-m venv") == 1
     ran.commands.clear()
-    boot.set_up(boot.RUNTIME_LOCK)
-    boot.set_up(boot.DEV_LOCK)
+    boot.sync_venv(boot.RUNTIME_LOCK)
+    boot.sync_venv(boot.DEV_LOCK)
     assert ran.commands == []
 
 
 def test_changed_lock_installs_into_the_same_environment(boot: ModuleType, ran: Recorder) -> None:
-    boot.set_up(boot.RUNTIME_LOCK)
+    boot.sync_venv(boot.RUNTIME_LOCK)
     (boot.ROOT / boot.RUNTIME_LOCK).write_text("something else\n", encoding="utf-8")
-    boot.set_up(boot.RUNTIME_LOCK)
+    boot.sync_venv(boot.RUNTIME_LOCK)
     assert (ran.count("-m venv"), ran.count("--require-hashes")) == (1, 2)
 
 
 def test_changed_pyproject_installs_the_project_only(boot: ModuleType, ran: Recorder) -> None:
-    boot.set_up(boot.DEV_LOCK)
+    boot.sync_venv(boot.DEV_LOCK)
     (boot.ROOT / "pyproject.toml").write_text("another script\n", encoding="utf-8")
-    boot.set_up(boot.RUNTIME_LOCK)
-    boot.set_up(boot.DEV_LOCK)
+    boot.sync_venv(boot.RUNTIME_LOCK)
+    boot.sync_venv(boot.DEV_LOCK)
     assert (ran.count("--require-hashes"), ran.count("--editable")) == (1, 2)
 
 
@@ -123,28 +123,28 @@ def test_changed_pyproject_installs_the_project_only(boot: ModuleType, ran: Reco
 def test_half_finished_environment_is_made_afresh(boot: ModuleType, ran: Recorder, killed_at: str) -> None:
     ran.fail_at = killed_at
     with pytest.raises(boot.SetupError):
-        boot.set_up(boot.RUNTIME_LOCK)
+        boot.sync_venv(boot.RUNTIME_LOCK)
     leftover = boot.VENV / "half-installed"
     leftover.touch()
     ran.fail_at = ""
-    boot.set_up(boot.RUNTIME_LOCK)
+    boot.sync_venv(boot.RUNTIME_LOCK)
     assert not leftover.exists()
     assert ran.count("-m venv") == 2
 
 
 def test_kill_while_a_finished_environment_is_brought_up_to_date(boot: ModuleType, ran: Recorder) -> None:
-    boot.set_up(boot.RUNTIME_LOCK)
+    boot.sync_venv(boot.RUNTIME_LOCK)
     ran.fail_at = boot.DEV_LOCK
     with pytest.raises(boot.SetupError):
-        boot.set_up(boot.DEV_LOCK)
+        boot.sync_venv(boot.DEV_LOCK)
     assert boot.read_stamp() == {}
 
 
 def test_environment_whose_python_is_gone_is_made_afresh(boot: ModuleType, ran: Recorder) -> None:
-    boot.set_up(boot.RUNTIME_LOCK)
+    boot.sync_venv(boot.RUNTIME_LOCK)
     boot.venv_program("python").unlink()
     boot.venv_program("python").symlink_to(boot.ROOT / "removed-by-an-upgrade")
-    boot.set_up(boot.RUNTIME_LOCK)
+    boot.sync_venv(boot.RUNTIME_LOCK)
     assert ran.count("-m venv") == 2
 
 
@@ -152,17 +152,17 @@ def test_environment_whose_python_is_gone_is_made_afresh(boot: ModuleType, ran: 
 def test_environment_of_another_python_or_folder_is_made_afresh(
     boot: ModuleType, ran: Recorder, key: str, value: str
 ) -> None:
-    boot.set_up(boot.RUNTIME_LOCK)
+    boot.sync_venv(boot.RUNTIME_LOCK)
     boot.write_stamp({**boot.read_stamp(), key: value})
-    boot.set_up(boot.RUNTIME_LOCK)
+    boot.sync_venv(boot.RUNTIME_LOCK)
     assert ran.count("-m venv") == 2
 
 
 @pytest.mark.parametrize("content", ["", "{", "[]", json.dumps({"python": 3})])
 def test_unreadable_stamp_counts_as_none(boot: ModuleType, ran: Recorder, content: str) -> None:
-    boot.set_up(boot.RUNTIME_LOCK)
+    boot.sync_venv(boot.RUNTIME_LOCK)
     boot.STAMP.write_text(content, encoding="utf-8")
-    boot.set_up(boot.RUNTIME_LOCK)
+    boot.sync_venv(boot.RUNTIME_LOCK)
     assert ran.count("-m venv") == 2
 
 
@@ -170,7 +170,7 @@ def test_line_ends_of_windows_do_not_change_the_fingerprint(boot: ModuleType) ->
     unix, windows = boot.ROOT / "unix", boot.ROOT / "windows"
     unix.write_bytes(b"a==1\nb==2\n")
     windows.write_bytes(b"a==1\r\nb==2\r\n")
-    assert boot.digest(unix) == boot.digest(windows)
+    assert boot.text_digest(unix) == boot.text_digest(windows)
 
 
 # --- the operating system
@@ -183,7 +183,7 @@ def test_missing_ensurepip_of_debian_names_its_package(
     monkeypatch.setattr(boot.sys, "base_prefix", "/usr")
     monkeypatch.setattr(boot, "missing_libraries", lambda required: [])
     with pytest.raises(boot.SetupError, match=r"ensurepip.*sudo apt-get install .*python3-venv$"):
-        boot.supply_needs(testing=False)
+        boot.ensure_system_dependencies(testing=False)
 
 
 def test_missing_ensurepip_of_another_python_is_not_sought_in_debian(
@@ -193,17 +193,19 @@ def test_missing_ensurepip_of_another_python_is_not_sought_in_debian(
     monkeypatch.setattr(boot.sys, "base_prefix", "/opt/python")
     monkeypatch.setattr(boot, "missing_libraries", lambda required: [])
     with pytest.raises(boot.SetupError, match="reinstall that Python") as caught:
-        boot.supply_needs(testing=False)
+        boot.ensure_system_dependencies(testing=False)
     assert "apt-get" not in str(caught.value)
 
 
 def test_ordinary_user_gets_one_command_for_all_missing_libraries(
     boot: ModuleType, as_user: None, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(boot, "known_libraries", lambda: "header\n\tlibGL.so.1 (libc6,x86-64) => /usr/lib/libGL.so.1\n")
+    monkeypatch.setattr(
+        boot, "linker_cache_listing", lambda: "header\n\tlibGL.so.1 (libc6,x86-64) => /usr/lib/libGL.so.1\n"
+    )
     monkeypatch.setenv("DISPLAY", ":0")
     with pytest.raises(boot.SetupError) as caught:
-        boot.supply_needs(testing=False)
+        boot.ensure_system_dependencies(testing=False)
     command = str(caught.value).rpartition(": ")[2]
     assert command.startswith("sudo apt-get install --yes --no-install-recommends libegl1 ")
     assert command.endswith("libxkbcommon-x11-0")
@@ -216,7 +218,7 @@ def test_missing_test_tools_are_named_and_skipped(
     monkeypatch.setattr(boot, "missing_libraries", lambda required: [])
     monkeypatch.setattr(boot.shutil, "which", lambda name, path=None: None if name == "localc" else f"/usr/bin/{name}")
     monkeypatch.setattr(boot.Path, "is_file", lambda self: self.suffix == ".jar")
-    boot.supply_needs(testing=True)
+    boot.ensure_system_dependencies(testing=True)
     said = capsys.readouterr().out
     assert "LibreOffice Calc" in said
     assert "libreoffice-calc" in said
@@ -228,9 +230,11 @@ def test_in_ci_a_missing_test_tool_stops_the_run(
 ) -> None:
     monkeypatch.setenv("CI", "true")
     monkeypatch.setattr(boot, "missing_libraries", lambda required: [])
-    monkeypatch.setattr(boot, "missing_tools", lambda: [boot.Need("Java", "default-jre-headless", boot.in_ci())])
+    monkeypatch.setattr(
+        boot, "missing_tools", lambda: [boot.SystemDependency("Java", "default-jre-headless", boot.in_ci())]
+    )
     with pytest.raises(boot.SetupError, match="lacks Java"):
-        boot.supply_needs(testing=True)
+        boot.ensure_system_dependencies(testing=True)
 
 
 @pytest.mark.posix
@@ -238,8 +242,12 @@ def test_root_installs_what_is_missing_and_looks_again(
     boot: ModuleType, ran: Recorder, as_user: None, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(boot.os, "geteuid", lambda: 0)
-    monkeypatch.setattr(boot, "missing_needs", lambda testing: [] if ran.commands else [boot.Need("x", "libx1", True)])
-    boot.supply_needs(testing=False)
+    monkeypatch.setattr(
+        boot,
+        "missing_dependencies",
+        lambda testing: [] if ran.commands else [boot.SystemDependency("x", "libx1", True)],
+    )
+    boot.ensure_system_dependencies(testing=False)
     assert ran.count("apt-get install --yes --no-install-recommends libx1") == 1
 
 
@@ -247,14 +255,14 @@ def test_root_installs_what_is_missing_and_looks_again(
     ("version", "word"), [((3, 10), "too old"), ((3, 11), None), ((3, 15), None), ((3, 16), "too new")]
 )
 def test_python_that_cannot_serve_is_named(boot: ModuleType, version: tuple[int, int], word: str | None) -> None:
-    fault = boot.python_fault(version)
+    fault = boot.python_version_error(version)
     assert (fault is None) if word is None else (word in fault)
 
 
 def test_failure_is_one_sentence_without_a_traceback(
     boot: ModuleType, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    monkeypatch.setattr(boot, "supply_needs", lambda testing: None)
+    monkeypatch.setattr(boot, "ensure_system_dependencies", lambda testing: None)
     monkeypatch.setattr(boot.sys, "_base_executable", str(boot.ROOT / "no-python"))
     assert boot.main(["start"]) == 1
     said = capsys.readouterr().err
@@ -272,7 +280,7 @@ def test_failure_is_one_sentence_without_a_traceback(
     ],
 )
 def test_last_word_of_a_failed_program(boot: ModuleType, output: str, word: str) -> None:
-    assert boot.last_word(output) == word
+    assert boot.failure_reason(output) == word
 
 
 # --- start
@@ -298,8 +306,8 @@ def test_start_opens_the_wizard_only_where_there_is_a_display(
         monkeypatch.setenv(variable, ":7")
     monkeypatch.setattr(boot, "EXAMPLE", boot.ROOT / "templates/examples/vmware-replacement.json")
     monkeypatch.setattr(boot, "EXAMPLE_OUT", boot.ROOT / "build" / "example-quote")
-    monkeypatch.setattr(boot, "supply_needs", lambda testing: None)
-    monkeypatch.setattr(boot, "set_up", lambda lock: None)
+    monkeypatch.setattr(boot, "ensure_system_dependencies", lambda testing: None)
+    monkeypatch.setattr(boot, "sync_venv", lambda lock: None)
     monkeypatch.setattr(boot.subprocess, "call", call)
     assert boot.main(["start"]) == 0
     program = str(boot.venv_program("rackwright"))
@@ -324,8 +332,8 @@ def test_every_failing_check_is_named(
     boot: ModuleType, monkeypatch: pytest.MonkeyPatch, capfd: pytest.CaptureFixture[str]
 ) -> None:
     fails, passes = [sys.executable, "-c", "raise SystemExit(1)"], [sys.executable, "-c", ""]
-    monkeypatch.setattr(boot, "supply_needs", lambda testing: None)
-    monkeypatch.setattr(boot, "set_up", lambda lock: None)
+    monkeypatch.setattr(boot, "ensure_system_dependencies", lambda testing: None)
+    monkeypatch.setattr(boot, "sync_venv", lambda lock: None)
     monkeypatch.setattr(boot, "test_steps", lambda: {"lint": fails, "types": passes, "tests": fails})
     assert boot.main(["test"]) == 1
     assert capfd.readouterr().err == "bootstrap: These checks failed: lint, tests.\n"
@@ -338,8 +346,8 @@ def test_checks_run_offscreen_and_skip_nothing_in_ci(
     code = "import os; print(os.environ['QT_QPA_PLATFORM'], os.environ.get('RACKWRIGHT_NO_SKIP'))"
     monkeypatch.setenv("CI", ci)
     monkeypatch.delenv("RACKWRIGHT_NO_SKIP", raising=False)
-    monkeypatch.setattr(boot, "supply_needs", lambda testing: None)
-    monkeypatch.setattr(boot, "set_up", lambda lock: None)
+    monkeypatch.setattr(boot, "ensure_system_dependencies", lambda testing: None)
+    monkeypatch.setattr(boot, "sync_venv", lambda lock: None)
     monkeypatch.setattr(boot, "test_steps", lambda: {"show": [sys.executable, "-c", code]})
     assert boot.main(["test"]) == 0
     assert expected in capfd.readouterr().out.splitlines()
@@ -417,8 +425,8 @@ def test_qt_is_pinned_alike_everywhere() -> None:
 
 def test_supported_pythons_are_those_of_the_project(boot: ModuleType) -> None:
     project = tomllib.loads((ROOT / "pyproject.toml").read_text(encoding="utf-8"))["project"]
-    after_newest = (boot.NEWEST[0], boot.NEWEST[1] + 1)
-    assert project["requires-python"] == ">={}.{},<{}.{}".format(*boot.OLDEST, *after_newest)
+    after_newest = (boot.MAX_PYTHON[0], boot.MAX_PYTHON[1] + 1)
+    assert project["requires-python"] == ">={}.{},<{}.{}".format(*boot.MIN_PYTHON, *after_newest)
 
 
 def test_bundled_fonts_can_be_embedded_and_have_their_licence() -> None:
