@@ -50,7 +50,7 @@ def _short_path(file: str) -> str:
     Examples
     --------
     >>> _short_path("/home/anna/rackwright/wizard/ui/window.py"), _short_path("/usr/lib/python3.13/json/decoder.py")
-    ('wizard/ui/shell/window.py', 'json/decoder.py')
+    ('wizard/ui/window.py', 'json/decoder.py')
     """
     parts = PurePath(file.replace("\\", "/")).parts
     if "wizard" in parts:
