@@ -35,11 +35,11 @@ sys.exit(status)
 _PAGE = """
 import os, sys
 from wizard.cli import main
-from wizard.ui.widgets.graphics.drawing import Picture
+from wizard.ui.widgets.graphics.drawing import Pictogram
 def drawn(picture, event):
     print(*sys.modules, sep="\\n", file=sys.stderr, flush=True)
     os._exit(0)
-Picture.paintEvent = drawn
+Pictogram.paintEvent = drawn
 main([])
 """
 """The program ends when the picture of the first example is drawn."""

@@ -26,7 +26,7 @@ from wizard.engine.assess import assess
 from wizard.engine.compute.placement import GuestSet, place_on_equal_nodes
 from wizard.engine.demand.horizon import GuestClass
 from wizard.flow.project.answers import with_answer
-from wizard.importers.inventory import read as inventories
+from wizard.importers.inventory.read import import_files
 from wizard.model.text import ENGLISH
 from wizard.model.units import GIB, MIB, TIB
 from wizard.persistence.catalogues import BUNDLED_CATALOGUE_FILE, bundled_catalogue, read_catalogue
@@ -56,7 +56,7 @@ def imported(path: Path, guests: int, custom: int = 0) -> int:
     head = [*books.HEAD, *(f"Custom {number}" for number in range(custom))]
     rows = [[*books.guest(f"vm{n}", 1 + n % 8, 1024, 2048 + n, n), *range(custom)] for n in range(guests)]
     book = books.workbook(path / f"{guests}-{custom}.xlsx", {"vInfo": [head, *rows]})
-    return lines_run(lambda: inventories.import_files([book]))
+    return lines_run(lambda: import_files([book]))
 
 
 def test_each_row_of_an_inventory_is_read_once(tmp_path: Path) -> None:
@@ -74,7 +74,7 @@ def test_each_row_of_a_list_is_read_once(tmp_path: Path) -> None:
         book = books.workbook(
             tmp_path / f"{machines}.xlsx", {"List": [["Name", "CPU", "RAM (GB)", "Disk (GB)"], *rows]}
         )
-        return lines_run(lambda: inventories.import_files([book]))
+        return lines_run(lambda: import_files([book]))
 
     listed(10)
     few, many, more = listed(300), listed(600), listed(900)
