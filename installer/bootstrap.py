@@ -2,7 +2,7 @@
 """Set up this checkout and use it, with nothing but Python.
 
     python3 installer/bootstrap.py start        opens the wizard; without a display, sizes the example project
-    python3 installer/bootstrap.py test         runs every check of the project, without a display
+    python3 installer/bootstrap.py test         runs lint, types and the quick tests; with --slow, the other tests
     python3 installer/bootstrap.py benchmark    measures, and prints the figures
 
 The first run creates ``.venv`` from the locked requirements; later runs skip this if nothing changed. Every error is
@@ -21,6 +21,7 @@ import os
 import shutil
 import subprocess
 import sys
+from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
 from importlib.util import find_spec
@@ -353,17 +354,19 @@ def quote_example() -> int:
     return 0
 
 
-def test_steps() -> dict[str, list[str]]:
-    """Return the checks by name; the last takes longest, and the others run in parallel with it."""
+def check_commands(*, slow: bool = False) -> dict[str, list[str]]:
+    """Return the checks by name, or only the slow tests; the last step runs in parallel with the others."""
     ruff, pytest = str(venv_program("ruff")), [str(venv_program("python")), "-m", "pytest"]
-    # Each file stays in one process, where its tests share fixtures. The slowest files sort early by name.
-    parallel = ["-n", "2", "--dist=loadfile", "--no-loadscope-reorder"]
+    # Each file stays in one process, where its tests share fixtures.
+    pytest += ["-n", "2", "--dist=loadfile", "--no-loadscope-reorder", "--ignore=tests/benchmarks"]
+    if slow:
+        return {"slow tests": [*pytest, "-m", "slow"]}
     return {
         "lint": [ruff, "check", "."],
         "format": [ruff, "format", "--check", "."],
         "types": [str(venv_program("mypy")), "--strict"],
         "imports": [str(venv_program("lint-imports")), "--no-logo"],
-        "tests": [*pytest, *parallel, "--benchmark-disable", "--ignore=tests/benchmarks"],
+        "tests": [*pytest, "-m", "not slow"],
     }
 
 
@@ -401,15 +404,15 @@ def run_step(name: str, command: list[str], *, buffered: bool = False) -> bool:
     return result.returncode == 0
 
 
-def run_tests() -> int:
-    """Run every check, continuing after failures, and list those that failed."""
+def run_tests(*, slow: bool = False) -> int:
+    """Run the checks, continuing after failures, and list those that failed."""
     ensure_system_dependencies(testing=True)
     sync_venv(DEV_LOCK)
     try:
         run_logged("Unpacking ifupdown2 and corosync", [sys.executable, str(ROOT / "installer" / "checkers.py")])
     except SetupError as fault:  # the tests that need them report it
         print_status(str(fault))
-    *others, longest = test_steps().items()
+    *others, longest = check_commands(slow=slow).items()
     # Run the short checks in sequence alongside the tests: on its own, each would leave the other cores idle.
     executor = ThreadPoolExecutor(max_workers=1)
     try:
@@ -434,10 +437,10 @@ def run_benchmarks() -> int:
     return 0
 
 
-COMMANDS = {
+COMMANDS: dict[str, tuple[Callable[[], int], str]] = {
     "start": (start_application, "open the wizard"),
-    "test": (run_tests, "run every check"),
-    "benchmark": (run_benchmarks, "measure, and print the figures"),
+    "test": (run_tests, "run lint, types and the quick tests"),
+    "benchmark": (run_benchmarks, "measure speed"),
 }
 
 
@@ -446,12 +449,15 @@ def main(arguments: list[str] | None = None) -> int:
     parser = argparse.ArgumentParser(description="Set up this checkout and use it.")
     help_text = "; ".join(f"{name}: {description}" for name, (_, description) in COMMANDS.items())
     parser.add_argument("command", choices=tuple(COMMANDS), help=help_text)
-    command = parser.parse_args(arguments).command
+    parser.add_argument("--slow", action="store_true", help="with test: run the slow tests instead")
+    options = parser.parse_args(arguments)
+    if options.slow and options.command != "test":
+        parser.error("--slow belongs to the command test")
     try:
         fault = python_version_error((sys.version_info[0], sys.version_info[1]))
         if fault is not None:
             raise SetupError(fault)
-        return COMMANDS[command][0]()
+        return run_tests(slow=True) if options.slow else COMMANDS[options.command][0]()
     except (SetupError, OSError) as fault:
         print(f"bootstrap: {fault}", file=sys.stderr)
         return 1

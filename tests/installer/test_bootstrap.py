@@ -334,7 +334,7 @@ def test_every_failing_check_is_named(
     fails, passes = [sys.executable, "-c", "raise SystemExit(1)"], [sys.executable, "-c", ""]
     monkeypatch.setattr(boot, "ensure_system_dependencies", lambda testing: None)
     monkeypatch.setattr(boot, "sync_venv", lambda lock: None)
-    monkeypatch.setattr(boot, "test_steps", lambda: {"lint": fails, "types": passes, "tests": fails})
+    monkeypatch.setattr(boot, "check_commands", lambda slow: {"lint": fails, "types": passes, "tests": fails})
     assert boot.main(["test"]) == 1
     assert capfd.readouterr().err == "bootstrap: These checks failed: lint, tests.\n"
 
@@ -348,14 +348,14 @@ def test_checks_run_offscreen_and_skip_nothing_in_ci(
     monkeypatch.delenv("RACKWRIGHT_NO_SKIP", raising=False)
     monkeypatch.setattr(boot, "ensure_system_dependencies", lambda testing: None)
     monkeypatch.setattr(boot, "sync_venv", lambda lock: None)
-    monkeypatch.setattr(boot, "test_steps", lambda: {"show": [sys.executable, "-c", code]})
+    monkeypatch.setattr(boot, "check_commands", lambda slow: {"show": [sys.executable, "-c", code]})
     assert boot.main(["test"]) == 0
     assert expected in capfd.readouterr().out.splitlines()
 
 
 def test_no_figure_fails_the_tests(boot: ModuleType) -> None:
     """What is measured depends on the machine, so the measuring is left out of the checks: it is a command."""
-    steps = boot.test_steps()
+    steps = boot.check_commands()
     assert "--ignore=tests/benchmarks" in steps["tests"]
     assert not any("tests/benchmarks" in command for command in steps.values())
     assert "tests/benchmarks" in boot.benchmark_command()
@@ -370,19 +370,19 @@ def test_python_keeps_what_it_compiles_wherever_the_tests_run(
 
 
 @pytest.mark.posix
-def test_continuous_integration_runs_the_tests_and_then_measures_without_a_verdict(tmp_path: Path) -> None:
-    """The script of CI, with a Python that notes what it is asked for."""
-    asked = tmp_path / "asked"
-    python = tmp_path / "python3"
-    for fails, status in (("benchmark", 0), ("test", 1)):
-        asked.write_text("")
-        python.write_text(f'#!/bin/sh\necho "$@" >>"{asked}"\n[ "$2" != {fails} ]\n')
-        python.chmod(0o755)
-        environment = {**os.environ, "PATH": f"{tmp_path}{os.pathsep}{os.environ['PATH']}"}
-        done = subprocess.run([ROOT / ".ci" / "run"], env=environment, capture_output=True, check=False)
-        assert done.returncode == status
-        wanted = ["installer/bootstrap.py test", "installer/bootstrap.py benchmark"]
-        assert asked.read_text().splitlines() == (wanted if fails == "benchmark" else wanted[:1])
+@pytest.mark.parametrize(("failing", "status", "runs"), [("none", 0, 2), ("test", 1, 1), ("test --slow", 1, 2)])
+def test_ci_runs_the_quick_and_the_slow_tests(tmp_path, failing, status, runs):
+    calls, python = tmp_path / "calls", tmp_path / "python3"
+    python.write_text(f'#!/bin/sh\nshift\necho "$*" >>"{calls}"\n[ "$*" != "{failing}" ]\n')
+    python.chmod(0o755)
+    environment = {**os.environ, "PATH": f"{tmp_path}{os.pathsep}{os.environ['PATH']}"}
+    assert subprocess.run([ROOT / ".ci" / "run"], env=environment, check=False).returncode == status
+    assert calls.read_text().splitlines() == ["test", "test --slow"][:runs]
+
+
+def test_the_quick_and_the_slow_run_together_cover_every_test(boot):
+    quick, slow = boot.check_commands()["tests"], boot.check_commands(slow=True)["slow tests"]
+    assert quick == [*slow[:-1], f"not {slow[-1]}"]
 
 
 def test_nothing_is_looked_for_outside_the_checkout() -> None:

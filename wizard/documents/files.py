@@ -54,8 +54,8 @@ def offer_file_name(
 
 
 def handover_folder_name(offer: Offer, language: Language) -> str:
-    """Return the name of an offer's hand-over folder, such as ``AN-2026-001_Musterwerk_Hand-over``."""
-    parts = (offer.number, offer.project.customer.name, Text("Hand-over").render(language))
+    """Return the name of an offer's handover folder, such as ``AN-2026-001_Musterwerk_Handover``."""
+    parts = (offer.number, offer.project.customer.name, Text("Handover").render(language))
     return "_".join(filter(None, (safe_file_stem(part, _MAX_PART_BYTES) for part in parts)))
 
 

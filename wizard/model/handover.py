@@ -183,7 +183,7 @@ class Installation:
 
 @dataclass(frozen=True, slots=True)
 class HandoverPlan:
-    """All data from which the hand-over files are generated."""
+    """All data from which the handover files are generated."""
 
     offer: Offer
     rules: Rulebook

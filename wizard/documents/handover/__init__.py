@@ -1,1 +1,1 @@
-"""The hand-over: configuration files for building a design, and the runbook that orders the steps."""
+"""The handover: configuration files for building a design, and the runbook that orders the steps."""

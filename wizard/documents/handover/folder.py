@@ -1,4 +1,4 @@
-"""Build the files of a hand-over folder, by name."""
+"""Build the files of a handover folder, by name."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The tables of a hand-over: machines, networks, addresses, cables, subscriptions, guests."""
+"""The tables of a handover: machines, networks, addresses, cables, subscriptions, guests."""
 
 from __future__ import annotations
 

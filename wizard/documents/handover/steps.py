@@ -17,7 +17,7 @@ from wizard.model.text import Text
 from wizard.model.units import MINUTES_PER_HOUR
 
 HANDOVER_DIR: Final = "/root/handover"
-"""The path of the hand-over folder on each machine."""
+"""The path of the handover folder on each machine."""
 _VDEVS: Final = re.compile(r"(\d+) × (\S+) \((\d+)\)")
 
 

@@ -39,7 +39,7 @@ GUIDE_PAGES: Final = {
     "prices": Text("Prices and parts"),
     "branding": Text("Branding"),
     "tender": Text("Tender"),
-    "handover": Text("Hand-over"),
+    "handover": Text("Handover"),
     "plain": Text("Guided mode"),
     "files": Text("Files and security"),
     "keys": Text("Keyboard"),

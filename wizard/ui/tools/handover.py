@@ -1,4 +1,4 @@
-"""The hand-over tool: names and addresses, the installers' folder, and the as-built comparison."""
+"""The handover tool: names and addresses, the installers' folder, and the as-built comparison."""
 
 from __future__ import annotations
 
@@ -39,13 +39,13 @@ class HandoverTool(ToolDialog):
     guide_page = "handover"
 
     def __init__(self, session: Session, dialogs: Dialogs, parent: QWidget) -> None:
-        super().__init__(session, dialogs, parent, tr("Hand-over"))
+        super().__init__(session, dialogs, parent, tr("Handover"))
         self._plan_job, self._write_job = self.create_job(), self.create_job()
         self._sold: SoldOffer | None = None
         self._sold_project: Project | None = None
 
     def build(self) -> WorkSteps:
-        """Build both pages and start planning the hand-over."""
+        """Build both pages and start planning the handover."""
         session = self.session
         self.basis = create_label("", "heading", wrap=True)
         self.add_section(self.basis)
@@ -136,7 +136,7 @@ class HandoverTool(ToolDialog):
 
     def _start_planning(self) -> None:
         project, services = self.session.project, self.session.services
-        # Undo can also change answers outside the hand-over, which invalidates the cached sold design.
+        # Undo can also change answers outside the handover, which invalidates the cached sold design.
         base_project = project.model_copy(update={"handover": {}})
         cached = self._sold if base_project == self._sold_project else None
 

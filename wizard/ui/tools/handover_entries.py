@@ -1,4 +1,4 @@
-"""Table model for the hand-over's names and addresses; user input overrides the proposals."""
+"""Table model for the handover's names and addresses; user input overrides the proposals."""
 
 from __future__ import annotations
 

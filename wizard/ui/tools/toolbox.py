@@ -104,7 +104,7 @@ class ToolLauncher(QObject):
             self.current.handle_files([path])
 
     def open_handover(self) -> None:
-        """Open the hand-over tool."""
+        """Open the handover tool."""
         from wizard.ui.tools.handover import HandoverTool
 
         self._open_tool(HandoverTool(self._session, self._dialogs, self._window))
