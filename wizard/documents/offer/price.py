@@ -196,7 +196,7 @@ def validity_notes(source: DocumentSource) -> Iterable[str]:
     if offer.self_assessment:
         yield render(Text("This is a self-assessment: it has not been reviewed by a vendor and is not binding."))
     elif offer.mode == "indication":
-        yield render(Text("This is a budgetary quote: it gives an approximate price and is not an offer."))
+        yield render(Text("This is a budgetary quote: it gives an approximate price and is not binding."))
 
 
 def indicative_price_notes(source: DocumentSource) -> Iterable[str]:
