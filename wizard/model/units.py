@@ -190,7 +190,9 @@ USER_FILE_CONTEXT = {"by hand": True}
 def _reject_missing_unit(value: Any, info: ValidationInfo) -> Any:
     if info.context == USER_FILE_CONTEXT and type(value) is int and 0 < value < MIB:
         unit = "GiB" if value < 1024 else "MiB"
-        raise ValueError(f'could mean {value} bytes or {value} {unit}: add the unit, such as "{value} {unit}"')
+        raise ValueError(
+            f'could mean {value} bytes or {value} {unit}: enter it with its unit, such as "{value} {unit}"'
+        )
     return value
 
 

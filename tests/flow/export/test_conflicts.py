@@ -27,7 +27,7 @@ def test_what_differs_is_said_from_there_to_here(tmp_path: Path) -> None:
     assert said(tmp_path / "gone", theirs) == [
         "Other version: 40 VMs, no price yet",
         "Your version: 255 VMs, 5 EUR",
-        "Title there: Other",
+        "Title of the other version: Other",
         "Changed in your version: VMs changed",
         "Changed in your version: planning period in years from 5 to 3",
     ]
