@@ -20,6 +20,13 @@ from wizard.ui.help.bug_report import BugReportDialog
 from wizard.ui.shell.window import MainWindow
 
 
+@pytest.fixture(autouse=True)
+def _hide_earlier_windows(qapp: QApplication) -> None:
+    """A window left by a failed test would end these tests in a modal bug report."""
+    for window in _windows():
+        window.hide()
+
+
 def _windows() -> list[MainWindow]:
     return [
         widget for widget in QApplication.topLevelWidgets() if isinstance(widget, MainWindow) and widget.isVisible()

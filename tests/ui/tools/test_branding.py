@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 from PIL import Image
-from PySide6.QtCore import Qt
+from PySide6.QtCore import Qt, QTimer
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QLabel, QPushButton
 
@@ -313,3 +313,11 @@ def test_the_company_of_the_branding_is_not_asked_again() -> None:
     assert behind.make_offer(own, sized, on=DAY, view="customer").vendor == "Muster IT KG"
     behind.load_branding().activate_brand(None)
     assert missing() == ["offer.vendor"]
+
+
+def test_closing_right_after_an_edit_starts_no_further_job(open_window):
+    person = open_window()
+    dialog = tool(person)
+    dialog.editor.changed.emit()
+    dialog.shut_down()
+    assert [timer for timer in dialog.findChildren(QTimer) if timer.isActive()] == []

@@ -44,6 +44,11 @@ def person(open_window: OpenWindow, tmp_path: Path) -> Iterator[Person]:
     made.window.tools.shut_down()
 
 
+@pytest.fixture(autouse=True)
+def _short_debounce(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr("wizard.ui.tools.tender._DEBOUNCE_MS", 50)
+
+
 def tool(person: Person) -> TenderTool:
     return cast("TenderTool", person.window.tools.current)
 

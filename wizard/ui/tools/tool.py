@@ -6,7 +6,7 @@ from collections.abc import Callable
 from pathlib import Path
 from typing import Any, cast
 
-from PySide6.QtCore import QObject, Qt, Signal
+from PySide6.QtCore import QObject, Qt, QTimer, Signal
 from PySide6.QtGui import QDragEnterEvent, QDropEvent, QKeySequence, QShortcut
 from PySide6.QtWidgets import QDialog, QLayout, QVBoxLayout, QWidget
 
@@ -211,6 +211,9 @@ class ToolDialog(QDialog):
     def shut_down(self) -> None:
         """Stop building and cancel all jobs."""
         self.scheduler.stop()
+        # A pending debounce would start a job whose result arrives after the widgets are deleted.
+        for timer in self.findChildren(QTimer):
+            timer.stop()
         self._cancel_jobs()
 
     def _cancel_jobs(self) -> None:
