@@ -358,7 +358,14 @@ def check_commands(*, slow: bool = False) -> dict[str, list[str]]:
     """Return the checks by name, or only the slow tests; the last step runs in parallel with the others."""
     ruff, pytest = str(venv_program("ruff")), [str(venv_program("python")), "-m", "pytest"]
     # Each file stays in one process, where its tests share fixtures.
-    pytest += ["-n", "2", "--dist=loadfile", "--no-loadscope-reorder", "--ignore=tests/benchmarks"]
+    pytest += [
+        "-n",
+        "2",
+        "--max-worker-restart=0",
+        "--dist=loadfile",
+        "--no-loadscope-reorder",
+        "--ignore=tests/benchmarks",
+    ]
     if slow:
         return {"slow tests": [*pytest, "-m", "slow"]}
     return {

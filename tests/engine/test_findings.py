@@ -920,7 +920,7 @@ def test_a_set_that_just_fits_is_changed_by_nobody():
     few = only("tape_drives", "tape-lto9-autoloader")(bundled_catalogue())
     found = made_of(few, Topology.CLUSTER_SHARED, make_project(**much(10, tape=True)))
     assert (found.backup.tape.per_set, found.backup.tape.by_hand) == (7, False)
-    assert not any("by hand" in text for _, text in said(found))
+    assert not any("manual" in text.lower() for _, text in said(found))
 
 
 def said(of: Design) -> list[tuple[Level | None, str]]:

@@ -82,7 +82,7 @@ def test_every_rule_has_a_source_and_a_sentence():
 
 
 def test_every_rule_that_the_engine_names_exists():
-    """A rule is named in a call: rules("…"), reason("…"), finding(level, "…"), figure(…, name="…")."""
+    """A rule is named in a call: rules("…"), reason("…"), finding(level, "…"), record_figure(…, name="…")."""
     rules = bundled_rulebook()
     for path in FILES:
         for node in ast.walk(ast.parse(path.read_text())):
@@ -94,7 +94,7 @@ def test_every_rule_that_the_engine_names_exists():
                 named = node.args[:1]
             elif name == "finding":
                 named = node.args[1:2]
-            elif name in ("figure", "Amount"):
+            elif name in ("record_figure", "BoundFormula"):
                 named = [keyword.value for keyword in node.keywords]
             for one in named:
                 if isinstance(one, ast.Constant) and isinstance(one.value, str):
